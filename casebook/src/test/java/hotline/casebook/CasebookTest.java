@@ -1,6 +1,5 @@
 package hotline.casebook;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.request.MessageRequest;
@@ -13,6 +12,7 @@ import hotline.casebook.play.ScenarioResult;
 import hotline.casebook.play.ScenarioRun;
 import hotline.casebook.play.Variation;
 import hotline.testkit.ProjectRoot;
+import hotline.testkit.RotatingTest;
 import hotline.testkit.Suite;
 import java.io.IOException;
 import java.nio.file.Files;

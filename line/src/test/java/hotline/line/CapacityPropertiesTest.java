@@ -1,6 +1,5 @@
 package hotline.line;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.base.RulesVersion;
@@ -15,6 +14,7 @@ import hotline.record.signature.PublicKey;
 import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;
 import hotline.testkit.Chance;
+import hotline.testkit.RotatingTest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

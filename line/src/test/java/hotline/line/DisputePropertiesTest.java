@@ -1,6 +1,5 @@
 package hotline.line;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.body.Body;
@@ -26,6 +25,7 @@ import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
 import hotline.testkit.Chance;
+import hotline.testkit.RotatingTest;
 import hotline.testkit.Suite;
 import java.util.Arrays;
 import java.util.EnumSet;

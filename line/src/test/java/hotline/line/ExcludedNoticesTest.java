@@ -1,6 +1,5 @@
 package hotline.line;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.base.EntityId;
@@ -19,6 +18,7 @@ import hotline.line.notice.ExcludedNotices.Item;
 import hotline.line.notice.Notice;
 import hotline.record.statement.Mode;
 import hotline.testkit.Chance;
+import hotline.testkit.RotatingTest;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,6 +1,5 @@
 package hotline.line;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.agreement.Proposal;
@@ -25,6 +24,7 @@ import hotline.record.cbor.Decoded;
 import hotline.record.statement.Header;
 import hotline.record.statement.Statement;
 import hotline.testkit.Chance;
+import hotline.testkit.RotatingTest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
 package hotline.line;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.StatementSamples.SampleStatement;
@@ -26,6 +25,7 @@ import hotline.record.merkle.Merkle;
 import hotline.record.statement.Lane;
 import hotline.record.statement.StatementId;
 import hotline.testkit.Chance;
+import hotline.testkit.RotatingTest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

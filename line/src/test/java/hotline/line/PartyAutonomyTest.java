@@ -1,7 +1,5 @@
 package hotline.line;
 
-import hotline.testkit.RotatingTest;
-import hotline.testkit.Suite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.agreement.EndedProposal;
@@ -13,7 +11,6 @@ import hotline.line.body.TermsBody;
 import hotline.line.fixture.NegotiationGenerator;
 import hotline.line.fixture.RawRecordModel;
 import hotline.line.fixture.RawRecordModel.AcceptedStatement;
-import hotline.line.fixture.Seeds;
 import hotline.line.fixture.TestLine;
 import hotline.line.rule.Effect;
 import hotline.line.status.ChannelStatus;
@@ -22,6 +19,8 @@ import hotline.line.status.Offer;
 import hotline.line.status.Offer.Ending;
 import hotline.line.status.StatusEffect.OfferDecided;
 import hotline.testkit.Chance;
+import hotline.testkit.RotatingTest;
+import hotline.testkit.Suite;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

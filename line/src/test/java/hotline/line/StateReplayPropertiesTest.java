@@ -1,6 +1,5 @@
 package hotline.line;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.fixture.HistoryGenerator;
@@ -12,6 +11,7 @@ import hotline.record.merkle.Frontier;
 import hotline.record.merkle.Hash;
 import hotline.record.merkle.Merkle;
 import hotline.testkit.Chance;
+import hotline.testkit.RotatingTest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

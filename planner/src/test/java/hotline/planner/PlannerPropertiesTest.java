@@ -1,11 +1,12 @@
 package hotline.planner;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.planner.BruteForceOracle.ConflictPair;
 import hotline.planner.Resolution.FlightMove;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
+import hotline.testkit.RotatingTest;
 import hotline.testkit.Suite;
 import java.util.HashMap;
 import java.util.List;
@@ -75,7 +76,7 @@ class PlannerPropertiesTest {
     });
   }
 
-  @RotatingTest
+  @GateTest
   @Test
   void smallProblemsAreSolvedWithFewestConflictsAndNearOptimalCost() {
     LongSummaryStatistics excessCost = new LongSummaryStatistics();

@@ -81,7 +81,8 @@ public final class SuiteReport {
    */
   public static void main(String[] arguments) throws IOException {
     SuiteReport report = new SuiteReport(Path.of(arguments[0]), Instant.parse(arguments[1]));
-    report.combineWithQuickSuite(Suite.current(), Path.of(arguments[0], QUICK_SUITE_OMISSIONS_FILE));
+    report.combineWithQuickSuite(
+        Suite.current(), Path.of(arguments[0], QUICK_SUITE_OMISSIONS_FILE));
     report.printSummary(System.out);
     if (Suite.isLong()
         && System.getProperty(SuiteFilter.PARTS_PROPERTY_NAME, "").isEmpty()

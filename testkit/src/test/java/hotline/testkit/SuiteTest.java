@@ -93,7 +93,7 @@ class SuiteTest {
           ciRunNumber++) {
         assertThat(sampleMethodNamesInSuite(Suite.GATE, ciRunNumber))
             .contains("rotatingTest", "gateTest", "browserAndGateTest")
-.doesNotContain("unannotatedTest");
+            .doesNotContain("unannotatedTest");
         selectedNames.addAll(sampleMethodNamesInSuite(Suite.GATE, ciRunNumber));
       }
       assertThat(selectedNames).hasSameElementsAs(sampleMethodNamesInSuite(Suite.LONG, 0));
@@ -112,7 +112,8 @@ class SuiteTest {
         for (int casesPerRun = 1; casesPerRun <= caseCount; casesPerRun++) {
           Set<Integer> seenCases = new HashSet<>();
           Set<Long> seenSeeds = new HashSet<>();
-List<Long> fixedSeeds = Suite.QUICK.selectSeeds(casesPerRun, caseCount, 0).boxed().toList();
+          List<Long> fixedSeeds =
+              Suite.QUICK.selectSeeds(casesPerRun, caseCount, 0).boxed().toList();
           for (int ciRunNumber = firstRunNumber;
               ciRunNumber < firstRunNumber + Math.ceilDiv(caseCount, casesPerRun);
               ciRunNumber++) {

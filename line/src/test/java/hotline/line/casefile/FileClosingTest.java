@@ -1,6 +1,5 @@
 package hotline.line.casefile;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.Verdict;
@@ -17,6 +16,7 @@ import hotline.line.fixture.TestLine;
 import hotline.line.fixture.TestSigner;
 import hotline.record.statement.StatementId;
 import hotline.testkit.Chance;
+import hotline.testkit.RotatingTest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
 package hotline.line.key;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.RecordCheck;
@@ -15,6 +14,7 @@ import hotline.line.fixture.TestLine;
 import hotline.line.fixture.TestSigner;
 import hotline.record.signature.PublicKey;
 import hotline.testkit.Chance;
+import hotline.testkit.RotatingTest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

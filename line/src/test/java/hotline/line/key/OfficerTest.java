@@ -1,6 +1,5 @@
 package hotline.line.key;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.Outcome;
@@ -22,6 +21,7 @@ import hotline.record.statement.Officer;
 import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;
 import hotline.testkit.Chance;
+import hotline.testkit.RotatingTest;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,5 @@
 package hotline.line.notice;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,6 +33,7 @@ import hotline.record.cbor.CborBytes;
 import hotline.record.merkle.Merkle;
 import hotline.record.statement.Mode;
 import hotline.testkit.Chance;
+import hotline.testkit.RotatingTest;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,5 @@
 package hotline.line.notice;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.airspace.Cells;
@@ -21,6 +20,7 @@ import hotline.line.fixture.TestLine;
 import hotline.line.fixture.TestSigner;
 import hotline.record.statement.Basis;
 import hotline.testkit.Chance;
+import hotline.testkit.RotatingTest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

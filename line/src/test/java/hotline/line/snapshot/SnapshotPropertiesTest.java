@@ -1,6 +1,5 @@
 package hotline.line.snapshot;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.DisputePropertiesTest;
@@ -15,6 +14,7 @@ import hotline.line.terms.Terms;
 import hotline.record.merkle.Merkle;
 import hotline.record.signature.PublicKey;
 import hotline.testkit.Chance;
+import hotline.testkit.RotatingTest;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a snapshot plus the later entries gives the same state as a replay of all entries. */

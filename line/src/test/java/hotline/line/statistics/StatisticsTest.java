@@ -1,6 +1,5 @@
 package hotline.line.statistics;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.LineState;
@@ -31,6 +30,7 @@ import hotline.record.statement.Lane;
 import hotline.record.statement.Mode;
 import hotline.record.statement.StatementId;
 import hotline.testkit.Chance;
+import hotline.testkit.RotatingTest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package hotline.line.status;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.LineState;
@@ -18,6 +17,7 @@ import hotline.line.fixture.TestSigner;
 import hotline.line.message.Delivery;
 import hotline.record.statement.StatementId;
 import hotline.testkit.Chance;
+import hotline.testkit.RotatingTest;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,5 @@
 package hotline.node.outbox;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.body.Body;
@@ -14,6 +13,7 @@ import hotline.record.statement.LineId;
 import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.testkit.Chance;
+import hotline.testkit.RotatingTest;
 import hotline.testkit.Suite;
 import java.io.IOException;
 import java.nio.file.Path;

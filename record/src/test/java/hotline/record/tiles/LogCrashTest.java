@@ -1,6 +1,5 @@
 package hotline.record.tiles;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -8,6 +7,8 @@ import hotline.record.disk.CrashDisk;
 import hotline.record.merkle.MemoryTree;
 import hotline.record.merkle.MerkleProofs;
 import hotline.record.merkle.TlogVectors;
+import hotline.testkit.GateTest;
+import hotline.testkit.RotatingTest;
 import hotline.testkit.Suite;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -128,7 +129,7 @@ class LogCrashTest {
     assertThat(findProblemsAfterEveryCrash(SMALL_LOG_SIZES, _ -> {}, true)).isEmpty();
   }
 
-  @RotatingTest
+  @GateTest
   @Test
   void publishedEntriesSurviveCrashAcrossTileBoundaries() throws IOException {
     assertThat(findProblemsAfterEveryCrash(SIZES_ACROSS_TILES, _ -> {}, false)).isEmpty();
