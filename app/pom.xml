@@ -12,7 +12,7 @@
 
   <!-- From the end of the alphabet, so that the long test of the demo begins early. -->
   <properties>
-    <test.forks>3</test.forks>
+    <test.forks>2</test.forks>
     <test.parallel>false</test.parallel>
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
     <!-- The toolchain's JDK, if Maven runs on an older one. -->

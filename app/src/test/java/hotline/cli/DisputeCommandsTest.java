@@ -9,6 +9,7 @@ import static hotline.cli.TwoPartyLine.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.command.ExitCode;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import tools.jackson.databind.JsonNode;
  * Tests the commands for disputes between two real nodes: breaches, incidents, cases and
  * suspensions.
  */
+@GateTest
 class DisputeCommandsTest {
   private static final String TIME_RANGE_OPTIONS =
       "--start 2026-11-22T10:00Z --end 2026-11-22T10:10Z";

@@ -13,6 +13,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.request.RecordRequest;
 import hotline.api.view.FlightViews;
 import hotline.console.Console;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Each test uses its own place or levels, so that the tests do not conflict.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@GateTest
 class FlightEntryTest {
   private static final String ZURICH_ROUTE = "Zurich to 46.24 N 6.11 E";
 

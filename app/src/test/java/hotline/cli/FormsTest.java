@@ -14,6 +14,7 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.Views;
 import hotline.console.Console;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the forms of two real nodes without a browser. Each test uses its own levels, so that the
  * tests do not conflict.
  */
+@GateTest
 class FormsTest {
   @TempDir static Path folder;
   private static TwoPartyLine line;

@@ -9,6 +9,7 @@ import static hotline.cli.TwoPartyLine.runForJson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.view.FlightViews;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -26,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the planner's commands and HTTP operations against two real nodes. */
+@GateTest
 class PlanCommandsTest {
   @TempDir private static Path folder;
   private static TwoPartyLine line;

@@ -3,6 +3,7 @@ package hotline.cli;
 import static hotline.cli.Cli.runSuccessfully;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.Released;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 
 /** Checks that every command, flag, exit code and JSON field of each release still exists. */
+@GateTest
 class ReleasedCommandsTest {
   @TempDir private Path temp;
   private final CommandLine currentCommandLine = Main.commandLine();

@@ -13,6 +13,7 @@ import hotline.console.Console;
 import hotline.node.Environment;
 import hotline.node.Node;
 import hotline.node.peer.HttpPeerTransport;
+import hotline.testkit.GateTest;
 import hotline.testkit.Released;
 import java.io.IOException;
 import java.net.URI;
@@ -42,6 +43,7 @@ import tools.jackson.databind.JsonNode;
  * wrote.
  */
 @Timeout(180)
+@GateTest
 class ReleasedFoldersTest {
   @TempDir private Path temp;
   private Clock releaseClock = Clock.systemUTC();

@@ -8,6 +8,7 @@ import static hotline.cli.TwoPartyLine.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.command.ExitCode;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.NetworkInterface;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * line.
  */
 @Timeout(180)
+@GateTest
 class SecuredPartiesTest {
   @TempDir private Path temp;
   private TwoPartyLine line;

@@ -16,6 +16,7 @@ import hotline.node.Node;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.testkit.FreePort;
+import hotline.testkit.GateTest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +36,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Follows the steps of docs/operations/start.md, over TLS on this machine. */
 @Timeout(300)
+@GateTest
 class SetupTest {
   @TempDir private Path temp;
   private final int hostPort = FreePort.next();

@@ -8,6 +8,7 @@ import static hotline.cli.TwoPartyLine.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.command.ExitCode;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -28,6 +29,7 @@ import tools.jackson.databind.JsonNode;
  * that says what to do.
  */
 @Timeout(180) // A node that started despite the fault would never exit.
+@GateTest
 class StartupFailureTest {
   private static final byte[] LOOPBACK_ADDRESS_BYTES = {127, 0, 0, 1};
 

@@ -2,6 +2,7 @@ package hotline.casebook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.URI;
@@ -30,6 +31,7 @@ class DrillTest {
           .followRedirects(HttpClient.Redirect.NORMAL)
           .build();
 
+  @GateTest
   @Test
   void drillReportsTimingsAfterOfficerAcknowledgesAndAnswersTheStop() throws Exception {
     FutureTask<Drill.Result> drill =

@@ -23,6 +23,7 @@ import hotline.record.statement.Basis;
 import hotline.record.statement.Lane;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -80,6 +81,7 @@ class MemoryTest {
     return lastCode;
   }
 
+  @GateTest
   @Test
   void floodOfLargestStatementsUsesBoundedMemory() {
     StatementId caseId =

@@ -18,6 +18,7 @@ import hotline.record.statement.Statements;
 import hotline.simulator.world.LineSetup;
 import hotline.simulator.world.Seed;
 import hotline.simulator.world.World;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -57,6 +58,7 @@ class OutboxDrainsTest {
     assertThat(world.violations()).isEmpty();
   }
 
+  @GateTest
   @Test
   void resubmittedKeyStatementIsRemovedFromOutboxIfAlreadyRecorded() throws IOException {
     assertOutboxEmptiesAfterResubmittingKeyStatements(SOUTH);

@@ -11,6 +11,7 @@ import hotline.console.Console;
 import hotline.node.Environment;
 import hotline.node.Node;
 import hotline.node.peer.HttpPeerTransport;
+import hotline.testkit.GateTest;
 import hotline.testkit.Released;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -45,6 +46,7 @@ import tools.jackson.databind.json.JsonMapper;
  * statements in the background. Any other request is sent once.
  */
 @Timeout(300)
+@GateTest
 class ReleasedDayTest {
   private static final JsonMapper JSON = JsonMapper.shared();
   private static final Duration MATCH_TIMEOUT = Duration.ofSeconds(60);

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.cli.Cli;
 import hotline.cli.TwoPartyLine;
 import hotline.cli.command.ExitCode;
+import hotline.testkit.GateTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Follows the procedures in docs/operations/keys.md for a stolen key and for key rotation. */
+@GateTest
 class KeyCommandsTest {
   @TempDir Path temp;
 

@@ -7,6 +7,7 @@ import static hotline.cli.TwoPartyLine.awaitJson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.TwoPartyLine;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import tools.jackson.databind.JsonNode;
  * Follows the procedures in docs/operations/keys.md by which one party joins a running line and
  * another leaves it.
  */
+@GateTest
 class PartyCommandsTest {
   @TempDir private Path temp;
 

@@ -15,6 +15,7 @@ import hotline.line.fixture.TestLine;
 import hotline.line.terms.ConsentSubject;
 import hotline.line.terms.RequiredSigners;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -91,6 +92,7 @@ class MotionSigningTest {
     }
   }
 
+  @GateTest
   @Test
   void motionOutcomesMatchModelWhenAllPartiesMustAgree() {
     // The test uses version 1 of the rules, because under later versions so many proposals would

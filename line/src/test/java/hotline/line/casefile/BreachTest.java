@@ -18,6 +18,7 @@ import hotline.line.fixture.TestLine;
 import hotline.line.fixture.TestSigner;
 import hotline.record.statement.Mode;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -147,6 +148,7 @@ class BreachTest {
     assertThat(submitFollowUp("north", id, Step.WITHDRAWN)).isEqualTo("ok");
   }
 
+  @GateTest
   @Test
   void breachClaimLimitOfOnePartyDoesNotBlockOthersUnderRulesOne() {
     line = TestLine.createWithRules(RulesVersion.ONE, "east", "north", "south");

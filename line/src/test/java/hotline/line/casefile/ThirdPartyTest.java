@@ -19,6 +19,7 @@ import hotline.line.thirdparty.Relay;
 import hotline.line.thirdparty.ThirdPartyEffect;
 import hotline.record.statement.Mode;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -132,6 +133,7 @@ class ThirdPartyTest {
     assertThat(submitRelay("east", stop, new To.Unit("Tower 16"), Step.HANDED_ON)).isEqualTo("ok");
   }
 
+  @GateTest
   @Test
   void floodOfRelayReportsDoesNotEvictReportsOfOtherParties() {
     What first =

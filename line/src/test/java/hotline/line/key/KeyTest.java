@@ -19,6 +19,7 @@ import hotline.line.terms.PartyClauses;
 import hotline.line.terms.Terms;
 import hotline.record.statement.Lane;
 import hotline.record.statement.Mode;
+import hotline.testkit.GateTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -141,6 +142,7 @@ class KeyTest {
         .isEqualTo("unknown-key");
   }
 
+  @GateTest
   @Test
   void keyLimitIsPerPartyUnderRulesOne() {
     TestLine rulesOneLine = TestLine.createWithRules(RulesVersion.ONE);

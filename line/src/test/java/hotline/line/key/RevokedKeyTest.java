@@ -15,6 +15,7 @@ import hotline.line.terms.PartyClauses;
 import hotline.line.terms.Terms;
 import hotline.record.cbor.CborBytes;
 import hotline.record.signature.PublicKey;
+import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 class RevokedKeyTest {
   private static final PublicKey STOLEN_KEY = TestLine.publicKey("north/stolen");
 
+  @GateTest
   @Test
   void ownKeysCanBeRevokedEvenWhenRevocationLimitIsReached() {
     TestLine line = TestLine.createWithRules(RulesVersion.TWO);

@@ -18,6 +18,7 @@ import hotline.line.disclosure.RandomVolumes;
 import hotline.line.terms.SeparationTerms;
 import hotline.line.terms.TermsDefaults;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -38,6 +39,7 @@ class NoticeConflictsTest {
     return Chance.seeds();
   }
 
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void conflictSearchMatchesPairwiseComparison(long seed) {

@@ -9,6 +9,7 @@ import hotline.node.base.Warnings;
 import hotline.node.config.ConformanceConfig;
 import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
+import hotline.testkit.GateTest;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.Situation;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the processing of live traffic from the reports of a feed through to a separation alert,
  * using real threads.
  */
+@GateTest
 class LiveTrafficTest {
   @TempDir private Path folder;
 

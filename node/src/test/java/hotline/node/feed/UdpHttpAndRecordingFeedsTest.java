@@ -8,6 +8,7 @@ import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.FeedState;
 import hotline.node.config.FeedConfig;
 import hotline.node.config.NodeConfigFile;
+import hotline.testkit.GateTest;
 import hotline.traffic.pcap.Capture;
 import hotline.traffic.report.TargetReport;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests surveillance feeds that read UDP datagrams, poll a JSON file over HTTP, or replay a
  * recording.
  */
+@GateTest
 class UdpHttpAndRecordingFeedsTest {
   @TempDir private Path folder;
 

@@ -10,6 +10,7 @@ import hotline.record.merkle.Hash;
 import hotline.record.merkle.Merkle;
 import hotline.record.signature.SigningKey;
 import hotline.record.statement.LineId;
+import hotline.testkit.GateTest;
 import hotline.testkit.ProjectRoot;
 import hotline.testkit.Released;
 import java.io.IOException;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that the version and contents of the record's cache match a golden file, and that snapshots
  * that are damaged or not yet verified cannot corrupt the state.
  */
+@GateTest
 class RecordCacheTest {
   private static final Path GOLDEN_FILE =
       ProjectRoot.resolve("node/src/test/resources/hotline/node/record/cache-version.txt");

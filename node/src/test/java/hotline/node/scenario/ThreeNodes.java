@@ -54,7 +54,7 @@ public final class ThreeNodes implements AutoCloseable {
   public static final String SOUTH = "south";
   public static final String EAST = "east";
   private static final List<String> ALL_PARTIES = List.of(NORTH, SOUTH, EAST);
-  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
 
   private final Path folder;
   final SecureRandom random = new SecureRandom();

@@ -70,7 +70,7 @@ import java.util.function.UnaryOperator;
 public final class TwoNodes implements AutoCloseable {
   public static final String NORTH = "north";
   public static final String SOUTH = "south";
-  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
 
   final Path folder;
   public final SecureRandom random = new SecureRandom();

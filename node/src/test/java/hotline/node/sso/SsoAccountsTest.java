@@ -10,6 +10,7 @@ import hotline.node.account.PasswordHash;
 import hotline.node.sso.SsoFixture.Browser;
 import hotline.oidc.ProviderUser;
 import hotline.testkit.Await;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the roles and names of the provider's users, and the report of local sign-ins. */
+@GateTest
 class SsoAccountsTest {
   @TempDir private Path folder;
   private SsoFixture node;

@@ -13,6 +13,7 @@ import hotline.node.keys.SecretFiles;
 import hotline.node.sso.SsoFixture.Browser;
 import hotline.oidc.SignInAttempts;
 import hotline.oidc.SsoException.Reason;
+import hotline.testkit.GateTest;
 import hotline.testkit.MockIdentityProvider;
 import java.io.IOException;
 import java.net.URI;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that only a genuine response to this browser's own request opens a session. */
+@GateTest
 class SsoProtocolTest {
   private static final KeyPair OTHER_KEY = MockIdentityProvider.generateKey(2_048);
   private static final Map<String, String> RS256 = Map.of("alg", "RS256");

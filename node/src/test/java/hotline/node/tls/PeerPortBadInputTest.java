@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * node must answer each request or close its connection, and must keep working.
  */
 @Timeout(120)
+@GateTest
 class PeerPortBadInputTest {
   private static final Chance CHANCE = Chance.of(1);
 

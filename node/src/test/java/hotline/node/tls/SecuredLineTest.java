@@ -14,6 +14,7 @@ import hotline.api.view.MessageAlarm;
 import hotline.api.view.MessageKind;
 import hotline.node.Node;
 import hotline.node.keys.LineFolder;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a line over mutual TLS from end to end, including the replacement of a certificate
  * authority at run time.
  */
+@GateTest
 class SecuredLineTest {
   private static final MessageRequest.Send STOP_REQUEST =
       MessageRequest.Send.toAll(MessageKind.STOP, null, null);

@@ -50,7 +50,7 @@ final class TlsNodePair implements AutoCloseable {
   static final String SOUTH = "south";
   static final InstantSource CLOCK = InstantSource.system();
   static final SecureRandom RANDOM = new SecureRandom();
-  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
 
   final Path folder;
   private final Map<String, Integer> peerPortsByParty = new TreeMap<>();

@@ -9,6 +9,7 @@ import hotline.api.Reply;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
 import hotline.node.tls.Certificates.Authority;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * certificate of a party. The node must warn its officers, and no message may be lost.
  */
 @Timeout(120)
+@GateTest
 class UnauthenticatedPeersTest {
   private static final MessageRequest.Send STOP_REQUEST =
       MessageRequest.Send.toAll(MessageKind.STOP, null, null);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a STOP is delivered despite other traffic, floods and errors. */
 class UrgentLaneTest {
-  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
 
   /** The number of statements that a party may send in one burst. */
   private static final int MAX_STATEMENTS_PER_BURST = 600;

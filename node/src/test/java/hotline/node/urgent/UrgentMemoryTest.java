@@ -7,6 +7,7 @@ import hotline.line.body.MessageBody;
 import hotline.node.base.Warnings;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a flood neither exhausts a node's memory nor evicts an active alarm. */
+@GateTest
 class UrgentMemoryTest {
   /**
    * The number of statements in a flood. It is more than the store of urgent statements retains for

@@ -11,6 +11,7 @@ import hotline.api.Reply;
 import hotline.api.query.Features;
 import hotline.api.query.LineApi;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.lang.reflect.Method;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -35,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Tests that the OpenAPI document describes exactly the node's operations, and that randomly
  * generated responses match its schemas.
  */
+@GateTest
 class ApiContractTest {
   private static final String DOCUMENT_URI = "https://line.test/openapi.json";
 

@@ -9,6 +9,7 @@ import hotline.node.account.Account;
 import hotline.node.account.Accounts;
 import hotline.node.account.AuditLog;
 import hotline.node.account.PasswordHash;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -27,6 +28,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests that every operation under {@code /line/v1} enforces the rights of the signed-in role. */
+@GateTest
 class ApiRolesTest {
   private static final String PASSWORD = "correct horse battery";
 

@@ -10,6 +10,7 @@ import hotline.node.account.Accounts;
 import hotline.node.account.PasswordHash;
 import hotline.record.signature.PublicKey;
 import hotline.record.signature.SigningKey;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -27,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Tests forms that are signed with an officer's key in the browser. A signature is bound to the
  * session, the form and the officer.
  */
+@GateTest
 class SignedFormsTest {
   private static final String PASSWORD = "correct horse battery";
   private static final String SIGNED_FORM_PATH = "/act/speak/signed";

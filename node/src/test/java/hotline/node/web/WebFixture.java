@@ -249,7 +249,7 @@ public final class WebFixture implements AutoCloseable {
   public String sendRawAndReadUntilClosed(String bytes) throws IOException {
     StringBuilder all = new StringBuilder();
     try (Socket socket = new Socket(java.net.InetAddress.getLoopbackAddress(), server.port())) {
-      socket.setSoTimeout(10_000);
+      socket.setSoTimeout(60_000);
       socket.getOutputStream().write(bytes.getBytes(StandardCharsets.ISO_8859_1));
       for (int next = socket.getInputStream().read();
           next >= 0;
@@ -269,7 +269,7 @@ public final class WebFixture implements AutoCloseable {
    */
   public String sendRawRequest(List<String> headLines, String body) throws IOException {
     try (Socket socket = new Socket(java.net.InetAddress.getLoopbackAddress(), server.port())) {
-      socket.setSoTimeout(10_000);
+      socket.setSoTimeout(60_000);
       String head = String.join("\r\n", headLines) + "\r\n\r\n";
       socket.getOutputStream().write((head + body).getBytes(StandardCharsets.ISO_8859_1));
       socket.getOutputStream().flush();

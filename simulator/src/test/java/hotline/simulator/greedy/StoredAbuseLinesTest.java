@@ -18,6 +18,7 @@ import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
 import hotline.simulator.world.Seed;
+import hotline.testkit.GateTest;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -89,6 +90,7 @@ class StoredAbuseLinesTest {
     }
   }
 
+  @GateTest
   @ParameterizedTest
   @EnumSource(RulesVersion.class)
   void replayedEntriesHaveTheirStoredOutcomes(RulesVersion rules) throws IOException {

@@ -31,6 +31,7 @@ import hotline.node.account.AuditLog;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.TwoNodes;
 import hotline.record.merkle.Merkle;
+import hotline.testkit.GateTest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests calls between two real nodes, together with messages, rights and incidents. */
+@GateTest
 class CallScenarioTest {
   private static final Visitor ANN = Visitor.of("Ann", Role.OFFICER, false);
   private static final Visitor BO = Visitor.of("Bo", Role.OFFICER, false);

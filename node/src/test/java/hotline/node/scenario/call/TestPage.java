@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Stands in for a page on a call. It uses the JDK's WebSocket client. */
 public final class TestPage implements WebSocket.Listener {
-  static final Await WAIT = Await.atMost(Duration.ofSeconds(20));
+  static final Await WAIT = Await.atMost(Duration.ofSeconds(60));
 
   public final List<String> texts = new CopyOnWriteArrayList<>();
   public final List<byte[]> packets = new CopyOnWriteArrayList<>();

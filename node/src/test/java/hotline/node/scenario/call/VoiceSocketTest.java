@@ -11,6 +11,7 @@ import hotline.api.request.CallRequest;
 import hotline.api.view.CallViews.CallState;
 import hotline.node.Node;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpClient;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the WebSocket of a call, from one node's page to the other's. */
+@GateTest
 class VoiceSocketTest {
   @TempDir Path folder;
 

@@ -10,6 +10,7 @@ import hotline.api.query.CallConnection;
 import hotline.api.request.CallRequest;
 import hotline.node.Node;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * are written in hexadecimal, and their first byte holds the FIN bit, the reserved bits and the
  * opcode.
  */
+@GateTest
 class WebSocketFramingTest {
   private static final HexFormat HEX = HexFormat.of();
   private static final byte[] MASK = {0x37, (byte) 0xfa, 0x21, 0x3d};

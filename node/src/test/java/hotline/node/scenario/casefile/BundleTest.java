@@ -25,6 +25,7 @@ import hotline.node.scenario.ThreeNodes;
 import hotline.node.scenario.TwoNodes;
 import hotline.record.merkle.Merkle;
 import hotline.record.signature.PublicKey;
+import hotline.testkit.GateTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the export of an incident from real nodes as a bundle, which must verify when intact and
  * fail after any change.
  */
+@GateTest
 public class BundleTest {
   private static final byte[] TRACK_CSV =
       "time,lat,lng,height\n1,47.0,8.0,10000\n2,47.1,8.1,10000\n".getBytes(StandardCharsets.UTF_8);

@@ -49,6 +49,7 @@ import hotline.node.scenario.TwoNodes;
 import hotline.record.merkle.Merkle;
 import hotline.record.statement.Mode;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -69,6 +70,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests incidents in which the two parties disagree. Every statement must stay attributed to its
  * author, and both nodes must show the incident in the same way.
  */
+@GateTest
 class DisputeTest {
   private static final String INCIDENT_POSITION = "47.0 N 8.0 E";
   private static final byte[] TRACK_CSV = "time,lat,lng\n".getBytes(StandardCharsets.UTF_8);

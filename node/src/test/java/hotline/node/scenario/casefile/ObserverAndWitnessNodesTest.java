@@ -32,6 +32,7 @@ import hotline.node.scenario.TwoNodes;
 import hotline.node.witness.LineWitness;
 import hotline.record.note.Note;
 import hotline.record.proof.Policy;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Array;
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests observers and witnesses, which take part in a line without being parties. An observer reads
  * the record but cannot make statements. A witness stores only checkpoints and cosigns them.
  */
+@GateTest
 class ObserverAndWitnessNodesTest {
   private static final String OBSERVER_NAME = "watcher";
   private static final String WITNESS_NAME = "seal";

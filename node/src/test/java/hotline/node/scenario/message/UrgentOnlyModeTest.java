@@ -20,6 +20,7 @@ import hotline.node.scenario.TwoNodes;
 import hotline.record.note.Checkpoint;
 import hotline.record.note.NoteSigner;
 import hotline.record.tiles.LogStore;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that a node with an unusable record still sends and receives urgent messages, and that they
  * are recorded later.
  */
+@GateTest
 class UrgentOnlyModeTest {
   private static final MessageRequest.Send STOP_REQUEST = messageRequest("STOP");
   private static final Duration MAX_LOOP_PAUSE = Duration.ofMillis(100);

@@ -10,6 +10,7 @@ import hotline.node.scenario.CanaryScanner;
 import hotline.record.cbor.CborArray;
 import hotline.record.cbor.CborValue;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that {@link CanaryScanner}, which searches for leaked secrets, finds every encoding of
  * every kind of secret value, and reports no false positives.
  */
+@GateTest
 class CanaryScannerTest {
   private static final Position SECRET_POSITION = new Position(-33_481_926_357L, 151_739_284_615L);
   private static final Instant SECRET_INSTANT = Instant.parse("2026-11-23T04:17:39.482617Z");

@@ -86,7 +86,9 @@ public class ConflictsTest {
   }
 
   private static long countAnsweredRequests(LineApi api) {
-    return api.disclosures().disclosures(1_000).stream().filter(each -> each.withheld() == 0).count();
+    return api.disclosures().disclosures(1_000).stream()
+        .filter(each -> each.withheld() == 0)
+        .count();
   }
 
   private static long countConflictMessages(LineApi api) {
@@ -195,7 +197,8 @@ public class ConflictsTest {
       // the airspace around that notice. A request that overtakes the record is withheld and
       // repeated, so only the answered ones are counted.
       line.waitUntil(
-          () -> countAnsweredRequests(line.south()) == 4 && countAnsweredRequests(line.north()) == 4,
+          () ->
+              countAnsweredRequests(line.south()) == 4 && countAnsweredRequests(line.north()) == 4,
           "both nodes have their answers");
       int disclosures = line.south().disclosures().disclosures(1_000).size();
       line.stop(SOUTH);

@@ -33,6 +33,7 @@ import hotline.record.signature.Signer;
 import hotline.record.signature.SigningKey;
 import hotline.record.statement.LineId;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Tests how South handles many kinds of false answers to its requests for North's exact volumes.
  */
+@GateTest
 public class FalseAnswersTest {
   private static final int NOTICE_SPACING_MINUTES = 15;
 

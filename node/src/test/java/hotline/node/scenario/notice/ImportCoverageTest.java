@@ -18,6 +18,7 @@ import hotline.api.query.ImportApi.ImportQuery;
 import hotline.api.request.NoticeRequest.Volume;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that an imported item covers the places, heights and times of its file, or warns. */
+@GateTest
 class ImportCoverageTest {
   private static TwoNodes line;
 

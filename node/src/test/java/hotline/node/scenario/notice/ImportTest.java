@@ -14,6 +14,7 @@ import hotline.api.query.ImportApi.ImportQuery;
 import hotline.api.request.NoticeRequest.Volume;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import hotline.text.BadInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the import of airspace files on a real node. */
+@GateTest
 class ImportTest {
   static final String DEFAULT_CATEGORY_FIELD_MAPPING = "category-default=transit";
   static final String[] FIELD_MAPPING_WITH_ALL_DEFAULTS = {

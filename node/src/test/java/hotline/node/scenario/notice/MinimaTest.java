@@ -17,6 +17,7 @@ import hotline.line.terms.SeparationTerms;
 import hotline.line.terms.Terms;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.store.NodeDatabase;
+import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that the separation minima apply even between notices whose recorded extents do not
  * overlap.
  */
+@GateTest
 class MinimaTest {
   private static final String BLOCK_CENTRE = "47.0 N 8.0 E";
 

@@ -1,11 +1,11 @@
 package hotline.node.scenario.notice;
 
-import hotline.testkit.RotatingTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.node.oracle.SeparationChecker;
 import hotline.node.oracle.SeparationOracle;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import hotline.testkit.Suite;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that flights shown as free of conflict are really separated. Random flights are declared on
  * two nodes, moved and flown.
  */
+@GateTest
 class SeparationOracleTest {
   /**
    * The number of random seeds that even the shortest test suite runs. These seeds alone must
@@ -24,7 +25,6 @@ class SeparationOracleTest {
    */
   static final int MIN_SEED_COUNT = 24;
 
-  @RotatingTest
   @Test
   void shownConflictsAndProposedMovesMatchTheSeparationModel(@TempDir Path folder)
       throws IOException {

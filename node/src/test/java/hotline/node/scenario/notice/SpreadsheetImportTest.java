@@ -18,6 +18,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;
 import hotline.api.view.SpreadsheetViews;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the import and export of a day plan on real nodes. */
+@GateTest
 class SpreadsheetImportTest {
   private static final String PLAN =
       """

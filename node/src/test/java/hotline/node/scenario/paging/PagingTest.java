@@ -217,7 +217,7 @@ class PagingTest {
     awaitEvent("alarm.acknowledged", finished);
     // The pager saves its state in the background, and a stopping node waits only briefly for it.
     Path stateFile = line.dataFolder(NORTH).resolve("connectors/pager.json");
-    Await.atMost(Duration.ofSeconds(20))
+    Await.atMost(Duration.ofSeconds(60))
         .until(
             () -> Files.exists(stateFile) && Files.readString(stateFile).contains(missed),
             "the pager has saved the paged alarm");

@@ -23,6 +23,7 @@ import hotline.record.note.VerifierKey;
 import hotline.record.tiles.LogStore;
 import hotline.record.tiles.TileSource;
 import hotline.record.witness.AddCheckpointRequest;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a host that signs two different versions of the record (a fork), and presents the second
  * version to South in various ways.
  */
+@GateTest
 class ForkedRecordTest {
   @TempDir Path folder;
   private TwoNodes line;

@@ -10,11 +10,13 @@ import hotline.api.view.MessageKind;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerProblems;
 import hotline.node.scenario.ThreeNodes;
+import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@GateTest
 class SlowFollowerTest {
   @TempDir Path folder;
 

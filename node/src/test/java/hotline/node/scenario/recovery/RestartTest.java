@@ -18,6 +18,7 @@ import hotline.node.scenario.KillableHost;
 import hotline.node.scenario.TwoNodes;
 import hotline.record.statement.LineId;
 import hotline.record.tiles.LogStore;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@GateTest
 class RestartTest {
   @TempDir Path folder;
 

@@ -10,6 +10,7 @@ import hotline.api.view.MessageKind;
 import hotline.api.view.SequencerState;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a host that is restored from a backup and so lacks entries that it has already signed. Also
  * tests a host that another party falsely claims to have lost entries.
  */
+@GateTest
 class RestoredHostTest {
   @TempDir Path folder;
   private TwoNodes line;

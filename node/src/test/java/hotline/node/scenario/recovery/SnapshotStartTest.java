@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests real nodes that start from snapshots. */
+@GateTest
 class SnapshotStartTest {
   private static final int SNAPSHOT_INTERVAL_ENTRIES = 4;
   private static final String STATE_UNCONFIRMED_WARNING_CODE = "state-unconfirmed";
@@ -230,7 +231,6 @@ class SnapshotStartTest {
   }
 
   @Test
-  @GateTest
   void upgradeWithSameCacheLayoutStartsFromExistingSnapshot() throws IOException {
     try (TwoNodes line = createLineWithStoppedHost()) {
       line.stop(SOUTH);
@@ -250,7 +250,6 @@ class SnapshotStartTest {
   }
 
   @Test
-  @GateTest
   void upgradeWithDifferentCacheLayoutReplaysRecord() throws IOException {
     try (TwoNodes line = createLineWithStoppedHost()) {
       rebuildCacheWithVersion(
@@ -268,7 +267,6 @@ class SnapshotStartTest {
    * the same way and their state digests agree.
    */
   @Test
-  @GateTest
   void incorrectSnapshotFromOlderReleaseIsReplacedEvenIfPeerConfirmsIt() throws IOException {
     try (TwoNodes line = createLineWithStoppedHost()) {
       line.stop(SOUTH);

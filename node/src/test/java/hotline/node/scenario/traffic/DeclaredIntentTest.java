@@ -13,6 +13,7 @@ import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.scenario.notice.ConflictsTest;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the party's own flight and for another party's disclosed flight. The two aircraft in the feed
  * stay 2,000 ft apart, so only the declared climb can raise the alert.
  */
+@GateTest
 class DeclaredIntentTest {
   /** The degrees of latitude flown per second at 240 m/s. */
   private static final double LATITUDE_DEGREES_PER_S = 0.00216;

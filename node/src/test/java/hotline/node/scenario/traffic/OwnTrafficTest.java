@@ -26,6 +26,7 @@ import hotline.node.scenario.Canary;
 import hotline.node.scenario.CanaryScanner;
 import hotline.node.scenario.ThreeNodes;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests an aircraft of North that leaves the volumes of its notice. South learns that the flight is
  * nonconforming, but receives its position only if the terms require telemetry.
  */
+@GateTest
 class OwnTrafficTest {
   private static final String ICAO_ADDRESS = "4b9a17";
   private static final int FLIGHT_DURATION_S = 240;
