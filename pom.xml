@@ -61,7 +61,7 @@
 
     <!--
       Tests that compute run in one JVM, a class on each core, so that their code is loaded and compiled once.
-      Tests with real nodes wait for disks and processes: their modules take more JVMs than cores, a class in each.
+      Tests with real nodes wait for disks and processes: their modules take several JVMs, a class in each.
     -->
     <test.forks>1</test.forks>
     <test.parallel>true</test.parallel>
