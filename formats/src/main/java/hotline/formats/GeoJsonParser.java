@@ -43,6 +43,7 @@ final class GeoJsonParser {
   private static final Pattern WGS84_CRS_NAME_PATTERN =
       Pattern.compile("(?i)(.*[:/])?(CRS:?84H?|EPSG[:/]([\\d.]*[:/])?(4326|4979))");
   static final String ED318_PERIODS_PROPERTY_NAME = "limitedApplicability";
+  private static final int ALTITUDE_LENGTH_MAX = 64;
   private static final int PERIODS_PER_ZONE_MAX = 400;
 
   /**
@@ -357,8 +358,17 @@ final class GeoJsonParser {
   private static void collectAltitudes(JsonNode coordinates, DoubleSummaryStatistics altitudes) {
     if (coordinates.path(0).isArray()) {
       coordinates.forEach(each -> collectAltitudes(each, altitudes));
-    } else if (coordinates.path(2).asDouble(0) > 0) {
-      altitudes.accept(coordinates.path(2).asDouble(0));
+      return;
+    }
+    JsonNode altitude = coordinates.path(2);
+    // Some programs write numbers as strings. Their length is checked before they are converted,
+    // because the JSON parser limits only the length of true numbers.
+    if (altitude.isString() && altitude.asString().length() > ALTITUDE_LENGTH_MAX) {
+      throw new BadInput("import.coordinates");
+    }
+    double metres = altitude.asDouble(0);
+    if (metres > 0) {
+      altitudes.accept(metres);
     }
   }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collections;
 import java.util.Objects;
+import java.util.Set;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -22,6 +23,11 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 final class WorkbookScan {
   private static final int COMPRESSION_RATIO_MAX = 300;
   private static final long CELL_VISITS_MAX = 500_000_000;
+
+  /** The library converts a number in a time that grows with the square of its length. */
+  private static final int NUMBER_LENGTH_MAX = 400;
+
+  private static final Set<String> TEXT_CELL_TYPES = Set.of("str", "inlineStr");
 
   private long sharedStringCount;
   private long highestStringIndex = -1;
@@ -54,10 +60,14 @@ final class WorkbookScan {
     requireWithinLimit(
         scan.rows * scan.columnCountUpperBound + scan.arrayFormulas * scan.cells
             <= CELL_VISITS_MAX);
-    if (scan.highestStringIndex >= scan.sharedStringCount) {
+    requireUndamaged(scan.highestStringIndex < scan.sharedStringCount);
+    return scan;
+  }
+
+  private static void requireUndamaged(boolean condition) {
+    if (!condition) {
       throw new BadInput("spreadsheet.damaged");
     }
-    return scan;
   }
 
   private static void requireWithinLimit(boolean condition) {
@@ -77,16 +87,21 @@ final class WorkbookScan {
     XMLStreamReader xml = factory.createXMLStreamReader(in);
     String type = "";
     boolean awaitsResult = false;
+    boolean isInCell = false;
     while (xml.hasNext()) {
       int event = xml.next();
       if (event == XMLStreamConstants.END_ELEMENT && xml.getLocalName().equals("c")) {
         hasUncomputedFormula |= awaitsResult;
         awaitsResult = false;
+        isInCell = false;
       } else if (event == XMLStreamConstants.START_ELEMENT) {
         switch (xml.getLocalName()) {
           case "si" -> sharedStringCount++;
           case "row" -> rows++;
           case "c" -> {
+            // The library would read the value of a nested cell with the type of the outer one.
+            requireUndamaged(!isInCell);
+            isInCell = true;
             type = attribute(xml, "t");
             countCell(attribute(xml, "r"));
           }
@@ -96,6 +111,8 @@ final class WorkbookScan {
           }
           case "v" -> {
             String value = readValue(xml);
+            requireUndamaged(
+                !isInCell || TEXT_CELL_TYPES.contains(type) || value.length() <= NUMBER_LENGTH_MAX);
             awaitsResult &= value.isEmpty();
             if (type.equals("s") && !value.isEmpty()) {
               highestStringIndex = Math.max(highestStringIndex, Integer.parseInt(value));
