@@ -43,3 +43,22 @@ jobs:
           path: |
             */target/surefire-reports
             */target/child-java/stderr.log
+
+  demo-on-macos:
+    runs-on: macos-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: ./hotline demo --fast
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: macos-logs
+          path: app/target/*.log
