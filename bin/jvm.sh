@@ -4,7 +4,8 @@
 # In the plain C locale Java neither finds a file nor prints a word that is not ASCII.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
   C | POSIX)
-    LC_ALL=C.UTF-8
+    # Not every version of macOS has the locale C.UTF-8.
+    if [ -d /System/Library/CoreServices ]; then LC_ALL=en_US.UTF-8; else LC_ALL=C.UTF-8; fi
     export LC_ALL
     ;;
 esac
