@@ -116,7 +116,7 @@ final class NodeWiring implements Closeable {
    * @param baseUrl returns the URL of the page port, and waits until that port is open
    * @throws IOException if the folder has no line or no keys, or another node is using it
    */
-  static NodeWiring openRecordWiring(
+  static NodeWiring openWithoutRecord(
       NodeConfig config, Environment environment, EntryCounts entryCounts, Supplier<String> baseUrl)
       throws IOException {
     Files.createDirectories(config.data());

@@ -78,8 +78,8 @@ public record Replay(
         flights.stream().mapToLong(Flight::size).sum(),
         losses,
         alerts,
-        Score.entriesForPair(losses, alerts, settings.lookAheadS()),
-        Score.entriesForPair(
+        Score.ofAlerts(losses, alerts, settings.lookAheadS()),
+        Score.ofAlerts(
             losses, run.baselineAlertCollector.finishAndListAlerts(), settings.lookAheadS()),
         (run.lastInstantUs - firstUs) / HOUR_US);
   }

@@ -70,7 +70,7 @@ public record Score(
     return leadsS.isEmpty() ? 0 : leadsS.get(leadsS.size() / 2);
   }
 
-  static Score entriesForPair(List<PairLoss> losses, List<Alert> alerts, int lookAheadS) {
+  static Score ofAlerts(List<PairLoss> losses, List<Alert> alerts, int lookAheadS) {
     long aheadUs = lookAheadS * SECOND_US;
     SortedMap<String, List<PairLoss>> lossesOf = new TreeMap<>();
     losses.forEach(loss ->
