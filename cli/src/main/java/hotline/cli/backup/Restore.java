@@ -4,6 +4,7 @@ import hotline.cli.check.PublicCopy;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.keys.LineFolder;
+import hotline.node.keys.SecretFiles;
 import hotline.node.store.DataLock;
 import hotline.node.store.StoredFiles;
 import java.io.IOException;
@@ -49,6 +50,7 @@ final class Restore {
       // The integrity check comes at the end, so nothing is written until a first pass succeeds.
       encrypted.decryptTo(OutputStream.nullOutputStream(), usableSpace(data));
     }
+    SecretFiles.requirePosixPermissions(data);
     Files.createDirectories(data);
     requireEmpty(data);
     try (DataLock _ = DataLock.acquire(data)) {

@@ -13,6 +13,7 @@ import hotline.line.disclosure.PartyFile;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.keys.LineFolder;
+import hotline.node.keys.SecretFiles;
 import hotline.node.store.DataLock;
 import hotline.node.store.StoredFiles;
 import java.io.IOException;
@@ -137,6 +138,7 @@ public final class SetupCommand implements Callable<Integer> {
     if (!storedParty.equals(config.party())) {
       throw new IOException(data + " is the folder of " + storedParty + ". Give another folder.");
     }
+    SecretFiles.requirePosixPermissions(data);
     Files.createDirectories(data);
     try (DataLock _ = DataLock.acquire(data)) {
       List<HealthFinding> checks = SetupChecks.runAll(config);

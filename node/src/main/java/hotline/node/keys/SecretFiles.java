@@ -41,6 +41,7 @@ public final class SecretFiles {
    * example after a crash, it is deleted with its files first.
    */
   public static void createEmptyFolder(Path folder) throws IOException {
+    requirePosixPermissions(folder);
     if (Files.exists(folder)) {
       try (Stream<Path> leftovers = Files.list(folder)) {
         for (Path file : leftovers.toList()) {
@@ -68,6 +69,7 @@ public final class SecretFiles {
    * {@link #renameFolderAtomically}.
    */
   public static void write(Path file, String text) throws IOException {
+    requirePosixPermissions(file);
     Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNER_ONLY_PERMISSIONS));
     Files.writeString(file, text, StandardOpenOption.WRITE);
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
@@ -95,6 +97,17 @@ public final class SecretFiles {
       channel.force(true);
     }
     syncDirectory(parentDirectory(file));
+  }
+
+  /**
+   * Checks that access to a path can be restricted to its owner, which native Windows cannot do.
+   */
+  public static void requirePosixPermissions(Path path) throws IOException {
+    if (!path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      throw new IOException(
+          "Hotline protects keys with POSIX file permissions, which this system lacks, so run it"
+              + " on Linux, on macOS or in WSL 2.");
+    }
   }
 
   private static Path parentDirectory(Path file) {
@@ -129,6 +142,7 @@ public final class SecretFiles {
    * @throws IOException if other users have any permission on it
    */
   public static void requireOwnerOnly(Path file) throws IOException {
+    requirePosixPermissions(file);
     var view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
     Set<PosixFilePermission> othersPermissions =
         EnumSet.copyOf(view.readAttributes().permissions());
