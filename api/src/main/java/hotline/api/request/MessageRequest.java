@@ -41,7 +41,7 @@ public sealed interface MessageRequest extends Request {
           @InForm(as = Quantity.PAST_TIME)
           @Nullable String passed,
       @Nullable String translates,
-      boolean readsBack)
+      @Nullable Boolean readsBack)
       implements MessageRequest {
     /**
      * Creates the request for an ordinary new message. It is not a translation, a read-back, or a

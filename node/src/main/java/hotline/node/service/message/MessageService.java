@@ -169,7 +169,7 @@ public final class MessageService {
    */
   private Optional<MessageBody.Again> parseTranslationOrReadBack(
       Kind kind, MessageRequest.Send request, List<NoticeRef> noticeRefs) {
-    if (request.readsBack()) {
+    if (Boolean.TRUE.equals(request.readsBack())) {
       if (kind != Kind.QUERY || noticeRefs.size() != 1 || request.translates() != null) {
         throw new BadInput("message.refused.read-back");
       }

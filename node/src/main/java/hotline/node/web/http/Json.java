@@ -4,7 +4,9 @@ import hotline.api.RefusalCodes;
 import hotline.api.request.RequestEnumParser;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -128,6 +130,7 @@ public final class Json {
               each.getName(), RequestEnumParser.parse(each.getType(), field.asString()).toString());
         }
       }
+      requireBooleans(type, jsonObject, "");
       T value = MAPPER.treeToValue(jsonObject, type);
       validate(value, "");
       return value;
@@ -142,6 +145,24 @@ public final class Json {
               + "; see openapi.json.");
     } catch (JacksonException e) {
       throw malformedJsonException("The body is not JSON" + describeLocation(e) + ".");
+    }
+  }
+
+  /**
+   * Checks recursively that every component of the type {@code boolean} is given. Jackson would
+   * read a missing one as false, which stops or withdraws something. An optional boolean is
+   * declared as a nullable {@code Boolean} instead.
+   */
+  private static void requireBooleans(Type type, JsonNode json, String path) {
+    if (type == boolean.class && (json.isMissingNode() || json.isNull())) {
+      throw malformedJsonException("Member " + path + " is missing; give true or false.");
+    } else if (type instanceof ParameterizedType list && json.isArray()) {
+      json.forEach(each -> requireBooleans(list.getActualTypeArguments()[0], each, path + "[]"));
+    } else if (type instanceof Class<?> record && record.isRecord() && json.isObject()) {
+      String prefix = path.isEmpty() ? "" : path + ".";
+      for (RecordComponent each : record.getRecordComponents()) {
+        requireBooleans(each.getGenericType(), json.path(each.getName()), prefix + each.getName());
+      }
     }
   }
 
