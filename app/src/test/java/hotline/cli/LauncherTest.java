@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Maven and the JDK are replaced by stub scripts.
  */
 class LauncherTest {
+  private static final String UTF8_LOCALE = OS.MAC.isCurrentOs() ? "en_US.UTF-8" : "C.UTF-8";
+
   private static final String JAVA_STUB_SCRIPT =
       """
       #!/bin/sh
@@ -166,9 +169,11 @@ class LauncherTest {
   @Test
   void plainLocaleIsReplacedByAUtf8Locale() throws Exception {
     Path hotline = checkoutDirectory.resolve("hotline");
-    assertThat(runLauncher(checkoutDirectory, hotline, "demo").out()).startsWith("C.UTF-8 <");
+    assertThat(runLauncher(checkoutDirectory, hotline, "demo").out())
+        .startsWith(UTF8_LOCALE + " <");
     extraEnvironment.put("LC_ALL", "POSIX");
-    assertThat(runLauncher(checkoutDirectory, hotline, "demo").out()).startsWith("C.UTF-8 <");
+    assertThat(runLauncher(checkoutDirectory, hotline, "demo").out())
+        .startsWith(UTF8_LOCALE + " <");
     extraEnvironment.put("LC_ALL", "de_CH.UTF-8");
     assertThat(runLauncher(checkoutDirectory, hotline, "demo").out()).startsWith("de_CH.UTF-8 <");
   }

@@ -34,8 +34,9 @@ class WorkbookNumbersTest {
 
   @Test
   void longTextAndOrdinaryNumberAreAccepted() throws IOException {
-    String cells = "<c t='str'><f>B1</f><v>%s</v></c><c><v>-1.2345678901234567E-300</v></c>";
-    assertThat(scan(cells.formatted(DIGITS)).hasUncomputedFormula()).isFalse();
+    String text = "<c t='str'><f>B1</f><v>" + DIGITS + "</v></c>";
+    String number = "<c><v>-1.2345678901234567E-300</v></c>";
+    assertThat(scan(text + number).hasUncomputedFormula()).isFalse();
   }
 
   private static WorkbookScan scan(String cells) throws IOException {
