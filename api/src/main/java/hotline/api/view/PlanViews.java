@@ -31,7 +31,7 @@ public final class PlanViews {
 
     /** Returns whether the node is still working on the plan. */
     public boolean inProgress() {
-      return this != READY && this != FAILED;
+      return this == PLANNING || this == WAITING || this == APPLYING;
     }
   }
 

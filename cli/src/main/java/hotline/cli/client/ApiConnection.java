@@ -56,6 +56,7 @@ final class ApiConnection implements AutoCloseable {
   private final URI nodeUri;
   private final Optional<String> token;
   private final HttpClient http;
+  private final ResponseJson responses;
   private final BooleanSupplier isAddressTrusted;
 
   /** Whether the node has proved that it knows the token. The token is not sent until it has. */
@@ -65,7 +66,9 @@ final class ApiConnection implements AutoCloseable {
       URI nodeUri,
       Optional<String> token,
       Optional<SSLContext> tls,
-      BooleanSupplier isAddressTrusted) {
+      BooleanSupplier isAddressTrusted,
+      ResponseJson responses) {
+    this.responses = responses;
     this.isAddressTrusted = isAddressTrusted;
     this.nodeUri = nodeUri;
     this.token = token;
@@ -164,7 +167,7 @@ final class ApiConnection implements AutoCloseable {
 
   Object parseJson(byte[] body, Type type) {
     try {
-      return JSON.readValue(body, JSON.constructType(type));
+      return responses.parse(body, type);
     } catch (JacksonException e) {
       throw new RefusedException(
           RefusalCodes.NOT_A_NODE, "The server at " + nodeUri + " is not a node of this version.");

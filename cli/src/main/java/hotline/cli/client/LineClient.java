@@ -18,7 +18,7 @@ public interface LineClient extends LineApi, AutoCloseable {
    * content of {@code DATA/api.token}.
    */
   static LineClient create(URI node, Optional<String> token) {
-    return create(node, token, Optional.empty(), () -> false);
+    return create(node, token, Optional.empty(), () -> false, new ResponseJson());
   }
 
   /**
@@ -27,13 +27,15 @@ public interface LineClient extends LineApi, AutoCloseable {
    *
    * @param isAddressTrusted tests whether the address is known by other means to be the node's. It
    *     is consulted only for a node of release 0.1.0, which cannot prove that it has the token.
+   * @param responses parses the responses, and can later format them without loss
    */
   static LineClient create(
       URI node,
       Optional<String> token,
       Optional<SSLContext> tls,
-      BooleanSupplier isAddressTrusted) {
-    ApiConnection connection = new ApiConnection(node, token, tls, isAddressTrusted);
+      BooleanSupplier isAddressTrusted,
+      ResponseJson responses) {
+    ApiConnection connection = new ApiConnection(node, token, tls, isAddressTrusted, responses);
     return QueryClient.createProxy(
         LineClient.class, connection, Optional.empty(), new RequestClient(connection));
   }

@@ -6,6 +6,7 @@ import hotline.api.Reply;
 import hotline.api.request.Request;
 import hotline.cli.client.FileException;
 import hotline.cli.client.LineClient;
+import hotline.cli.client.ResponseJson;
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
 import hotline.cli.print.QuantityText;
@@ -34,8 +35,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The options that select the node with which a command communicates, and the format of its output.
@@ -49,8 +48,7 @@ public final class NodeOptions {
 
   private static final long FILE_BYTES_MAX = 1 << 20;
 
-  private static final JsonMapper JSON =
-      JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+  private final ResponseJson responses = new ResponseJson();
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -147,7 +145,7 @@ public final class NodeOptions {
     try (LineClient line = openClient()) {
       Reply reply = buildAndSubmit(line, request);
       if (jsonOutput) {
-        writer().println(JSON.writeValueAsString(reply));
+        writer().println(responses.format(reply));
       } else if (reply.done()) {
         output().printLine(reply.sentence().toString());
         printDetails.accept(output(), reply);
@@ -185,7 +183,7 @@ public final class NodeOptions {
    */
   public <T> void print(T answer, BiConsumer<Output, T> print) {
     if (jsonOutput) {
-      writer().println(JSON.writeValueAsString(answer));
+      writer().println(responses.format(answer));
       writer().flush();
     } else {
       print.accept(output(), answer);
@@ -203,7 +201,7 @@ public final class NodeOptions {
   private LineClient openClient() {
     URI address = resolveNodeAddress();
     return LineClient.create(
-        address, readToken(), apiTlsContext(address), () -> isKnownToBeTheNode(address));
+        address, readToken(), apiTlsContext(address), () -> isKnownToBeTheNode(address), responses);
   }
 
   /**

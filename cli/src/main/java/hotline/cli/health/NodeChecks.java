@@ -6,6 +6,7 @@ import hotline.api.RefusedException;
 import hotline.api.query.LineApi;
 import hotline.api.view.TermsViews;
 import hotline.api.view.Views;
+import hotline.cli.client.UnknownConstants;
 import java.util.Optional;
 
 /** The checks that read the views of a running node. */
@@ -30,6 +31,12 @@ final class NodeChecks {
     String detail =
         "Entries: %d, confirmed: %d, own statements waiting: %d."
             .formatted(record.size(), record.confirmedSize(), line.outbox().waiting());
+    if (UnknownConstants.isUnknown(record.sequencer())) {
+      return HealthFinding.warn(
+          "record",
+          "The node reports the state " + record.sequencer() + ". " + detail,
+          "Run this check with the node's own release.");
+    }
     return switch (record.sequencer()) {
       case STOPPED, WAITING ->
           HealthFinding.fail(
