@@ -9,11 +9,16 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongFunction;
 
 /**
  * Protects two own flights whose volumes are already in conflict, such as two aircraft in trail.
  * Their party separates them by its own means, which a move must not defeat. A move may therefore
  * bring their paths neither inside the minima nor, if they are inside already, any closer.
+ *
+ * <p>Paths that are inside the minima keep their horizontal and their vertical spacing separately,
+ * so that one is never given up for the other. For example, two aircraft whose altimeters report
+ * 975 ft between them may come to one level only if they are the full horizontal minimum apart.
  *
  * <p>Legs are treated as straight lines in space, which is accurate to a few metres for legs of up
  * to 100 km.
@@ -24,6 +29,18 @@ final class PathSpacing {
    * sufficient spacing count as a violation.
    */
   private static final double ROUNDING_TOLERANCE_FACTOR = 1 - 1e-6;
+
+  /** How far below the vertical minimum two aircraft one level apart may appear to be. */
+  private static final long ALTIMETER_JITTER_FEET = 100;
+
+  /** A spacing that the paths violate if they are closer than both distances at one instant. */
+  private record Spacing(double metres, double feet) {
+    boolean isViolatedVertically(double minFeet, double maxFeet, long heightChangeFeet) {
+      double requiredFeet = ROUNDING_TOLERANCE_FACTOR * feet;
+      return minFeet + heightChangeFeet < requiredFeet
+          && maxFeet + heightChangeFeet > -requiredFeet;
+    }
+  }
 
   /**
    * A part of a path with constant velocity. Its coordinates are Earth-centred x, y and z in
@@ -76,16 +93,42 @@ final class PathSpacing {
   private final List<Leg> secondFlightLegs;
   private final Minima minima;
 
-  /** The fraction of the separation minima that the paths must maintain, from 0 to 1. */
-  private final double requiredFractionOfMinima;
+  /** The spacings that the paths have now, and must keep. */
+  private final List<Spacing> requiredSpacings = new ArrayList<>();
 
   PathSpacing(List<FlightVolume> first, List<FlightVolume> second, Minima minima) {
     this.firstFlightLegs = toSortedLegs(first);
     this.secondFlightLegs = toSortedLegs(second);
     this.minima = minima;
-    requiredFractionOfMinima =
-        ROUNDING_TOLERANCE_FACTOR
-            * currentFractionOfMinima(extractPaths(first), extractPaths(second), minima);
+    double current = currentFractionOfMinima(extractPaths(first), extractPaths(second), minima);
+    double fraction = ROUNDING_TOLERANCE_FACTOR * current;
+    double minimumM = minima.horizontalMm() / 1000.0;
+    requiredSpacings.add(
+        new Spacing(fraction * minimumM, Math.ceil(fraction * minima.verticalFeet())));
+    if (current < 1) {
+      double fullM = ROUNDING_TOLERANCE_FACTOR * minimumM;
+      long levelFeet = Math.max(1, minima.verticalFeet() - ALTIMETER_JITTER_FEET);
+      requireLargestSpacingKept(minima.verticalFeet(), feet -> new Spacing(fullM, (double) feet));
+      requireLargestSpacingKept(
+          (long) fullM, metres -> new Spacing((double) metres, (double) levelFeet));
+    }
+  }
+
+  /** Requires the largest of the spacings numbered 1 to {@code max} that the paths have now. */
+  private void requireLargestSpacingKept(long max, LongFunction<Spacing> spacings) {
+    long kept = 0;
+    long violated = max + 1;
+    while (violated - kept > 1) {
+      long middle = (kept + violated) / 2;
+      if (isViolated(spacings.apply(middle), Displacement.NONE)) {
+        violated = middle;
+      } else {
+        kept = middle;
+      }
+    }
+    if (kept > 0) {
+      requiredSpacings.add(spacings.apply(kept));
+    }
   }
 
   /** Returns whether both flights have a path in every volume. */
@@ -133,40 +176,45 @@ final class PathSpacing {
 
   /** Returns whether moving the first flight relative to the second brings them too close. */
   boolean isViolatedBy(Displacement relative) {
+    return requiredSpacings.stream().anyMatch(spacing -> isViolated(spacing, relative));
+  }
+
+  private boolean isViolated(Spacing spacing, Displacement relative) {
     boolean[] violated = {false};
     forEachNearPass(
+        spacing.metres(),
         relative.us(),
-        (least, greatest) -> violated[0] |= isTooClose(least, greatest, relative.feet()));
+        (least, greatest) ->
+            violated[0] |= spacing.isViolatedVertically(least, greatest, relative.feet()));
     return violated[0];
   }
 
   /** Returns the cells of the relative moves for which {@link #isViolatedBy} is true. */
   BitSet violatingCells(MoveGrid relative) {
     BitSet cells = new BitSet();
+    requiredSpacings.forEach(spacing -> addViolatingCells(spacing, relative, cells));
+    return cells;
+  }
+
+  private void addViolatingCells(Spacing spacing, MoveGrid relative, BitSet cells) {
     for (int time = relative.timeSteps().first(); time <= relative.timeSteps().last(); time++) {
       int column = time;
       forEachNearPass(
+          spacing.metres(),
           time * relative.stepUs(),
           (least, greatest) -> {
             for (int level = relative.levelSteps().first();
                 level <= relative.levelSteps().last();
                 level++) {
-              if (isTooClose(least, greatest, level * relative.stepFeet())) {
+              if (spacing.isViolatedVertically(least, greatest, level * relative.stepFeet())) {
                 cells.set(relative.cellAt(level, column));
               }
             }
           });
     }
-    return cells;
   }
 
-  private boolean isTooClose(double minFeet, double maxFeet, long heightChangeFeet) {
-    double requiredFeet =
-        ROUNDING_TOLERANCE_FACTOR * Math.ceil(requiredFractionOfMinima * minima.verticalFeet());
-    return minFeet + heightChangeFeet < requiredFeet && maxFeet + heightChangeFeet > -requiredFeet;
-  }
-
-  private void forEachNearPass(long delayUs, NearPassConsumer receiver) {
+  private void forEachNearPass(double requiredM, long delayUs, NearPassConsumer receiver) {
     int from = 0;
     for (Leg a : firstFlightLegs) {
       while (from < secondFlightLegs.size()
@@ -176,7 +224,7 @@ final class PathSpacing {
       for (int i = from;
           i < secondFlightLegs.size() && secondFlightLegs.get(i).startUs <= a.endUs + delayUs;
           i++) {
-        reportNearPass(a, secondFlightLegs.get(i), delayUs, receiver);
+        reportNearPass(a, secondFlightLegs.get(i), requiredM, delayUs, receiver);
       }
     }
   }
@@ -185,7 +233,7 @@ final class PathSpacing {
    * Finds the time during which two legs are horizontally too close, by solving |r + v t| &lt; the
    * required distance, and passes their height differences during that time to the receiver.
    */
-  private void reportNearPass(Leg a, Leg b, long delayUs, NearPassConsumer receiver) {
+  private void reportNearPass(Leg a, Leg b, double requiredM, long delayUs, NearPassConsumer receiver) {
     long startUs = Math.max(a.startUs + delayUs, b.startUs);
     double rr = 0;
     double rv = 0;
@@ -197,7 +245,6 @@ final class PathSpacing {
       rv += r * v;
       vv += v * v;
     }
-    double requiredM = requiredFractionOfMinima * minima.horizontalMm() / 1000;
     double excess = rr - requiredM * requiredM;
     double discriminant = rv * rv - vv * excess;
     if (vv == 0 ? excess >= 0 : discriminant <= 0) {

@@ -16,6 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import hotline.airspace.Minima;
 import java.util.stream.Stream;
 
 /**
@@ -88,10 +91,40 @@ final class BruteForceOracle {
     List<FlightVolume> first = movedVolumes(new FlightWithMove(a.flight(), Displacement.NONE));
     List<FlightVolume> second = movedVolumes(new FlightWithMove(b.flight(), Displacement.NONE));
     if (Stream.concat(first.stream(), second.stream()).allMatch(each -> each.path() != null)) {
-      return minFractionOfMinima(movedVolumes(a), movedVolumes(b))
-          < minFractionOfMinima(first, second) - 1e-5;
+      Minima minima = problem.minima();
+      long margin = minima.datumMarginFeet();
+      List<FlightVolume> movedFirst = movedVolumes(a);
+      List<FlightVolume> movedSecond = movedVolumes(b);
+      Predicate<Minima> before = spacing -> areInside(spacing, first, second);
+      Predicate<Minima> after = spacing -> areInside(spacing, movedFirst, movedSecond);
+      return minFractionOfMinima(movedFirst, movedSecond) < minFractionOfMinima(first, second) - 1e-5
+          || losesSpacing(
+              1_000, feet -> new Minima(minima.horizontalMm(), feet, margin), before, after)
+          || losesSpacing(9_259, metres -> new Minima(1_000 * metres, 900, margin), before, after);
     }
     return true;
+  }
+
+  /** Returns whether the largest of the numbered spacings that is kept before is lost after. */
+  private static boolean losesSpacing(
+      long max, LongFunction<Minima> spacings, Predicate<Minima> before, Predicate<Minima> after) {
+    long kept = 0;
+    for (long step = Long.highestOneBit(max); step > 0; step /= 2) {
+      if (kept + step <= max && !before.test(spacings.apply(kept + step))) {
+        kept += step;
+      }
+    }
+    return kept > 0 && after.test(spacings.apply(kept));
+  }
+
+  private static boolean areInside(
+      Minima spacing, List<FlightVolume> first, List<FlightVolume> second) {
+    return first.stream()
+        .anyMatch(one ->
+            second.stream()
+                .anyMatch(other ->
+                    FlightPath.insideMinima(
+                        requireNonNull(one.path()), requireNonNull(other.path()), spacing)));
   }
 
   /**
