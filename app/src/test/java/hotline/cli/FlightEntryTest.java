@@ -275,10 +275,10 @@ class FlightEntryTest {
         southApi.flightChecks().checkFlight(NoticeRequest.Declare.of("transit", null, route));
     assertThat(check.free()).isFalse();
 
-    // The corridor begins 30 s before the departure, so 3 minutes are not enough.
+    // The corridor begins 30 s before the departure, and the move leaves a gap of a minute.
     var alternative = Objects.requireNonNull(check.alternative());
     assertThat(alternative.verticalFeet()).isZero();
-    assertThat(alternative.start()).isEqualTo(noon.plusSeconds(240));
+    assertThat(alternative.start()).isEqualTo(noon.plusSeconds(300));
     FlightCheck again = southApi.flightChecks().checkFlight(alternative.notice());
     assertThat(again.free()).isTrue();
     assertThat(again.preview().conflicts()).isEmpty();

@@ -4,7 +4,7 @@ package hotline.planner;
  * Restrictions that only the caller knows, such as zones and the airspace covered by its enquiries.
  *
  * <p>The planner asks only about moves that it is about to choose or has to explain, and at most
- * once for each move in one call, so an implementation may be moderately expensive. It is never
+ * once for each move in one search, so an implementation may be moderately expensive. It is never
  * asked about {@link Displacement#NONE}.
  *
  * @param <K> the type that identifies a flight

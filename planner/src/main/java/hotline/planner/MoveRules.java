@@ -5,15 +5,36 @@ import hotline.airspace.HeightBand;
 import hotline.airspace.TimeInterval;
 import java.util.Optional;
 
-/** The rules and the cost of one own flight's moves, without regard to other flights. */
-record MoveRules(OwnFlight<?> flight, FlightGeometry geometry, MoveLimits limits, long nowUs) {
+/**
+ * The rules and the cost of one own flight's moves, without regard to other flights.
+ *
+ * @param cruisingLevel the flight's level, if it must end at a cruising level
+ */
+record MoveRules(
+    OwnFlight<?> flight,
+    FlightGeometry geometry,
+    MoveLimits limits,
+    long nowUs,
+    Optional<CruisingLevel> cruisingLevel) {
   static final int MOVE_COST_MAX = 999;
 
   private static final int BASE_MOVE_COST = 10;
   private static final int HALF_LEVEL_EXTRA_COST = 5;
+  private static final int OPPOSED_LEVEL_EXTRA_COST = 6;
   private static final long FEET_PER_COST_POINT = 250;
   private static final long US_PER_COST_POINT = 60_000_000;
   private static final long LEVEL_SPACING_FEET = 1_000;
+
+  MoveRules(OwnFlight<?> flight, FlightGeometry geometry, MoveLimits limits, long nowUs) {
+    this(
+        flight,
+        geometry,
+        limits,
+        nowUs,
+        flight.constraints().usableMovesOnly()
+            ? CruisingLevel.of(flight.volumes(), limits.stepFeet())
+            : Optional.empty());
+  }
 
   /** Returns the first rule that a move breaks, in the order of {@link Obstacle}. */
   Optional<Obstacle> findObstacle(Displacement move) {
@@ -46,11 +67,15 @@ record MoveRules(OwnFlight<?> flight, FlightGeometry geometry, MoveLimits limits
     }
     boolean halfLevel =
         move.feet() != 0 && (flight.offset().feet() + move.feet()) % LEVEL_SPACING_FEET != 0;
+    boolean opposedLevel =
+        move.feet() != 0
+            && cruisingLevel.filter(level -> level.isOpposedAfter(move.feet())).isPresent();
     long points =
         BASE_MOVE_COST
             + Math.ceilDiv(Math.abs(move.feet()), FEET_PER_COST_POINT)
             + Math.ceilDiv(Math.abs(move.us()), US_PER_COST_POINT)
-            + (halfLevel ? HALF_LEVEL_EXTRA_COST : 0);
+            + (halfLevel ? HALF_LEVEL_EXTRA_COST : 0)
+            + (opposedLevel ? OPPOSED_LEVEL_EXTRA_COST : 0);
     return (int) Math.min(points, MOVE_COST_MAX);
   }
 
@@ -59,7 +84,10 @@ record MoveRules(OwnFlight<?> flight, FlightGeometry geometry, MoveLimits limits
   }
 
   private boolean isValidLevel(Displacement move) {
-    if (!isTotalOffsetWithinLimit(flight.offset().feet(), move.feet(), limits.limitFeet())) {
+    if (!isTotalOffsetWithinLimit(flight.offset().feet(), move.feet(), limits.limitFeet())
+        || move.feet() > flight.constraints().climbMaxFeet()
+        || move.feet() < -flight.constraints().descentMaxFeet()
+        || cruisingLevel.filter(level -> !level.existsAfter(move.feet())).isPresent()) {
       return false;
     }
     for (FlightVolume each : flight.volumes()) {

@@ -6,6 +6,7 @@ import hotline.airspace.Minima;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,8 @@ final class MoveValidator {
       PlanningProblem<K> problem, Map<K, Displacement> moves) {
     moves.keySet().forEach(problem::indexOfOwnFlight);
     List<Rejection<K>> rejections = new ArrayList<>();
+    MoveClearance<K> clearance = new MoveClearance<>(problem);
+    Map<K, Displacement> permittedMoves = new HashMap<>();
     List<MovedFlight<K>> all = new ArrayList<>();
     for (OwnFlight<K> flight : problem.own()) {
       FlightGeometry before = FlightGeometry.of(flight.volumes(), problem.minima());
@@ -37,11 +40,16 @@ final class MoveValidator {
         Optional<Obstacle> obstacle =
             new MoveRules(flight, before, problem.limits(), problem.nowUs())
                 .findObstacle(move)
-                .or(() -> SearchSpace.findRestriction(problem, flight.id(), move));
+                .or(() -> SearchSpace.findRestriction(problem, flight.id(), move))
+                .or(() ->
+                    clearance.leavesNoGap(flight, move)
+                        ? Optional.of(Obstacle.LIMITS)
+                        : Optional.empty());
         if (obstacle.isPresent()) {
           rejections.add(new Rejection<>(flight.id(), obstacle.get(), null));
         } else {
           appliedMove = move;
+          permittedMoves.put(flight.id(), move);
           after = FlightGeometry.of(applyMove(flight.volumes(), move), problem.minima());
         }
       }
@@ -67,7 +75,8 @@ final class MoveValidator {
         }
       }
     }
-    return List.copyOf(rejections);
+    rejections.addAll(clearance.findBlockedLevelChanges(permittedMoves));
+    return rejections.stream().distinct().toList();
   }
 
   /** Returns whether the moves create a conflict, or may worsen one between own flights. */
@@ -89,7 +98,7 @@ final class MoveValidator {
         || new PathSpacing(flight.volumes(), other.volumes(), minima).isViolatedBy(relative);
   }
 
-  private static List<FlightVolume> applyMove(List<FlightVolume> volumes, Displacement move) {
+  static List<FlightVolume> applyMove(List<FlightVolume> volumes, Displacement move) {
     return volumes.stream().map(each -> applyMove(each, move)).toList();
   }
 

@@ -2,7 +2,7 @@ package hotline.planner;
 
 /** The reason why a conflict remains, or why a chosen move is rejected. */
 public enum Obstacle {
-  /** No move within the limits and the valid heights separates the two flights. */
+  /** No move within the limits and the {@link MoveConstraints} separates the two flights. */
   LIMITS,
   /** The flight would have to change a level or time that the officer has locked. */
   LOCKED,

@@ -16,7 +16,8 @@ public record OwnFlight<K>(
     List<FlightVolume> volumes,
     Displacement offset,
     boolean levelLocked,
-    boolean timeLocked) {
+    boolean timeLocked,
+    MoveConstraints constraints) {
   /** Copies the volumes, and rejects a flight without any. */
   public OwnFlight {
     volumes = List.copyOf(volumes);
@@ -25,8 +26,23 @@ public record OwnFlight<K>(
     }
   }
 
+  /** Creates a flight without {@link MoveConstraints}. */
+  public OwnFlight(
+      K id,
+      List<FlightVolume> volumes,
+      Displacement offset,
+      boolean levelLocked,
+      boolean timeLocked) {
+    this(id, volumes, offset, levelLocked, timeLocked, MoveConstraints.NONE);
+  }
+
   /** Creates a flight that has not been moved and has no lock. */
   public OwnFlight(K id, List<FlightVolume> volumes) {
     this(id, volumes, Displacement.NONE, false, false);
+  }
+
+  /** Returns this flight with its level locked. */
+  OwnFlight<K> withLevelLocked() {
+    return new OwnFlight<>(id, volumes, offset, true, timeLocked, constraints);
   }
 }

@@ -233,7 +233,8 @@ final class PathSpacing {
    * Finds the time during which two legs are horizontally too close, by solving |r + v t| &lt; the
    * required distance, and passes their height differences during that time to the receiver.
    */
-  private void reportNearPass(Leg a, Leg b, double requiredM, long delayUs, NearPassConsumer receiver) {
+  private void reportNearPass(
+      Leg a, Leg b, double requiredM, long delayUs, NearPassConsumer receiver) {
     long startUs = Math.max(a.startUs + delayUs, b.startUs);
     double rr = 0;
     double rv = 0;

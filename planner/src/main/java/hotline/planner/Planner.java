@@ -2,6 +2,8 @@ package hotline.planner;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Plans the moves of one party's flights against the known volumes of the other parties.
@@ -9,7 +11,7 @@ import java.util.Map;
  * <p>The planner first minimises the number of remaining conflicts, and then the total cost of the
  * moves. No move creates a conflict between two flights that have none now. Two own flights that
  * are already in conflict are left to their party, but no move makes their aircraft lose a
- * separation that they have.
+ * separation that they have. An airborne flight changes its level only if the way there is clear.
  *
  * <p>This class is thread-safe.
  */
@@ -18,6 +20,33 @@ public final class Planner {
 
   /** Plans all own flights together. A flight without a conflict may move to make room. */
   public static <K> Resolution<K> resolve(PlanningProblem<K> problem) {
+    Resolution<K> resolution = search(problem);
+    // The search checks a change of level against the other flights as they are now. If another
+    // move of the plan gets in its way, the airborne flight keeps its level, and the search is
+    // repeated. Each repetition locks at least one more flight.
+    Set<K> blocked =
+        new MoveClearance<>(problem)
+            .findBlockedLevelChanges(resolution.displacements()).stream()
+                .map(Rejection::flight)
+                .collect(Collectors.toSet());
+    if (blocked.isEmpty()) {
+      return resolution;
+    }
+    List<OwnFlight<K>> own =
+        problem.own().stream()
+            .map(flight -> blocked.contains(flight.id()) ? flight.withLevelLocked() : flight)
+            .toList();
+    return resolve(
+        new PlanningProblem<>(
+            own,
+            problem.others(),
+            problem.minima(),
+            problem.limits(),
+            problem.nowUs(),
+            problem.restrictions()));
+  }
+
+  private static <K> Resolution<K> search(PlanningProblem<K> problem) {
     SearchSpace<K> space = new SearchSpace<>(problem);
     EjectionChainSearch search = new EjectionChainSearch(space);
     search.optimiseAll();

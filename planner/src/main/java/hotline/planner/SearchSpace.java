@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SearchSpace<K> {
   private final PlanningProblem<K> problem;
+  private final MoveClearance<K> clearance;
   private final List<MoveRules> rulesByFlight = new ArrayList<>();
   private final List<MoveGrid> gridByFlight = new ArrayList<>();
   private final List<KnownFlight> otherPartyFlights = new ArrayList<>();
@@ -24,6 +25,7 @@ final class SearchSpace<K> {
 
   SearchSpace(PlanningProblem<K> problem) {
     this.problem = problem;
+    clearance = new MoveClearance<>(problem);
     for (OwnFlight<K> flight : problem.own()) {
       FlightGeometry geometry = FlightGeometry.of(flight.volumes(), problem.minima());
       rulesByFlight.add(new MoveRules(flight, geometry, problem.limits(), problem.nowUs()));
@@ -64,13 +66,15 @@ final class SearchSpace<K> {
           encounters.add(new PotentialConflict(other.index(), table));
         }
       }
-      K id = problem.own().get(flight).id();
+      OwnFlight<K> own = problem.own().get(flight);
       cachedOptions =
           new FlightOptions(
               rulesByFlight.get(flight),
               gridOf(flight),
               encounters,
-              move -> findRestriction(problem, id, move));
+              move ->
+                  findRestriction(problem, own.id(), move)
+                      .or(() -> clearance.findObstacle(own, move)));
       optionsByFlight[flight] = cachedOptions;
     }
     return cachedOptions;

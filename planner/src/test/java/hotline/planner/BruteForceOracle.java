@@ -6,6 +6,7 @@ import hotline.airspace.ClosestApproach;
 import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
 import hotline.airspace.HeightBand;
+import hotline.airspace.Minima;
 import hotline.airspace.ProtectedVolume;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
-import hotline.airspace.Minima;
 import java.util.stream.Stream;
 
 /**
@@ -97,7 +97,8 @@ final class BruteForceOracle {
       List<FlightVolume> movedSecond = movedVolumes(b);
       Predicate<Minima> before = spacing -> areInside(spacing, first, second);
       Predicate<Minima> after = spacing -> areInside(spacing, movedFirst, movedSecond);
-      return minFractionOfMinima(movedFirst, movedSecond) < minFractionOfMinima(first, second) - 1e-5
+      return minFractionOfMinima(movedFirst, movedSecond)
+              < minFractionOfMinima(first, second) - 1e-5
           || losesSpacing(
               1_000, feet -> new Minima(minima.horizontalMm(), feet, margin), before, after)
           || losesSpacing(9_259, metres -> new Minima(1_000 * metres, 900, margin), before, after);

@@ -14,6 +14,8 @@ import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that aircraft can fly the planner's moves. Times are minutes from now. */
@@ -83,5 +85,114 @@ class FlyableMovesTest {
     assertThat(Planner.check(problem, Map.of("behind", closer)))
         .containsExactly(new Rejection<>("behind", Obstacle.OWN_FLIGHTS, "ahead"));
     assertThat(Planner.check(problem, Map.of("behind", new Displacement(500, 0)))).isEmpty();
+  }
+
+  private static OwnFlight<String> proposable(
+      String id, List<FlightVolume> volumes, boolean airborne) {
+    long any = MoveConstraints.UNLIMITED_FEET;
+    OptionalLong airborneAtUs = airborne ? OptionalLong.of(NOW_US) : OptionalLong.empty();
+    return new OwnFlight<>(
+        id,
+        volumes,
+        Displacement.NONE,
+        false,
+        airborne,
+        new MoveConstraints(any, any, true, airborneAtUs));
+  }
+
+  private static Map<String, Displacement> plan(
+      List<OwnFlight<String>> own, List<OtherFlight<String>> others) {
+    var problem = problem(own, others);
+    Map<String, Displacement> moves = Planner.resolve(problem).displacements();
+    assertThat(Planner.check(problem, moves)).isEmpty();
+    return moves;
+  }
+
+  @Test
+  void airborneFlightIsNotMovedThroughAnotherAircraft() {
+    var own = List.of(proposable("a", cruise(CENTRE, EAST, 30_000, -1), true));
+    var ahead = new OtherFlight<>("ahead", block(29_900, 30_100, 7, 9));
+    var above = new OtherFlight<>("above", cruise(CENTRE, EAST, 31_000, -1));
+    var below = new OtherFlight<>("below", cruise(CENTRE, EAST, 29_000, -1));
+    assertThat(plan(own, List.of(ahead, above, below))).isEmpty();
+    assertThat(plan(own, List.of(ahead, above)))
+        .isEqualTo(Map.of("a", new Displacement(-2_000, 0)));
+    assertThat(Planner.check(problem(own, List.of(above)), Map.of("a", new Displacement(2_000, 0))))
+        .containsExactly(new Rejection<>("a", Obstacle.OTHER_FLIGHTS, "above"));
+  }
+
+  @Test
+  void moveDoesNotResolveAConflictThatBeginsBeforeTheAircraftCanArrive() {
+    var own = List.of(proposable("a", cruise(CENTRE, EAST, 30_000, -1), true));
+    // A change of 2,000 ft takes one minute to react and four to fly.
+    assertThat(plan(own, List.of(new OtherFlight<>("x", block(29_900, 30_100, 4, 9))))).isEmpty();
+    assertThat(plan(own, List.of(new OtherFlight<>("x", block(29_900, 30_100, 5, 9))))).hasSize(1);
+  }
+
+  @Test
+  void ownFlightIsNotMovedIntoTheLevelThatAnAirborneFlightIsLeaving() {
+    long any = MoveConstraints.UNLIMITED_FEET;
+    var waiting =
+        new OwnFlight<>(
+            "b",
+            block(28_900, 29_000, 1, 3),
+            Displacement.NONE,
+            false,
+            true,
+            new MoveConstraints(0, 1_000, true, OptionalLong.empty()));
+    var airborne =
+        new OwnFlight<>(
+            "a",
+            block(30_000, 30_100, -1, 30),
+            Displacement.NONE,
+            false,
+            true,
+            new MoveConstraints(0, any, true, OptionalLong.of(NOW_US)));
+    var others =
+        List.of(
+            new OtherFlight<>("x", block(29_500, 30_000, 20, 30)),
+            new OtherFlight<>("y", block(28_000, 28_900, 1, 3)));
+    Displacement up = new Displacement(1_000, 0);
+    assertThat(Planner.check(problem(List.of(airborne, waiting), others), Map.of("a", up, "b", up)))
+        .containsExactly(new Rejection<>("a", Obstacle.OWN_FLIGHTS, "b"));
+    assertThat(plan(List.of(airborne, waiting), others)).hasSizeLessThan(2);
+  }
+
+  private static long levelAfterMove(int track, long feet) {
+    var moves =
+        plan(
+            List.of(proposable("a", cruise(CENTRE, track, feet, 60), false)),
+            List.of(new OtherFlight<>("x", block(feet - 1, feet, 0, 200))));
+    return feet + moves.getOrDefault("a", Displacement.NONE).feet();
+  }
+
+  @Test
+  void levelFlightEndsAtACruisingLevelForItsDirection() {
+    assertThat(levelAfterMove(EAST, 35_000)).isEqualTo(37_000);
+    assertThat(levelAfterMove(EAST, 34_975)).isEqualTo(36_975);
+    assertThat(levelAfterMove(270, 35_000)).isEqualTo(36_000);
+    assertThat(levelAfterMove(EAST, 43_000)).isEqualTo(45_000);
+    assertThat(levelAfterMove(270, 41_000)).isEqualTo(43_000);
+    assertThat(levelAfterMove(EAST, 5_500)).isEqualTo(7_500);
+  }
+
+  @Test
+  void levelThatDoesNotExistIsRejected() {
+    var problem =
+        problem(List.of(proposable("a", cruise(CENTRE, EAST, 41_000, 60), false)), List.of());
+    assertThat(
+            LongStream.of(-1_500, -1_000, -500, 500, 1_000, 1_500, 2_000)
+                .filter(feet ->
+                    Planner.check(problem, Map.of("a", new Displacement(feet, 0))).isEmpty()))
+        .containsExactly(-1_000L, 2_000L);
+  }
+
+  @Test
+  void moveInTimeLeavesAGapBetweenBlocks() {
+    var own = List.of(proposable("a", block(10_000, 20_000, 60, 120), false));
+    assertThat(plan(own, List.of(new OtherFlight<>("x", block(10_000, 20_000, 0, 65)))))
+        .isEqualTo(Map.of("a", new Displacement(0, 6 * MINUTE_US)));
+    assertThat(plan(own, List.of(new OtherFlight<>("x", block(10_000, 20_000, 115, 200)))))
+        .isEqualTo(Map.of("a", new Displacement(0, -6 * MINUTE_US)));
   }
 }

@@ -70,6 +70,12 @@ public final class TypedHeight {
     return limit.reference() == VerticalLimit.Reference.GROUND && limit.heightMm().signum() > 0;
   }
 
+  /** Returns whether the text denotes the ground, or an altitude at or below sea level. */
+  public static boolean isSurface(String text) {
+    VerticalLimit limit = VerticalLimit.read(text);
+    return (limit.isSurface() || limit.needsMargin()) && limit.heightMm().signum() <= 0;
+  }
+
   /**
    * Converts a height above ground to one above sea level, given the elevation {@code groundMm}.
    */

@@ -1,5 +1,7 @@
 package hotline.bench.planning;
 
+import java.util.OptionalLong;
+import hotline.planner.MoveConstraints;
 import hotline.line.terms.Planning;
 import hotline.line.terms.TermsDefaults;
 import hotline.planner.Displacement;
@@ -49,6 +51,12 @@ public final class PlannerRounds {
   private static final Instant RECORDING_DAY = Instant.parse("2018-08-01T00:00:00Z");
   private static final Pattern CASE_PATTERN =
       Pattern.compile("(\\d\\d?)\\+(\\d\\d?)(?:x(\\d\\d?))?");
+
+  /** The constraints that a node gives to flights far above the terrain that have not started. */
+  private static final MoveConstraints CONSTRAINTS =
+      new MoveConstraints(
+          MoveConstraints.UNLIMITED_FEET, MoveConstraints.UNLIMITED_FEET, true, OptionalLong.empty());
+
   private static final int PLANS_PER_PARTY = 3;
   private static final String ROW_FORMAT = "%-9s %7s %9s  %-8s %5s %7s %10s %5s %7s %8s %7s  %s%n";
 
@@ -139,7 +147,7 @@ public final class PlannerRounds {
     return new PlanningProblem<>(
         own.stream()
             .map(each ->
-                new OwnFlight<>(each.id(), each.toPlannerVolumes(), each.offset(), false, false))
+                new OwnFlight<>(each.id(), each.toPlannerVolumes(), each.offset(), false, false, CONSTRAINTS))
             .toList(),
         others.stream().map(each -> new OtherFlight<>(each.id(), each.toPlannerVolumes())).toList(),
         TermsDefaults.SEPARATION.minima(),

@@ -26,6 +26,7 @@ public final class MoveRestrictionStore {
   /** Whether a flight's level and its time are each locked against being changed by a move. */
   public record FlightLocks(boolean level, boolean time) {
     public static final FlightLocks NONE = new FlightLocks(false, false);
+    public static final FlightLocks BOTH = new FlightLocks(true, true);
   }
 
   private final NodeDatabase database;

@@ -55,6 +55,7 @@ public final class PrivateStore implements Closeable {
           AnsweredExtents.CREATE_TABLE_SQL,
           AircraftIdentifierStore.CREATE_TABLE_SQL,
           MoveRestrictionStore.CREATE_TABLE_SQL,
+          EnteredFlightStore.CREATE_TABLE_SQL,
           HandoverNoteStore.CREATE_TABLE_SQL,
           ImportedRowStore.CREATE_TABLE_SQL,
           ConflictJournal.CREATE_TABLE_SQL,
@@ -79,6 +80,7 @@ public final class PrivateStore implements Closeable {
   private final AircraftIdentifierStore aircraftIdentifiers;
   private final AnsweredExtents answeredExtents;
   private final MoveRestrictionStore moveRestrictions;
+  private final EnteredFlightStore enteredFlights;
   private final HandoverNoteStore handoverNotes;
 
   private PrivateStore(NodeDatabase database) throws IOException {
@@ -86,6 +88,7 @@ public final class PrivateStore implements Closeable {
     aircraftIdentifiers = new AircraftIdentifierStore(database);
     answeredExtents = new AnsweredExtents(database);
     moveRestrictions = new MoveRestrictionStore(database);
+    enteredFlights = new EnteredFlightStore(database);
     handoverNotes = new HandoverNoteStore(database);
     record Label(EntityId entity, String text) {}
     for (Label each :
@@ -146,6 +149,11 @@ public final class PrivateStore implements Closeable {
    */
   public MoveRestrictionStore moveRestrictions() {
     return moveRestrictions;
+  }
+
+  /** Returns this party's flights as they were entered. */
+  public EnteredFlightStore enteredFlights() {
+    return enteredFlights;
   }
 
   public HandoverNoteStore handoverNotes() {

@@ -198,7 +198,8 @@ public final class RequestService implements Closeable {
             context,
             () -> services.notices.notices(false),
             new SpreadsheetFlights(
-                context, detailExchange.store(), services.notices, planning, services.conflicts));
+                context, detailExchange.store(), services.notices, planning, services.conflicts),
+            detailExchange.store().enteredFlights());
     casework =
         new CaseworkService(
             context,

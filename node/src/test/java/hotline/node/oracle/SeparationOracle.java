@@ -100,9 +100,18 @@ public final class SeparationOracle {
     TwoNodeDriver.PARTY_NAMES.forEach(
         party -> noticeIdByFlightLabel.putAll(driver.noticeIdsByLabel(party)));
     noticeIdByFlightLabel.forEach((label, noticeId) -> flightLabelByNoticeId.put(noticeId, label));
+    TwoNodeDriver.PARTY_NAMES.forEach(this::unlockReservations);
     ConflictSnapshot declared = takeSnapshot();
     checker.checkReportedConflicts("as declared", declared);
     return declared;
+  }
+
+  /** Permits moves of the flights that were imported from NOTAM and OpenAir files. */
+  private void unlockReservations(String party) {
+    for (var lock : driver.api(party).planner().locks()) {
+      Request unlock = new PlanRequest.Lock(lock.entity(), false, false);
+      TwoNodeDriver.requireSuccessfulReply(driver.api(party).submit(unlock), unlock);
+    }
   }
 
   /**

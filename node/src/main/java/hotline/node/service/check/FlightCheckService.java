@@ -49,7 +49,7 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
     if (sequencer == SequencerState.WAITING || sequencer == SequencerState.STOPPED) {
       throw incompleteCheckException(Sentence.of("notice.check.not-recording"));
     }
-    FlightAdvisor.Advice advice = findConflictsAndAlternative(flight, request.entity() != null);
+    FlightAdvisor.Advice advice = findConflictsAndAlternative(flight, request);
     Map<Notice, Conflict> conflicts =
         advice.conflicts().stream()
             .collect(
@@ -83,10 +83,10 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
   }
 
   private FlightAdvisor.Advice findConflictsAndAlternative(
-      DraftedFlight flight, boolean amendsExistingNotice) {
+      DraftedFlight flight, NoticeRequest.Declare request) {
     try {
       return advisor.checkDraft(
-          amendsExistingNotice ? flight.notice().entity() : null, flight.volumes());
+          request.entity() == null ? null : flight.notice().entity(), request, flight.volumes());
     } catch (RefusedException e) {
       throw incompleteCheckException(e.reply().sentence());
     }

@@ -9,6 +9,7 @@ import hotline.api.view.FlightViews;
 import hotline.formats.AirspaceFile;
 import hotline.formats.AirspaceItem;
 import hotline.line.terms.Terms;
+import hotline.node.details.EnteredFlightStore;
 import hotline.node.keys.OwnerOnlyJsonFile;
 import hotline.node.service.common.LineArea;
 import hotline.node.service.common.ViewContext;
@@ -30,9 +31,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,7 +91,11 @@ public final class ImportService implements ImportApi {
     }
   }
 
+  /** The formats in which airspace is published, so that the party cannot simply move it. */
+  private static final Set<String> RESERVATION_FORMATS = Set.of("NOTAM", "OpenAir");
+
   private final SpreadsheetFlights flights;
+  private final EnteredFlightStore enteredFlights;
 
   private final ViewContext context;
   private final Supplier<List<FlightViews.Notice>> noticesSupplier;
@@ -104,7 +111,9 @@ public final class ImportService implements ImportApi {
   public ImportService(
       ViewContext context,
       Supplier<List<FlightViews.Notice>> noticesSupplier,
-      SpreadsheetFlights flights) {
+      SpreadsheetFlights flights,
+      EnteredFlightStore enteredFlights) {
+    this.enteredFlights = enteredFlights;
     this.flights = flights;
     this.context = context;
     this.noticesSupplier = noticesSupplier;
@@ -235,6 +244,11 @@ public final class ImportService implements ImportApi {
               .anyMatch(value -> value.toLowerCase(Locale.ROOT).contains(searchText))) {
         List<ImportItem> periods = ItemReview.reviewPeriods(reviewContext, item, number);
         items.addAll(periods);
+        if (RESERVATION_FORMATS.contains(file.formatName())) {
+          periods.stream()
+              .flatMap(each -> Stream.ofNullable(each.declare()))
+              .forEach(enteredFlights::rememberReservation);
+        }
         outlineCount += periods.stream().mapToInt(each -> each.outlines().size()).sum();
         pageHeapBytes += item.estimateHeapBytes();
       }

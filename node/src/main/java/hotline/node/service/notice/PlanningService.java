@@ -170,6 +170,7 @@ public final class PlanningService implements NodeQueries.NoticePreviewQueries {
       if (pastFlightRefusal.isPresent()) {
         return pastFlightRefusal.get();
       }
+      detailExchange.store().enteredFlights().saveSource(ref, request);
       Reply reply =
           declare(
               ref,
@@ -182,6 +183,8 @@ public final class PlanningService implements NodeQueries.NoticePreviewQueries {
               terms,
               submitter);
       return flight.readBack().isEmpty() ? reply : withNoteIfSuccessful(reply, flight.readBack());
+    } catch (IOException e) {
+      return Reply.refused(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
     } catch (BadInput input) {
       return Reply.refused(VolumeParser.refusalCodeFor(input), input.sentence());
     } catch (IllegalArgumentException e) {

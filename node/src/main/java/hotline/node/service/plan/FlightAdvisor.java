@@ -11,6 +11,7 @@ import hotline.line.notice.Notice;
 import hotline.line.planning.Conflict;
 import hotline.line.planning.KnownVolumes;
 import hotline.line.planning.NoticeVolumes;
+import hotline.node.details.EnteredFlightStore;
 import hotline.node.details.MoveRestrictionStore.FlightLocks;
 import hotline.planner.Displacement;
 import hotline.planner.MoveLimits;
@@ -19,6 +20,7 @@ import hotline.planner.Planner;
 import hotline.planner.PlanningProblem;
 import hotline.planner.Resolution;
 import hotline.text.Sentence;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,9 +68,13 @@ public final class FlightAdvisor {
    *
    * @param amendedNoticeId this party's notice that the volumes would replace, or null for a new
    *     flight
+   * @param entered the request from which the volumes were parsed
    * @throws RefusedException if the other parties' volumes cannot be obtained
    */
-  public Advice checkDraft(@Nullable EntityId amendedNoticeId, List<ExactVolume> volumes) {
+  public Advice checkDraft(
+      @Nullable EntityId amendedNoticeId,
+      NoticeRequest.Declare entered,
+      List<ExactVolume> volumes) {
     Notice replaced =
         amendedNoticeId == null
             ? null
@@ -81,7 +87,14 @@ public final class FlightAdvisor {
             ? FlightLocks.NONE
             : surveyFactory.store().moveRestrictions().locksOf(amendedNoticeId);
     MovableFlight flight =
-        new MovableFlight(DRAFT_NOTICE_REF, replaced, volumes, Displacement.NONE, locks);
+        new MovableFlight(
+            DRAFT_NOTICE_REF,
+            replaced,
+            volumes,
+            Displacement.NONE,
+            locks,
+            entered,
+            awaitsPermission(replaced, entered));
     TrafficSurvey survey = surveyFactory.newSurvey(false);
     survey.addFlightRetryingOnRateLimit(flight);
     List<FoundConflict> conflicts =
@@ -109,6 +122,16 @@ public final class FlightAdvisor {
                             displacement.feet(), timeShiftSeconds(displacement), moved))));
   }
 
+  private boolean awaitsPermission(@Nullable Notice replaced, NoticeRequest.Declare draft) {
+    EnteredFlightStore store = surveyFactory.store().enteredFlights();
+    try {
+      return store.isReservation(draft)
+          || (replaced != null && store.awaitsPermission(replaced.versionRef()));
+    } catch (IOException e) {
+      throw MovableFlight.diskFailureException(e);
+    }
+  }
+
   /**
    * Finds a change of level or time after which a declared flight has no conflicts. See {@link
    * hotline.api.query.PlanApi#findShift}.
@@ -127,6 +150,9 @@ public final class FlightAdvisor {
    */
   List<Displacement> findConflictFreeMoves(Notice notice, int movesMax) {
     MovableFlight flight = MovableFlight.load(notice, surveyFactory.store());
+    if (flight.awaitsPermission()) {
+      throw new RefusedException(RefusalCodes.LOCKED, Sentence.of("plan.reservation"));
+    }
     TrafficSurvey survey = surveyFactory.newSurvey(false);
     survey.addFlightRetryingOnRateLimit(flight);
     PlanningProblem<NoticeRef> problem =

@@ -2,6 +2,7 @@ package hotline.node.service.plan;
 
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
+import hotline.api.request.NoticeRequest;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
@@ -9,6 +10,8 @@ import hotline.line.notice.Notice;
 import hotline.node.details.MoveRestrictionStore.FlightLocks;
 import hotline.node.details.PrivateStore;
 import hotline.planner.Displacement;
+import hotline.planner.FlightVolume;
+import hotline.planner.LevelChange;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,13 +25,18 @@ import org.jspecify.annotations.Nullable;
  * @param notice the flight's notice in the record, or null if the flight is not declared yet
  * @param offset the total change of level and time that has been applied since the officer last
  *     entered the flight
+ * @param entered the request with which the officer last entered the flight, or null if unknown
+ * @param awaitsPermission whether the flight is or may be a published reservation, for which the
+ *     planner proposes no move until an officer permits it
  */
 record MovableFlight(
     NoticeRef ref,
     @Nullable Notice notice,
     List<ExactVolume> volumes,
     Displacement offset,
-    FlightLocks locks) {
+    FlightLocks locks,
+    NoticeRequest.@Nullable Declare entered,
+    boolean awaitsPermission) {
 
   /**
    * Reads a declared flight from the private database.
@@ -44,7 +52,9 @@ record MovableFlight(
           notice,
           volumes,
           store.moveRestrictions().totalDisplacement(notice.versionRef()),
-          store.moveRestrictions().locksOf(notice.entity()));
+          store.moveRestrictions().locksOf(notice.entity()),
+          store.enteredFlights().findRequest(notice.versionRef()).orElse(null),
+          store.enteredFlights().awaitsPermission(notice.versionRef()));
     } catch (IOException e) {
       throw diskFailureException(e);
     }
@@ -64,6 +74,28 @@ record MovableFlight(
    */
   boolean isActivated() {
     return notice != null && notice.state() != NoticeState.ACCEPTED;
+  }
+
+  /** Returns the locks that apply to the moves that the node proposes. */
+  FlightLocks locksForProposals() {
+    return awaitsPermission ? FlightLocks.BOTH : locks;
+  }
+
+  /** Returns the volumes in the form that the planner takes. */
+  List<FlightVolume> plannerVolumes() {
+    return TrafficSurvey.toFlightVolumes(volumes);
+  }
+
+  /**
+   * Returns the blocks that protect the flight on its way to a new level. There are none unless it
+   * is activated.
+   */
+  List<ExactVolume> levelChangeBlocks(Displacement displacement, long nowUs) {
+    return isActivated()
+        ? LevelChange.blocks(plannerVolumes(), displacement, nowUs, nowUs).stream()
+            .map(block -> new ExactVolume(block, null))
+            .toList()
+        : List.of();
   }
 
   /** Returns the volumes after a move, or empty if a height or time would be out of range. */

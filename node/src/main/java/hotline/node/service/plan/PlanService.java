@@ -173,16 +173,27 @@ public final class PlanService implements PlanApi, Closeable {
   @Override
   public List<PlanViews.FlightLock> locks() {
     return OwnTraffic.recordedNotices(context).stream()
-        .filter(each -> !moveRestrictions.locksOf(each.entity()).equals(FlightLocks.NONE))
         .map(each -> {
-          FlightLocks locks = moveRestrictions.locksOf(each.entity());
+          FlightLocks locks = displayedLocksOf(each);
           return new PlanViews.FlightLock(
               each.entity().hex(),
               NoticeText.shortReference(each.entity()),
               locks.level(),
               locks.time());
         })
+        .filter(each -> each.level() || each.time())
         .toList();
+  }
+
+  /** Returns a flight's locks. A reservation appears locked until an officer sets its locks. */
+  private FlightLocks displayedLocksOf(Notice notice) {
+    try {
+      return surveyFactory.store().enteredFlights().awaitsPermission(notice.versionRef())
+          ? FlightLocks.BOTH
+          : moveRestrictions.locksOf(notice.entity());
+    } catch (IOException e) {
+      throw MovableFlight.diskFailureException(e);
+    }
   }
 
   private Notice requireOwnNotice(String idOrReference) {
@@ -194,13 +205,14 @@ public final class PlanService implements PlanApi, Closeable {
 
   private synchronized Reply setFlightLocks(PlanRequest.Lock request) {
     Notice notice = requireOwnNotice(request.entity());
-    FlightLocks before = moveRestrictions.locksOf(notice.entity());
+    FlightLocks before = displayedLocksOf(notice);
     FlightLocks locks =
         new FlightLocks(
             Objects.requireNonNullElse(request.level(), before.level()),
             Objects.requireNonNullElse(request.time(), before.time()));
     try {
       moveRestrictions.setLocks(notice.entity(), locks);
+      surveyFactory.store().enteredFlights().permitMoves(notice.entity());
     } catch (IOException e) {
       throw MovableFlight.diskFailureException(e);
     }

@@ -23,7 +23,7 @@ final class PlanText {
       // The planner also reports LOCKED for an activated flight, whose time cannot change. If the
       // officer has set no lock, that must be the cause.
       case LOCKED ->
-          flight.locks().equals(FlightLocks.NONE)
+          flight.locksForProposals().equals(FlightLocks.NONE)
               ? RemainingReason.UNDER_WAY
               : RemainingReason.LOCKED;
       case UNDER_WAY -> RemainingReason.UNDER_WAY;
@@ -32,6 +32,17 @@ final class PlanText {
       case OTHER_FLIGHTS -> RemainingReason.OTHER_FLIGHTS;
       case OWN_FLIGHTS -> RemainingReason.OWN_FLIGHTS;
     };
+  }
+
+  /** Explains why a conflict remains, including any restriction that the officer has not set. */
+  static Sentence explain(RemainingReason reason, MovableFlight flight, TrafficSurvey survey) {
+    if (flight.awaitsPermission()) {
+      return Sentence.of("plan.reservation");
+    }
+    Sentence general = Sentence.displayNameOf("plan.why", reason);
+    return survey.terrainConstraintsOf(flight).descentMaxFeet() == 0
+        ? general.followedBy(Sentence.of("plan.terrain"))
+        : general;
   }
 
   /**

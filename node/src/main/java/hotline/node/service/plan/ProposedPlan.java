@@ -93,7 +93,7 @@ record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int co
                     toConflictPair(flight, other),
                     conflictReference(flight, other),
                     reason,
-                    Sentence.displayNameOf("plan.why", reason)));
+                    PlanText.explain(reason, flight, survey)));
           });
     }
     List<Move> moves =

@@ -11,6 +11,7 @@ import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.line.terms.Planning;
 import hotline.line.terms.Terms;
+import hotline.node.base.Micros;
 import hotline.node.base.RuleRefusals;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.notice.PlanningService;
@@ -20,6 +21,7 @@ import hotline.planner.Rejection;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -108,7 +110,13 @@ final class ShiftService {
             .orElseThrow(() ->
                 new RefusedException(
                     RefusalCodes.IMPOSSIBLE_VOLUME, Sentence.of("notice.shift-impossible")));
-    return planningService.declareMovedNotice(notice, request, moved, terms);
+    List<ExactVolume> volumes = new ArrayList<>(moved);
+    // A shift without a check is the officer's own amendment, and declares only what was asked.
+    if (Boolean.TRUE.equals(request.onlyIfClear())) {
+      long nowUs = Micros.fromInstant(surveyFactory.context().clock().instant());
+      volumes.addAll(flight.levelChangeBlocks(displacement, nowUs));
+    }
+    return planningService.declareMovedNotice(notice, request, volumes, terms);
   }
 
   static boolean isRefusedAsStale(Reply reply) {

@@ -16,6 +16,7 @@ import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.base.RuleRefusals;
 import hotline.node.base.Threads;
+import hotline.node.details.MoveRestrictionStore.FlightLocks;
 import hotline.node.details.PrivateStore;
 import hotline.node.details.RateLimitedException;
 import hotline.node.service.common.NoticeText;
@@ -23,6 +24,7 @@ import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.ViewContext;
 import hotline.planner.Displacement;
 import hotline.planner.FlightVolume;
+import hotline.planner.MoveConstraints;
 import hotline.planner.MoveLimits;
 import hotline.planner.MoveRestrictions.Permission;
 import hotline.planner.OtherFlight;
@@ -31,14 +33,17 @@ import hotline.planner.PlanningProblem;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -70,6 +75,7 @@ final class TrafficSurvey {
   private final SortedMap<NoticeRef, MovableFlight> movableFlights = new TreeMap<>();
   private final Map<NoticeRef, List<Extents>> reachableExtentsByFlight = new HashMap<>();
   private final SortedMap<NoticeRef, Notice> otherPartyNotices = new TreeMap<>();
+  private final Map<NoticeRef, TerrainConstraints> terrainByFlight = new HashMap<>();
   private final Map<String, Sentence> failuresByParty = new HashMap<>();
 
   /** Creates traffic surveys, and holds the components of the node that they need. */
@@ -182,27 +188,73 @@ final class TrafficSurvey {
    */
   PlanningProblem<NoticeRef> toPlanningProblemForSearch(
       Map<NoticeRef, Extents> ownExtentsByNotice) {
+    Instant now = context.clock().instant();
     return buildProblem(
-        ownExtentsByNotice, Micros.fromInstant(context.clock().instant().plus(MOVE_LEAD_TIME_MIN)));
+        flight -> {
+          TerrainConstraints terrain = terrainConstraintsOf(flight);
+          return toOwnFlight(
+              flight,
+              flight.locksForProposals(),
+              new MoveConstraints(
+                  terrain.descentMaxFeet(),
+                  terrain.climbMaxFeet(),
+                  true,
+                  airborneAtUs(flight, now)));
+        },
+        ownExtentsByNotice,
+        Micros.fromInstant(now.plus(MOVE_LEAD_TIME_MIN)));
   }
 
-  /** Builds the planner's input for checking moves that are about to be applied. */
+  /**
+   * Builds the planner's input for checking moves that are about to be applied. An officer may have
+   * chosen them, so the rules that only govern proposals are left out.
+   */
   PlanningProblem<NoticeRef> toPlanningProblemForCheck(Map<NoticeRef, Extents> ownExtentsByNotice) {
-    return buildProblem(ownExtentsByNotice, Micros.fromInstant(context.clock().instant()));
+    Instant now = context.clock().instant();
+    long any = MoveConstraints.UNLIMITED_FEET;
+    return buildProblem(
+        flight ->
+            toOwnFlight(
+                flight,
+                flight.locks(),
+                new MoveConstraints(any, any, false, airborneAtUs(flight, now))),
+        ownExtentsByNotice,
+        Micros.fromInstant(now));
+  }
+
+  /** Returns how far the ground lets the planner change a flight's level. */
+  TerrainConstraints terrainConstraintsOf(MovableFlight flight) {
+    return terrainByFlight.computeIfAbsent(
+        flight.ref(),
+        _ ->
+            TerrainConstraints.of(
+                flight.entered(),
+                flight.volumes(),
+                context.bandReader().surface(),
+                terms.separation().datumMarginFt()));
+  }
+
+  private static OptionalLong airborneAtUs(MovableFlight flight, Instant now) {
+    return flight.isActivated() ? OptionalLong.of(Micros.fromInstant(now)) : OptionalLong.empty();
+  }
+
+  private static OwnFlight<NoticeRef> toOwnFlight(
+      MovableFlight flight, FlightLocks locks, MoveConstraints constraints) {
+    return new OwnFlight<>(
+        flight.ref(),
+        flight.plannerVolumes(),
+        flight.offset(),
+        locks.level(),
+        locks.time() || flight.isActivated(),
+        constraints);
   }
 
   private PlanningProblem<NoticeRef> buildProblem(
-      Map<NoticeRef, Extents> ownExtentsByNotice, long nowUs) {
-    List<OwnFlight<NoticeRef>> flights = new ArrayList<>();
-    for (MovableFlight each : movableFlights.values()) {
-      flights.add(
-          new OwnFlight<>(
-              each.ref(),
-              toFlightVolumes(each.volumes()),
-              each.offset(),
-              each.locks().level(),
-              each.locks().time() || each.isActivated()));
-    }
+      Function<MovableFlight, OwnFlight<NoticeRef>> converter,
+      Map<NoticeRef, Extents> ownExtentsByNotice,
+      long nowUs) {
+    List<OwnFlight<NoticeRef>> flights =
+        new ArrayList<>(movableFlights.values().stream().map(converter).toList());
     ownExtentsByNotice.forEach((ref, extents) -> {
       if (!movableFlights.containsKey(ref)) {
         toFixedObstacle(ref, extents).ifPresent(flights::add);
@@ -241,7 +293,7 @@ final class TrafficSurvey {
     }
   }
 
-  private static List<FlightVolume> toFlightVolumes(List<ExactVolume> volumes) {
+  static List<FlightVolume> toFlightVolumes(List<ExactVolume> volumes) {
     return volumes.stream().map(each -> new FlightVolume(each.volume(), each.path())).toList();
   }
 

@@ -211,7 +211,7 @@ class PlannerTest {
       line.unreachableTargets.clear();
       assertThat(planner.createPlan(south, false).moves())
           .extracting(PlannedMove::seconds)
-          .containsExactly(300L);
+          .containsExactly(360L);
 
       assertSucceeded(south.submit(new PlanRequest.Lock(flight, false, true)));
       assertThat(remainingConflictReasons(planner.createPlan(south, false)))

@@ -1,0 +1,126 @@
+package hotline.node.details;
+
+import hotline.api.request.NoticeRequest;
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.node.base.BoundedMap;
+import hotline.node.store.NodeDatabase;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Provides this party's flights as they were entered, and stores where each came from. The volumes
+ * of a notice do not show whether a floor is the ground, or whether the airspace was published.
+ *
+ * <p>Every release stores the request of each version of a notice. The source is in a table of its
+ * own, which releases up to 0.3.0 ignore. This class is thread-safe.
+ */
+public final class EnteredFlightStore {
+  static final String CREATE_TABLE_SQL =
+      "CREATE TABLE IF NOT EXISTS flight_source (entity BLOB NOT NULL PRIMARY KEY,"
+          + " reservation INTEGER NOT NULL, moves_permitted INTEGER NOT NULL) STRICT";
+
+  private static final int REVIEWED_AREAS_MAX = 50_000;
+
+  private final NodeDatabase database;
+
+  /**
+   * The hash codes of the areas that were recently reviewed in NOTAM and OpenAir files. A client
+   * declares such an area with an ordinary request, so it is recognised by its outline. A collision
+   * only makes the planner wait for permission.
+   */
+  private final Set<Integer> reviewedAreas =
+      Collections.synchronizedSet(
+          Collections.newSetFromMap(BoundedMap.evictingLeastRecentlyUsed(REVIEWED_AREAS_MAX)));
+
+  EnteredFlightStore(NodeDatabase database) {
+    this.database = database;
+  }
+
+  /** Remembers that a draft describes a published reservation, in case it is declared. */
+  public void rememberReservation(NoticeRequest.Declare draft) {
+    draft.volumes().forEach(volume -> reviewedAreas.add(areaHashOf(volume)));
+  }
+
+  /** Returns whether a request contains an area of a recently reviewed reservation. */
+  public boolean isReservation(NoticeRequest.Declare request) {
+    return request.volumes().stream()
+        .anyMatch(volume -> reviewedAreas.contains(areaHashOf(volume)));
+  }
+
+  private static int areaHashOf(NoticeRequest.Volume volume) {
+    return List.of(volume.outline(), String.valueOf(volume.radius())).hashCode();
+  }
+
+  /**
+   * Stores the source of a flight that is about to be declared. An amendment keeps the flight's
+   * source, unless it is itself a reservation.
+   */
+  public void saveSource(NoticeRef notice, NoticeRequest.Declare request) throws IOException {
+    boolean isReservation = isReservation(request);
+    if (isReservation || notice.version() == 1) {
+      int _ =
+          database.executeUpdate(
+              "INSERT OR REPLACE INTO flight_source VALUES (?, ?, ?)",
+              notice.entity().bytes(),
+              isReservation ? 1L : 0L,
+              isReservation ? 0L : 1L);
+    }
+  }
+
+  /** Records that an officer has decided how the planner may move a flight. */
+  public void permitMoves(EntityId entity) throws IOException {
+    int _ =
+        database.executeUpdate(
+            "INSERT INTO flight_source VALUES (?, 0, 1)"
+                + " ON CONFLICT (entity) DO UPDATE SET moves_permitted = 1",
+            entity.bytes());
+  }
+
+  /**
+   * Returns whether the planner needs an officer's permission to move a flight. It does for a
+   * reservation, and for a flight of unknown source that could be one, because it consists of
+   * blocks.
+   */
+  public boolean awaitsPermission(NoticeRef notice) throws IOException {
+    Optional<Boolean> permitted =
+        database.readFirst(
+            "SELECT moves_permitted FROM flight_source WHERE entity = ?",
+            row -> row.getBoolean(1),
+            notice.entity().bytes());
+    if (permitted.isPresent()) {
+      return !permitted.get();
+    }
+    return findRequest(notice)
+        .filter(request ->
+            request.route() != null
+                || request.volumes().stream()
+                    .anyMatch(volume -> volume.path() != null && !volume.path().isEmpty()))
+        .isEmpty();
+  }
+
+  /**
+   * Returns the request with which an officer last entered a flight, up to the given version. Moves
+   * since then are not reflected. The result is empty if the request is missing or unreadable.
+   */
+  public Optional<NoticeRequest.Declare> findRequest(NoticeRef notice) throws IOException {
+    Optional<String> json =
+        database.readFirst(
+            "SELECT typed FROM own_notice WHERE entity = ? AND version <= ?"
+                + " AND CASE WHEN json_valid(typed) THEN json_type(typed, '$.verticalFeet') END IS NULL"
+                + " ORDER BY version DESC LIMIT 1",
+            row -> row.getString(1),
+            notice.entity().bytes(),
+            notice.version());
+    try {
+      return json.map(text -> JsonMapper.shared().readValue(text, NoticeRequest.Declare.class));
+    } catch (JacksonException unreadable) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,148 @@
+package hotline.planner;
+
+import hotline.airspace.Datum;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Checks what a move needs beyond free airspace at its end: an airborne flight needs a clear way to
+ * its new level, and a block that is moved in time needs a gap to other flights.
+ *
+ * <p>These conditions depend on a flight's own move and not only on the relative move of a pair, so
+ * a {@link ConflictTable} cannot express them. This class is not thread-safe.
+ */
+final class MoveClearance<K> {
+  private static final long GAP_US = 60_000_000;
+
+  private final PlanningProblem<K> problem;
+  private final Map<K, OwnFlight<K>> ownById = new HashMap<>();
+  private final Map<K, FlightGeometry> geometryById = new LinkedHashMap<>();
+
+  MoveClearance(PlanningProblem<K> problem) {
+    this.problem = problem;
+    problem.own().forEach(flight -> ownById.put(flight.id(), flight));
+  }
+
+  /** Returns the obstacle to a move while all other flights stay where they are. */
+  Optional<Obstacle> findObstacle(OwnFlight<K> flight, Displacement move) {
+    return leavesNoGap(flight, move)
+        ? Optional.of(Obstacle.LIMITS)
+        : findBlockedLevelChanges(Map.of(flight.id(), move)).stream()
+            .findFirst()
+            .map(Rejection::reason);
+  }
+
+  /** Returns whether a move in time clears another flight, but by less than the gap. */
+  boolean leavesNoGap(OwnFlight<K> flight, Displacement move) {
+    if (move.us() == 0
+        || !flight.constraints().usableMovesOnly()
+        || flight.volumes().stream().allMatch(each -> each.path() != null)) {
+      return false;
+    }
+    FlightGeometry own = Objects.requireNonNull(presentGeometries().get(flight.id()));
+    return presentGeometries().entrySet().stream()
+        .filter(other -> !other.getKey().equals(flight.id()))
+        .map(Map.Entry::getValue)
+        .anyMatch(
+            other -> comesWithin(GAP_US, own, move, other) && !comesWithin(0, own, move, other));
+  }
+
+  private static boolean comesWithin(
+      long gapUs, FlightGeometry own, Displacement move, FlightGeometry other) {
+    if (!own.boundingBall().intersects(other.boundingBall())) {
+      return false;
+    }
+    for (FlightGeometry.Part ownPart : own.parts()) {
+      var a = ownPart.protectedPart();
+      long tenthsOfMm =
+          move.heightChangeIn(a.datum())
+              * (a.datum().isInFeet() ? Datum.TENTHS_OF_MM_PER_FOOT : 10);
+      for (FlightGeometry.Part otherPart : other.parts()) {
+        var b = otherPart.protectedPart();
+        if (a.times().startUs() + move.us() - gapUs < b.times().endUs()
+            && b.times().startUs() < a.times().endUs() + move.us() + gapUs
+            && a.overlapsVertically(b, tenthsOfMm)
+            && a.overlapsHorizontally(b)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Returns a rejection for each flight that is in the way of an airborne flight's change of level.
+   * An own flight that moves too is in the way where it is, where it will be, and in between.
+   *
+   * @param moves moves that {@link MoveRules} permits
+   */
+  List<Rejection<K>> findBlockedLevelChanges(Map<K, Displacement> moves) {
+    List<Rejection<K>> rejections = new ArrayList<>();
+    for (OwnFlight<K> flight : problem.own()) {
+      List<FlightVolume> blocks =
+          levelChangeOf(flight, moves.getOrDefault(flight.id(), Displacement.NONE));
+      if (blocks.isEmpty()) {
+        continue;
+      }
+      if (!LevelChange.canBeProtected(flight.volumes())) {
+        rejections.add(new Rejection<>(flight.id(), Obstacle.UNDER_WAY, null));
+        continue;
+      }
+      FlightGeometry change = geometryOf(blocks);
+      presentGeometries()
+          .forEach((id, present) -> {
+            if (!id.equals(flight.id())
+                && (change.conflictsWith(present) || meetsMove(change, id, present, moves))) {
+              Obstacle reason =
+                  ownById.containsKey(id) ? Obstacle.OWN_FLIGHTS : Obstacle.OTHER_FLIGHTS;
+              rejections.add(new Rejection<>(flight.id(), reason, id));
+            }
+          });
+    }
+    return rejections;
+  }
+
+  private boolean meetsMove(
+      FlightGeometry change, K id, FlightGeometry present, Map<K, Displacement> moves) {
+    OwnFlight<K> other = ownById.get(id);
+    Displacement move = moves.get(id);
+    if (other == null
+        || move == null
+        || !change.boundingBall().intersects(present.boundingBall())) {
+      return false;
+    }
+    List<FlightVolume> moved = new ArrayList<>(MoveValidator.applyMove(other.volumes(), move));
+    moved.addAll(levelChangeOf(other, move));
+    return change.conflictsWith(geometryOf(moved));
+  }
+
+  private List<FlightVolume> levelChangeOf(OwnFlight<K> flight, Displacement move) {
+    var airborneAtUs = flight.constraints().airborneAtUs();
+    return airborneAtUs.isEmpty()
+        ? List.of()
+        : LevelChange.blocks(flight.volumes(), move, airborneAtUs.getAsLong(), problem.nowUs())
+            .stream()
+            .map(block -> new FlightVolume(block, null))
+            .toList();
+  }
+
+  /** Returns the geometry of all flights before any move. It is computed on first use. */
+  private Map<K, FlightGeometry> presentGeometries() {
+    if (geometryById.isEmpty()) {
+      problem.others().stream()
+          .filter(flight -> !flight.volumes().isEmpty())
+          .forEach(flight -> geometryById.put(flight.id(), geometryOf(flight.volumes())));
+      problem.own().forEach(flight -> geometryById.put(flight.id(), geometryOf(flight.volumes())));
+    }
+    return geometryById;
+  }
+
+  private FlightGeometry geometryOf(List<FlightVolume> volumes) {
+    return FlightGeometry.of(volumes, problem.minima());
+  }
+}

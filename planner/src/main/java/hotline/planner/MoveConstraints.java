@@ -1,0 +1,24 @@
+package hotline.planner;
+
+import java.util.OptionalLong;
+
+/**
+ * What the caller knows about an own flight beyond its volumes and its locks.
+ *
+ * @param descentMaxFeet the greatest descent from the flight's current level
+ * @param climbMaxFeet the greatest climb from the flight's current level
+ * @param usableMovesOnly whether the move must be one that a controller would give: a flight at one
+ *     level ends at a cruising level, preferably one for its direction, and a block that is moved
+ *     in time leaves a gap to other flights
+ * @param airborneAtUs if the flight is airborne, the time at which it is at its current level. Its
+ *     {@link LevelChange} must then be clear of all other flights
+ */
+public record MoveConstraints(
+    long descentMaxFeet, long climbMaxFeet, boolean usableMovesOnly, OptionalLong airborneAtUs) {
+  /** The value of a limit that does not apply. */
+  public static final long UNLIMITED_FEET = Long.MAX_VALUE;
+
+  /** No constraints, for a flight that has not started. */
+  public static final MoveConstraints NONE =
+      new MoveConstraints(UNLIMITED_FEET, UNLIMITED_FEET, false, OptionalLong.empty());
+}
