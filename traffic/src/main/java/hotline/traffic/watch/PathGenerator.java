@@ -1,6 +1,7 @@
 package hotline.traffic.watch;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -52,6 +53,14 @@ final class PathGenerator {
   record SampledPath(double[] eastM, double[] northM, double[] heightFt, double trackRadians) {
     int legCount() {
       return eastM.length - 1;
+    }
+
+    SampledPath firstLegs(int count) {
+      return new SampledPath(
+          Arrays.copyOf(eastM, count + 1),
+          Arrays.copyOf(northM, count + 1),
+          Arrays.copyOf(heightFt, count + 1),
+          trackRadians);
     }
   }
 
@@ -186,7 +195,7 @@ final class PathGenerator {
   }
 
   /** Rounds to a usable level in the given direction. Above FL 410, only odd thousands are used. */
-  private static double usableLevelFt(double levelFt, int direction) {
+  static double usableLevelFt(double levelFt, int direction) {
     return levelFt > 41_000 && levelFt % (2 * LEVEL_SPACING_FT) == 0
         ? levelFt + direction * LEVEL_SPACING_FT
         : levelFt;

@@ -3,11 +3,13 @@ package hotline.traffic.watch;
 import hotline.airspace.Ellipsoid;
 import hotline.airspace.Minima;
 import hotline.airspace.Position;
+import hotline.traffic.report.Place;
 import hotline.traffic.separation.Interval;
 import hotline.traffic.separation.RelativeMotion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +36,7 @@ public final class Scene {
   /** The maximum look-ahead. Beyond it, predicted paths are too uncertain to base advice on. */
   private static final int LOOK_AHEAD_MAX_S = 180;
 
-  private static final double MIN_ADVISED_LEVEL_FT = 1_000;
+  static final double MIN_ADVISED_LEVEL_FT = 1_000;
 
   /** The number of seconds by which a manoeuvre must reduce a loss to count as shortening it. */
   private static final double MIN_LOSS_REDUCTION_S = 5;
@@ -117,7 +119,7 @@ public final class Scene {
     return found != null && found.geometricOnly();
   }
 
-  private synchronized @Nullable AircraftSnapshot findAircraft(String id) {
+  synchronized @Nullable AircraftSnapshot findAircraft(String id) {
     Map<String, Integer> all = indexById;
     if (all == null) {
       all = HashMap.newHashMap(trackIds.size());
@@ -154,6 +156,9 @@ public final class Scene {
    * Returns the manoeuvres of both aircraft, best first: sorted by their effect on the loss, and
    * then by the number of other aircraft that they conflict with. The list is empty if either
    * aircraft is no longer watched.
+   *
+   * <p>Each manoeuvre assumes that the other aircraft does nothing, so two of them may cancel each
+   * other. {@link PairAdvisor} gives advice that both aircraft can follow.
    */
   public List<Advice> advice(String first, String second) {
     AircraftSnapshot one = findAircraft(first);
@@ -175,38 +180,88 @@ public final class Scene {
       String id, AircraftSnapshot self, String otherId, AircraftSnapshot other, List<Advice> into) {
     List<NearbyAircraft> near = findNearbyAircraft(id, self, otherId);
     NearbyAircraft counterpart = toNearbyAircraft(otherId, other, self);
-    double baselineLossS =
-        lossDurationS(
-            self, possiblePaths.manoeuvrePath(self, 0, 0, Manoeuvre.MAINTAIN), counterpart);
     for (Manoeuvre manoeuvre : Manoeuvre.values()) {
       if (!isManoeuvrePossible(self, manoeuvre)) {
         continue;
       }
       PathGenerator.SampledPath path = possiblePaths.manoeuvrePath(self, 0, 0, manoeuvre);
-      double lost = lossDurationS(self, path, counterpart);
-      List<String> meets = new ArrayList<>();
-      for (NearbyAircraft each : near) {
-        if (meets.size() < MEETS_MAX && lossDurationS(self, path, each) > 0) {
-          meets.add(each.id());
-        }
-      }
-      into.add(
-          new Advice(
-              id,
-              manoeuvre,
-              toCompassDegrees(path.trackRadians()),
-              (int) Math.round(possiblePaths.targetLevelFt(self, manoeuvre)),
-              lost == 0
-                  ? Advice.Effect.SOLVES
-                  : lost < baselineLossS - MIN_LOSS_REDUCTION_S
-                      ? Advice.Effect.SHORTENS
-                      : Advice.Effect.NONE,
-              meets,
-              toAdvicePoints(self, path)));
+      int levelFt = (int) Math.round(possiblePaths.targetLevelFt(self, manoeuvre));
+      into.add(evaluate(id, self, counterpart, near, manoeuvre, levelFt, path));
     }
   }
 
-  private static int toCompassDegrees(double radians) {
+  /** Returns the effects of an action within the look-ahead, if the aircraft flies this path. */
+  Advice evaluate(
+      String id,
+      AircraftSnapshot self,
+      String otherId,
+      AircraftSnapshot other,
+      AvoidingAction action,
+      PathGenerator.SampledPath path) {
+    PathGenerator.SampledPath ahead =
+        path.firstLegs(Math.ceilDiv(lookAheadS, PathGenerator.LEG_DURATION_S));
+    return evaluate(
+        id,
+        self,
+        toNearbyAircraft(otherId, other, self),
+        findNearbyAircraft(id, self, otherId),
+        action.manoeuvre(),
+        action.isTurn() ? (int) Math.round(ahead.heightFt()[ahead.legCount()]) : action.target(),
+        ahead);
+  }
+
+  private Advice evaluate(
+      String id,
+      AircraftSnapshot self,
+      NearbyAircraft counterpart,
+      List<NearbyAircraft> near,
+      Manoeuvre manoeuvre,
+      int levelFt,
+      PathGenerator.SampledPath path) {
+    double baselineLossS =
+        lossDurationS(
+            self, possiblePaths.manoeuvrePath(self, 0, 0, Manoeuvre.MAINTAIN), counterpart);
+    double lost = lossDurationS(self, path, counterpart);
+    List<String> meets = new ArrayList<>();
+    for (NearbyAircraft each : near) {
+      if (meets.size() < MEETS_MAX && lossDurationS(self, path, each) > 0) {
+        meets.add(each.id());
+      }
+    }
+    return new Advice(
+        id,
+        manoeuvre,
+        toCompassDegrees(path.trackRadians()),
+        levelFt,
+        lost == 0
+            ? Advice.Effect.SOLVES
+            : lost < baselineLossS - MIN_LOSS_REDUCTION_S
+                ? Advice.Effect.SHORTENS
+                : Advice.Effect.NONE,
+        meets,
+        toAdvicePoints(self, path));
+  }
+
+  /**
+   * Returns a comparison for paths of two aircraft. It uses the largest of the minima at their
+   * present positions and at their closest approach, by which the first has climbed {@code
+   * climbFt}.
+   */
+  PathComparison comparison(AircraftSnapshot self, AircraftSnapshot other, double climbFt) {
+    double closestInS = self.relativeTo(other).nearest(0, LOOK_AHEAD_MAX_S);
+    Minima minima =
+        minimaAt(self, 0)
+            .larger(minimaAt(other, 0))
+            .larger(minimaAt(self.extrapolatedBy(closestInS), climbFt))
+            .larger(minimaAt(other.extrapolatedBy(closestInS), 0));
+    return new PathComparison(
+        other.heightBasisWith(self).applyTo(minima, datumMarginFt),
+        0,
+        0,
+        other.heightOffsetToFt(self));
+  }
+
+  static int toCompassDegrees(double radians) {
     return (int) Math.floorMod(Math.round(Math.toDegrees(radians)) - 1, 360L) + 1;
   }
 
@@ -250,8 +305,17 @@ public final class Scene {
   /** Returns the other aircraft that are close enough to lose separation under some manoeuvre. */
   private List<NearbyAircraft> findNearbyAircraft(
       String id, AircraftSnapshot self, String otherId) {
-    int untilS = lookAheadS + PathGenerator.LEG_DURATION_S;
-    List<NearbyAircraft> near = new ArrayList<>();
+    return aircraftNear(id, self, otherId, lookAheadS + PathGenerator.LEG_DURATION_S)
+        .entrySet()
+        .stream()
+        .map(each -> toNearbyAircraft(each.getKey(), each.getValue(), self))
+        .toList();
+  }
+
+  /** Returns the third aircraft, by ID, that could lose separation within the given time. */
+  Map<String, AircraftSnapshot> aircraftNear(
+      String id, AircraftSnapshot self, String otherId, int untilS) {
+    Map<String, AircraftSnapshot> near = new LinkedHashMap<>();
     for (int i = 0; i < snapshots.size(); i++) {
       AircraftSnapshot each = snapshots.get(i);
       double reachM =
@@ -265,7 +329,7 @@ public final class Scene {
       }
       double[] apart = each.horizontalOffsetFrom(self);
       if (Math.hypot(apart[0], apart[1]) <= reachM) {
-        near.add(toNearbyAircraft(trackIds.get(i), each, self));
+        near.put(trackIds.get(i), each);
       }
     }
     return near;
@@ -316,6 +380,11 @@ public final class Scene {
         .larger(minimaAt(toAdvicePoint(self, path, leg + 1)));
   }
 
+  private Minima minimaAt(AircraftSnapshot at, double climbFt) {
+    Place place = CandidatePairFinder.toPlace(at.latDegrees(), at.lngDegrees());
+    return minimaAt(new Advice.Point(nowUs, place, (int) Math.round(at.heightFt() + climbFt)));
+  }
+
   private Minima minimaAt(Advice.Point at) {
     return minimaLookup.at(
         new Position(at.place().latNanodegrees(), at.place().lngNanodegrees()), at.heightFt());
@@ -329,7 +398,7 @@ public final class Scene {
         .orElse(0.0);
   }
 
-  private List<Advice.Point> toAdvicePoints(AircraftSnapshot self, PathGenerator.SampledPath path) {
+  List<Advice.Point> toAdvicePoints(AircraftSnapshot self, PathGenerator.SampledPath path) {
     return IntStream.rangeClosed(0, path.legCount())
         .mapToObj(step -> toAdvicePoint(self, path, step))
         .toList();

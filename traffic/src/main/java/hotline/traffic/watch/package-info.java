@@ -1,7 +1,7 @@
 /**
- * Conflict detection. For live tracks, it produces alerts with possible manoeuvres for either
- * party. For a recording, it produces the actual losses of separation, the alerts, and a score of
- * their quality.
+ * Conflict detection. For live tracks, it produces alerts, and advice that both parties can follow
+ * at once ({@link hotline.traffic.watch.PairAdvisor}). For a recording, it produces the actual
+ * losses of separation, the alerts, and a score of their quality.
  *
  * <p>A recording is processed instant by instant, like live traffic, so an alert never depends on
  * later rows. The package uses no clock or I/O and is deterministic: the same recording gives the

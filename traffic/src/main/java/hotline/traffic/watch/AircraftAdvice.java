@@ -1,0 +1,19 @@
+package hotline.traffic.watch;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The coordinated advice for one aircraft of an alert.
+ *
+ * @param aircraft the ID of its track
+ * @param action what it should do; null if no manoeuvre is both helpful and safe
+ * @param outcome the predicted path and effects if only this aircraft acts; null without an action
+ * @param sinceUs when this advice was first given, in µs since 1970 UTC
+ * @param withdrawn the latest earlier action that became unsafe; null if there was none
+ */
+public record AircraftAdvice(
+    String aircraft,
+    @Nullable AvoidingAction action,
+    @Nullable Advice outcome,
+    long sinceUs,
+    @Nullable AvoidingAction withdrawn) {}

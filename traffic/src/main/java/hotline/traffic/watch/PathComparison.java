@@ -1,0 +1,113 @@
+package hotline.traffic.watch;
+
+import hotline.airspace.Minima;
+import hotline.traffic.watch.PathGenerator.SampledPath;
+
+/**
+ * Measures how close two paths come. A distance is a <em>share</em> of the minima, as in {@link
+ * Minima#share}, so separation is lost below 1.
+ *
+ * @param eastM an offset that is added to the second path, as are {@code northM} and {@code upFt}
+ */
+record PathComparison(Minima minima, double eastM, double northM, double upFt) {
+  /** Larger distances are not told apart, because the aircraft are then well separated. */
+  static final double AMPLE = 1.25;
+
+  /** The last leg is extended to this many times its length, for aircraft that close slowly. */
+  private static final int LAST_LEG_EXTENSION = 60;
+
+  private static final int SEARCH_STEPS = 14;
+
+  /** Returns a comparison in which the second path is displaced further. */
+  PathComparison displaced(double moreEastM, double moreNorthM, double moreUpFt) {
+    return new PathComparison(minima, eastM + moreEastM, northM + moreNorthM, upFt + moreUpFt);
+  }
+
+  /** Returns the same comparison for the paths in the opposite order. */
+  PathComparison reversed() {
+    return new PathComparison(minima, -eastM, -northM, -upFt);
+  }
+
+  /** Returns the least distance, at most {@link #AMPLE}, including the extension of the paths. */
+  double closest(SampledPath one, SampledPath other) {
+    return closest(one, other, one.legCount(), LAST_LEG_EXTENSION);
+  }
+
+  /** Returns the least distance, at most {@link #AMPLE}, on the first legs. */
+  double closestWithin(SampledPath one, SampledPath other, int legs) {
+    return closest(one, other, legs, 1);
+  }
+
+  /** Returns the fraction of the paths during which the aircraft are separated. */
+  double separatedFraction(SampledPath one, SampledPath other) {
+    int separated = 0;
+    for (int step = 1; step <= one.legCount(); step++) {
+      if (share(east(one, other, step), north(one, other, step), up(one, other, step)) >= 1) {
+        separated++;
+      }
+    }
+    return separated / (double) one.legCount();
+  }
+
+  private double closest(SampledPath one, SampledPath other, int legs, int lastLegExtension) {
+    double least = AMPLE;
+    double nextX = east(one, other, 0);
+    double nextY = north(one, other, 0);
+    double nextZ = up(one, other, 0);
+    for (int leg = 1; leg <= legs; leg++) {
+      double x = nextX;
+      double y = nextY;
+      double z = nextZ;
+      nextX = east(one, other, leg);
+      nextY = north(one, other, leg);
+      nextZ = up(one, other, leg);
+      int length = leg == legs ? lastLegExtension : 1;
+      least =
+          closestOnLeg(
+              x, y, z, (nextX - x) * length, (nextY - y) * length, (nextZ - z) * length, least);
+    }
+    return least;
+  }
+
+  /** Returns the least distance on a leg, or {@code limit} if that is less. */
+  private static double closestOnLeg(
+      double x, double y, double z, double dx, double dy, double dz, double limit) {
+    double verticalAt = dz == 0 ? 0 : Math.clamp(-z / dz, 0, 1);
+    if (Math.abs(z + dz * verticalAt) >= limit) {
+      return limit;
+    }
+    double squared = dx * dx + dy * dy;
+    double horizontalAt = squared == 0 ? 0 : Math.clamp(-(x * dx + y * dy) / squared, 0, 1);
+    if (share(x + dx * horizontalAt, y + dy * horizontalAt, 0) >= limit) {
+      return limit;
+    }
+    // Between the two nearest points, one separation grows and the other shrinks. The larger of
+    // them is least where they are equal, or else at an end.
+    for (int i = 0; i < SEARCH_STEPS && dz != 0; i++) {
+      double at = (horizontalAt + verticalAt) / 2;
+      if (share(x + dx * at, y + dy * at, 0) > Math.abs(z + dz * at)) {
+        verticalAt = at;
+      } else {
+        horizontalAt = at;
+      }
+    }
+    return Math.min(
+        limit, share(x + dx * horizontalAt, y + dy * horizontalAt, z + dz * horizontalAt));
+  }
+
+  private static double share(double x, double y, double z) {
+    return Math.max(Math.sqrt(x * x + y * y), Math.abs(z));
+  }
+
+  private double east(SampledPath one, SampledPath other, int step) {
+    return (other.eastM()[step] + eastM - one.eastM()[step]) * 1000 / minima.horizontalMm();
+  }
+
+  private double north(SampledPath one, SampledPath other, int step) {
+    return (other.northM()[step] + northM - one.northM()[step]) * 1000 / minima.horizontalMm();
+  }
+
+  private double up(SampledPath one, SampledPath other, int step) {
+    return (other.heightFt()[step] + upFt - one.heightFt()[step]) / minima.verticalFeet();
+  }
+}

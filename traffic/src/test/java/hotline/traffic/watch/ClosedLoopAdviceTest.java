@@ -1,0 +1,131 @@
+package hotline.traffic.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.testkit.GateTest;
+import hotline.testkit.Suite;
+import hotline.traffic.watch.FlownEncounter.Miss;
+import hotline.traffic.watch.FlownEncounter.Result;
+import hotline.traffic.watch.FlownEncounter.ReviewingScreen;
+import hotline.traffic.watch.FlownEncounter.Screen;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+/** Checks that both parties can follow their advice at once, by flying {@link FlownEncounter}s. */
+class ClosedLoopAdviceTest {
+  private static final int ENCOUNTERS =
+      Integer.getInteger("hotline.encounters", Suite.sizeForCurrentSuite(25, 150, 10_000));
+
+  /** The error of one feed in the distance between two aircraft: 100 ft of 1,000 ft. */
+  private static final double FEED_ERROR = 0.1;
+
+  /** The results of all encounters with one pair of screens. */
+  private static final class Tally {
+    final List<String> closer = new ArrayList<>();
+    final List<String> closerToThird = new ArrayList<>();
+    final List<String> unresolved = new ArrayList<>();
+    final List<String> reversed = new ArrayList<>();
+    int timelyCollisionCourses;
+    int nearCollisionsWithout;
+    int nearCollisionsWith;
+
+    Tally(String title, int encounters, Supplier<Screen> first, Supplier<Screen> second) {
+      for (int seed = 1; seed <= encounters; seed++) {
+        FlownEncounter encounter = new FlownEncounter(seed);
+        add(
+            seed,
+            encounter,
+            encounter.fly(Screen.BLANK, Screen.BLANK),
+            encounter.fly(first.get(), second.get()));
+      }
+      System.out.printf(
+          Locale.ROOT,
+          "%s, %d encounters: %d end closer, %d closer to a third aircraft; %d of %d collision"
+              + " courses alerted 60 s ahead are resolved (%.2f %%); risk ratio %d / %d = %.4f; %d with a change of advice%n",
+          title,
+          encounters,
+          closer.size(),
+          closerToThird.size(),
+          timelyCollisionCourses - unresolved.size(),
+          timelyCollisionCourses,
+          100 * resolvedFraction(),
+          nearCollisionsWith,
+          nearCollisionsWithout,
+          nearCollisionsWith / (double) nearCollisionsWithout,
+          reversed.size());
+    }
+
+    private void add(int seed, FlownEncounter encounter, Result without, Result with) {
+      String description =
+          "seed %d: %.2f instead of %.2f, third %.2f instead of %.2f; %s; %s"
+              .formatted(
+                  seed,
+                  with.pair().distance,
+                  without.pair().distance,
+                  with.third().distance,
+                  without.third().distance,
+                  with.log(),
+                  encounter);
+      if (isCloser(with.pair(), without.pair())) {
+        closer.add(description);
+      }
+      if (isCloser(with.third(), without.third())) {
+        closerToThird.add(description);
+      }
+      if (with.log().stream().map(each -> each.split("[:,]", -1)[1]).distinct().count()
+          < with.log().size()) {
+        reversed.add(description);
+      }
+      nearCollisionsWith += with.pair().isNearCollision ? 1 : 0;
+      nearCollisionsWithout += without.pair().isNearCollision ? 1 : 0;
+      if (without.pair().isNearCollision && without.pair().closeAtS - with.alertedAtS() >= 60) {
+        timelyCollisionCourses++;
+        if (with.pair().isClose()) {
+          unresolved.add(description);
+        }
+      }
+    }
+
+    /** Aircraft that remain separated by the watch's minima do not count as closer. */
+    private static boolean isCloser(Miss with, Miss without) {
+      return with.distance < Math.min(without.distance, 1) - FEED_ERROR;
+    }
+
+    double resolvedFraction() {
+      return 1 - unresolved.size() / (double) timelyCollisionCourses;
+    }
+  }
+
+  @Test
+  void adviceBringsNoPairCloserAndResolvesCollisionCourses() {
+    Tally tally =
+        new Tally("First advice", ENCOUNTERS, () -> Screen.COORDINATED, () -> Screen.COORDINATED);
+    assertThat(tally.closer).isEmpty();
+    assertThat(tally.closerToThird).isEmpty();
+    assertThat(tally.resolvedFraction()).as("%s", tally.unresolved).isGreaterThanOrEqualTo(0.99);
+  }
+
+  @GateTest
+  @Test
+  void changesOfAdviceAreRareAndBringNoPairCloser() {
+    int encounters = Math.max(15, ENCOUNTERS / 20);
+    Tally tally = new Tally("Every change", encounters, ReviewingScreen::new, ReviewingScreen::new);
+    assertThat(tally.closer).isEmpty();
+    assertThat(tally.reversed).hasSizeLessThan(encounters / 5);
+  }
+
+  @GateTest
+  @Test
+  void releasedAdviceFailsAndOneUpgradedPartyDoesBetter() {
+    int encounters = Math.max(150, ENCOUNTERS / 10);
+    Tally released =
+        new Tally("Both released", encounters, () -> Screen.RELEASED, () -> Screen.RELEASED);
+    Tally mixed =
+        new Tally("One released", encounters, () -> Screen.COORDINATED, () -> Screen.RELEASED);
+    assertThat(released.resolvedFraction()).isLessThan(0.99);
+    assertThat(mixed.resolvedFraction()).isGreaterThan(released.resolvedFraction());
+  }
+}
