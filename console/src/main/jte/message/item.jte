@@ -40,6 +40,7 @@
         @template.message.content(page, message, text.freeText())
       @endif
     </p>
+    @if(text.claimsAdvice())<p>${page.text("traffic.advice.claim", Format.party(message.from()))}</p>@endif
     @if(!text.isLifting() && !text.isCallSignal())@template.language.message(page, message)@endif
     @template.message.translations(page, message)
     @for(var answer : message.answers())

@@ -1,8 +1,5 @@
-<%-- An alert from the side, and the manoeuvres that help. --%>
-@import hotline.api.view.traffic.AdviceEffect
+<%-- An alert from the side, and its advice. --%>
 @import hotline.console.sideview.SideView
-@import hotline.console.traffic.AlertAdvice
-@import hotline.console.traffic.TrafficText
 @param hotline.console.page.PageContext page
 @param hotline.api.view.traffic.AlertViews.Detail detail
 !{var alert = detail.alert();}
@@ -17,20 +14,9 @@
 </div>
 <div class="side-moves">
   <header>
-    <h2>${page.text("traffic.advice")}</h2>
+    <h2>${page.text("traffic.advice.title")}</h2>
     <a href="/alerts/${alert.number()}">${page.text("todo.details")}</a>
   </header>
-  <ul>
-    @for(var advice : AlertAdvice.ordered(detail).stream().filter(each -> each.effect() != AdviceEffect.NONE).limit(3).toList())
-      <li>
-        <p>
-          <b>${TrafficText.displayName(AlertAdvice.aircraftOf(alert, advice))}: ${page.localise(advice.words())}</b>
-          <small>@template.traffic.effect(page, advice)</small>
-        </p>
-      </li>
-    @else
-      <li>${page.text(detail.advice().isEmpty() ? "traffic.advice.none" : "todo.traffic.no-advice")}</li>
-    @endfor
-  </ul>
+  <p>@template.traffic.coordinated(page, detail)</p>
   <p class="note">${page.text("traffic.advice.note")}</p>
 </div>

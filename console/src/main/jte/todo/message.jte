@@ -12,6 +12,7 @@
 <%-- Nobody must answer a text that is cut off. --%>
 !{String words = answerable ? text.freeText().replace('\n', ' ') : text.freeTextExcerpt();}
 @if(!text.isLifting())<p>@template.message.content(page, message, words)</p>@endif
+@if(text.claimsAdvice())<p>${page.text("traffic.advice.claim", Format.party(message.from()))}</p>@endif
 @if(answerable && text.asksAboutAircraft())<p><b>${page.text("todo.aircraft-question")}</b></p>@endif
 @if(message.own())
   @for(var answer : text.latestAnswers())

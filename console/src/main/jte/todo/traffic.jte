@@ -1,6 +1,5 @@
 <%-- A loss of separation: the advice, for our aircraft first, and the place. --%>
 @import hotline.console.page.Format
-@import hotline.console.traffic.AlertAdvice
 @import hotline.console.traffic.TrafficText
 @import hotline.api.request.AlertRequest
 @import hotline.api.view.traffic.AlertState
@@ -17,14 +16,7 @@
 <p>
   <span data-advice="${alert.number()}" data-kept="${kept}">
     @if(detail != null)
-      @for(var advice : AlertAdvice.forCard(detail))
-        <span class="advice">
-          <b>${page.text("todo.traffic.advice", TrafficText.displayName(AlertAdvice.aircraftOf(alert, advice)), advice.words())}</b>
-          @if(!advice.solvesWithoutSideEffects())(@template.traffic.effect(page, advice))@endif
-        </span>
-      @else
-        <span class="advice">${page.text(detail.advice().isEmpty() ? "traffic.advice.none" : "todo.traffic.no-advice")}</span>
-      @endfor
+      @template.traffic.coordinated(page, detail)
       @if(detail.firstPlace() != null)${page.text("message.place", detail.firstPlace())}@endif
     @endif
   </span>

@@ -17,6 +17,7 @@
       @template.traffic.aircraft(page, alert.first()) · @template.traffic.aircraft(page, alert.second())
     </p>
     ${TrafficText.describeHeightComparison(page, alert)}
+    <p>@template.traffic.coordinated(page, detail)</p>
     <dl class="facts">
       <dt>${page.text("traffic.begins")}</dt><dd>${Format.timeToTheSecond(alert.begins(), page.now())}</dd>
       <dt>${page.text("traffic.closest")}</dt><dd>${TrafficText.formatSeparation(alert.closestMm(), alert.closestFt())}</dd>

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the sections of the to-do list, the cards of alerts and warnings, and the side view. */
@@ -142,8 +143,13 @@ class ListSectionsTest {
             List.of(theirs, ours, useless),
             null,
             List.of(),
-            List.of());
-    assertThat(AlertAdvice.forCard(detail)).containsExactly(ours, theirs);
+            List.of(),
+            Stream.of(theirs, ours)
+                .map(each -> new AlertViews.Coordinated(each.aircraft(), each, Samples.NOW, null))
+                .toList());
+    assertThat(AlertAdvice.coordinated(detail))
+        .extracting(AlertViews.Coordinated::advice)
+        .containsExactly(ours, theirs);
     assertThat(AlertAdvice.ordered(detail)).containsExactly(ours, theirs, useless);
   }
 

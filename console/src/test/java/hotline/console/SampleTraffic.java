@@ -166,7 +166,20 @@ final class SampleTraffic {
         List.of("guard 121.5 MHz"),
         List.of(
             new AlertViews.Event(
-                Samples.todayAt("07:59:30"), Sentence.verbatim("raised: level-off"))));
+                Samples.todayAt("07:59:30"), Sentence.verbatim("raised: level-off"))),
+        List.of(
+            new AlertViews.Coordinated(alert.first().id(), null, Samples.todayAt("07:59:30"), null),
+            new AlertViews.Coordinated(
+                alert.second().id(),
+                new AlertViews.Advice(
+                    alert.second().id(),
+                    Sentence.verbatim("DESCEND TO FL370"),
+                    AdviceEffect.SOLVES,
+                    List.of(),
+                    List.of(),
+                    List.of()),
+                Samples.todayAt("07:59:50"),
+                Sentence.verbatim("CLIMB TO FL390"))));
   }
 
   static List<TrafficViews.Feed> feeds() {

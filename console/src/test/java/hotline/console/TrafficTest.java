@@ -62,6 +62,7 @@ class TrafficTest {
     screen.assertSelfContained("/alerts/8");
     assertThat(screen.fetchHtml("/alerts/8"))
         .contains("DESCEND TO FL370", "none found", "not an instruction to a pilot")
+        .contains("Advice for our ", "Expect no manoeuvre of ", "ADVICE CHANGED at ", "(TCAS RA)")
         .contains("too close to 4ca7b6", "enters south KQWM4", "may enter north TRBD2")
         .contains("045° 12.0 NM from Zurich", "Two aircraft are predicted to lose separation")
         .contains("/act/alerts/8/warn", "/act/alerts/8/nuisance", "/act/alerts/accept");

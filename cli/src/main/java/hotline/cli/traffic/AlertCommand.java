@@ -109,6 +109,47 @@ public final class AlertCommand {
             + " not acknowledged.");
   }
 
+  private static void printCoordinatedAdvice(Output output, AlertViews.Detail detail) {
+    if (detail.coordinated() == null) {
+      return; // The node runs an older release.
+    }
+    for (AlertViews.Coordinated each : detail.coordinated()) {
+      AlertViews.Advice advice = each.advice();
+      if (each.withdrawn() != null) {
+        output.printLine(
+            Sentence.of(
+                    "traffic.advice.changed",
+                    QuantityText.formatTime(each.since()),
+                    each.withdrawn())
+                .toString());
+      }
+      TrafficViews.Aircraft first = detail.alert().first();
+      boolean isOwn = (each.aircraft().equals(first.id()) ? first : detail.alert().second()).own();
+      Sentence text =
+          advice == null
+              ? Sentence.of("traffic.advice.nothing-safe", each.aircraft())
+              : Sentence.of(
+                  isOwn ? "traffic.advice.own" : "traffic.advice.not-own",
+                  each.aircraft(),
+                  advice.words());
+      output.printLine(
+          advice == null || sideEffects(advice).isEmpty()
+              ? text.toString()
+              : text + " Side effects: " + sideEffects(advice) + ".");
+    }
+    if (!detail.coordinated().isEmpty()) {
+      output.printLine(Sentence.of("traffic.advice.cockpit").toString());
+    }
+  }
+
+  private static String sideEffects(AlertViews.Advice advice) {
+    return String.join(
+        ", ",
+        Stream.of(advice.aircraftMet(), advice.notices(), advice.possibleNotices())
+            .flatMap(List::stream)
+            .toList());
+  }
+
   private static void printAlertDetail(Output output, AlertViews.Detail detail) {
     printAlerts(output, List.of(detail.alert()));
     AlertHeights heights = detail.alert().heights();
@@ -124,22 +165,17 @@ public final class AlertCommand {
                   QuantityText.formatFeet((long) approach.verticalFt()),
                   QuantityText.formatTime(approach.at())));
     }
+    printCoordinatedAdvice(output, detail);
     Table table = new Table("AIRCRAFT", "REQUEST", "EFFECT", "SIDE EFFECTS");
     for (AlertViews.Advice each : detail.advice()) {
       table.addRow(
           each.aircraft(),
           each.words().toString(),
           QuantityText.toLowerCaseWords(each.effect()),
-          each.solvesWithoutSideEffects()
-              ? "none found"
-              : String.join(
-                  ", ",
-                  Stream.of(each.aircraftMet(), each.notices(), each.possibleNotices())
-                      .flatMap(List::stream)
-                      .toList()));
+          each.solvesWithoutSideEffects() ? "none found" : sideEffects(each));
     }
     output.printLine(
-        "Advice for the officer to request by message or voice; it is not an instruction to a"
+        "Other manoeuvres, which the officer must first agree with the other party. Advice is not an instruction to a"
             + " pilot:");
     output.printTable(
         table, "None: the alert has ended, or there is too little data on one of the aircraft.");

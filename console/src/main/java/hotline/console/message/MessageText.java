@@ -100,6 +100,11 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
         && freeText().contains(TrafficWarning.QUESTION);
   }
 
+  /** Returns whether another party's WARNING states what its own node has advised. */
+  public boolean claimsAdvice() {
+    return asksAboutAircraft() && freeText().contains(TrafficWarning.ADVICE_CLAIM);
+  }
+
   /** Returns the answers that the list offers, the usual positive one first. */
   public List<AnswerWord> quickAnswers() {
     return kind() == MessageKind.WARNING

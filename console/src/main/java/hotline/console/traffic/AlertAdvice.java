@@ -2,10 +2,10 @@ package hotline.console.traffic;
 
 import hotline.api.view.traffic.AdviceEffect;
 import hotline.api.view.traffic.AlertViews.Advice;
+import hotline.api.view.traffic.AlertViews.Coordinated;
 import hotline.api.view.traffic.AlertViews.Detail;
 import hotline.api.view.traffic.TrafficViews.Aircraft;
 import hotline.api.view.traffic.TrafficViews.Alert;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -25,7 +25,12 @@ public final class AlertAdvice {
 
   /** Returns the aircraft that would make a manoeuvre. */
   public static Aircraft aircraftOf(Alert alert, Advice advice) {
-    return alert.first().id().equals(advice.aircraft()) ? alert.first() : alert.second();
+    return aircraftOf(alert, advice.aircraft());
+  }
+
+  /** Returns the aircraft of an alert that has the given track. */
+  public static Aircraft aircraftOf(Alert alert, String trackId) {
+    return alert.first().id().equals(trackId) ? alert.first() : alert.second();
   }
 
   /** Returns all advice: what helps for our aircraft, what helps for the other, then the rest. */
@@ -37,19 +42,10 @@ public final class AlertAdvice {
         .toList();
   }
 
-  /**
-   * Returns the advice for the alert's card. This is the first manoeuvre that helps, even if it
-   * only shortens the loss. If it has a drawback, the first one without any follows it.
-   */
-  public static List<Advice> forCard(Detail detail) {
-    List<Advice> helpful =
-        ordered(detail).stream().filter(advice -> advice.effect() != AdviceEffect.NONE).toList();
-    List<Advice> shown = new ArrayList<>(helpful.stream().limit(1).toList());
-    helpful.stream()
-        .filter(Advice::solvesWithoutSideEffects)
-        .findFirst()
-        .filter(advice -> !shown.contains(advice))
-        .ifPresent(shown::add);
-    return shown;
+  /** Returns the coordinated advice, with that for this party's aircraft first. */
+  public static List<Coordinated> coordinated(Detail detail) {
+    return detail.coordinated().stream()
+        .sorted(Comparator.comparing(each -> !aircraftOf(detail.alert(), each.aircraft()).own()))
+        .toList();
   }
 }

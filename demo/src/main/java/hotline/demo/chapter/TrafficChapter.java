@@ -133,10 +133,14 @@ public final class TrafficChapter implements Chapter {
   private static void narrateAdvice(DemoContext demo, long number) {
     AlertViews.Detail detail = alertAtNorth(demo, number);
     demo.narrate(
-        "The manoeuvres that North's officer could request, each checked against every other"
+        "The advice, which either or both aircraft can follow, checked against every other"
             + " aircraft and notice:");
     Table table = new Table("aircraft", "request", "effect", "side effects");
-    for (AlertViews.Advice each : detail.advice().stream().limit(3).toList()) {
+    for (AlertViews.Advice each :
+        detail.coordinated().stream()
+            .map(AlertViews.Coordinated::advice)
+            .filter(Objects::nonNull)
+            .toList()) {
       TrafficViews.Aircraft first = detail.alert().first();
       TrafficViews.Aircraft aircraft =
           each.aircraft().equals(first.id()) ? first : detail.alert().second();

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AlertTracker implements Closeable {
   private static final Duration IDLE_REFRESH_INTERVAL = Duration.ofSeconds(30);
+  private static final Duration OPEN_ALERT_REFRESH_INTERVAL = Duration.ofSeconds(1);
   private static final String WRITE_FAILED_WARNING_CODE = "alerts-not-kept";
 
   private final @Nullable AlertStore store;
@@ -142,12 +143,13 @@ public final class AlertTracker implements Closeable {
 
   private Duration refreshAndSaveAlerts() {
     refreshFromProximityMonitor();
-    openAlertsListener.accept(
+    List<TrackedAlert> openAlerts =
         alertsByNumber().stream()
             .filter(each -> each.situation().state() != Situation.State.PAST)
-            .toList());
+            .toList();
+    openAlertsListener.accept(openAlerts);
     saveChangedAlerts();
-    return IDLE_REFRESH_INTERVAL;
+    return openAlerts.isEmpty() ? IDLE_REFRESH_INTERVAL : OPEN_ALERT_REFRESH_INTERVAL;
   }
 
   private void refreshFromProximityMonitor() {
@@ -235,6 +237,11 @@ public final class AlertTracker implements Closeable {
   public boolean markNuisance(long number, String officer, boolean isNuisance) {
     TrackedAlert.OfficerAction action = new TrackedAlert.OfficerAction(clock.instant(), officer);
     return updateAlert(number, existing -> existing.withNuisanceMark(action, isNuisance));
+  }
+
+  /** Clears an alert's acknowledgement, so that it sounds again. */
+  public void requireAcknowledgement(long number) {
+    updateAlert(number, TrackedAlert::withoutAcknowledgement);
   }
 
   /** Records that the other parties were warned about an alert. */

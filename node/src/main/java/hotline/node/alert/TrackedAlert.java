@@ -77,6 +77,10 @@ public record TrackedAlert(
         warned);
   }
 
+  TrackedAlert withoutAcknowledgement() {
+    return new TrackedAlert(number, situation, wasCurrent, null, nuisance, warned);
+  }
+
   TrackedAlert withSentWarning(SentWarning warning) {
     return new TrackedAlert(number, situation, wasCurrent, accepted, nuisance, warning);
   }

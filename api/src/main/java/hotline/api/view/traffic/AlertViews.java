@@ -17,13 +17,16 @@ public final class AlertViews {
    *     predicted
    * @param first the current track of the first aircraft; null if the track has been dropped
    * @param firstPlace the first aircraft's position relative to the nearest reference point
-   * @param advice the possible manoeuvres of each aircraft, best first. They are suggestions that
-   *     the officer may request by message or voice, never orders to a pilot.
+   * @param advice the possible manoeuvres of each aircraft, best first, each on the assumption that
+   *     the other does nothing. They are suggestions that the officer may request by message or
+   *     voice, never orders to a pilot.
    * @param warning a draft of the WARNING message about this alert; null if there is no position to
    *     report
    * @param frequencies the frequencies in the terms on which the pilots can be called, such as
    *     {@code guard 121.5 MHz}
    * @param life the alert's history, oldest event first
+   * @param coordinated the advice that both aircraft can follow at once; empty if the alert has
+   *     ended or a track is too poor
    */
   public record Detail(
       TrafficViews.Alert alert,
@@ -36,7 +39,19 @@ public final class AlertViews {
       List<Advice> advice,
       @Nullable Draft warning,
       List<String> frequencies,
-      List<Event> life) {}
+      List<Event> life,
+      List<Coordinated> coordinated) {}
+
+  /**
+   * The advice for one aircraft that is safe whether or not the other aircraft follows its own.
+   *
+   * @param aircraft the track of the aircraft
+   * @param advice the manoeuvre; null if none is both helpful and safe
+   * @param since when this advice was first given, by the clock of the traffic data
+   * @param withdrawn the wording of earlier advice that became unsafe; null if there was none
+   */
+  public record Coordinated(
+      String aircraft, @Nullable Advice advice, Instant since, @Nullable Sentence withdrawn) {}
 
   /** The closest point of approach, predicted from the current velocities. */
   public record Approach(Instant at, long horizontalMm, int verticalFt) {}

@@ -8,5 +8,8 @@ public final class TrafficWarning {
    */
   public static final String QUESTION = "Is one yours? Say what it will do.";
 
+  /** The words with which a WARNING begins to state what the sender's node has advised. */
+  public static final String ADVICE_CLAIM = "Advice on our screen for our aircraft";
+
   private TrafficWarning() {}
 }

@@ -29,7 +29,9 @@ import hotline.text.Sentence;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.Advice;
+import hotline.traffic.watch.AircraftAdvice;
 import hotline.traffic.watch.Approach;
+import hotline.traffic.watch.AvoidingAction;
 import hotline.traffic.watch.Scene;
 import hotline.traffic.watch.Situation;
 import java.time.Duration;
@@ -79,6 +81,7 @@ public final class AlertService implements AlertApi {
   private final MessageViews messageViews;
   private final WatchService watchService;
   private final ManoeuvreNoticeFinder manoeuvreNoticeFinder;
+  private final CoordinatedAdvice coordinatedAdvice;
   private final AlertConfig alertConfig;
 
   /**
@@ -108,9 +111,17 @@ public final class AlertService implements AlertApi {
     this.watchService = watchService;
     manoeuvreNoticeFinder = new ManoeuvreNoticeFinder(context, detailExchange);
     alertConfig = context.config().traffic().alerts();
-    if (alertConfig.warn() == AlertConfig.WarningSender.AUTOMATIC && context.isParty()) {
-      alertTracker.setOpenAlertsListener(this::sendAutomaticWarnings);
-    }
+    coordinatedAdvice =
+        new CoordinatedAdvice(
+            traffic, alertTracker, new NodeSurroundings(context, traffic, manoeuvreNoticeFinder));
+    boolean warnsAutomatically =
+        alertConfig.warn() == AlertConfig.WarningSender.AUTOMATIC && context.isParty();
+    alertTracker.setOpenAlertsListener(openAlerts -> {
+      if (warnsAutomatically) {
+        sendAutomaticWarnings(openAlerts);
+      }
+      coordinatedAdvice.review(openAlerts);
+    });
   }
 
   @Override
@@ -212,6 +223,11 @@ public final class AlertService implements AlertApi {
     Scene scene = traffic.scene();
     boolean ended = situation.state() == Situation.State.PAST;
     Optional<Approach> approach = scene.approach(situation.first(), situation.second());
+    List<AircraftAdvice> coordinated = ended ? List.of() : coordinatedAdvice.adviceFor(situation);
+    List<AircraftAdvice> forOwnAircraft =
+        coordinated.stream()
+            .filter(each -> trafficService.isOwnAircraft(each.aircraft(), tracks))
+            .toList();
     return Optional.of(
         new AlertViews.Detail(
             alert,
@@ -224,13 +240,34 @@ public final class AlertService implements AlertApi {
             ended
                 ? List.of()
                 : scene.advice(situation.first(), situation.second()).stream()
-                    .map(each -> toAdviceView(each, scene.isGeometricOnly(each.aircraft())))
+                    .map(each -> toAdviceView(each, AlertText.describeManoeuvre(each), scene))
                     .sorted(Comparator.comparing(each -> !each.solvesWithoutSideEffects()))
                     .toList(),
-            AlertText.draftWarning(situation, approach, first, second, context.terms(), alertConfig)
+            AlertText.draftWarning(
+                    situation,
+                    approach,
+                    first,
+                    second,
+                    forOwnAircraft,
+                    context.terms(),
+                    alertConfig)
                 .orElse(null),
             AlertText.radioFrequencies(context.terms()),
-            buildTimeline(alert, known.get())));
+            buildTimeline(alert, known.get()),
+            coordinated.stream().map(each -> toView(each, scene)).toList()));
+  }
+
+  private AlertViews.Coordinated toView(AircraftAdvice advice, Scene scene) {
+    AvoidingAction action = advice.action();
+    Advice outcome = advice.outcome();
+    AvoidingAction withdrawn = advice.withdrawn();
+    return new AlertViews.Coordinated(
+        advice.aircraft(),
+        action == null || outcome == null
+            ? null
+            : toAdviceView(outcome, AlertText.describeAction(action), scene),
+        AircraftText.toInstant(advice.sinceUs()),
+        withdrawn == null ? null : AlertText.describeAction(withdrawn));
   }
 
   private static AlertViews.Approach toView(Approach approach) {
@@ -246,12 +283,12 @@ public final class AlertService implements AlertApi {
             .text();
   }
 
-  private AlertViews.Advice toAdviceView(Advice advice, boolean usesGeometricHeights) {
+  private AlertViews.Advice toAdviceView(Advice advice, Sentence words, Scene scene) {
     ManoeuvreNoticeFinder.EnteredNotices found =
-        manoeuvreNoticeFinder.findEnteredNotices(advice, usesGeometricHeights);
+        manoeuvreNoticeFinder.findEnteredNotices(advice, scene.isGeometricOnly(advice.aircraft()));
     return new AlertViews.Advice(
         advice.aircraft(),
-        AlertText.describeManoeuvre(advice),
+        words,
         AdviceEffect.valueOf(advice.effect().name()),
         advice.meets(),
         found.notices(),

@@ -6,6 +6,7 @@ import hotline.airspace.typed.TypedHeight;
 import hotline.airspace.typed.TypedPosition;
 import hotline.api.view.traffic.AlertViews;
 import hotline.api.view.traffic.TrafficWarning;
+import hotline.line.body.MessageBody;
 import hotline.line.terms.Frequency;
 import hotline.line.terms.Terms;
 import hotline.node.config.AlertConfig;
@@ -16,7 +17,9 @@ import hotline.text.Sentence;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.Advice;
+import hotline.traffic.watch.AircraftAdvice;
 import hotline.traffic.watch.Approach;
+import hotline.traffic.watch.AvoidingAction;
 import hotline.traffic.watch.Situation;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -52,6 +55,40 @@ final class AlertText {
     };
   }
 
+  /** Returns a coordinated action as an instruction to a pilot. */
+  static Sentence describeAction(AvoidingAction action) {
+    int target = action.target();
+    return switch (action.manoeuvre()) {
+      case TURN_LEFT -> Sentence.of("advice.left-to", AircraftText.formatDirection(target));
+      case TURN_RIGHT -> Sentence.of("advice.right-to", AircraftText.formatDirection(target));
+      case CLIMB -> Sentence.of("advice.climb", AircraftText.formatLevel(target));
+      case DESCEND -> Sentence.of("advice.descend", AircraftText.formatLevel(target));
+      case STOP_CLIMB_OR_DESCENT ->
+          Sentence.of("advice.level-off", AircraftText.formatLevel(target));
+      case MAINTAIN -> Sentence.of("advice.maintain");
+    };
+  }
+
+  /** Appends what this party's aircraft were advised, as far as the length of a message allows. */
+  private static String withOwnAdvice(
+      String text, Situation situation, List<AircraftAdvice> ownAdvice) {
+    StringBuilder all = new StringBuilder(text);
+    for (AircraftAdvice each : ownAdvice) {
+      AvoidingAction action = each.action();
+      String claim =
+          " %s (the %s one) at %s: %s."
+              .formatted(
+                  TrafficWarning.ADVICE_CLAIM,
+                  each.aircraft().equals(situation.first()) ? "first" : "second",
+                  formatTime(each.sinceUs()),
+                  action == null ? "no safe manoeuvre" : describeAction(action));
+      if (all.length() + claim.length() <= MessageBody.TEXT_LENGTH_MAX) {
+        all.append(claim);
+      }
+    }
+    return all.toString();
+  }
+
   static String formatSeparation(long horizontalMm, int verticalFt) {
     return TypedDistance.apart(horizontalMm) + " and " + verticalFt + " ft";
   }
@@ -66,6 +103,7 @@ final class AlertText {
       Optional<Approach> approach,
       @Nullable Track firstTrack,
       @Nullable Track secondTrack,
+      List<AircraftAdvice> ownAdvice,
       Optional<Terms> terms,
       AlertConfig config) {
     Place first = firstTrack == null ? null : firstTrack.place();
@@ -115,16 +153,19 @@ final class AlertText {
     List<String> radio = radioFrequencies(terms);
     return Optional.of(
         new AlertViews.Draft(
-            headline
-                + closestApproachText
-                + heights
-                + ". "
-                + describeAircraft("One", firstTrack, first, terms, config)
-                + ". "
-                + describeAircraft("The other", secondTrack, second, terms, config)
-                + ". "
-                + TrafficWarning.QUESTION
-                + (radio.isEmpty() ? "" : " Radio: " + String.join(", ", radio) + "."),
+            withOwnAdvice(
+                headline
+                    + closestApproachText
+                    + heights
+                    + ". "
+                    + describeAircraft("One", firstTrack, first, terms, config)
+                    + ". "
+                    + describeAircraft("The other", secondTrack, second, terms, config)
+                    + ". "
+                    + TrafficWarning.QUESTION
+                    + (radio.isEmpty() ? "" : " Radio: " + String.join(", ", radio) + "."),
+                situation,
+                ownAdvice),
             TypedPosition.write(middle),
             PlaceText.describePosition(middle, terms).text().toString(),
             TypedHeight.flightLevel(floor / 100),

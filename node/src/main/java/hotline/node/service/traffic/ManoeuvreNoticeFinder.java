@@ -115,8 +115,7 @@ final class ManoeuvreNoticeFinder {
     }
   }
 
-  private static Volume volumeAroundLeg(
-      Advice.Point from, Advice.Point to, boolean usesGeometricHeights) {
+  static Circle circleAroundLeg(Advice.Point from, Advice.Point to) {
     Position start = toPosition(from.place());
     Position end = toPosition(to.place());
     long distanceMm = start.distanceMm(end);
@@ -124,8 +123,13 @@ final class ManoeuvreNoticeFinder {
         distanceMm == 0
             ? start
             : start.toward(start.initialBearingMillidegrees(end), distanceMm / 2);
+    return new Circle(middle, distanceMm / 2 + 1_000);
+  }
+
+  private static Volume volumeAroundLeg(
+      Advice.Point from, Advice.Point to, boolean usesGeometricHeights) {
     return new Volume(
-        new Circle(middle, distanceMm / 2 + 1_000),
+        circleAroundLeg(from, to),
         toPaddedHeightBand(
             Math.min(from.heightFt(), to.heightFt()),
             Math.max(from.heightFt(), to.heightFt()),

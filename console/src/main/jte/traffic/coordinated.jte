@@ -1,0 +1,35 @@
+<%-- The advice that both parties can follow at once, for our aircraft first. --%>
+@import hotline.api.view.traffic.AdviceEffect
+@import hotline.console.traffic.AlertAdvice
+@import hotline.console.traffic.TrafficText
+@param hotline.console.page.PageContext page
+@param hotline.api.view.traffic.AlertViews.Detail detail
+!{var alert = detail.alert();}
+@for(var each : AlertAdvice.coordinated(detail))
+  !{var aircraft = AlertAdvice.aircraftOf(alert, each.aircraft());}
+  !{String name = TrafficText.displayName(aircraft);}
+  !{var advice = each.advice();}
+  @if(!aircraft.own() && (alert.first().own() || alert.second().own()))
+    <span class="expected">
+      @if(advice == null)
+        ${page.text("traffic.expected.nothing", name)}
+      @else
+        ${page.text("traffic.expected", name, advice.words())}
+      @endif
+    </span>
+  @else
+    <span class="advice">
+      @if(each.withdrawn() != null)<strong>${page.text("traffic.advice.changed", each.since(), each.withdrawn())}</strong>@endif
+      @if(advice == null)
+        <b>${page.text("traffic.advice.nothing-safe", name)}</b>
+      @else
+        <b>${page.text(aircraft.own() ? "traffic.advice.own" : "traffic.advice.not-own", name, advice.words())}</b>
+        @if(advice.effect() != AdviceEffect.SOLVES)${page.text("traffic.advice.partial")}@endif
+        @for(var harm : TrafficText.describeSideEffects(page, advice)) · <b>${harm}</b>@endfor
+      @endif
+    </span>
+  @endif
+@else
+  <span class="advice">${page.text("traffic.advice.none")}</span>
+@endfor
+@if(!detail.coordinated().isEmpty())<span class="expected">${page.text("traffic.advice.cockpit")}</span>@endif

@@ -1,0 +1,51 @@
+package hotline.node.service.traffic;
+
+import hotline.airspace.typed.EarthSurface;
+import hotline.node.feed.LiveTraffic;
+import hotline.node.service.common.ViewContext;
+import hotline.text.BadInput;
+import hotline.traffic.watch.Advice;
+import hotline.traffic.watch.Surroundings;
+import java.util.stream.Stream;
+
+/** Gives the advice access to this node's terrain and to the other parties' notices. */
+final class NodeSurroundings implements Surroundings {
+  /** No ground is near an aircraft above this height, so no terrain file is read for it. */
+  private static final int ABOVE_ALL_TERRAIN_FT = 32_000;
+
+  private static final double MM_PER_FOOT = 304.8;
+
+  private final ViewContext context;
+  private final LiveTraffic traffic;
+  private final ManoeuvreNoticeFinder noticeFinder;
+
+  NodeSurroundings(ViewContext context, LiveTraffic traffic, ManoeuvreNoticeFinder noticeFinder) {
+    this.context = context;
+    this.traffic = traffic;
+    this.noticeFinder = noticeFinder;
+  }
+
+  @Override
+  public double highestGroundFt(Advice.Point from, Advice.Point to) {
+    if (context.config().terrain().folder() == null
+        || Math.min(from.heightFt(), to.heightFt()) > ABOVE_ALL_TERRAIN_FT) {
+      return Double.NaN;
+    }
+    try {
+      EarthSurface.Ground ground =
+          context.surface().ground(ManoeuvreNoticeFinder.circleAroundLeg(from, to));
+      return (ground.highestMm() + ground.marginMm()) / MM_PER_FOOT;
+    } catch (BadInput _) {
+      return Double.NaN;
+    }
+  }
+
+  @Override
+  public boolean entersProtectedAirspace(Advice manoeuvre) {
+    ManoeuvreNoticeFinder.EnteredNotices found =
+        noticeFinder.findEnteredNotices(
+            manoeuvre, traffic.scene().isGeometricOnly(manoeuvre.aircraft()));
+    return Stream.concat(found.notices().stream(), found.possible().stream())
+        .anyMatch(name -> !name.startsWith(context.party() + " "));
+  }
+}
