@@ -1,10 +1,9 @@
 package hotline.bench.planning;
 
-import java.util.OptionalLong;
-import hotline.planner.MoveConstraints;
 import hotline.line.terms.Planning;
 import hotline.line.terms.TermsDefaults;
 import hotline.planner.Displacement;
+import hotline.planner.MoveConstraints;
 import hotline.planner.MoveLimits;
 import hotline.planner.MoveRestrictions;
 import hotline.planner.OtherFlight;
@@ -24,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,7 +55,10 @@ public final class PlannerRounds {
   /** The constraints that a node gives to flights far above the terrain that have not started. */
   private static final MoveConstraints CONSTRAINTS =
       new MoveConstraints(
-          MoveConstraints.UNLIMITED_FEET, MoveConstraints.UNLIMITED_FEET, true, OptionalLong.empty());
+          MoveConstraints.UNLIMITED_FEET,
+          MoveConstraints.UNLIMITED_FEET,
+          true,
+          OptionalLong.empty());
 
   private static final int PLANS_PER_PARTY = 3;
   private static final String ROW_FORMAT = "%-9s %7s %9s  %-8s %5s %7s %10s %5s %7s %8s %7s  %s%n";
@@ -147,7 +150,8 @@ public final class PlannerRounds {
     return new PlanningProblem<>(
         own.stream()
             .map(each ->
-                new OwnFlight<>(each.id(), each.toPlannerVolumes(), each.offset(), false, false, CONSTRAINTS))
+                new OwnFlight<>(
+                    each.id(), each.toPlannerVolumes(), each.offset(), false, false, CONSTRAINTS))
             .toList(),
         others.stream().map(each -> new OtherFlight<>(each.id(), each.toPlannerVolumes())).toList(),
         TermsDefaults.SEPARATION.minima(),
