@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that both parties can follow their advice at once, by flying {@link FlownEncounter}s. */
 class ClosedLoopAdviceTest {
   private static final int ENCOUNTERS =
-      Integer.getInteger("hotline.encounters", Suite.sizeForCurrentSuite(25, 150, 10_000));
+      Integer.getInteger("hotline.encounters", Suite.isLong() ? 10_000 : 150);
 
   /** The error of one feed in the distance between two aircraft: 100 ft of 1,000 ft. */
   private static final double FEED_ERROR = 0.1;
@@ -29,6 +29,8 @@ class ClosedLoopAdviceTest {
     final List<String> unresolved = new ArrayList<>();
     final List<String> reversed = new ArrayList<>();
     int timelyCollisionCourses;
+    int alertedBeforeClosest;
+    int resolvedOfAlertedBeforeClosest;
     int nearCollisionsWithout;
     int nearCollisionsWith;
 
@@ -56,6 +58,11 @@ class ClosedLoopAdviceTest {
           nearCollisionsWithout,
           nearCollisionsWith / (double) nearCollisionsWithout,
           reversed.size());
+      System.out.printf(
+          Locale.ROOT,
+          "  Counting the 60 s to the closest point instead, %d of %d are resolved%n",
+          resolvedOfAlertedBeforeClosest,
+          alertedBeforeClosest);
     }
 
     private void add(int seed, FlownEncounter encounter, Result without, Result with) {
@@ -81,6 +88,10 @@ class ClosedLoopAdviceTest {
       }
       nearCollisionsWith += with.pair().isNearCollision ? 1 : 0;
       nearCollisionsWithout += without.pair().isNearCollision ? 1 : 0;
+      if (without.pair().isNearCollision && without.pair().closestAtS - with.alertedAtS() >= 60) {
+        alertedBeforeClosest++;
+        resolvedOfAlertedBeforeClosest += with.pair().isClose() ? 0 : 1;
+      }
       if (without.pair().isNearCollision && without.pair().closeAtS - with.alertedAtS() >= 60) {
         timelyCollisionCourses++;
         if (with.pair().isClose()) {
@@ -99,6 +110,7 @@ class ClosedLoopAdviceTest {
     }
   }
 
+  @GateTest
   @Test
   void adviceBringsNoPairCloserAndResolvesCollisionCourses() {
     Tally tally =

@@ -59,6 +59,9 @@ final class FlownEncounter {
   static final class Miss {
     double distance = Double.POSITIVE_INFINITY;
 
+    /** When the distance was least. */
+    double closestAtS;
+
     /** When they first came within 1 NM and 500 ft; infinite if they never did. */
     double closeAtS = Double.POSITIVE_INFINITY;
 
@@ -72,7 +75,11 @@ final class FlownEncounter {
     void observe(int second, State one, State other) {
       double nm = one.distanceNm(other);
       double feet = Math.abs(one.feet() - other.feet());
-      distance = Math.min(distance, Math.max(nm / 5, feet / 1_000));
+      double distanceNow = Math.max(nm / 5, feet / 1_000);
+      if (distanceNow < distance) {
+        distance = distanceNow;
+        closestAtS = second;
+      }
       if (nm < 1 && feet < 500) {
         closeAtS = Math.min(closeAtS, second);
       }
