@@ -25,7 +25,7 @@ public final class Cli {
   }
 
   /** A single argument that contains spaces. */
-  record SingleArgument(String text) {
+  public record SingleArgument(String text) {
     @Override
     public String toString() {
       return text;

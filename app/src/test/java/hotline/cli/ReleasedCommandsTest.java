@@ -21,7 +21,7 @@ class ReleasedCommandsTest {
   private final CommandLine currentCommandLine = Main.commandLine();
 
   @ParameterizedTest
-  @CsvSource({"V0_1_0, 179", "V0_2_0, 191"})
+  @CsvSource({"V0_1_0, 179", "V0_2_0, 191", "V0_3_0, 243"})
   void everyReleasedCommandAndFlagIsStillAccepted(Released release, int commands)
       throws IOException {
     // Each help text is preceded by the command line that produced it.

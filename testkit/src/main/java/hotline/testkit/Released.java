@@ -19,17 +19,30 @@ import java.util.stream.Stream;
  * of this package describes the files.
  */
 public enum Released {
-  V0_1_0("0.1.0", "2026-12-22T23:27:00Z"),
-  V0_2_0("0.2.0", "2026-12-27T06:00:00Z");
+  V0_1_0("0.1.0", "021419b8839a3855420bb621a437e14eaa6ee4c9", "2026-12-22T23:27:00Z"),
+  V0_2_0("0.2.0", "ffa36f6c32d7e6f97291e741da1a873c44c92979", "2026-12-27T06:00:00Z"),
+  V0_3_0("0.3.0", "4c27c3b64a79815a12219eff4bd6ed14e626df51", "2026-12-28T11:54:11Z");
 
   private static final String POSIX_ATTRIBUTE_VIEW = "posix";
 
   private final String version;
+  private final String commit;
   private final Instant timeAtWhichStoredDataIsValid;
 
-  Released(String version, String timeAtWhichStoredDataIsValid) {
+  Released(String version, String commit, String timeAtWhichStoredDataIsValid) {
     this.version = version;
+    this.commit = commit;
     this.timeAtWhichStoredDataIsValid = Instant.parse(timeAtWhichStoredDataIsValid);
+  }
+
+  /** Returns the most recent release. */
+  public static Released latest() {
+    return values()[values().length - 1];
+  }
+
+  /** Returns the Git commit from which this release was built. */
+  public String commit() {
+    return commit;
   }
 
   /**

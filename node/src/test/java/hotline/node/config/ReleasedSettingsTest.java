@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.testkit.Released;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -19,7 +20,7 @@ class ReleasedSettingsTest {
   void everyReleasedKeyStillHasAnEffect(Released release) throws IOException {
     for (String name : new String[] {"host.toml", "follower.toml"}) {
       String tomlText = release.readText(name);
-      NodeConfig fullConfig = parseConfig(tomlText).orElseThrow();
+      List<Object> fullConfig = parseConfig(tomlText).orElseThrow();
       for (String line : release.readLines(name)) {
         if (line.contains(" = ")) {
           assertThat(parseConfig(tomlText.replace(line + "\n", "")))
@@ -38,10 +39,16 @@ class ReleasedSettingsTest {
         .isPresent();
   }
 
-  /** Parses the text of a {@code hotline.toml} file. Returns empty if the settings are invalid. */
-  private static Optional<NodeConfig> parseConfig(String tomlText) {
+  /**
+   * Parses the text of a {@code hotline.toml} file into the settings of the node and of the
+   * console. Returns empty if the settings are invalid.
+   */
+  private static Optional<List<Object>> parseConfig(String tomlText) {
     try {
-      return Optional.of(NodeConfigFile.parse(tomlText).toNodeConfig(Path.of("x")));
+      NodeConfigFile file = NodeConfigFile.parse(tomlText);
+      Path data = Path.of("x");
+      return Optional.of(
+          List.of(file.toNodeConfig(data), file.baseMapFile(data), file.hasAdminPage()));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

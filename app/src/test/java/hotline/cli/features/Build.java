@@ -1,0 +1,46 @@
+package hotline.cli.features;
+
+import hotline.cli.Cli;
+import hotline.cli.Cli.CommandResult;
+import hotline.cli.setup.PartyFolder;
+import hotline.console.Console;
+import hotline.node.Environment;
+import hotline.node.Node;
+import hotline.node.config.NodeConfigFile;
+import hotline.node.peer.HttpPeerTransport;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.List;
+
+/** A version of Hotline that runs commands and nodes: the current one, or a release. */
+interface Build {
+  /** Runs a command of this build's command line. */
+  CommandResult run(List<String> arguments) throws IOException;
+
+  /** Starts a node on a data folder, and returns when it accepts requests. */
+  Closeable startNode(Path data) throws IOException;
+
+  /** Returns the clock that this build's nodes use. */
+  InstantSource clock();
+
+  /** The build under test, which runs in the test's own process. */
+  record Current(InstantSource clock) implements Build {
+    @Override
+    public CommandResult run(List<String> arguments) {
+      return Cli.run(arguments.stream().map(Cli::singleArgument).toArray());
+    }
+
+    @Override
+    public Closeable startNode(Path data) throws IOException {
+      Node node =
+          Node.start(
+              PartyFolder.open(NodeConfigFile.readFrom(data).toNodeConfig(data)).settings(),
+              Console::new,
+              new Environment(clock, new SecureRandom(), HttpPeerTransport::new, true));
+      return node::close;
+    }
+  }
+}

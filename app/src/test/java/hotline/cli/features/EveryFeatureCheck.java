@@ -1,0 +1,166 @@
+package hotline.cli.features;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import hotline.testkit.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Checks that a build opens a line that {@link EveryFeatureWriter} wrote with another build: all
+ * data is whole, every restriction still applies, and the line continues.
+ */
+final class EveryFeatureCheck {
+  private final LineSite site;
+
+  private EveryFeatureCheck(LineSite site) {
+    this.site = site;
+  }
+
+  /**
+   * Starts the site's nodes and runs all checks.
+   *
+   * @param isOlder whether the site's build is older than the one that wrote the line
+   */
+  static void assertOpensWhole(LineSite site, boolean isOlder) throws Exception {
+    EveryFeatureCheck check = new EveryFeatureCheck(site);
+    site.relocate();
+    assertAll(
+        check::assertEncryptedBackupIsRestored,
+        () -> site.start("south", "east"),
+        () -> check.assertReadingsAreUnchanged(isOlder),
+        check::assertCallIsWhole,
+        check::assertFlightsAndStopsStillApply,
+        check::assertConnectorsWork,
+        () -> assertRevokedAccessIsRefused(site),
+        check::assertGrantedAccessWorks,
+        () -> assertProviderUsersRetainTheirAccounts(site),
+        () -> assertLineContinues(site));
+  }
+
+  private void assertEncryptedBackupIsRestored() throws IOException {
+    assertThat(site.attempt("refused", "restore FOLDER/south.zip.gpg --passphrase-file FOLDER/call.txt").code())
+        .as("a wrong passphrase")
+        .isNotZero();
+    site.run("restored", "restore FOLDER/south.zip.gpg --passphrase-file FOLDER/password.txt");
+    assertThat(site.run("", "record verify FOLDER/restored").get("entries").asLong()).isPositive();
+    for (String name : List.of("officers/accounts.json", "officers/tokens.json", "layers.json", "dted", "calls")) {
+      try (Stream<Path> files = Files.walk(site.path("south/" + name))) {
+        assertThat(files.filter(Files::isRegularFile))
+            .isNotEmpty()
+            .allSatisfy(
+                file ->
+                    assertThat(site.path("restored").resolve(site.path("south").relativize(file)))
+                        .hasSameBinaryContentAs(file));
+      }
+    }
+  }
+
+  /** Repeats the commands until they agree, because a node loads some of its state lazily. */
+  private void assertReadingsAreUnchanged(boolean isOlder) throws IOException {
+    List<Reading> pending = new ArrayList<>(Reading.loadAll(site));
+    assertThat(pending).hasSizeGreaterThan(20);
+    List<String> differences = new ArrayList<>();
+    Await.atMost(Duration.ofSeconds(Long.getLong("tmpwait", 120)))
+        .pollingEvery(Duration.ofMillis(200))
+        .until(
+            () -> {
+              differences.clear();
+              for (Reading each : List.copyOf(pending)) {
+                JsonNode output = site.await(each.party(), each.command(), _ -> true);
+                if (!differences.addAll(each.findDifferences(output, isOlder))) {
+                  pending.remove(each);
+                }
+              }
+              return differences.isEmpty();
+            },
+            () -> "the saved output, but:\n" + String.join("\n", differences));
+  }
+
+  private void assertCallIsWhole() throws IOException {
+    String call = site.read("call.txt");
+    site.run("south", "call export --out FOLDER/again.opus " + call);
+    assertThat(site.path("again.opus")).hasSameBinaryContentAs(site.path("second.opus"));
+    site.run("east", "call prove --out FOLDER/again.proof " + call);
+    String verify = "proof verify --genesis FOLDER/south/genesis.cbor --terms FOLDER/second.terms";
+    assertThat(site.run("", verify + " FOLDER/again.proof").toString())
+        .contains("The stream of south is complete", "The stream of east is complete");
+  }
+
+  private void assertFlightsAndStopsStillApply() throws IOException {
+    site.await("south", "conflict list", all -> all.findValuesAsString("certainty").contains("EXACT"));
+    site.await("south", "status show", status -> status.toString().contains("former-stop-"));
+    assertThat(site.run("south", "message open").toString()).contains("Still in effect.");
+    assertThat(site.run("south", "notice list").findValuesAsString("label"))
+        .contains("CARRIED", "LOW", "SHEET");
+    assertThat(site.run("south", "notice import FOLDER/plan.csv").toString()).contains("UNCHANGED");
+  }
+
+  private void assertConnectorsWork() throws IOException {
+    assertThat(site.run("south", "connector list").findValuesAsString("name"))
+        .containsExactlyInAnyOrder("pager", "tak");
+    assertThat(site.run("south", "feed list").findValuesAsString("name")).containsExactly("tak");
+    site.run("south", "connector test pager");
+    assertThat(site.pager.requests()).isNotEmpty();
+  }
+
+  /** Asserts that South's node admits nobody whom the build that wrote the line refused. */
+  static void assertRevokedAccessIsRefused(LineSite site) throws Exception {
+    SiteVisitor stranger = site.visit("south");
+    assertThat(stranger.isAdmitted()).as("a visitor who has not signed in").isFalse();
+    assertThat(stranger.signIn("disabled")).as("a disabled account").isFalse();
+    assertThat(stranger.signIn("sso-admitted")).as("a provider's user with a password").isFalse();
+    for (String name : List.of("barred", "signed-out")) {
+      SiteVisitor desk = site.visit("south").withCookies(site.read(name + ".cookies"));
+      assertThat(desk.isAdmitted()).as("the session of %s", name).isFalse();
+    }
+    for (String name : List.of("revoked.token", "rotated.token")) {
+      assertThat(stranger.statusWithToken("GET", "line", site.read(name))).as(name).isEqualTo(401);
+    }
+    assertThat(stranger.statusWithToken("POST", "stop", site.read("reader.token")))
+        .as("a request outside the token's scope")
+        .isIn(401, 403);
+    assertThat(stranger.get(site.read("revoked.layer") + "/notices.geojson").statusCode())
+        .isNotEqualTo(200);
+  }
+
+  private void assertGrantedAccessWorks() throws Exception {
+    SiteVisitor program = site.visit("south");
+    assertThat(program.statusWithToken("GET", "line", site.read("reader.token"))).isEqualTo(200);
+    assertThat(program.get(site.read("liaison.layer") + "/notices.geojson").body())
+        .as("a layer without exact volumes")
+        .contains("approximate", "Alps")
+        .doesNotContain("CARRIED");
+    assertThat(site.visit("south").signIn("duty")).isTrue();
+    assertThat(site.visit("south").withCookies(site.read("admitted.cookies")).isAdmitted())
+        .as("a session from single sign-on")
+        .isTrue();
+    assertThat(site.run("south", "officer audit --limit 500").toString())
+        .contains("sso-added", "token-revoked", "token-rotated", "recording-exported");
+  }
+
+  /** The provider has a new port, so this follows the manual's advice for a new issuer URL. */
+  static void assertProviderUsersRetainTheirAccounts(LineSite site) throws Exception {
+    int accountCount = site.run("south", "officer list").size();
+    site.edit(
+        "south/officers/accounts.json",
+        text -> text.replaceAll("http://localhost:\\d+", site.provider.issuer()) + "\n");
+    assertThat(site.visit("south").signInAtProvider(site, "admitted")).isTrue();
+    assertThat(site.visit("south").signInAtProvider(site, "barred")).isFalse();
+    assertThat(site.run("south", "officer list")).hasSize(accountCount);
+  }
+
+  /** Asserts that a new message reaches East, and that both parties confirm the record. */
+  static void assertLineContinues(LineSite site) throws IOException {
+    String id = site.run("south", "message send text Again.").get("id").asString();
+    site.await("east", "message list", all -> all.toString().contains(id));
+    site.awaitConfirmedRecord();
+  }
+}

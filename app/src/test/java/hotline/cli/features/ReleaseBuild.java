@@ -1,0 +1,140 @@
+package hotline.cli.features;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.cli.Cli.CommandResult;
+import hotline.testkit.Await;
+import hotline.testkit.ProjectRoot;
+import hotline.testkit.Released;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+
+/**
+ * A release of Hotline, given by its {@code hotline.jar}. Each node runs in its own process. The
+ * commands run in a separate class loader, which is much faster than a process for each.
+ */
+final class ReleaseBuild implements Build, Closeable {
+  private static final String BUILD_SCRIPT =
+      """
+      git -C "$1" archive "$2" >sources.tar ||
+        { echo "This test needs a clone with the full history: git fetch --unshallow"; exit 1; }
+      tar -xf sources.tar
+      mvn -B -Plauncher -pl "$3" -am package -Dmaven.test.skip -Denforcer.skip -Dspotless.check.skip
+      """;
+
+  private final Path jar;
+  private final URLClassLoader classLoader;
+
+  ReleaseBuild(Path jar) throws IOException {
+    this.jar = jar.toAbsolutePath();
+    classLoader =
+        new URLClassLoader(new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader());
+  }
+
+  /**
+   * Builds a release from the Git history in a new folder, unless a system property such as {@code
+   * hotline.jar.0.3.0} names its jar.
+   */
+  static ReleaseBuild obtain(Released release, Path folder) throws IOException {
+    String builtJar = System.getProperty("hotline.jar." + release);
+    if (builtJar != null) {
+      return new ReleaseBuild(Path.of(builtJar));
+    }
+    String module = release.compareTo(Released.V0_3_0) < 0 ? "cli" : "app";
+    Path log = Files.createDirectory(folder).resolve("build.log");
+    String root = ProjectRoot.path().toString();
+    ProcessBuilder builder =
+        new ProcessBuilder("sh", "-ec", BUILD_SCRIPT, "sh", root, release.commit(), module)
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile());
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder.environment().merge("MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (a, b) -> a + " " + b);
+    int code = builder.start().onExit().join().exitValue();
+    assertThat(code).as("building %s: %s", release, Files.readString(log)).isZero();
+    return new ReleaseBuild(folder.resolve(module).resolve("target/hotline.jar"));
+  }
+
+  @Override
+  public CommandResult run(List<String> arguments) throws IOException {
+    Thread thread = Thread.currentThread();
+    ClassLoader previous = thread.getContextClassLoader();
+    thread.setContextClassLoader(classLoader);
+    try {
+      Object args = arguments.toArray(String[]::new);
+      Method factory =
+          classLoader
+              .loadClass("hotline.cli.Main")
+              .getDeclaredMethod("commandLine", String[].class);
+      factory.setAccessible(true);
+      Object line = factory.invoke(null, args);
+      StringWriter out = new StringWriter();
+      StringWriter err = new StringWriter();
+      line.getClass().getMethod("setOut", PrintWriter.class).invoke(line, new PrintWriter(out));
+      line.getClass().getMethod("setErr", PrintWriter.class).invoke(line, new PrintWriter(err));
+      Object code = line.getClass().getMethod("execute", String[].class).invoke(line, args);
+      return new CommandResult((Integer) code, out.toString(), err.toString());
+    } catch (ReflectiveOperationException e) {
+      throw new IOException("cannot run the command line of " + jar, e);
+    } finally {
+      thread.setContextClassLoader(previous);
+    }
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * @throws IOException with the node's output, if the node refuses to start
+   */
+  @Override
+  public Closeable startNode(Path data) throws IOException {
+    Path log = Path.of(data + ".log");
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    Process process =
+        new ProcessBuilder(
+                java,
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-jar",
+                jar.toString(),
+                "up",
+                "--until-input-ends",
+                "--data",
+                data.toString())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    Await.atMost(Duration.ofMinutes(3))
+        .pollingEvery(Duration.ofMillis(50))
+        .until(
+            () -> !process.isAlive() || Files.readString(log).contains("ready http"),
+            "the start of the node in " + data);
+    if (!process.isAlive()) {
+      throw new IOException(Files.readString(log));
+    }
+    return () -> {
+      process.getOutputStream().close();
+      var _ = process.onExit().join();
+    };
+  }
+
+  @Override
+  public InstantSource clock() {
+    return InstantSource.system();
+  }
+
+  @Override
+  public void close() throws IOException {
+    classLoader.close();
+  }
+}
