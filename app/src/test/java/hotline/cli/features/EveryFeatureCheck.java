@@ -46,19 +46,22 @@ final class EveryFeatureCheck {
   }
 
   private void assertEncryptedBackupIsRestored() throws IOException {
-    assertThat(site.attempt("refused", "restore FOLDER/south.zip.gpg --passphrase-file FOLDER/call.txt").code())
+    assertThat(
+            site.attempt(
+                    "refused", "restore FOLDER/south.zip.gpg --passphrase-file FOLDER/call.txt")
+                .code())
         .as("a wrong passphrase")
         .isNotZero();
     site.run("restored", "restore FOLDER/south.zip.gpg --passphrase-file FOLDER/password.txt");
     assertThat(site.run("", "record verify FOLDER/restored").get("entries").asLong()).isPositive();
-    for (String name : List.of("officers/accounts.json", "officers/tokens.json", "layers.json", "dted", "calls")) {
+    for (String name :
+        List.of("officers/accounts.json", "officers/tokens.json", "layers.json", "dted", "calls")) {
       try (Stream<Path> files = Files.walk(site.path("south/" + name))) {
         assertThat(files.filter(Files::isRegularFile))
             .isNotEmpty()
-            .allSatisfy(
-                file ->
-                    assertThat(site.path("restored").resolve(site.path("south").relativize(file)))
-                        .hasSameBinaryContentAs(file));
+            .allSatisfy(file ->
+                assertThat(site.path("restored").resolve(site.path("south").relativize(file)))
+                    .hasSameBinaryContentAs(file));
       }
     }
   }
@@ -68,7 +71,7 @@ final class EveryFeatureCheck {
     List<Reading> pending = new ArrayList<>(Reading.loadAll(site));
     assertThat(pending).hasSizeGreaterThan(20);
     List<String> differences = new ArrayList<>();
-    Await.atMost(Duration.ofSeconds(Long.getLong("tmpwait", 120)))
+    Await.atMost(Duration.ofMinutes(2))
         .pollingEvery(Duration.ofMillis(200))
         .until(
             () -> {
@@ -95,7 +98,8 @@ final class EveryFeatureCheck {
   }
 
   private void assertFlightsAndStopsStillApply() throws IOException {
-    site.await("south", "conflict list", all -> all.findValuesAsString("certainty").contains("EXACT"));
+    site.await(
+        "south", "conflict list", all -> all.findValuesAsString("certainty").contains("EXACT"));
     site.await("south", "status show", status -> status.toString().contains("former-stop-"));
     assertThat(site.run("south", "message open").toString()).contains("Still in effect.");
     assertThat(site.run("south", "notice list").findValuesAsString("label"))
@@ -127,14 +131,14 @@ final class EveryFeatureCheck {
     assertThat(stranger.statusWithToken("POST", "stop", site.read("reader.token")))
         .as("a request outside the token's scope")
         .isIn(401, 403);
-    assertThat(stranger.get(site.read("revoked.layer") + "/notices.geojson").statusCode())
+    assertThat(stranger.get(site.read("revoked.layer") + "notices.geojson").statusCode())
         .isNotEqualTo(200);
   }
 
   private void assertGrantedAccessWorks() throws Exception {
     SiteVisitor program = site.visit("south");
     assertThat(program.statusWithToken("GET", "line", site.read("reader.token"))).isEqualTo(200);
-    assertThat(program.get(site.read("liaison.layer") + "/notices.geojson").body())
+    assertThat(program.get(site.read("liaison.layer") + "notices.geojson").body())
         .as("a layer without exact volumes")
         .contains("approximate", "Alps")
         .doesNotContain("CARRIED");

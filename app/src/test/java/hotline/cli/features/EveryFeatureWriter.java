@@ -30,41 +30,6 @@ import tools.jackson.databind.node.NullNode;
  * as well as the current build. Add each new kind of stored data here.
  */
 final class EveryFeatureWriter {
-  private static final String SETTINGS =
-      """
-
-      [peers]
-      east = "https://%s"
-
-      [terrain]
-      folder = "dted"
-
-      [sso]
-      issuer = "%s"
-      client-id = "hotline"
-      client-secret-file = "sso.secret"
-
-      [sso.roles]
-      hotline-officer = "officer"
-
-      [connectors.pager]
-      kind = "webhook"
-      url = "%s/page"
-      secret-file = "pager.secret"
-
-      [connectors.tak]
-      kind = "tak"
-      server = "%s"
-      certificate = "loopback.p12"
-      truststore = "loopback.p12"
-      password = "for-tests"
-      position = "46.95 N 7.45 E"
-
-      [feeds.tak]
-      kind = "tak"
-      at = "tak"
-      """;
-
   private final LineSite site;
   private final LocalDate day = LocalDate.now(ZoneOffset.UTC).plusDays(2);
   private final String times = " --start %sT10:00Z --end %sT10:30Z".formatted(day, day);
@@ -149,14 +114,52 @@ final class EveryFeatureWriter {
     Files.writeString(site.path("pager.txt"), site.pager.url().replace("http://", ""));
     String listen = readAddress("south", "listen");
     String tables =
-        SETTINGS.formatted(readAddress("east", "peer-listen"), site.provider.issuer(), site.pager.url(), tak.settings().get("server"));
+        """
+
+        [peers]
+        east = "https://%s"
+
+        [terrain]
+        folder = "dted"
+
+        [sso]
+        issuer = "%s"
+        client-id = "hotline"
+        client-secret-file = "sso.secret"
+
+        [sso.roles]
+        hotline-officer = "officer"
+
+        [connectors.pager]
+        kind = "webhook"
+        url = "%s/page"
+        secret-file = "pager.secret"
+
+        [connectors.tak]
+        kind = "tak"
+        server = "%s"
+        certificate = "loopback.p12"
+        truststore = "loopback.p12"
+        password = "for-tests"
+        position = "46.95 N 7.45 E"
+
+        [feeds.tak]
+        kind = "tak"
+        at = "tak"
+        """
+            .formatted(
+                readAddress("east", "peer-listen"),
+                site.provider.issuer(),
+                site.pager.url(),
+                tak.settings().get("server"));
     site.edit(
         "south/hotline.toml",
         text -> "public-url = \"http://" + listen + "\"\nadmin-page = true\n" + text + tables);
   }
 
   private String readAddress(String party, String key) throws IOException {
-    return site.read(party + "/hotline.toml").replaceFirst("(?s).*\n" + key + " = .([\\d.:]+).*", "$1");
+    return site.read(party + "/hotline.toml")
+        .replaceFirst("(?s).*\n" + key + " = .([\\d.:]+).*", "$1");
   }
 
   private void declareFlights() throws Exception {
@@ -172,9 +175,11 @@ final class EveryFeatureWriter {
             + "1;SHEET;transit;%s;14:00;14:30;47.4 N 8.3 E;5 NM;FL080;FL100\n".formatted(day));
     site.run("south", "notice import --declare --tick 1 --map zone=+02:00 FOLDER/plan.csv");
     JsonNode flights = site.await("south", "notice list", all -> all.size() == 4);
-    site.await("south", "conflict list", all -> all.findValuesAsString("certainty").contains("EXACT"));
+    site.await(
+        "south", "conflict list", all -> all.findValuesAsString("certainty").contains("EXACT"));
     site.run("south", "notice export --out FOLDER/day.xlsx --day " + day);
-    JsonNode own = flights.valueStream().filter(each -> each.get("own").asBoolean()).toList().getFirst();
+    JsonNode own =
+        flights.valueStream().filter(each -> each.get("own").asBoolean()).toList().getFirst();
     site.run("south", "conflict lock --level " + own.get("reference").asString());
     site.run("south", "proximity off --category patrol");
     site.run("south", "status suspend --zone alps Exercise.");
@@ -188,7 +193,8 @@ final class EveryFeatureWriter {
     Files.writeString(site.path("call.txt"), call);
     site.run("south", "call summarise " + call + " 'Hold at FL120.'");
     String stop = site.run("east", "stop 'Still in effect.'").get("id").asString();
-    site.await("south", "message list", _ -> site.pager.requests().toString().contains("from east"));
+    site.await(
+        "south", "message list", _ -> site.pager.requests().toString().contains("from east"));
     site.awaitConfirmedRecord();
     site.run("south", "incident open-from --message " + stop);
     JsonNode incidents = site.await("south", "incident list", all -> !all.isEmpty());
@@ -202,8 +208,12 @@ final class EveryFeatureWriter {
     addReading("south", "call summaries " + call);
     addReading("east", "call show " + call);
     addReading("", "proof verify FOLDER/incident.zip --genesis FOLDER/south/genesis.cbor");
-    addReading("", "proof verify FOLDER/first.proof --genesis FOLDER/first.genesis --terms FOLDER/first.terms");
-    addReading("", "proof verify FOLDER/second.proof --genesis FOLDER/south/genesis.cbor --terms FOLDER/second.terms");
+    addReading(
+        "",
+        "proof verify FOLDER/first.proof --genesis FOLDER/first.genesis --terms FOLDER/first.terms");
+    addReading(
+        "",
+        "proof verify FOLDER/second.proof --genesis FOLDER/south/genesis.cbor --terms FOLDER/second.terms");
   }
 
   /** Makes a call in which both parties speak, and exports its audio and its proof. */

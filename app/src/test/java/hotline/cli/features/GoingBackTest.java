@@ -60,7 +60,9 @@ class GoingBackTest {
         LineSite site = new LineSite(release, line)) {
       site.relocate();
       settings = site.read("south/hotline.toml");
-      assertThatIOException().isThrownBy(() -> site.start("south")).withMessageContaining("hotline.toml");
+      assertThatIOException()
+          .isThrownBy(() -> site.start("south"))
+          .withMessageContaining("hotline.toml");
       for (String party : PARTIES) {
         site.edit(party + "/hotline.toml", GoingBackTest::withoutSettingsAfter020);
       }
@@ -95,7 +97,7 @@ class GoingBackTest {
   private static void assertLaterCredentialsAreRefused(LineSite site) throws Exception {
     SiteVisitor visitor = site.visit("south");
     assertThat(visitor.statusWithToken("GET", "line", site.read("reader.token"))).isEqualTo(401);
-    assertThat(visitor.get(site.read("liaison.layer") + "/notices.geojson").statusCode())
+    assertThat(visitor.get(site.read("liaison.layer") + "notices.geojson").statusCode())
         .isNotEqualTo(200);
     assertThat(visitor.withCookies(site.read("admitted.cookies")).isAdmitted()).isFalse();
   }

@@ -44,11 +44,9 @@ final class LineSite implements Closeable {
   LineSite(Build build, Path folder) throws IOException {
     this.build = build;
     this.folder = folder.toAbsolutePath();
+    // The library checks a token's expiry by the system's clock, and the node checks the rest.
     provider.changeClaims =
-        claims -> {
-          long nowS = build.clock().instant().getEpochSecond();
-          claims.putAll(Map.of("iat", nowS, "auth_time", nowS, "exp", nowS + 300));
-        };
+        claims -> claims.put("auth_time", build.clock().instant().getEpochSecond());
   }
 
   static String freeAddress() throws IOException {
@@ -83,7 +81,8 @@ final class LineSite implements Closeable {
           text ->
               ADDRESS_PATTERN
                   .matcher(text.replaceAll("http://localhost:\\d+", provider.issuer()))
-                  .replaceAll(address -> Objects.requireNonNull(replacements.get(address.group()))));
+                  .replaceAll(
+                      address -> Objects.requireNonNull(replacements.get(address.group()))));
     }
   }
 
@@ -130,7 +129,7 @@ final class LineSite implements Closeable {
   /** Repeats a command until it succeeds with an output that satisfies the condition. */
   JsonNode await(String party, String command, Predicate<JsonNode> condition) throws IOException {
     var latest = new AtomicReference<>(new CommandResult(-1, "", ""));
-    Await.atMost(Duration.ofSeconds(Long.getLong("tmpwait", 120)))
+    Await.atMost(Duration.ofMinutes(2))
         .pollingEvery(Duration.ofMillis(100))
         .until(
             () -> {
@@ -167,7 +166,8 @@ final class LineSite implements Closeable {
   }
 
   private JsonNode parse(CommandResult result) {
-    return JsonMapper.shared().readTree(result.out().replace(folder.toString(), FOLDER_PLACEHOLDER));
+    return JsonMapper.shared()
+        .readTree(result.out().replace(folder.toString(), FOLDER_PLACEHOLDER));
   }
 
   @Override

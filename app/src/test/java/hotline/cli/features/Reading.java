@@ -2,9 +2,12 @@ package hotline.cli.features;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -16,8 +19,18 @@ import tools.jackson.databind.json.JsonMapper;
 record Reading(String party, String command, JsonNode output) {
   private static final String FILE_NAME = "readings.jsonl";
 
-  /** The members that depend on the time or on the state of a connection, and are not stored. */
-  private static final Set<String> VOLATILE_MEMBERS = Set.of("startsInSeconds", "leadSeconds");
+  /**
+   * Matches the members that are not stored: those that depend on the present time, the random name
+   * of a draft, and the time at which the running node saw an entry confirmed.
+   */
+  private static final Pattern VOLATILE_PATH_PATTERN =
+      Pattern.compile(
+          ".*/(startsInSeconds|leadSeconds|delivery/confirmed|seen/(entity|reference|delivery/sent))");
+
+  /** Matches the times that a running node holds more precisely than it stores them. */
+  private static final Pattern ROUNDED_TIME_PATH_PATTERN = Pattern.compile(".*/(ended|since)");
+
+  private static final Duration ROUNDING_MAX = Duration.ofSeconds(10);
 
   static void saveAll(LineSite site, List<Reading> readings) throws IOException {
     Files.write(
@@ -40,24 +53,48 @@ record Reading(String party, String command, JsonNode output) {
    */
   List<String> findDifferences(JsonNode other, boolean isOlder) {
     List<String> differences = new ArrayList<>();
+    if (command.equals("conflict locks")) {
+      // A later build may restrict more flights, but none may lose a lock.
+      output
+          .valueStream()
+          .filter(lock -> other.valueStream().noneMatch(each -> includesLock(each, lock)))
+          .forEach(lock -> differences.add("the lock " + lock + " is missing from " + other));
+      return differences;
+    }
     compare(party + ": " + command + ": ", output, other, isOlder, differences);
     return differences;
+  }
+
+  private static boolean includesLock(JsonNode actual, JsonNode saved) {
+    return actual.get("entity").equals(saved.get("entity"))
+        && Stream.of("level", "time")
+            .allMatch(name -> actual.get(name).asBoolean() || !saved.get(name).asBoolean());
+  }
+
+  private static boolean isSameRoundedTime(String path, JsonNode saved, JsonNode other) {
+    return ROUNDED_TIME_PATH_PATTERN.matcher(path).matches()
+        && saved.isString()
+        && other.isString()
+        && Duration.between(Instant.parse(saved.asString()), Instant.parse(other.asString()))
+                .abs()
+                .compareTo(ROUNDING_MAX)
+            < 0;
   }
 
   private static void compare(
       String path, JsonNode saved, JsonNode other, boolean isOlder, List<String> differences) {
     if (saved.isObject() && other.isObject()) {
-      saved.forEachEntry(
-          (name, value) -> {
-            if (!VOLATILE_MEMBERS.contains(name) && (other.has(name) || !isOlder)) {
-              compare(path + "/" + name, value, other.path(name), isOlder, differences);
-            }
-          });
+      saved.forEachEntry((name, value) -> {
+        if (!VOLATILE_PATH_PATTERN.matcher(path + "/" + name).matches()
+            && (other.has(name) || !isOlder)) {
+          compare(path + "/" + name, value, other.path(name), isOlder, differences);
+        }
+      });
     } else if (saved.isArray() && other.isArray() && saved.size() == other.size()) {
       for (int i = 0; i < saved.size(); i++) {
         compare(path + "/" + i, saved.get(i), other.get(i), isOlder, differences);
       }
-    } else if (!saved.equals(other)) {
+    } else if (!saved.equals(other) && !isSameRoundedTime(path, saved, other)) {
       differences.add(path + " was " + saved + ", is " + other);
     }
   }

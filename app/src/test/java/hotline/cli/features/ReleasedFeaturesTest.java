@@ -25,8 +25,7 @@ class ReleasedFeaturesTest {
       // Sessions expire by the system's clock, so they are dated to the present.
       site.edit(
           "south/sessions.json",
-          text ->
-              text.replaceAll("(\"(?:opened|acted)\" ?: ?\")[^\"]+", "$1" + Instant.now()));
+          text -> text.replaceAll("(\"(?:opened|acted)\" ?: ?\")[^\"]+", "$1" + Instant.now()));
       EveryFeatureCheck.assertOpensWhole(site, false);
     }
   }
