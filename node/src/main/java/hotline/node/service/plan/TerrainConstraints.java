@@ -11,7 +11,6 @@ import hotline.line.commitment.ExactVolume;
 import hotline.planner.MoveConstraints;
 import hotline.text.BadInput;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -84,18 +83,18 @@ record TerrainConstraints(long descentMaxFeet, long climbMaxFeet) {
     NoticeRequest.Route route = entered.route();
     return route == null
         ? entered.volumes().stream().map(NoticeRequest.Volume::floor)
-        : Stream.of(route.level(), route.floor()).filter(TerrainConstraints::isGiven);
+        : Stream.concat(ifGiven(route.level()), ifGiven(route.floor()));
   }
 
   private static Stream<String> ceilingsOf(NoticeRequest.Declare entered) {
     NoticeRequest.Route route = entered.route();
     return route == null
         ? entered.volumes().stream().map(NoticeRequest.Volume::ceiling)
-        : Stream.ofNullable(route.ceiling()).filter(TerrainConstraints::isGiven);
+        : ifGiven(route.ceiling());
   }
 
-  private static boolean isGiven(@Nullable String height) {
-    return !Objects.requireNonNullElse(height, "").isBlank();
+  private static Stream<String> ifGiven(@Nullable String height) {
+    return height == null || height.isBlank() ? Stream.empty() : Stream.of(height);
   }
 
   /** Returns the altitude of a volume's floor, in the standard atmosphere if it is a level. */
