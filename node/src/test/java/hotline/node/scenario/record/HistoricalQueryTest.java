@@ -142,7 +142,7 @@ class HistoricalQueryTest {
       assertSucceeded(north.submit(line.circleNotice("47.0 N 8.0 E", "5 NM", 10_000, 30)));
       line.waitUntil(
           () -> line.south().notices().notices(false).size() == 1, "South sees the notice");
-      assertSucceeded(line.south().submit(line.circleNotice("47.02 N 8.03 E", "5 NM", 10_000, 30)));
+      assertSucceeded(line.south().submit(line.circleNotice("47.02 N 8.03 E", "5 NM", 11_000, 30)));
       line.waitUntil(
           () -> ConflictsTest.findOnlyOpenConflict(north, "EXACT").isPresent(),
           "North sees the conflict");
