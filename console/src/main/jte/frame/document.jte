@@ -2,6 +2,7 @@
      has loaded; the content security policy names its hash. The map's scripts come last. --%>
 @import gg.jte.Content
 @import hotline.console.page.Assets
+@import hotline.console.page.JoinedFiles
 @import hotline.console.page.Texts
 @import java.util.List
 @param Assets assets
@@ -23,14 +24,11 @@
   @if(!refresh.isEmpty())<noscript><meta http-equiv="refresh" content="${refresh}"></noscript>@endif
   <title data-page="${title} · Hotline">@if(!alarm.isEmpty())${alarm} · @endif${title} · Hotline</title>
   <link rel="icon" href="${assets.versionedPath("icon.svg")}">
-  @for(String name : List.of("tokens.css", "console.css", "frame.css", "pages.css", "casework.css", "places.css", "map.css", "do-now.css", "call.css", "side-view.css"))
-    <link rel="stylesheet" href="${assets.versionedPath(name)}">
-  @endfor
+  <link rel="stylesheet" href="${assets.versionedPath(JoinedFiles.STYLES)}">
   @if(framed)
     <meta name="backdrop" content="${assets.backdrop().settingsJson()}">
     <meta name="call-scripts" content="" data-worker="${assets.versionedPath("call-worker.js")}" data-worklet="${assets.versionedPath("call-worklet.js")}">
-    <script src="${assets.versionedPath("text.js")}" defer data-texts="${Texts.scriptTextsJson()}"></script>
-    <script src="${assets.versionedPath("navigate.js")}" defer></script>
+    <script src="${assets.versionedPath(JoinedFiles.FRAME_SCRIPTS)}" defer data-texts="${Texts.scriptTextsJson()}"></script>
     <script src="${assets.versionedPath("modules/console.js")}" type="module" data-stream="${assets.versionedPath("stream.js")}"
             data-map-scripts="${assets.versionedPath("ol.js")} ${assets.versionedPath("modules/map-figure.js")}"></script>
     @for(String path : assets.importedPaths(List.of("modules/console.js")))<link rel="modulepreload" href="${path}">@endfor

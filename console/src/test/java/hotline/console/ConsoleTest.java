@@ -395,9 +395,10 @@ class ConsoleTest {
   @Test
   void assetsAreServedOnlyUnderTheirDigestPath() {
     String page = bodyOf(getPage("/"));
-    String path = page.replaceAll("(?s).*href=\"(/assets/[0-9a-f]{12}/console.css)\".*", "$1");
+    String path =
+        page.replaceAll("(?s).*href=\"(/assets/[0-9a-f]{12}/joined/styles.css)\".*", "$1");
     assertThat(console.findAsset(path)).isPresent();
-    assertThat(console.findAsset("/assets/000000000000/console.css")).isEmpty();
+    assertThat(console.findAsset("/assets/000000000000/joined/styles.css")).isEmpty();
     assertThat(console.findAsset("/assets/../pom.xml")).isEmpty();
   }
 

@@ -10,11 +10,11 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,53 +24,26 @@ import org.jspecify.annotations.Nullable;
 public final class Assets {
   /** The scripts of a map, in the order in which they must run. */
   static final List<String> MAP_SCRIPTS =
-      List.of(
-          "ol.js",
-          "map-tools.js",
-          "modules/map-chart.js",
-          "map-clock.js",
-          "map-feed.js",
-          "map-scene.js",
-          "map-menus.js",
-          "time-bar.js",
-          "air-picture.js");
+      List.of("ol.js", JoinedFiles.MAP_PARTS, "modules/map-chart.js", "air-picture.js");
 
-  private static final List<String> OTHER_ASSET_NAMES =
+  /** The style sheets and scripts that are neither modules nor parts of {@link JoinedFiles}. */
+  private static final List<String> SEPARATE_CODE_NAMES =
       List.of(
-          "tokens.css",
-          "console.css",
-          "frame.css",
-          "pages.css",
-          "do-now.css",
-          "side-view.css",
-          "side-view.js",
-          "text.js",
+          "urgent.js",
           "theme.js",
           "stream.js",
-          "urgent.js",
-          "navigate.js",
-          "sound.js",
-          "call.css",
-          "call.js",
-          "call-audio.js",
-          "call-player.js",
-          "call-test.js",
           "call-worker.js",
           "call-worklet.js",
-          "keys.js",
-          "selection.js",
-          "map.css",
+          "air-picture.js",
+          "side-view.js",
           "draw.js",
           "terms-map.js",
           "evidence.js",
-          "casework.css",
-          "help.css",
-          "help/watch.png",
-          "help/stop.png",
-          "check.js",
-          "places.css",
-          "places.js",
-          "icon.svg");
+          "help.css");
+
+  /** The files that rarely change with the code, and therefore have a digest of their own. */
+  private static final List<String> INDEPENDENT_NAMES =
+      List.of("ol.js", "icon.svg", "help/watch.png", "help/stop.png");
 
   /** The only OpenLayers file that is served, directly from its WebJar. */
   private static final String OPENLAYERS_RESOURCE_PATH =
@@ -89,15 +62,17 @@ public final class Assets {
   /** Creates the assets of a node whose party may have its own base map. */
   public Assets(@Nullable BaseMap baseMap) {
     backdrop = new Backdrop(baseMap);
-    for (String name : Stream.concat(MAP_SCRIPTS.stream(), OTHER_ASSET_NAMES.stream()).toList()) {
-      if (!isModule(name)) {
-        byte[] bytes = readResource(name);
-        add(name, bytes, shortDigest(List.of(bytes)));
-      }
+    for (String name : INDEPENDENT_NAMES) {
+      byte[] bytes = readResource(name);
+      add(name, bytes, shortDigest(List.of(bytes)));
     }
-    // The modules import each other by relative paths, so they share one digest.
-    String digest = shortDigest(modules.contents().values());
-    modules.contents().forEach((name, bytes) -> add(name, bytes, digest));
+    // The code shares one digest, because modules import each other by relative paths, and because
+    // an open page compares that digest to detect an upgrade of the node.
+    Map<String, byte[]> code = new LinkedHashMap<>(modules.contents());
+    code.putAll(JoinedFiles.read(Assets::readResource));
+    SEPARATE_CODE_NAMES.forEach(name -> code.put(name, readResource(name)));
+    String digest = shortDigest(code.values());
+    code.forEach((name, bytes) -> add(name, bytes, digest));
   }
 
   private void add(String name, byte[] bytes, String digest) {

@@ -17,18 +17,7 @@ public final class Frame {
   private final PageContext page;
   private final Assets assets;
   private final List<String> cssClasses = new ArrayList<>(List.of("frame"));
-  private final List<String> scripts =
-      new ArrayList<>(
-          List.of(
-              "sound.js",
-              "call-audio.js",
-              "call-test.js",
-              "call.js",
-              "call-player.js",
-              "keys.js",
-              "check.js",
-              "places.js",
-              "selection.js"));
+  private final List<String> scripts = new ArrayList<>(List.of(JoinedFiles.PAGE_SCRIPTS));
   private String metaRefreshContent = "";
   private Html replayBanner = Html.empty();
   private Html alarmBanner = Html.empty();

@@ -5,7 +5,7 @@
 (() => {
   "use strict";
   const ANSWER_MS = 2000;
-  const ONCE = /\/(urgent|theme|text|navigate|sound|call|call-audio|call-test|ol|map-tools)\.js$/;
+  const ONCE = /\/(urgent|theme|ol|joined\/frame|joined\/map)\.js$/;
   const root = document.documentElement;
   const frame = document.querySelector(".frame");
   const sources = (page) => [...page.querySelectorAll("script[src]")].map((script) => script.getAttribute("src"));
