@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -126,7 +127,7 @@ final class MessageFinder {
           return status;
         }
         if (liftingsByStop == null) {
-          liftingsByStop = findFirstLiftingsByStop();
+          liftingsByStop = findFirstLiftingsByStop(_ -> true);
         }
         Lifting end = liftingsByStop.get(message.id());
         return status.withAddedAddressees(
@@ -143,31 +144,45 @@ final class MessageFinder {
 
   /** Returns the time at which each STOP or DISTRESS was first lifted. */
   Map<StatementId, Instant> liftTimesByStop() {
+    return liftTimes(_ -> true);
+  }
+
+  /**
+   * Returns the times at which some messages were first lifted. This is faster than {@link
+   * #liftTimesByStop()}, because it does not verify the liftings of all other messages.
+   */
+  Map<StatementId, Instant> liftTimesOf(Set<StatementId> stops) {
+    return stops.isEmpty() ? Map.of() : liftTimes(stops::contains);
+  }
+
+  private Map<StatementId, Instant> liftTimes(Predicate<StatementId> isWanted) {
     Map<StatementId, Instant> times = new HashMap<>();
-    findFirstLiftingsByStop()
+    findFirstLiftingsByStop(isWanted)
         .forEach((stop, lifting) -> times.put(stop, Micros.toInstant(lifting.signedUs())));
     return times;
   }
 
-  private Map<StatementId, Lifting> findFirstLiftingsByStop() {
+  private Map<StatementId, Lifting> findFirstLiftingsByStop(Predicate<StatementId> isWanted) {
     List<MessageStatus> liftings =
         mergeRecordedAndUrgentMessages(
                 state ->
                     recordedMessagesMatching(
-                        state, each -> each.meaning() instanceof MessageMeaning.Lifting),
-                each -> claimedLiftedMessageId(each).isPresent(),
+                        state,
+                        each -> each.meaning().liftedMessageId().filter(isWanted).isPresent()),
+                each -> claimedLiftedMessageId(each).filter(isWanted).isPresent(),
                 this::statusFromRecord)
             .toList();
     Map<StatementId, Lifting> liftingsByStop = new HashMap<>();
     for (MessageStatus each :
-        Stream.concat(messagesLiftingEvictedStops(), liftings.stream()).toList()) {
+        Stream.concat(messagesLiftingEvictedStops(isWanted), liftings.stream()).toList()) {
       findMessageLiftedBy(each)
           .ifPresent(
               stop -> liftingsByStop.put(stop, new Lifting(each.signedAtUs(), each.addressed())));
     }
     // A lifting that is still in memory was judged above, with the keys that are valid now.
     for (UnrecordedLifting each : ledgerSummary().liftings()) {
-      if (!liftingsByStop.containsKey(each.stop())
+      if (isWanted.test(each.stop())
+          && !liftingsByStop.containsKey(each.stop())
           && context.view().findInUrgentOrDirectStore(each.id()).isEmpty()
           && !context.view().isRecorded(each.id())) {
         liftingsByStop.put(each.stop(), new Lifting(each.liftedUs(), List.of()));
@@ -178,6 +193,7 @@ final class MessageFinder {
     context
         .read(state -> state.messages().evictedStops().liftTimesUsByStop())
         .forEach((stop, signedUs) -> liftingsByStop.put(stop, new Lifting(signedUs, List.of())));
+    liftingsByStop.keySet().removeIf(isWanted.negate());
     return liftingsByStop;
   }
 
@@ -186,10 +202,11 @@ final class MessageFinder {
    * in-memory state of the line. The urgent lane may still hold such a STOP. Without these
    * messages, its alarm would sound again after a restart.
    */
-  private Stream<MessageStatus> messagesLiftingEvictedStops() {
+  private Stream<MessageStatus> messagesLiftingEvictedStops(Predicate<StatementId> isWanted) {
     Predicate<Statement> filter =
         each ->
             claimedLiftedMessageId(each)
+                .filter(isWanted)
                 .filter(stop -> context.view().findInUrgentOrDirectStore(stop).isPresent())
                 .isPresent();
     Predicate<Statement> isWarning = each -> each.header().kind() == Kind.WARNING.code();

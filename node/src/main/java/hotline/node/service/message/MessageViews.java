@@ -138,9 +138,7 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
 
   List<MessagingViews.Message> toViews(List<MessageStatus> messages) {
     Optional<Terms> terms = context.terms();
-    boolean hasStops =
-        messages.stream().anyMatch(each -> LiftText.staysInEffectUntilLifted(each.body().kind()));
-    Map<StatementId, Instant> lifted = hasStops ? messageFinder.liftTimesByStop() : Map.of();
+    Map<StatementId, Instant> lifted = messageFinder.liftTimesOf(stopIdsAmong(messages));
     return messages.stream()
         .map(each ->
             toView(
@@ -150,6 +148,13 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
                     ? lifted.get(each.id())
                     : messageFinder.liftTimeFromLedger(each)))
         .toList();
+  }
+
+  private static Set<StatementId> stopIdsAmong(List<MessageStatus> messages) {
+    return messages.stream()
+        .filter(each -> LiftText.staysInEffectUntilLifted(each.body().kind()))
+        .map(MessageStatus::id)
+        .collect(Collectors.toSet());
   }
 
   /** Returns the number of alarms that await an officer's acknowledgement. */
@@ -190,7 +195,8 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
 
   private List<MessageStatus> findActiveAlarms() {
     List<MessageStatus> all = new ArrayList<>();
-    for (StatementId each : openAlarmIds(false)) {
+    Set<StatementId> openIds = openAlarmIds(false);
+    for (StatementId each : openIds) {
       MessageStatus message = find(each).orElse(null);
       if (message != null && canNoLongerRaiseAlarm(message)) {
         urgentLane.openAlarms().markClosed(message.id());
@@ -199,8 +205,8 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
         all.add(message);
       }
     }
-    if (all.stream().anyMatch(each -> LiftText.staysInEffectUntilLifted(each.body().kind()))) {
-      Set<StatementId> lifted = messageFinder.liftTimesByStop().keySet();
+    if (!stopIdsAmong(all).isEmpty()) {
+      Set<StatementId> lifted = messageFinder.liftTimesOf(openIds).keySet();
       lifted.forEach(urgentLane.openAlarms()::markClosed);
       all.removeIf(each -> lifted.contains(each.id()));
     }
@@ -237,8 +243,7 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
     long nowUs = Micros.fromInstant(context.clock().instant());
     List<Views.Trouble> all = new ArrayList<>();
     Set<StatementId> ownAlarmIds = openAlarmIds(true);
-    Set<StatementId> lifted =
-        ownAlarmIds.isEmpty() ? Set.of() : messageFinder.liftTimesByStop().keySet();
+    Set<StatementId> lifted = messageFinder.liftTimesOf(ownAlarmIds).keySet();
     for (StatementId each : ownAlarmIds) {
       MessageStatus message = find(each).orElse(null);
       if (message == null) {

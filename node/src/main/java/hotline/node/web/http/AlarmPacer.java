@@ -2,6 +2,7 @@ package hotline.node.web.http;
 
 import hotline.api.query.LineApi;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Limits how often the alarms are rendered for one subscriber of the event stream. While hundreds
@@ -33,13 +34,27 @@ final class AlarmPacer {
     renderingStartNs = System.nanoTime();
   }
 
-  /** Waits until the next rendering may begin. */
-  void pause() throws InterruptedException {
+  /**
+   * Waits until the next rendering may begin.
+   *
+   * @param renderedChange the node's change count before the last rendering
+   */
+  void pause(long renderedChange) throws InterruptedException {
     long nowNs = System.nanoTime();
     long endNs =
         nowNs + Math.min(PAUSE_MAX_NS, PAUSE_TO_RENDER_TIME_RATIO * (nowNs - renderingStartNs));
-    do {
+    long checkedChange = renderedChange;
+    while (true) {
       Thread.sleep(PAUSE_MIN);
-    } while (System.nanoTime() - endNs < 0 && line.line().unacceptedAlarms() == renderedAlarmCount);
+      long remainingMs = TimeUnit.NANOSECONDS.toMillis(endNs - System.nanoTime());
+      if (remainingMs <= 0) {
+        return;
+      }
+      long change = line.awaitChange(checkedChange, remainingMs);
+      if (change == checkedChange || line.line().unacceptedAlarms() != renderedAlarmCount) {
+        return;
+      }
+      checkedChange = change;
+    }
   }
 }

@@ -160,7 +160,7 @@ public final class EventStreams {
             .pollForChange(line)
             .ifPresent(outside -> emit(sink, "outside", Json.toJsonLine(outside)));
         if (alarms != null && change != lastChangeCount) {
-          pacer.pause();
+          pacer.pause(change);
         }
         lastChangeCount = change;
       }
