@@ -104,6 +104,7 @@ final class EjectionChainSearch {
     ejectionCounts = new int[searchSpace.ownFlightCount()];
     int largest = 0;
     for (int flight = 0; flight < chosenCellByFlight.length; flight++) {
+      canMoveByFlight[flight] = searchSpace.canMove(flight);
       largest = Math.max(largest, searchSpace.gridOf(flight).cellCount());
     }
     penaltyByCell = new long[largest];
@@ -111,9 +112,6 @@ final class EjectionChainSearch {
 
   /** Searches for the moves of all flights. Afterwards no single flight has a better move. */
   void optimiseAll(Effort effort) {
-    for (int flight = 0; flight < canMoveByFlight.length; flight++) {
-      canMoveByFlight[flight] = searchSpace.canMove(flight);
-    }
     improveUntilLocalOptimum();
     runAnnealingPhase(CONFLICT_RESOLUTION_PHASE, effort);
     runAnnealingPhase(COST_REDUCTION_PHASE, effort);

@@ -1,6 +1,7 @@
 package hotline.planner;
 
 import hotline.planner.EjectionChainSearch.Effort;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,15 +42,10 @@ public final class Planner {
     EjectionChainSearch search = new EjectionChainSearch(space);
     search.optimiseAll(effort);
     for (Effort next = effort; ; next = Effort.BRIEF) {
-      ResolutionBuilder<K> builder = new ResolutionBuilder<>(problem, space, search);
-      for (int flight = 0; flight < space.ownFlightCount(); flight++) {
-        builder.addFlightResult(flight);
-      }
-      Resolution<K> resolution = builder.build();
-      Map<K, Displacement> moves = resolution.displacements();
+      Map<K, Displacement> moves = chosenMoves(problem, space, search);
       List<Rejection<K>> blocked = space.clearance().findBlockedLevelChanges(moves);
       if (blocked.isEmpty()) {
-        return resolution;
+        break;
       }
       for (Rejection<K> each : blocked) {
         int flight = problem.indexOfOwnFlight(each.flight());
@@ -58,6 +54,25 @@ public final class Planner {
       }
       search.optimiseAll(next);
     }
+    ResolutionBuilder<K> builder = new ResolutionBuilder<>(problem, space, search);
+    for (int flight = 0; flight < space.ownFlightCount(); flight++) {
+      builder.addFlightResult(flight);
+    }
+    return builder.build();
+  }
+
+  /** Returns the moves that the search has chosen so far, omitting the flights that do not move. */
+  private static <K> Map<K, Displacement> chosenMoves(
+      PlanningProblem<K> problem, SearchSpace<K> space, EjectionChainSearch search) {
+    Map<K, Displacement> moves = new LinkedHashMap<>();
+    for (int flight = 0; flight < space.ownFlightCount(); flight++) {
+      MoveGrid grid = space.gridOf(flight);
+      int cell = search.chosenCell(flight);
+      if (cell != grid.noMoveCell()) {
+        moves.put(problem.own().get(flight).id(), grid.displacementOf(cell));
+      }
+    }
+    return moves;
   }
 
   /**
