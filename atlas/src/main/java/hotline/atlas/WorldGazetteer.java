@@ -46,7 +46,10 @@ public final class WorldGazetteer implements PlaceDirectory {
         .toList();
   }
 
-  /** Returns the rows that have a name or, if there are none, a similar spelling of it. */
+  /**
+   * Returns the rows of the places whose name matches the text exactly. If there are none, returns
+   * those whose name is spelled similarly, as defined by {@link NameIndex#rowsSpelledLike}.
+   */
   private static IntStream rowsMatching(String text) {
     int[] exact = rowsMatching(text, 2, false).toArray();
     return exact.length > 0 ? IntStream.of(exact) : rowsMatching(text, 2, true);

@@ -24,7 +24,10 @@ import java.util.List;
 final class PlanRehearsal {
   private static final int FLIGHTS_PER_PARTY = 16;
 
-  /** Fewer conflicts than these flights have. The training run need not wait for all of them. */
+  /**
+   * The number of conflicts that must have been found before planning starts. The declared flights
+   * have more, but a few are enough to exercise the planner, so the run does not wait for the rest.
+   */
   private static final int CONFLICTS_MIN = 3;
 
   private PlanRehearsal() {}

@@ -42,8 +42,11 @@ public record OwnFlight<K>(
   }
 
   /**
-   * Returns this flight without a change of level, and without any larger one in the same
-   * direction.
+   * Returns a copy of this flight whose constraints forbid the given change of level, and every
+   * larger change in the same direction. For example, after {@code withoutChangesFrom(-2000)} the
+   * flight may descend by at most 1,999 ft, and its limit for climbs is unchanged.
+   *
+   * @param feet a change of level that is currently permitted; negative for a descent
    */
   OwnFlight<K> withoutChangesFrom(long feet) {
     return new OwnFlight<>(

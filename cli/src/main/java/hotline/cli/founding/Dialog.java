@@ -96,7 +96,14 @@ final class Dialog {
     }
   }
 
-  /** Asks for a password twice, and repeats that after an invalid one. It needs a terminal. */
+  /**
+   * Asks for a new password and for its confirmation, and returns the result of {@code check} for
+   * it. If {@code check} rejects the password or the confirmation differs, prints the reason and
+   * starts again, for at most {@link #ATTEMPTS_MAX} attempts in all.
+   *
+   * @throws IOException if every attempt fails, the input ends, or there is no terminal from which
+   *     a password can be read without displaying it
+   */
   <T> T askForNewPassword(AnswerParser<T> check) throws IOException {
     for (int tries = 0; tries < ATTEMPTS_MAX; tries++) {
       try {

@@ -26,14 +26,21 @@ final class RetryDelays {
     this.idleDelay = idleDelay;
   }
 
-  /** Returns the delay after an attempt that has left the given pairs undecided. */
+  /**
+   * Records the result of an attempt, and returns the delay before the next one. The delay grows
+   * while the party stays unreachable, or keeps refusing the same pairs. If the party was reached
+   * and no pair is pending, the result is the idle delay.
+   *
+   * @param pendingPairs the pairs of notices that the attempt has left undecided
+   */
   Duration nextDelay(boolean wasUnreachable, Set<NoticePair> pendingPairs) {
     if (wasUnreachable) {
       return unreachableBackoff.recordFailureAndGetDelay();
     }
     unreachableBackoff.reset();
-    // A party that declares flights over a long link lags behind its own latest notice, so every
-    // attempt meets one new refusal. The delay must not grow while the earlier ones are answered.
+    // Start again from the shortest delay if a pair that was pending is no longer pending. While a
+    // party declares flights over a slow link, its copy of the record lacks its newest notice, so
+    // it refuses a different pair in each attempt. Such refusals must not increase the delay.
     if (!pendingPairs.containsAll(lastPendingPairs)) {
       refusalBackoff.reset();
     }

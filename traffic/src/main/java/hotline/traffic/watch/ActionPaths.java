@@ -27,7 +27,8 @@ final class ActionPaths {
       List.of(TYPICAL, new Response(5, 3, 2_500 / 60.0), new Response(40, 1.5, 1_000 / 60.0));
 
   /**
-   * Paths extend well beyond the look-ahead, so that postponing a loss does not seem to solve it.
+   * Generates paths of five minutes. They extend well beyond the look-ahead of the alerts, so that
+   * an action that only postpones a loss of separation does not appear to prevent it.
    */
   static final PathGenerator GENERATOR = new PathGenerator(300);
 

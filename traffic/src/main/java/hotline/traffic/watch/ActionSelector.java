@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ActionSelector {
   /**
-   * An obstacle clearance of 1,000 ft, and as much again because a pressure altitude is not true.
+   * The required height above the ground: 1,000 ft of obstacle clearance, and another 1,000 ft
+   * because the pressure altitude can differ from the true altitude.
    */
   private static final double TERRAIN_CLEARANCE_FT = 2_000;
 
@@ -26,7 +27,10 @@ final class ActionSelector {
   private static final double PROTECTED_AIRSPACE_PENALTY = 0.4;
   private static final double RELEASED_ADVICE_PENALTY = 0.8;
 
-  /** By how much another action must increase the least distance to replace an unsafe one. */
+  /**
+   * The amount by which a change of advice must increase the least distance between the pair, as a
+   * fraction of the minima. For a smaller gain, the earlier advice is kept.
+   */
   private static final double REVERSAL_GAIN = 0.25;
 
   private final Scene scene;
@@ -119,8 +123,9 @@ final class ActionSelector {
   }
 
   /**
-   * Returns the other aircraft's actions that this one must allow for. A turn with priority yields
-   * to nothing, and a change of level with priority yields only to turns.
+   * Returns those of the other aircraft's possible actions with which {@code action} must be
+   * compatible. These are all of them if the action has no priority, only the turns if it is a
+   * change of level with priority, and none if it is a turn with priority.
    */
   private static List<AvoidingAction> actionsToYieldTo(
       AvoidingAction action, boolean hasPriority, Set<AvoidingAction> possible) {
@@ -153,7 +158,10 @@ final class ActionSelector {
     return self.paths(action).getFirst().getFirst();
   }
 
-  /** Returns the rest of an action that was advised {@code ageS} seconds ago. */
+  /**
+   * Returns the path on which a typical pilot completes an action that was advised {@code ageS}
+   * seconds ago.
+   */
   SampledPath remainingPath(AvoidingAction action, double ageS) {
     ActionPaths.Response typical = ActionPaths.TYPICAL;
     return self.fly(

@@ -8,8 +8,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * One picture of two aircraft, which judges the actions of the first. It uses nothing but the two
- * tracks, so another node can reproduce its judgements up to the errors of the feeds. This class is
+ * Rates the actions of one aircraft of a pair, {@link #self}, against the paths of the other. An
+ * instance represents one <em>picture</em>: the relative position of the two aircraft as one node
+ * sees it. It uses only the two tracks, so another node reaches the same ratings, apart from
+ * differences between the nodes' feeds.
+ *
+ * <p>Distances are fractions of the separation minima, as in {@link PathComparison}. This class is
  * not thread-safe.
  */
 final class PairGeometry {
@@ -19,25 +23,35 @@ final class PairGeometry {
   /** By how much two nodes may disagree on the relative height: 100 ft for each aircraft. */
   private static final double DISAGREEMENT_FT = 200;
 
-  /** Below this height, the aircraft that changes level climbs unless that is worse. */
+  /**
+   * The mean height of the pair above which the aircraft with priority for changes of level prefers
+   * to descend. At or below it, that aircraft prefers to climb.
+   */
   private static final double DESCENT_PREFERRED_ABOVE_FT = 15_500;
 
   /** Distances that differ by less than this share of the minima count as equal. */
   static final double TOLERANCE = 0.02;
 
-  /** Two actions conflict if they end closer than this, although one alone would not. */
+  /**
+   * The distance below which two aircraft count as dangerously close. An action must not bring the
+   * pair below it if the other aircraft's action alone would keep them above it.
+   */
   static final double SAFE_DISTANCE = 0.7;
 
-  /** The share of the horizontal minimum that replaces {@link #SAFE_DISTANCE} as a last resort. */
+  /**
+   * The fraction of the horizontal minimum that is accepted in place of {@link #SAFE_DISTANCE} if
+   * an aircraft would otherwise have no action. The required vertical distance is unchanged.
+   */
   private static final double LAST_RESORT_HORIZONTAL_DISTANCE = 0.3;
 
   /** By how much the score of the other direction must be higher to override the convention. */
   static final double PREFERENCE = 0.1;
 
   /**
-   * The preference for turns to the right. It exceeds the 0.16 by which {@link #DISAGREEMENT_M} can
-   * favour one side under a minimum of 5 NM. With less, the direction would be in doubt on a
-   * collision course, and the other aircraft could not turn at all.
+   * The amount by which a left turn must score higher than a right turn to be chosen. Under a
+   * minimum of 5 NM, a position error of {@link #DISAGREEMENT_M} can favour either side by 0.16.
+   * With a smaller preference, two nodes could therefore choose different sides for an aircraft on
+   * a collision course. The other aircraft would have to allow for both, and could not turn at all.
    */
   private static final double RIGHT_TURN_PREFERENCE = 0.2;
 
@@ -64,18 +78,28 @@ final class PairGeometry {
     this.heightErrorFt = heightErrorFt;
   }
 
-  /** Returns whether both tracks have transponder addresses, which every node orders alike. */
+  /**
+   * Returns whether both tracks are identified by transponder addresses. Only then do all nodes put
+   * the two aircraft in the same order, and so agree on which has priority.
+   */
   boolean isOrdered() {
     return TRANSPONDER_ADDRESS.matcher(self.id).matches()
         && TRANSPONDER_ADDRESS.matcher(other.id).matches();
   }
 
-  /** Returns whether the first aircraft has priority in the dimension of the action. */
+  /**
+   * Returns whether {@link #self} has priority for this kind of action. The aircraft with the
+   * higher address has priority for turns, and the other for changes of level.
+   */
   boolean hasPriority(AvoidingAction action) {
     return isOrdered() && action.isTurn() == (self.id.compareTo(other.id) > 0);
   }
 
-  /** Returns the pictures that the other aircraft's node may have, with that aircraft first. */
+  /**
+   * Returns the pictures that the other aircraft's node may have, in which that aircraft is {@link
+   * #self}. They are this picture and eight variants, which are displaced vertically, across the
+   * direction of relative motion, or both, by as much as two nodes may disagree.
+   */
   List<PairGeometry> picturesOfOtherNode() {
     double across =
         Math.atan2(
@@ -101,9 +125,9 @@ final class PairGeometry {
   }
 
   /**
-   * Returns the helpful actions in the one direction of each dimension that the convention assigns.
-   * Turns are to the right, and the two aircraft change level in opposite directions, unless the
-   * other direction is clearly better.
+   * Returns the helpful actions that follow the convention, which permits one direction of turn and
+   * one vertical direction. Turns are to the right, and the two aircraft change level in opposite
+   * directions, unless the other direction is clearly better.
    */
   List<AvoidingAction> conventionalActions() {
     return conventionalActions(prefersDescent());
@@ -127,8 +151,10 @@ final class PairGeometry {
   }
 
   /**
-   * Returns whether the first aircraft descends when both directions are equally good. Releases up
-   * to 0.3.0 then advise a climb, so the aircraft with priority descends, except near the ground.
+   * Returns whether {@link #self} descends if a climb and a descent are equally good. In that case,
+   * a node of release 0.3.0 or earlier advises its aircraft to climb. The aircraft with priority
+   * for changes of level therefore descends, except at low altitude, where the directions are
+   * exchanged.
    */
   private boolean prefersDescent() {
     double meanFt = (self.state.heightFt() + other.state.heightFt()) / 2 + heightErrorFt;
@@ -191,10 +217,13 @@ final class PairGeometry {
   }
 
   /**
-   * Returns whether our action leaves theirs effective, however promptly each pilot responds. The
-   * two together must never end closer than neither would.
+   * Returns whether both aircraft can fly their actions at once, however promptly each pilot
+   * responds. Two conditions must hold. The actions together must not bring the aircraft closer
+   * within the minima than they would come if neither acted. In addition, our action must not
+   * reduce the distance that theirs alone would achieve, unless {@link #SAFE_DISTANCE} remains.
    *
-   * @param isLastResort whether it suffices that the aircraft still pass clear of each other
+   * @param isLastResort whether {@link #LAST_RESORT_HORIZONTAL_DISTANCE} also satisfies the second
+   *     condition
    */
   boolean areCompatible(
       AvoidingAction ourAction, AvoidingAction theirAction, boolean isLastResort) {

@@ -10,10 +10,16 @@ import hotline.traffic.watch.PathGenerator.SampledPath;
  * @param eastM an offset that is added to the second path, as are {@code northM} and {@code upFt}
  */
 record PathComparison(Minima minima, double eastM, double northM, double upFt) {
-  /** Larger distances are not told apart, because the aircraft are then well separated. */
+  /**
+   * The largest distance that is reported. Aircraft that are further apart are well separated, so
+   * their exact distance does not matter.
+   */
   static final double AMPLE = 1.25;
 
-  /** The last leg is extended to this many times its length, for aircraft that close slowly. */
+  /**
+   * The factor by which {@link #closest(SampledPath, SampledPath)} lengthens the last leg. Aircraft
+   * that converge slowly may reach their closest approach only after the paths end.
+   */
   private static final int LAST_LEG_EXTENSION = 60;
 
   private static final int SEARCH_STEPS = 14;
@@ -92,8 +98,9 @@ record PathComparison(Minima minima, double eastM, double northM, double upFt) {
     if (share(x + dx * horizontalAt, y + dy * horizontalAt, 0) >= limit) {
       return limit;
     }
-    // Between the two nearest points, one separation grows and the other shrinks. The larger of
-    // them is least where they are equal, or else at an end.
+    // The distance is the larger of the horizontal and the vertical separation. Between the points
+    // at which each of them is least, one grows while the other shrinks. The distance is therefore
+    // least where they are equal, or else at one of these points. Bisection finds that place.
     for (int i = 0; i < SEARCH_STEPS && dz != 0; i++) {
       double at = (horizontalAt + verticalAt) / 2;
       if (share(x + dx * at, y + dy * at, 0) > Math.abs(z + dz * at)) {

@@ -7,33 +7,56 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 
 /**
- * Tests whether an action takes one aircraft of a pair closer to any aircraft outside the pair.
- * This class is not thread-safe.
+ * Tests whether an action that is advised to one aircraft of a pair would endanger a third
+ * aircraft, which is any aircraft outside the pair. An action does so if it brings the two closer
+ * than a required distance, and also closer than they would come without it.
+ *
+ * <p>Distances are fractions of the separation minima, as in {@link PathComparison}. Two sets of
+ * minima are used. The <em>watch's minima</em> are those at which alerts are raised. By default,
+ * their vertical minimum is 200 ft less than that of the <em>agreed minima</em>, so that errors in
+ * the reported heights raise no alerts.
+ *
+ * <p>This class is not thread-safe.
  */
 final class ThirdAircraftCheck {
-  /** Third aircraft and terrain are considered for three minutes. */
+  /**
+   * The number of legs of a path, three minutes in all, that are checked for third aircraft and
+   * terrain.
+   */
   static final int HAZARD_LEGS = 180 / PathGenerator.LEG_DURATION_S;
 
-  /** The share of the watch's minima to keep, which allows for errors in the positions. */
+  /**
+   * The distance that a new action must keep from a third aircraft, as a fraction of the watch's
+   * minima. It exceeds 1 to allow for errors in the reported positions.
+   */
   private static final double KEPT_DISTANCE = 1.1;
 
   /**
-   * The error of a feed in the height between two aircraft. By default, the watch's vertical
-   * minimum is less than the agreed one by twice this much.
+   * The assumed maximum error in the reported height difference between two aircraft. By default,
+   * the agreed vertical minimum exceeds the watch's by twice this value.
    */
   private static final double HEIGHT_ERROR_FT = 100;
 
-  /** The share of the agreed minima to keep if the heights are wrong by the whole error. */
+  /**
+   * The distance that a new action must keep if the height difference is wrong by {@link
+   * #HEIGHT_ERROR_FT}, as a fraction of the agreed minima. Aircraft that are 1,000 ft apart then
+   * have a distance of 0.9, so the level next to a third aircraft remains usable.
+   */
   private static final double KEPT_DISTANCE_WITH_ERROR = 0.89;
 
+  /** The largest reduction of the distance that is ignored when the height error is applied. */
   private static final double TOLERANCE_WITH_ERROR = 0.05;
 
-  /** A level aircraft that is reported this close to a flight level is taken to be at it. */
+  /**
+   * An aircraft in level flight whose reported height is within this many feet of a whole thousand
+   * is assumed to fly exactly at that flight level.
+   */
   private static final double AT_LEVEL_FT = HEIGHT_ERROR_FT / 2;
 
   /**
-   * The responses to test. A prompt pilot can pass on one side of a third aircraft and a slow pilot
-   * on the other, so the extremes say nothing about the responses between them.
+   * The pilot responses with which each action is tested. Testing only the fastest and the slowest
+   * is not enough: they can pass on opposite sides of a third aircraft, while a response between
+   * them meets it.
    */
   private static final List<Response> RESPONSES = allResponses();
 
@@ -50,7 +73,11 @@ final class ThirdAircraftCheck {
             thirdAircraft.add(new ActionPaths(id, atFlightLevel(state), self.state)));
   }
 
-  /** The longest delay includes the age of the report, and the time to change the vertical rate. */
+  /**
+   * Combines delays of 5 to 45 s with a gentle, a medium and a sharp manoeuvre. The longest delay
+   * allows for the age of the position report, and for the time that the aircraft needs to change
+   * its vertical rate.
+   */
   private static List<Response> allResponses() {
     List<Response> all = new ArrayList<>();
     for (int delayS = 5; delayS <= 45; delayS += PathGenerator.LEG_DURATION_S) {
@@ -68,7 +95,10 @@ final class ThirdAircraftCheck {
         : state.withHeight(state.heightFt() - errorFt, false, state.geometricOffsetFt() + errorFt);
   }
 
-  /** Returns whether a new action could lead towards a third aircraft, however it is flown. */
+  /**
+   * Returns whether a new action would endanger a third aircraft with at least one of the pilot
+   * responses, on any likely path of either aircraft.
+   */
   boolean forbids(AvoidingAction action) {
     if (thirdAircraft.isEmpty()) {
       return false;
@@ -84,8 +114,13 @@ final class ThirdAircraftCheck {
   }
 
   /**
-   * Compares by the watch's minima, and also by the agreed ones. The watch's tolerance for jitter
-   * must not be used up by an action, such as levelling off 800 ft below another aircraft.
+   * Returns whether any of the paths in {@code flown} endangers the third aircraft, under either
+   * the watch's minima or the agreed ones. The watch's minima alone would not reserve the whole
+   * margin for height errors, and could permit an action that ends less than the agreed minimum
+   * below another aircraft.
+   *
+   * @param flown the paths with the action, one for each pilot response
+   * @param without the path without the action
    */
   private boolean couldApproach(ActionPaths third, List<SampledPath> flown, SampledPath without) {
     PathComparison watched = comparison(third, flown.getLast());
@@ -99,8 +134,13 @@ final class ThirdAircraftCheck {
   }
 
   /**
-   * Returns whether the rest of an earlier action loses separation from a third aircraft, and ends
-   * closer to it than abandoning the action does. It uses no margins, so that advice is stable.
+   * Returns whether an action that was advised earlier must be abandoned because of a third
+   * aircraft. This is the case if continuing it would infringe the watch's minima, and would come
+   * closer to that aircraft than abandoning it. The safety margins of {@link #forbids} do not
+   * apply, so that small errors in the reports do not reverse the advice.
+   *
+   * @param remaining the path if the aircraft continues the action
+   * @param abandoned the path if it abandons the action now
    */
   boolean requiresAbandoning(SampledPath remaining, SampledPath abandoned) {
     return thirdAircraft.stream()
@@ -119,6 +159,11 @@ final class ThirdAircraftCheck {
         self.state, third.state, path.heightFt()[HAZARD_LEGS] - self.state.heightFt());
   }
 
+  /**
+   * Returns whether any path in {@code flown} comes closer to the third aircraft than {@code
+   * keptDistance}, and also closer than the path {@code without} does by more than {@code
+   * tolerance}.
+   */
   private static boolean approaches(
       ActionPaths third,
       List<SampledPath> flown,
