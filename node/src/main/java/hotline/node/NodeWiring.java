@@ -340,7 +340,8 @@ final class NodeWiring implements Closeable {
     return new PeerHandlers(
         calls,
         PeerHandlers.publishedLogSources(baseWiring.config().data()),
-        baseWiring.peerClocks()::recordPeerTime);
+        baseWiring.peerClocks()::recordPeerTime,
+        /* overLimitListener= */ (_, _) -> {});
   }
 
   void startDiskReserve() {

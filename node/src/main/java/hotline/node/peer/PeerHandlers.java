@@ -26,21 +26,13 @@ public final class PeerHandlers implements PeerEndpoints {
   /** Creates a dispatcher with a handler for each supported call and a source for each log. */
   public PeerHandlers(
       Map<Call, Function<byte[], PeerReply>> handlersByCall, Map<Log, TileSource> sourcesByLog) {
-    this(handlersByCall, sourcesByLog, (_, _) -> {});
+    this(handlersByCall, sourcesByLog, (_, _) -> {}, (_, _) -> {});
   }
 
   /**
    * Creates a dispatcher that also reports each calling party's clock time to {@code
-   * peerTimeListener}.
+   * peerTimeListener}, and each call that exceeds a limit to {@code overLimitListener}.
    */
-  public PeerHandlers(
-      Map<Call, Function<byte[], PeerReply>> handlersByCall,
-      Map<Log, TileSource> sourcesByLog,
-      BiConsumer<String, Instant> peerTimeListener) {
-    this(handlersByCall, sourcesByLog, peerTimeListener, (_, _) -> {});
-  }
-
-  /** Creates a dispatcher that also reports the calls that exceed a limit. */
   public PeerHandlers(
       Map<Call, Function<byte[], PeerReply>> handlersByCall,
       Map<Log, TileSource> sourcesByLog,
