@@ -7,9 +7,7 @@ import hotline.api.view.CallViews.CallState;
 import hotline.api.view.CallViews.Fallback;
 import hotline.api.view.ConflictName;
 import hotline.api.view.FlightViews.Conflict;
-import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
-import hotline.api.view.OpenItems;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.TrafficWarning;
 import java.util.List;
@@ -157,13 +155,7 @@ class CardsTest {
   void floodShowsItsNewestAndOldestTextsInFull() {
     String text = "The corridor closes at noon. ".repeat(30);
     line.floods.add(
-        new OpenItems.Flood(
-            "live-stop-unacknowledged-south",
-            "south",
-            false,
-            MessageKind.STOP,
-            false,
-            OpenItems.FloodStage.UNACKNOWLEDGED,
+        SampleMessages.stopFlood(
             9,
             9,
             Samples.message(7, "STOP", "south", Samples.NOW, 4, text + "Except for rescue."),

@@ -14,6 +14,7 @@ import hotline.api.view.MessageAlarm;
 import hotline.api.view.MessageKind;
 import hotline.api.view.MessageWay;
 import hotline.api.view.MessagingViews;
+import hotline.api.view.OpenItems;
 import hotline.api.view.SignedBy;
 import hotline.api.view.Understood;
 import java.time.Instant;
@@ -259,6 +260,22 @@ public final class SampleMessages {
         message.by(),
         null,
         Understood.NONE);
+  }
+
+  /** Returns a flood of unacknowledged STOPs from the sender of the given messages. */
+  public static OpenItems.Flood stopFlood(
+      long count, long through, MessagingViews.Message oldest, MessagingViews.Message newest) {
+    return new OpenItems.Flood(
+        "live-stop-unacknowledged-" + oldest.from(),
+        oldest.from(),
+        oldest.from().equals("north"),
+        MessageKind.STOP,
+        false,
+        OpenItems.FloodStage.UNACKNOWLEDGED,
+        count,
+        through,
+        oldest,
+        newest);
   }
 
   /** Returns an unacknowledged STOP that South sent twelve seconds ago. */

@@ -13,9 +13,7 @@ import hotline.api.query.ItemKind;
 import hotline.api.query.TodoApi;
 import hotline.api.query.TodoItem;
 import hotline.api.view.AnswerWord;
-import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
-import hotline.api.view.OpenItems;
 import hotline.api.view.PartyState;
 import hotline.api.view.Views;
 import hotline.console.ConsoleClient;
@@ -110,17 +108,8 @@ class TodoListTest {
   private void setStopFlood(long count, long through) {
     line.floods.clear();
     line.floods.add(
-        new OpenItems.Flood(
-            "live-stop-unacknowledged-south",
-            "south",
-            false,
-            MessageKind.STOP,
-            false,
-            OpenItems.FloodStage.UNACKNOWLEDGED,
-            count,
-            through,
-            SampleMessages.incomingStop(),
-            SampleMessages.incomingStop()));
+        SampleMessages.stopFlood(
+            count, through, SampleMessages.incomingStop(), SampleMessages.incomingStop()));
   }
 
   @Test
@@ -174,13 +163,7 @@ class TodoListTest {
     for (String party : List.of("north", "south")) {
       int number = party.equals("south") ? 100 : 200;
       line.floods.add(
-          new OpenItems.Flood(
-              "live-stop-unacknowledged-" + party,
-              party,
-              party.equals("north"),
-              MessageKind.STOP,
-              false,
-              OpenItems.FloodStage.UNACKNOWLEDGED,
+          SampleMessages.stopFlood(
               9,
               9,
               Samples.message(number, "STOP", party, Samples.NOW.minusSeconds(9), 4, null),
