@@ -1,6 +1,6 @@
-"""Cuts Natural Earth's 1:10m sea, lakes, rivers and borders into Mapbox Vector Tiles.
+"""Cuts Natural Earth's 1:10m sea, lakes, rivers and borders, and further lakes, into Mapbox Vector Tiles.
 
-Usage: shapes.py NATURAL_EARTH_FOLDER OUTPUT
+Usage: shapes.py NATURAL_EARTH_FOLDER LAND_SEA_MASK OUTPUT
 """
 
 import sys
@@ -9,6 +9,7 @@ import numpy as np
 import shapefile
 import shapely
 
+from lakes import is_known, read_lakes
 from pack import write_pack
 
 ZOOM_MAX = 6
@@ -31,12 +32,16 @@ def read(path):
             yield record, shapely.transform(shapely.geometry.shape(item.shape), to_mercator)
 
 
-def read_features(folder):
+def read_features(folder, mask):
     """Yields (layer, lowest zoom, geometry)."""
-    for _, shape in read(f"{folder}/physical/ne_10m_ocean"):
+    waters = [shape for name in ("ocean", "lakes") for _, shape in read(f"{folder}/physical/ne_10m_{name}")]
+    for shape in waters:
         yield "water", 0, shape
-    for _, shape in read(f"{folder}/physical/ne_10m_lakes"):
-        yield "water", 0, shape
+    known = shapely.STRtree(shapely.get_parts(waters))
+    for area_km2, outline in read_lakes(mask):
+        shape = shapely.transform(outline, to_mercator)
+        if not is_known(shape, known):
+            yield "water", 4 if area_km2 >= 500 else 5 if area_km2 >= 150 else 6, shape
     for record, shape in read(f"{folder}/physical/ne_10m_rivers_lake_centerlines"):
         if record["featurecla"] != "Lake Centerline":
             yield "river", min(5, max(2, record["min_zoom"] - 1)), shape
@@ -124,5 +129,5 @@ def cut(features, zoom, x, y, tiles):
 
 if __name__ == "__main__":
     all_tiles = {}
-    cut(list(read_features(sys.argv[1])), 0, 0, 0, all_tiles)
-    write_pack(sys.argv[2], all_tiles)
+    cut(list(read_features(sys.argv[1], sys.argv[2])), 0, 0, 0, all_tiles)
+    write_pack(sys.argv[3], all_tiles)
