@@ -27,7 +27,7 @@
         "conflict", Format.isolateValue(new hotline.console.conflict.ConflictText(page, conflict).name()),
         "own", Format.isolateValue(conflict.ownReference()),
         "other", Format.isolateValue(conflict.otherReference()),
-        "levels", LevelText.of(conflict.overlapBand()),
+        "levels", new hotline.console.conflict.ConflictText(page, conflict).levels(),
         "start", page.time(conflict.overlapStart()),
         "end", page.time(conflict.overlapEnd())))}
       ${phrases.render("conflict.move", "party", Html.of(Format.party(conflict.toMove())))}

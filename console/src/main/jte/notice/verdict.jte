@@ -30,7 +30,7 @@
       <p>
         ${page.word("notice.conflict", conflict.certainty())} · ${page.partyBadge(conflict.otherParty(), true)}
         <a href="${page.noticeUrl(conflict.otherEntity())}">${Format.isolateValue(conflict.otherReference())}</a>
-        · ${LevelText.of(conflict.overlapBand())}
+        · ${new hotline.console.conflict.ConflictText(page, conflict).levels()}
         · ${Format.periodHtml(conflict.overlapStart(), conflict.overlapEnd(), page.now())}
         @if(conflict.place() != null)· ${PlaceName.of(page, conflict.place())}@endif
       </p>

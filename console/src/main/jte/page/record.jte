@@ -50,7 +50,9 @@
     @for(var entry : range.entries())
       <tr class="${entry.verdict() == EntryVerdict.VOID ? "p2" : null}" data-entry="${entry.index()}">
         <th scope="row">${entry.index()}</th>
-        <td>${page.partyBadge(entry.party(), true)} @if(entry.by().officer() != null)${Format.userText(entry.by().officer())}@endif</td>
+        <td>
+          @if(entry.by().officer() == null)${page.partyBadge(entry.party(), true)}@else@template.inline.person(page, entry.party(), entry.by().officer())@endif
+        </td>
         <td>${EntryRange.kindName(page, entry)}</td>
         <td>${page.time(entry.signed())}</td>
         <td>${entry.confirmed() ? page.text("record.by-all") : page.text("record.not-yet")}</td>

@@ -10,15 +10,13 @@
 !{boolean callLeads = calls && !conflict.offersMoveToThisParty();}
 !{var profile = page.offers(Right.SPEAK) ? ConflictProfile.of(page, conflict) : null;}
 <p>
-  @template.sideview.conflictState(page, conflict)
+  @template.sideview.conflictState(page, conflict, brief = true)
   @if(call != null && !call.answers().isEmpty())
     !{var answer = call.answers().getLast();}
-    <b>${page.text("todo.conflict.answered", Format.party(answer.party()), answer.word(), answer.said())}</b>
+    <br><b>${page.text("todo.conflict.answered", Format.party(answer.party()), answer.word(), answer.said())}</b>
   @endif
 </p>
-!{var text = new hotline.console.conflict.ConflictText(page, conflict);}
-<p>${text.missDistance()}</p>
-<p>${text.levelsAndPlace()}</p>
+<p>@template.todo.conflictSummary(page, conflict)</p>
 @if(conflict.marginsOnly())<p class="note">@template.sideview.conflictReason(page, conflict, showsMinima = false)</p>@endif
 @if(profile != null)
   !{var found = FlightShift.recentSearch(page, profile.own());}

@@ -37,7 +37,10 @@
     @template.part.pane("wo", page.text("desk.others"), aside = page.text("desk.others.note"), body = @`
       @for(var post : page.view().watches().watch())
         @if(!post.party().equals(page.line().party()))
-          <p>${page.partyBadge(post.party(), true)} (${post.post()}) @template.watch.onWatch(page, post)</p>
+          <p>
+            @if(post.officer() == null)${page.partyBadge(post.party(), true)} (${post.post()})@endif
+            @template.watch.onWatch(page, post)
+          </p>
         @endif
       @endfor
     `)

@@ -1,4 +1,4 @@
-@import hotline.console.page.Format
+@import hotline.console.page.Html
 @import hotline.console.page.AlarmShapes
 @import hotline.api.view.MessagingViews
 @param hotline.console.page.PageContext page
@@ -6,5 +6,6 @@
 @if(post.officer() == null)
   ${AlarmShapes.renderLabelledShape("p2", page.text("desk.nobody"))}
 @else
-  ${page.text("desk.officer", Format.userText(post.officer()), post.since())}
+  !{gg.jte.Content person = @`@template.inline.person(page, post.party(), post.officer(), post = post.post())`;}
+  ${page.text("desk.officer", Html.of(person), post.since())}
 @endif

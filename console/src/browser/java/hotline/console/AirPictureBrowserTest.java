@@ -163,6 +163,18 @@ class AirPictureBrowserTest extends BrowserTest {
   }
 
   @Test
+  void selectedFlightShowsItsConflictEvenIfThatIsNotImminent() {
+    Page page = openPicture();
+    String hasMarker =
+        "chart.airPicture.scene().markers.some(({ key }) => key === '" + CONFLICT_KEY + "')";
+    assertThat(page.evaluate(hasMarker)).isEqualTo(false);
+
+    page.evaluate("key => hotline.selection.set(key)", "flight:" + Samples.entityId(412));
+
+    page.waitForFunction("() => " + hasMarker);
+  }
+
+  @Test
   void timeBarShowsTheFutureAndThePastUntilANewAlarmArrives() {
     Page page = openPicture();
     var slider = page.locator("#time-bar input");

@@ -55,7 +55,7 @@ class CardsTest {
     String name = line.conflicts.getFirst().name();
 
     assertThat(textOf(card("conflict:")))
-        .contains("Conflict " + name + ": DLH4YK", "Miss distance 2.0 NM and 700 ft");
+        .contains("Conflict " + name + ": DLH4YK", "Move clear of South · 2.0 NM and 700 ft apart");
     assertThat(screen.fetchHtml("/map.json")).contains("\"name\":\"" + name + "\"");
   }
 

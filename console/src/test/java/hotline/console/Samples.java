@@ -317,7 +317,7 @@ public final class Samples {
             0));
   }
 
-  static FlightViews.Conflict conflict(ConflictState state) {
+  public static FlightViews.Conflict conflict(ConflictState state) {
     return new FlightViews.Conflict(
         "C-31",
         entityId(412),

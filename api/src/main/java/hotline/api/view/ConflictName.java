@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Optional;
 
 /**
  * Derives the short name of a conflict, such as {@code K472}, which officers say to each other.
@@ -34,6 +35,12 @@ public final class ConflictName {
     int index = Integer.remainderUnsigned(hash, LETTERS.length() * NUMBER_COUNT);
     return LETTERS.charAt(index / NUMBER_COUNT)
         + Integer.toString(NUMBER_MIN + index % NUMBER_COUNT);
+  }
+
+  /** Returns the name of the conflict that has a reference such as {@code C-8ZHAX-CHJGS}. */
+  public static Optional<String> ofReference(String reference) {
+    String[] parts = reference.split("-", -1);
+    return parts.length == 3 ? Optional.of(of("N-" + parts[1], "N-" + parts[2])) : Optional.empty();
   }
 
   private static byte[] sha256(byte[] bytes) {

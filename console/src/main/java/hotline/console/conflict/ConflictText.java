@@ -7,7 +7,6 @@ import hotline.console.page.Format;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.present.FlightText;
-import hotline.console.present.LevelText;
 import hotline.console.present.PlaceName;
 
 /** Describes a conflict, for the to-do list, the map, the side view and every table. */
@@ -22,10 +21,9 @@ public record ConflictText(PageContext page, Conflict conflict) {
    * is no longer open. A reference of any other form is returned unchanged.
    */
   public static String nameOf(PageContext page, String reference) {
-    String[] parts = reference.split("-", -1);
-    return parts.length == 3
-        ? distinguish(page, ConflictName.of("N-" + parts[1], "N-" + parts[2]), reference)
-        : reference;
+    return ConflictName.ofReference(reference)
+        .map(name -> distinguish(page, name, reference))
+        .orElse(reference);
   }
 
   /**
@@ -56,11 +54,16 @@ public record ConflictText(PageContext page, Conflict conflict) {
         : page.text("conflict.miss-distance", Format.describeClosestApproach(conflict));
   }
 
+  /** Returns the levels of the two flights where they meet. */
+  public Html levels() {
+    return Format.isolateValue(ConflictLevels.text(conflict, page::findNotice));
+  }
+
   /** Returns the levels and the place, or the reason why the place is not known. */
   public Html levelsAndPlace() {
     FlightViews.Place place = conflict.place();
     return Html.concat(
-        LevelText.of(conflict.overlapBand()),
+        levels(),
         Html.text(" · "),
         place == null
             ? page.text("todo.conflict.possible", Format.party(conflict.otherParty()))

@@ -4,16 +4,20 @@ import hotline.api.input.Distances;
 import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews;
 import hotline.api.view.TermsViews;
+import hotline.console.conflict.ConflictLevels;
 import hotline.console.conflict.ConflictText;
 import hotline.console.page.Format;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.page.Texts;
-import hotline.console.present.LevelText;
+import hotline.console.present.FlightText;
 import hotline.text.Sentence;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -76,6 +80,9 @@ public record MapData(
     List<FlightViews.Notice> upcoming = page.upcomingNotices().toList();
     List<FlightViews.Notice> flights = limitFlights(page, upcoming, detail);
     Map<String, String> tracks = FlightShape.trackIdsByEntity(page);
+    Map<String, FlightViews.Notice> flightsByEntity = new HashMap<>();
+    Stream.concat(upcoming.stream(), flights.stream())
+        .forEach(flight -> flightsByEntity.put(flight.entity(), flight));
     return new MapData(
         page.now().toEpochMilli(),
         page.isReplay(),
@@ -87,7 +94,9 @@ public record MapData(
         Stream.concat(
                 conflicts.stream().limit(CONFLICTS_MAX),
                 conflicts.stream().skip(CONFLICTS_MAX).filter(detail::isSelected))
-            .map(conflict -> toConflictMarker(page, conflict))
+            .map(conflict ->
+                toConflictMarker(
+                    page, conflict, entity -> Optional.ofNullable(flightsByEntity.get(entity))))
             .toList(),
         messages,
         TermsShapes.ofCurrentTerms(page));
@@ -105,17 +114,25 @@ public record MapData(
     return Stream.concat(first.stream(), missing).toList();
   }
 
-  private static ConflictMarker toConflictMarker(PageContext page, FlightViews.Conflict conflict) {
+  private static ConflictMarker toConflictMarker(
+      PageContext page,
+      FlightViews.Conflict conflict,
+      Function<String, Optional<FlightViews.Notice>> findFlight) {
+    String ownName =
+        findFlight
+            .apply(conflict.ownEntity())
+            .map(FlightText::nameOf)
+            .orElse(conflict.ownReference());
     return new ConflictMarker(
         ConflictText.selectionKey(conflict),
         conflict.name(),
         displayText(
             Sentence.displayNameOf("notice.conflict", conflict.certainty()),
-            conflict.ownReference() + " × " + conflict.otherReference(),
+            ownName + " × " + conflict.otherReference(),
             Sentence.verbatim(Format.describeClosestApproach(conflict)),
             Sentence.verbatim(
                 Format.periodText(conflict.overlapStart(), conflict.overlapEnd(), page.now()))),
-        displayText(LevelText.text(conflict.overlapBand())),
+        displayText(ConflictLevels.text(conflict, findFlight)),
         MapFilter.lowestPressureAltitudeFt(conflict.overlapBand()),
         MapFilter.highestPressureAltitudeFt(conflict.overlapBand()),
         conflict.overlapStart().toEpochMilli(),

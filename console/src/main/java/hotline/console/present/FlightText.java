@@ -118,9 +118,7 @@ public final class FlightText {
             .flatMap(each -> DeclaredPath.of(each).stream())
             .mapToDouble(point -> point.feet() + climbFeet)
             .summaryStatistics();
-    return Optional.of(
-        LevelText.range(
-            LevelText.nearestLevel(feet.getMin()), LevelText.nearestLevel(feet.getMax())));
+    return Optional.of(LevelText.nearestLevels(feet.getMin(), feet.getMax()));
   }
 
   public FlightViews.Notice notice() {

@@ -40,6 +40,11 @@ public final class LevelText {
     return pressureLevel(Math.round(feet / FEET_PER_FLIGHT_LEVEL));
   }
 
+  /** Formats the pressure altitudes of aircraft as a range of the nearest flight levels. */
+  public static String nearestLevels(double lowestFeet, double highestFeet) {
+    return range(nearestLevel(lowestFeet), nearestLevel(highestFeet));
+  }
+
   /** Joins two levels, or returns one of them if they are the same. */
   static String range(String lowest, String highest) {
     return lowest.equals(highest) ? lowest : lowest + "–" + highest;

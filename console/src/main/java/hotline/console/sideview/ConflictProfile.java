@@ -7,12 +7,12 @@ import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.FlightViews.Notice;
 import hotline.api.view.FlightViews.Volume;
 import hotline.api.view.PlanViews;
+import hotline.console.conflict.ConflictText;
 import hotline.console.page.Format;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.page.Texts;
 import hotline.console.present.FlightText;
-import hotline.console.present.LevelText;
 import hotline.console.sideview.SideChart.Block;
 import hotline.console.sideview.SideChart.Sample;
 import hotline.console.sideview.SideChart.Trace;
@@ -37,8 +37,7 @@ public record ConflictProfile(PageContext page, Conflict conflict, Notice own, N
   }
 
   public String ownName() {
-    String label = own.label();
-    return label == null || label.isBlank() ? own.reference() : label;
+    return FlightText.nameOf(own);
   }
 
   /** Returns the chart, which includes this party's flight after {@code proposal}, if any. */
@@ -183,7 +182,7 @@ public record ConflictProfile(PageContext page, Conflict conflict, Notice own, N
         ownName(),
         FlightText.of(page, own).levels(),
         Format.party(other.party()),
-        LevelText.of(conflict.overlapBand()),
+        new ConflictText(page, conflict).levels(),
         Format.periodHtml(conflict.overlapStart(), conflict.overlapEnd(), page.now()));
   }
 

@@ -175,7 +175,7 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
       addReportedAircraft(message, `${message.key} ${i}`, position, message.at, message === selectedMessage, { heading: track, levelText: level }));
   }
   for (const conflict of conflicts) {
-    const shown = conflict === selectedConflict || (isSoon(conflict) && bandInLevels(conflict));
+    const shown = conflict === selectedConflict || conflict.flights.includes(selection) || (isSoon(conflict) && bandInLevels(conflict));
     if (shown && conflict.position.length) addMarker(conflict, "conflict");
   }
 
