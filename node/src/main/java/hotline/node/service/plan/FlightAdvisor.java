@@ -161,7 +161,12 @@ public final class FlightAdvisor {
     if (moves.isEmpty() && !flight.locks().equals(FlightLocks.NONE)) {
       throw new RefusedException(
           RefusalCodes.LOCKED,
-          Sentence.of("plan.locked-no-move", PlanText.shortReference(flight.ref())));
+          Sentence.of(
+              "plan.locked-no-move",
+              surveyFactory
+                  .store()
+                  .label(flight.ref().entity())
+                  .orElse(PlanText.shortReference(flight.ref()))));
     }
     return moves;
   }

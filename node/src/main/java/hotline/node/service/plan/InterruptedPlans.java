@@ -2,6 +2,7 @@ package hotline.node.service.plan;
 
 import hotline.api.view.PlanViews.OwnConflict;
 import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
 import hotline.line.body.Kind;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
@@ -21,6 +22,8 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +38,9 @@ final class InterruptedPlans {
   private final SigningContext context;
   private final PrivateStore store;
 
+  /** The pairs that the plan being applied has stored. The lock of the plan service guards this. */
+  private List<DependentMove> pairsOfThisPlan = List.of();
+
   InterruptedPlans(SigningContext context, PrivateStore store) {
     this.context = context;
     this.store = store;
@@ -48,9 +54,31 @@ final class InterruptedPlans {
           .forEach(each -> dependent.add(new DependentMove(move.flight().entity(), each.entity())));
     }
     try {
+      // A pair that is already stored was left together by an earlier plan, whatever this one does.
+      dependent.removeAll(store.appliedPlans().dependentMoves());
+      pairsOfThisPlan = dependent;
       store.appliedPlans().save(SavedPlan.encode(run, chosenMoves), dependent);
     } catch (IOException e) {
       throw MovableFlight.diskFailureException(e);
+    }
+  }
+
+  /**
+   * Forgets the pairs of which a finished plan has moved both flights. Such flights can still
+   * overlap, but only if they did so before, because the planner never brings them closer.
+   */
+  void forgetCompletedPairs(PlanRun run) {
+    Set<EntityId> moved =
+        run.movedFlights.stream().map(NoticeRef::entity).collect(Collectors.toSet());
+    try {
+      store
+          .appliedPlans()
+          .remove(
+              pairsOfThisPlan.stream()
+                  .filter(each -> moved.contains(each.flight()) && moved.contains(each.required()))
+                  .toList());
+    } catch (IOException e) {
+      LOG.atWarn().setCause(e).log("cannot forget the moves of a finished plan");
     }
   }
 
@@ -158,16 +186,20 @@ final class InterruptedPlans {
   private OwnConflict toView(Conflict conflict) {
     EntityId first = conflict.own().entity();
     EntityId second = conflict.other().entity();
+    boolean isAmbiguous = store.label(first).equals(store.label(second));
     return new OwnConflict(
         first.hex(),
-        nameOf(first),
+        nameOf(first, isAmbiguous),
         second.hex(),
-        nameOf(second),
+        nameOf(second, isAmbiguous),
         Micros.toInstant(conflict.times().startUs()));
   }
 
-  private String nameOf(EntityId entity) {
-    return store.label(entity).map(label -> label + " ").orElse("")
-        + NoticeText.shortReference(entity);
+  private String nameOf(EntityId entity, boolean needsReference) {
+    String reference = NoticeText.shortReference(entity);
+    return store
+        .label(entity)
+        .map(label -> needsReference ? label + " " + reference : label)
+        .orElse(reference);
   }
 }

@@ -413,6 +413,7 @@ public final class PlanService implements PlanApi, Closeable {
         isApplyingPlan = false;
         // A plan that fails because the node is stopping is still interrupted.
         if (!closed) {
+          interruptedPlans.forgetCompletedPairs(work.run());
           interruptedPlans.discard();
         }
       }

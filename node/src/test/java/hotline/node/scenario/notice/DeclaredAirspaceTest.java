@@ -330,6 +330,21 @@ class DeclaredAirspaceTest {
     assertThat(line.south().planner().plan()).isEmpty();
   }
 
+  @Test
+  void flightsThatAlreadyOverlappedAndMovedTogetherAreNotBlamedOnThePlan() {
+    planner.declareFlight(line.north(), areas("X", 150, 210, "30 N 1 E"));
+    planner.declareFlight(line.south(), areas("A", 200, 205, "30 N 0 E", "30 N 1 E"));
+    planner.declareFlight(line.south(), areas("B", 203, 230, "30 N 0 E", "30 N 1 E"));
+    planner.awaitConflicts(2);
+    Plan plan = planner.createPlan(line.south(), false);
+    assertThat(plan.moves()).hasSize(2).anyMatch(move -> !move.requires().isEmpty());
+
+    assertThat(planner.applyPlan(line.south(), plan).moves()).allMatch(PlannedMove::applied);
+
+    planner.awaitConflicts(0);
+    assertThat(line.south().planner().ownConflicts()).isEmpty();
+  }
+
   private long appliedMoves() {
     return line.south().planner().plan().orElseThrow().moves().stream()
         .filter(PlannedMove::applied)
