@@ -32,8 +32,7 @@
   </div>
   <div class="content">
     @template.frame.pageHead(page, found.title(), tab)
-    <%-- A message's page shows its delivery live, so the first result would soon be out of date there. --%>
-    @if(result != null && !(result.isSuccessful() && page.request().path().equals("/messages/" + result.reply().id())))
+    @if(result != null && !result.isFollowedLiveAt(page.request().path()))
       <section class="pane told ${result.needsAttention() ? "p2" : ""}" id="told" role="${result.needsAttention() ? "alert" : "status"}"
                data-open="${!result.isSuccessful() || result.reply().id() == null}">
         <p>

@@ -41,6 +41,16 @@
     `, none = page.text("page.empty"),
       aside = timeline.omittedRowCount() == 0 ? null : page.text("timeline.more", timeline.omittedRowCount()))
     </div>
+    @if(!timeline.otherFlights().isEmpty())
+      <details id="other-flights">
+        <summary>${page.text("timeline.other-flights", timeline.otherFlights().size())}</summary>
+        <div class="fold">
+          @for(var row : timeline.otherFlights())
+            <p>${page.time(row.occurredAt())} ${page.partyBadge(row.party(), true)} <a href="${row.url()}">${row.name()}</a></p>
+          @endfor
+        </div>
+      </details>
+    @endif
     <div class="page two">
       !{var maps = DisclosedMaps.renderMapsByParty(page, incident);}
       @for(var account : incident.accounts())

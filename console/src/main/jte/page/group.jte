@@ -8,7 +8,7 @@
     @template.part.table("gl", page.text("group.cases"), page.textColumns("group.columns"), rows = @`
       @for(var file : page.view().workingGroup().cases().stream().limit(200).toList())
         <tr>
-          <th scope="row"><a href="${page.urlFor("/group/" + file.reference())}">${file.reference()}</a></th>
+          <th scope="row"><a href="${page.urlFor("/group/" + file.reference())}">${Format.isolateValue(file.reference())}</a></th>
           <td>${page.partyBadge(file.by().party(), true)}</td>
           <td class="full">${Format.userText(file.title())}
             @if(waiting.contains(file.by().id()))<span class="tag">${page.text("waiting.tag")}</span>@endif

@@ -5,17 +5,17 @@
 !{var waiting = WaitingCounts.of(page);}
 <main class="page side" id="main">
   <div class="stack gap1">
-    @template.part.table("il", page.text("incidents.title"), page.textColumns("incidents.columns"), rows = @`
+    @template.part.table("il", page.text("incidents.list"), page.textColumns("incidents.columns"), rows = @`
       @for(var incident : page.view().incidents().allIncidents().stream().limit(200).toList())
         <tr>
-          <th scope="row"><a href="${page.urlFor("/incidents/" + incident.reference())}">${incident.reference()}</a></th>
+          <th scope="row"><a href="${page.urlFor("/incidents/" + incident.reference())}">${Format.isolateValue(incident.reference())}</a></th>
           <td>${page.partyBadge(incident.by().party(), true)}</td>
           <td class="full">${Format.userText(incident.title())}
             @if(waiting.contains(incident.by().id()))<span class="tag">${page.text("waiting.tag")}</span>@endif
           </td>
           <td>@template.incident.when(page, incident.from(), incident.to())</td>
           <td>${page.time(incident.by().said())}</td>
-          <td>
+          <td class="so-far">
             ${page.text("incidents.so-far", incident.exhibits(), incident.facts())}
             @template.incident.standing(page, incident.closed(), incident.overdue())
           </td>

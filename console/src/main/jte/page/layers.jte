@@ -27,7 +27,7 @@
         </div>
       `)
     @endif
-    @template.part.table("l-list", page.text("layers.title"), page.textColumns("layers.columns"),
+    @template.part.table("l-list", page.text("layers.existing"), page.textColumns("layers.columns"),
       none = layers.problem() == null ? page.text("layers.none") : page.localise(layers.problem()),
       live = "layers",
       rows = @`

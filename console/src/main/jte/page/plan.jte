@@ -4,7 +4,7 @@
 !{var plan = page.isObserver() ? null : page.api().planner().plan().orElse(null);}
 <main class="page" id="main">
   <div class="stack gap1" id="plan" data-live>
-    @template.part.pane("pt", page.text("plan.title"), aside = plan == null ? null : page.time(plan.started()),
+    @template.part.pane("pt", page.text("plan.latest"), aside = plan == null ? null : page.time(plan.started()),
         body = @`
       @if(plan == null)
         <p>${page.text("plan.introduction")}</p>

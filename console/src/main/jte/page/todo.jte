@@ -6,7 +6,7 @@
 !{var items = list.items();}
 !{var shown = items.stream().limit(200).toList();}
 <main class="page" id="main">
-  @template.part.pane("ta", page.text("todo.title"), aside = page.text("todo.shown", shown.size(), items.size()),
+  @template.part.pane("ta", page.text("todo.open-items"), aside = page.text("todo.shown", shown.size(), items.size()),
       live = "todo-all", body = @`
     <ol class="todo-cards">@for(TodoItem item : shown)${hotline.console.todo.ItemCard.render(page, list, item, true)}@endfor</ol>
   `)

@@ -20,7 +20,7 @@
               <input type="checkbox" name="${form.checkedFieldName("notices")}" value="${move.entity()}"
                      checked="${!form.isRedisplayed() || sent.contains(move.entity())}">
             @endif
-            ${Format.userText(FlightText.nameOf(move.label(), move.reference()))}
+            ${Format.isolateValue(FlightText.nameOf(move.label(), move.reference()))}
           </label>
         </th>
         <td class="full">

@@ -20,7 +20,7 @@
   ${page.text("todo.conflict.theirs", other)}
 @endif
 @if(brief && conflict.horizontalMm() != null && conflict.verticalFeet() != null)
-  · ${page.text("todo.conflict.apart", Format.describeClosestApproach(conflict))}
+  · ${page.text("todo.conflict.apart", Format.isolateValue(Format.describeClosestApproach(conflict)))}
 @endif
 @if(!page.isReplay() && page.line().parties().stream().anyMatch(party -> party.state() == PartyState.SUSPENDED
     && (party.own() || party.party().equals(conflict.otherParty()))))

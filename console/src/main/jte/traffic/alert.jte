@@ -35,23 +35,27 @@
     </dl>
     <p><a class="btn" href="/?view=map&amp;select=alert:${alert.number()}">${page.text("todo.show-on-map")}</a></p>
   `, aside = page.text("traffic.as-of", detail.at()))
-  @template.part.table("ala", page.text("traffic.advice"), page.textColumns("traffic.advice.columns"), rows = @`
-    @for(var advice : AlertAdvice.ordered(detail))
-      !{var aircraft = AlertAdvice.aircraftOf(alert, advice);}
-      <tr class="${advice.effect() == AdviceEffect.NONE ? "past" : null}">
-        <th scope="row">${TrafficText.displayName(aircraft)}</th>
-        <td>${page.word("traffic.effect", advice.effect())}</td>
-        <td class="full strong">${page.localise(advice.words())}</td>
-        <td class="full">
-          @for(var harm : TrafficText.describeSideEffects(page, advice))
-            <p class="v warn">${AlarmShapes.renderShape("p2")} ${harm}</p>
-          @else
-            ${page.text("traffic.harmless")}
-          @endfor
-        </td>
-      </tr>
-    @endfor
-  `, none = page.text("traffic.advice.none"), aside = page.text("traffic.advice.note"), live = "al-advice")
+  <div id="al-advice" data-live>
+    @if(alert.state() != hotline.api.view.traffic.AlertState.PAST)
+      @template.part.table("ala", page.text("traffic.advice"), page.textColumns("traffic.advice.columns"), rows = @`
+        @for(var advice : AlertAdvice.ordered(detail))
+          !{var aircraft = AlertAdvice.aircraftOf(alert, advice);}
+          <tr class="${advice.effect() == AdviceEffect.NONE ? "past" : null}">
+            <th scope="row">${TrafficText.displayName(aircraft)}</th>
+            <td>${page.word("traffic.effect", advice.effect())}</td>
+            <td class="full strong">${page.localise(advice.words())}</td>
+            <td class="full">
+              @for(var harm : TrafficText.describeSideEffects(page, advice))
+                <p class="v warn">${AlarmShapes.renderShape("p2")} ${harm}</p>
+              @else
+                ${page.text("traffic.harmless")}
+              @endfor
+            </td>
+          </tr>
+        @endfor
+      `, none = page.text("traffic.advice.none"), aside = page.text("traffic.advice.note"))
+    @endif
+  </div>
   @template.part.pane("ald", page.text("traffic.warn"), live = "al-do", body = @`
     !{var draft = detail.warning();}
     @if(alert.life().warned() != null)

@@ -2,7 +2,7 @@
 @import hotline.api.request.NoticeRequest
 @param hotline.console.page.PageContext page
 @param ConformanceViews.Flight flight
-<p>${page.localise(flight.words())}</p>
+<p>${hotline.console.traffic.TrafficText.describeConformance(page, flight)}</p>
 @if(flight.proposal() != null && !page.isReadOnly())
   !{var form = page.form(NoticeRequest.ChangeState.class, flight.entity());}
   @template.part.form(form, css = "row", body = @`

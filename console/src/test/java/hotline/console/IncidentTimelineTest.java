@@ -10,6 +10,7 @@ import hotline.console.incident.IncidentTimeline;
 import hotline.console.page.PageContext;
 import hotline.console.page.ScreenState;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +60,55 @@ class IncidentTimelineTest {
         .extracting(row -> row.name().toPlainText())
         .anyMatch(name -> name.startsWith("Picked up the call"))
         .noneMatch(name -> name.contains("WILCO"));
+  }
+
+  @Test
+  void flightsThatTheIncidentDoesNotNameAreListedApart() {
+    IncidentTimeline timeline = timelineOfIncidentAbout(List.of("N-0412"));
+
+    assertThat(flightNames(timeline.rows())).singleElement().asString().contains("DLH4YK");
+    assertThat(flightNames(timeline.otherFlights()))
+        .anyMatch(name -> name.contains("REGA 7"))
+        .noneMatch(name -> name.contains("DLH4YK"));
+  }
+
+  @Test
+  void incidentThatNamesNoFlightHasAllFlightsOfItsPeriodOnTheTimeline() {
+    IncidentTimeline timeline = timelineOfIncidentAbout(List.of());
+
+    assertThat(String.join("; ", flightNames(timeline.rows()))).contains("DLH4YK", "REGA 7");
+    assertThat(timeline.otherFlights()).isEmpty();
+  }
+
+  private static IncidentTimeline timelineOfIncidentAbout(List<String> references) {
+    CaseViews.Incident sample = SampleDisputes.incident();
+    var incident =
+        new CaseViews.Incident(
+            sample.reference(),
+            sample.by(),
+            sample.title(),
+            Samples.todayAt("14:15:00"),
+            Samples.todayAt("14:20:00"),
+            null,
+            null,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            references,
+            sample.closings());
+    var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
+    return IncidentTimeline.of(
+        PageContext.forPresent(new FakeLine(), request, null, new ScreenState()), incident);
+  }
+
+  private static List<String> flightNames(List<IncidentTimeline.Row> rows) {
+    return rows.stream()
+        .filter(row -> row.url().startsWith("/notices/"))
+        .map(row -> row.name().toPlainText())
+        .toList();
   }
 
   @Test

@@ -31,7 +31,8 @@ final class SampleConformance {
             false,
             null,
             NoticeStatus.NONCONFORMING,
-            Sentence.verbatim("It is outside by 1.21 NM, 300 ft. Say NONCONFORMING?")),
+            Sentence.verbatim("It is outside by 1.21 NM, 300 ft.")
+                .followedBy(Sentence.of("conformance.says.proposal", "NONCONFORMING"))),
         new ConformanceViews.Flight(
             Samples.entityId(287),
             "N-0287",

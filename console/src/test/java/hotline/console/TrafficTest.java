@@ -129,6 +129,13 @@ class TrafficTest {
   }
 
   @Test
+  void buttonReplacesTheQuestionThatNamesAProtocolState() {
+    assertThat(screen.fetchHtml("/traffic"))
+        .contains("It is outside by 1.21 NM, 300 ft.", "Report: not flying as declared")
+        .doesNotContain("NONCONFORMING?");
+  }
+
+  @Test
   void positionsUseDegreesAndMinutes() {
     assertThat(Format.position(47_458_100_000L, -8_548_100_000L)).isEqualTo("47°27.5'N 008°32.9'W");
     assertThat(screen.fetchHtml("/traffic")).doesNotContainPattern("\\d\\.\\d{4} ");

@@ -22,9 +22,10 @@ import java.util.stream.Stream;
  * The timeline of an incident, including the messages and flights of that period, and who
  * acknowledged and answered each message.
  *
+ * @param otherFlights the flights of that period, if the incident names others as its subject
  * @param omittedRowCount the number of rows that are omitted
  */
-public record IncidentTimeline(List<Row> rows, int omittedRowCount) {
+public record IncidentTimeline(List<Row> rows, List<Row> otherFlights, int omittedRowCount) {
   private static final Duration TIME_WINDOW_MARGIN = Duration.ofMinutes(10);
   private static final int MESSAGES_SEARCHED_MAX = 5_000;
   private static final int ROWS_MAX = 120;
@@ -58,19 +59,32 @@ public record IncidentTimeline(List<Row> rows, int omittedRowCount) {
     page.view().messages().messages(MESSAGES_SEARCHED_MAX).stream()
         .filter(each -> isInWindow.test(each.signed()) && !incident.refers().contains(each.id()))
         .forEach(message -> context.addAll(rowsOf(page, message)));
+    List<FlightViews.Notice> named =
+        incident.refers().stream()
+            .distinct()
+            .flatMap(each -> page.findNotice(each).stream())
+            .toList();
+    named.forEach(flight -> rows.add(toRow(page, flight)));
+    List<Row> otherFlights = new ArrayList<>();
     page.view().notices().notices(true).stream()
-        .filter(notice -> isInWindow.test(notice.start()))
-        .forEach(notice -> context.add(toRow(page, notice)));
+        .filter(flight -> isInWindow.test(flight.start()))
+        .filter(flight -> named.stream().noneMatch(each -> each.entity().equals(flight.entity())))
+        .forEach(flight -> (named.isEmpty() ? context : otherFlights).add(toRow(page, flight)));
     Stream.of(incident.agreed(), incident.differing(), incident.findings())
         .flatMap(List::stream)
         .forEach(motion -> rows.add(toRow(page, motion)));
     rows.addAll(context);
-    List<Row> shown =
-        rows.stream()
-            .limit(ROWS_MAX)
-            .sorted(Comparator.comparing(Row::occurredAt).thenComparing(Row::entered))
-            .toList();
-    return new IncidentTimeline(shown, rows.size() - shown.size());
+    return new IncidentTimeline(
+        limitAndSort(rows),
+        limitAndSort(otherFlights),
+        Math.max(0, rows.size() - ROWS_MAX) + Math.max(0, otherFlights.size() - ROWS_MAX));
+  }
+
+  private static List<Row> limitAndSort(List<Row> rows) {
+    return rows.stream()
+        .limit(ROWS_MAX)
+        .sorted(Comparator.comparing(Row::occurredAt).thenComparing(Row::entered))
+        .toList();
   }
 
   /** Returns the row of a message, and a row for each acknowledgement and answer. */

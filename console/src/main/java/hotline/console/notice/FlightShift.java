@@ -2,7 +2,6 @@ package hotline.console.notice;
 
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
-import hotline.api.Reply;
 import hotline.api.input.FieldReader;
 import hotline.api.input.TypedInput;
 import hotline.api.page.Pages;
@@ -48,12 +47,12 @@ public record FlightShift(long feet, long seconds) {
               ? Sentence.of("notice.move.none")
               : Sentence.of("notice.move.found", of(found.moves().getFirst()).describe());
       if (fromSideView) {
-        return new FormResponse(FormResult.of(Reply.ok(outcome)), "/?view=map&select=" + selection);
+        return new FormResponse(FormResult.searched(outcome), "/?view=map&select=" + selection);
       }
       return new FormResponse(
           found.moves().isEmpty()
               ? FormResult.refused(RefusalCodes.NO_SHIFT, outcome)
-              : FormResult.of(Reply.ok(outcome)),
+              : FormResult.searched(outcome),
           page);
     } catch (RefusedException e) {
       return new FormResponse(FormResult.of(e.reply()), page);

@@ -19,6 +19,9 @@ public record FormResult(Reply reply, Map<String, FieldFeedback.Note> notes) {
   /** The code for an urgent message that has not yet reached every party. */
   private static final String NOT_DELIVERED_CODE = "not-delivered";
 
+  /** The code for a search, which changes nothing and must not be headed "Done". */
+  private static final String SEARCHED_CODE = "searched";
+
   /** Returns a copy with the given field notes. */
   public FormResult withFieldNotes(FieldFeedback fields) {
     return new FormResult(reply, Map.copyOf(fields.notesByField()));
@@ -55,6 +58,21 @@ public record FormResult(Reply reply, Map<String, FieldFeedback.Note> notes) {
     return refused(PREVIEW_CODE, sentence);
   }
 
+  /** Returns the result of a search that has changed nothing. */
+  public static FormResult searched(CharSequence sentence) {
+    return of(new Reply(true, Reply.State.RECORDED, SEARCHED_CODE, sentence, null, null));
+  }
+
+  /**
+   * Returns whether a page shows the progress of this action live, so that this result would soon
+   * be out of date there.
+   */
+  public boolean isFollowedLiveAt(String path) {
+    return isSuccessful()
+        && (path.equals("/messages/" + reply.id())
+            || (path.equals("/plan") && sentence().key().equals("plan.started")));
+  }
+
   /** Returns whether this is a preview, so that nothing was submitted. */
   public boolean isPreview() {
     return code().equals(PREVIEW_CODE);
@@ -70,6 +88,9 @@ public record FormResult(Reply reply, Map<String, FieldFeedback.Note> notes) {
 
   /** Returns a short heading for the result. */
   public Sentence heading() {
+    if (code().equals(SEARCHED_CODE)) {
+      return Sentence.of("result.searched");
+    }
     if (isSuccessful()) {
       return Sentence.of(
           needsAttention() ? "result.sent" : isQueued() ? "result.queued" : "result.done");

@@ -182,12 +182,13 @@ public final class Format {
     if (!start.isAfter(now)) {
       return Texts.plainText("format.running");
     }
-    long minutes = Duration.between(now, start).toMinutes();
+    Duration remaining = Duration.between(now, start);
+    long minutes = remaining.toMinutes();
+    if (minutes == 0) {
+      return Texts.plainText("format.in", Sentence.of("format.seconds", remaining.toSeconds()));
+    }
     return Texts.plainText(
-        "format.in",
-        minutes < 120
-            ? Sentence.of("format.minutes", minutes)
-            : duration(Duration.between(now, start)));
+        "format.in", minutes < 120 ? Sentence.of("format.minutes", minutes) : duration(remaining));
   }
 
   /**

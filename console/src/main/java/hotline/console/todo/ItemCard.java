@@ -193,7 +193,11 @@ public final class ItemCard {
       }
       case SILENT_POST, NO_PAGE_LISTENS, HANDOVER_PENDING -> link(page, text, "/watch");
       case FEED_FAULT, CONFORMANCE_CROWDED, CONFORMANCE_FAILING -> link(page, text, "/traffic");
-      case NOTICES_OUTSIDE -> link(page, text, "/status#ou");
+      case NOTICES_OUTSIDE -> {
+        // The full text lists references, which the status page presents as flights.
+        Object count = warning.sentence().values().getFirst();
+        yield link(page, page.text("todo.notices-outside.why", count), "/status#ou");
+      }
       case NOT_ORDERED -> link(page, text, "/record");
       case SUSPENSION_UNDONE, SUSPENSION_REPEATED -> link(page, text, "/status");
       case OBSERVER -> link(page, text, "/terms");

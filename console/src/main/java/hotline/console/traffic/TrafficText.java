@@ -17,6 +17,7 @@ import hotline.console.page.Format;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.page.Texts;
+import hotline.text.Sentence;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,6 +35,18 @@ public final class TrafficText {
   private static final String UNKNOWN_VALUE_TEXT = "–";
 
   private TrafficText() {}
+
+  /** Says how a flight keeps to its plan, without the closing question, which a button replaces. */
+  public static Html describeConformance(PageContext page, ConformanceViews.Flight flight) {
+    var proposal = flight.proposal();
+    return page.localise(
+        proposal == null
+            ? flight.words()
+            : flight
+                .words()
+                .replace(
+                    Sentence.of("conformance.says.proposal", proposal.name()), Sentence.EMPTY));
+  }
 
   public static String displayName(TrafficViews.Aircraft aircraft) {
     return Objects.requireNonNullElse(aircraft.callsign(), aircraft.id());
