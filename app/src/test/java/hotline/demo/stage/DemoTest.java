@@ -55,7 +55,7 @@ class DemoTest {
             "North opens an incident",
             "Their officials meet",
             "Both sides cheat",
-            "Both rooms are calm again");
+            "The story is over");
     assertThat(result.output().strip()).endsWith("./hotline casebook");
     assertThat(result.output().lines().count())
         .as("the story can be read in about a minute")

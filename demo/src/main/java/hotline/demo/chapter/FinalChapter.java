@@ -57,7 +57,7 @@ public final class FinalChapter implements Chapter {
       }
     }
     demo.commentary()
-        .printStep("Both rooms are calm again, and the traffic flies on. Now it is your turn.");
+        .printStep("The story is over, and the traffic flies on. Now it is your turn.");
   }
 
   private static void markWaitingItemsAsSeen(DemoParty side) {
