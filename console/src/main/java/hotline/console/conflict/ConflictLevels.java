@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  * includes the buffers, so that two flights at FL200 overlap from FL195 to FL205.
  */
 public final class ConflictLevels {
+  /** Bounds the work for one conflict, because another party chooses how many volumes it has. */
+  private static final int VOLUMES_MAX = 32;
+
   private ConflictLevels() {}
 
   /**
@@ -41,6 +44,7 @@ public final class ConflictLevels {
             .filter(each -> !each.start().isAfter(to) && !each.end().isBefore(from))
             .toList();
     if (!band.atStandardPressure()
+        || involved.size() > VOLUMES_MAX
         || involved.stream().anyMatch(each -> !each.band().atStandardPressure())) {
       return LevelText.text(band);
     }

@@ -9,6 +9,7 @@ import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.FlightViews.Notice;
 import hotline.api.view.FlightViews.Volume;
 import hotline.console.Samples;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -83,6 +84,12 @@ class ConflictLevelsTest {
   void otherPartyCannotDistortTheLevelsWithAPathFarAboveTheConflict() {
     assertThat(levels(List.of(leg(195, 195)), List.of(leg(195, 195), leg(400, 400))))
         .isEqualTo("FL195");
+  }
+
+  @Test
+  void hundredsOfSimultaneousVolumesAreNotExamined() {
+    assertThat(levels(List.of(leg(195, 195)), Collections.nCopies(256, leg(195, 195))))
+        .isEqualTo("FL190–FL200");
   }
 
   @Test
