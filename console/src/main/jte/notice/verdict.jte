@@ -30,7 +30,7 @@
       <p>
         ${page.word("notice.conflict", conflict.certainty())} · ${page.partyBadge(conflict.otherParty(), true)}
         <a href="${page.noticeUrl(conflict.otherEntity())}">${Format.isolateValue(conflict.otherReference())}</a>
-        · ${new hotline.console.conflict.ConflictText(page, conflict).levels()}
+        · ${new hotline.console.conflict.ConflictText(page, conflict).levelsOfDraft()}
         · ${Format.periodHtml(conflict.overlapStart(), conflict.overlapEnd(), page.now())}
         @if(conflict.place() != null)· ${PlaceName.of(page, conflict.place())}@endif
       </p>

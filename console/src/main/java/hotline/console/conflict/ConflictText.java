@@ -8,6 +8,7 @@ import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.present.FlightText;
 import hotline.console.present.PlaceName;
+import java.util.Optional;
 
 /** Describes a conflict, for the to-do list, the map, the side view and every table. */
 public record ConflictText(PageContext page, Conflict conflict) {
@@ -57,6 +58,18 @@ public record ConflictText(PageContext page, Conflict conflict) {
   /** Returns the levels of the two flights where they meet. */
   public Html levels() {
     return Format.isolateValue(ConflictLevels.text(conflict, page::findNotice));
+  }
+
+  /**
+   * Returns the levels for a flight that is only being checked. Its declared version, if it has
+   * one, can be at other levels, and is therefore ignored.
+   */
+  public Html levelsOfDraft() {
+    return Format.isolateValue(
+        ConflictLevels.text(
+            conflict,
+            entity ->
+                entity.equals(conflict.ownEntity()) ? Optional.empty() : page.findNotice(entity)));
   }
 
   /** Returns the levels and the place, or the reason why the place is not known. */

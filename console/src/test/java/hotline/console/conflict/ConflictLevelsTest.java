@@ -4,13 +4,18 @@ import static hotline.console.Samples.bandInFeet;
 import static hotline.console.Samples.todayAt;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.page.Pages;
 import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.FlightViews.Notice;
 import hotline.api.view.FlightViews.Volume;
+import hotline.console.FakeLine;
 import hotline.console.Samples;
+import hotline.console.page.PageContext;
+import hotline.console.page.ScreenState;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -90,6 +95,19 @@ class ConflictLevelsTest {
   void hundredsOfSimultaneousVolumesAreNotExamined() {
     assertThat(levels(List.of(leg(195, 195)), Collections.nCopies(256, leg(195, 195))))
         .isEqualTo("FL190–FL200");
+  }
+
+  @Test
+  void checkOfAnAmendmentIgnoresTheLevelOfTheDeclaredVersion() {
+    FakeLine line = new FakeLine();
+    line.notices.clear();
+    line.notices.add(flight(List.of(leg(195, 195))));
+    var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
+    var text =
+        new ConflictText(PageContext.forPresent(line, request, null, new ScreenState()), CONFLICT);
+
+    assertThat(text.levels().toPlainText()).isEqualTo("FL195");
+    assertThat(text.levelsOfDraft().toPlainText()).isEqualTo("FL190–FL200");
   }
 
   @Test
