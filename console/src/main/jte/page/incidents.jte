@@ -15,7 +15,7 @@
           </td>
           <td>@template.incident.when(page, incident.from(), incident.to())</td>
           <td>${page.time(incident.by().said())}</td>
-          <td class="so-far">
+          <td>
             ${page.text("incidents.so-far", incident.exhibits(), incident.facts())}
             @template.incident.standing(page, incident.closed(), incident.overdue())
           </td>
