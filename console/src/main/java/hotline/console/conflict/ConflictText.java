@@ -61,8 +61,9 @@ public record ConflictText(PageContext page, Conflict conflict) {
   }
 
   /**
-   * Returns the levels for a flight that is only being checked. Its declared version, if it has
-   * one, can be at other levels, and is therefore ignored.
+   * Returns the levels of a conflict that the flight form reports before the flight is declared or
+   * amended. Only the other party's flight is examined, because the stored version of this party's
+   * flight, if there is one, can be at other levels than those in the form.
    */
   public Html levelsOfDraft() {
     return Format.isolateValue(

@@ -58,7 +58,7 @@ public record FormResult(Reply reply, Map<String, FieldFeedback.Note> notes) {
     return refused(PREVIEW_CODE, sentence);
   }
 
-  /** Returns the result of a search that has changed nothing. */
+  /** Returns the result of a search for a move, which only suggests the move to the officer. */
   public static FormResult searched(CharSequence sentence) {
     return of(new Reply(true, Reply.State.RECORDED, SEARCHED_CODE, sentence, null, null));
   }

@@ -38,7 +38,10 @@ final class InterruptedPlans {
   private final SigningContext context;
   private final PrivateStore store;
 
-  /** The pairs that the plan being applied has stored. The lock of the plan service guards this. */
+  /**
+   * The pairs of dependent flights that were first stored for the plan that is being applied.
+   * Guarded by the lock of {@link PlanService}.
+   */
   private List<DependentMove> pairsOfThisPlan = List.of();
 
   InterruptedPlans(SigningContext context, PrivateStore store) {
@@ -54,7 +57,8 @@ final class InterruptedPlans {
           .forEach(each -> dependent.add(new DependentMove(move.flight().entity(), each.entity())));
     }
     try {
-      // A pair that is already stored was left together by an earlier plan, whatever this one does.
+      // If a pair is already stored, an earlier plan may have left its flights in conflict. It must
+      // stay stored even if this plan moves both of them.
       dependent.removeAll(store.appliedPlans().dependentMoves());
       pairsOfThisPlan = dependent;
       store.appliedPlans().save(SavedPlan.encode(run, chosenMoves), dependent);
