@@ -5,7 +5,7 @@
   <parent>
     <groupId>hotline</groupId>
     <artifactId>hotline</artifactId>
-    <version>0.4.0-SNAPSHOT</version>
+    <version>0.5.0-SNAPSHOT</version>
   </parent>
   <artifactId>hotline-spreadsheet</artifactId>
   <description>Reads a day plan from a spreadsheet, compares it with the declared flights, and exports them.</description>
