@@ -8,6 +8,7 @@
 @param String css
 @param Content list
 @param Content alarm
+@param java.util.List<hotline.api.alarm.Loss> losses
 @param Content replay
 !{var tab = Navigation.findTab(page, found.menuPath()).orElse(null);}
 !{var result = page.result();}
@@ -23,7 +24,7 @@
 </svg>
 <div class="${css}" data-mode="${page.line().mode().toString().toLowerCase(java.util.Locale.ROOT)}"
      data-page="${page.request().method().equals("POST") ? page.request().path() : null}">
-  @template.frame.top(page)
+  @template.frame.top(page, losses)
   ${alarm}
   @template.frame.bar(page, tab)
   <div class="sidebar">

@@ -1,4 +1,4 @@
-<%-- The masthead: the duty room, each party's own status, the clock, DISTRESS and STOP. --%>
+<%-- The masthead: the duty room, each party's own status, what has failed, the clock, DISTRESS and STOP. --%>
 @import hotline.console.page.Form
 @import hotline.console.page.Format
 @import hotline.console.page.AlarmShapes
@@ -8,6 +8,7 @@
 @import hotline.api.request.Right
 @import hotline.api.view.MessagingViews
 @param hotline.console.page.PageContext page
+@param java.util.List<hotline.api.alarm.Loss> losses
 !{var watches = page.api().watches().watch().stream().filter(post -> post.officer() != null).toList();}
 <header class="masthead">
   <div class="facts-now" id="top" data-live>
@@ -51,6 +52,11 @@
           </div>
         </div>
       @endfor
+      @if(!losses.isEmpty())
+        <a class="losses" href="/todo">
+          @for(var loss : losses)<b>${page.word("frame.loss", loss)}</b> @endfor
+        </a>
+      @endif
     </div>
     <div class="clock" title="${page.text("frame.date", Format.date(page.now())).toPlainText()}">
       ${Format.timeElement(page.now(), Format.clockTime(page.now()).replace("Z", ""))}

@@ -2,6 +2,7 @@ package hotline.alarms;
 
 import hotline.api.alarm.CheckName;
 import hotline.api.query.HealthApi.HealthCheck;
+import hotline.api.query.ItemConsequences;
 import hotline.api.query.ItemKind;
 import hotline.api.query.LineApi;
 import hotline.api.query.TodoItem;
@@ -143,13 +144,11 @@ public final class HealthItems {
    * alarm for it.
    */
   private static boolean shouldSound(HealthCheck check) {
-    return switch (check.name()) {
-      case PORT, TRAFFIC, TASK -> true;
-      case PEER ->
-          check.subject().isEmpty()
-              || Objects.requireNonNullElse(check.evidenceAgeMs(), 0L) > PEER_SILENCE_ALARM_MS;
-      case CLOCK, RECORD, STATUS, WATCH, SOUND, FEED, CONNECTOR -> false;
-    };
+    boolean brieflySilentPeer =
+        check.name() == CheckName.PEER
+            && !check.subject().isEmpty()
+            && Objects.requireNonNullElse(check.evidenceAgeMs(), 0L) <= PEER_SILENCE_ALARM_MS;
+    return !brieflySilentPeer && ItemConsequences.of(check).sounds(false);
   }
 
   /** Returns the item for checks that are all pending, or have all failed. */

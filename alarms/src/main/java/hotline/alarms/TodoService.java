@@ -37,6 +37,7 @@ public final class TodoService implements TodoApi {
   private final InstantSource clock;
   private final AcknowledgedItems acknowledgedItems;
   private final List<RuleRunner> runners;
+  private final FaultConsolidator faults;
 
   /** Whether this node was an observer when the line was last read. Nothing sounds there. */
   private volatile boolean observer;
@@ -55,6 +56,7 @@ public final class TodoService implements TodoApi {
     this.api = api;
     this.clock = clock;
     this.acknowledgedItems = acknowledgedItems;
+    faults = new FaultConsolidator(nanoTime);
     runners =
         Stream.of(Rule.values()).map(rule -> new RuleRunner(rule, executor, nanoTime)).toList();
   }
@@ -73,7 +75,7 @@ public final class TodoService implements TodoApi {
         incompleteTopics.addAll(runner.rule().topics());
       }
     }
-    List<TodoItem> open = HealthItems.consolidate(List.copyOf(itemsByKey.values()));
+    List<TodoItem> open = faults.apply(HealthItems.consolidate(List.copyOf(itemsByKey.values())));
     List<TodoItem> items =
         acknowledgedItems.applyTo(open).stream()
             .map(item -> observer ? item.withState(TodoItem.State.QUIET) : item)
@@ -85,6 +87,7 @@ public final class TodoService implements TodoApi {
   private Views.Line readLine() {
     Views.Line line = api.line();
     observer = LineItems.isObserver(line);
+    faults.onLineRead(line);
     return line;
   }
 

@@ -1,5 +1,6 @@
 package hotline.alarms;
 
+import hotline.api.alarm.Severity;
 import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
 import hotline.api.query.IfRecordOpen;
@@ -52,40 +53,17 @@ final class WarningItems {
     String code = warning.code();
     String key = code.split("-", 2)[0] + ":" + code + "-" + warning.since().getEpochSecond();
     TodoItem item =
-        TodoItem.of(ItemKind.NODE_WARNING, key, warning, title(warning))
+        TodoItem.of(ItemKind.NODE_WARNING, key, warning, WarningTitles.of(warning))
             .withState(warning.alarm() ? State.UNACCEPTED : State.QUIET)
             .withRaised(warning.since())
             .withTime(warning.since());
-    return warning.id().kind() == WarningKind.NOT_REACHABLE ? item.withRank(Rank.DUE) : item;
-  }
-
-  /** Returns a title that contains no free text, so that a pager can send it to anybody. */
-  private static Sentence title(Views.Trouble warning) {
     return switch (warning.id().kind()) {
-      case NOT_REACHABLE -> Sentence.of("todo.gone", TitleNames.party(warning.id().subject()));
-      case LINE_CHECK_OVERDUE -> Sentence.of("todo.test.overdue");
-      // The text of these warnings begins with the party.
-      case BROKEN_PROMISE, DOUBLE_USED ->
-          Sentence.of(
-              "todo.misconduct",
-              TitleNames.party(warning.sentence().values().getFirst().toString()));
-      case SILENT_POST -> Sentence.of("todo.warning.silent-post");
-      case NO_PAGE_LISTENS -> Sentence.of("todo.warning.no-page");
-      case HANDOVER_PENDING -> Sentence.of("todo.warning.handover");
-      case FEED_FAULT -> Sentence.of("todo.warning.feed");
-      case CONFORMANCE_CROWDED, CONFORMANCE_FAILING -> Sentence.of("todo.warning.conformance");
-      case NOTICES_OUTSIDE -> Sentence.of("todo.warning.notices-outside");
-      case NOTICE_WITHDRAWN -> Sentence.of("todo.warning.notice-taken-back");
-      case NOT_ORDERED -> Sentence.of("todo.warning.not-ordered");
-      case SUSPENSION_UNDONE -> Sentence.of("todo.warning.suspension-undone");
-      case SUSPENSION_REPEATED -> Sentence.of("todo.warning.suspension-repeated");
-      case MOVED_WHILE_SUSPENDED -> Sentence.of("todo.warning.moved-while-suspended");
-      case SSO_UNAVAILABLE -> Sentence.of("todo.warning.sso-unavailable");
-      case SSO_BYPASSED -> Sentence.of("todo.warning.sso-bypassed");
-      case FORMER_STOP -> Sentence.of("todo.warning.former-stop");
-      case FORMER_UNREADABLE -> Sentence.of("todo.warning.former-unreadable");
-      case OBSERVER -> Sentence.of("todo.warning.observer");
-      default -> Sentence.of("todo.warning.other");
+      case NOT_REACHABLE -> item.withRank(Rank.DUE);
+      case UNREADABLE_STOP, UNREADABLE_DISTRESS ->
+          item.withRank(Rank.IMMEDIATE)
+              .withSeverity(Severity.CRITICAL)
+              .withParty(warning.id().subject());
+      default -> item;
     };
   }
 

@@ -29,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 class NightShiftTest {
   private static final String NOTHING_TO_DO_TITLE = "Nothing to do.";
   private static final String NO_FEED_TITLE = "No traffic feed";
-  private static final String UNREACHABLE_TITLE = "South is not reachable";
+  private static final String UNREACHABLE_TITLE =
+      "South is not reachable. STOP and flights do not get through: telephone South";
   private static final String STOP_IN_EFFECT_TITLE = "STOP from North is still in effect";
   private static final String SUSPENDED_TITLE = "South has suspended the line";
 

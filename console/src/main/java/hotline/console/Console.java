@@ -25,6 +25,7 @@ import hotline.console.page.FormResponse;
 import hotline.console.page.FormResult;
 import hotline.console.page.Frame;
 import hotline.console.page.Html;
+import hotline.console.page.LineWarnings;
 import hotline.console.page.PageContext;
 import hotline.console.page.RouteResult;
 import hotline.console.page.ScreenState;
@@ -245,7 +246,10 @@ public final class Console implements Pages {
   private Response renderInFrame(PageContext page, int status, RouteResult.Page found) {
     TodoList list = TodoList.of(page);
     AlarmBanner banner = AlarmBanner.of(list);
-    Frame frame = new Frame(page, assets).withAlarmBanner(banner.render(page), banner.title(page));
+    Frame frame =
+        new Frame(page, assets)
+            .withAlarmBanner(banner.render(page), banner.title(page))
+            .withLosses(LineWarnings.lossesOf(list.items()));
     String html = found.frameSettings().apply(frame).renderPage(found, list.render(page));
     if (!page.request().queryParameter("at").isEmpty()) {
       return htmlResponse(status, html);

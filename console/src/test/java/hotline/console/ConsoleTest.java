@@ -329,7 +329,7 @@ class ConsoleTest {
     line.warnings.add(
         new Views.Trouble(Samples.NOW, "disk-full", "The disk is full: free some space."));
     assertThat(bodyOf(getPage("/")))
-        .contains("reports a problem", "The disk is full: free some space.");
+        .contains("The disk is full", "The disk is full: free some space.");
     assertThat(bodyOf(getPage("/record"))).contains("disk-full");
   }
 

@@ -10,7 +10,7 @@ public enum Ending {
   TIMEOUT,
   /** It ends when an officer acknowledges it, or earlier if its cause is gone. */
   ACKNOWLEDGEMENT,
-  /** It reports past misconduct, and remains until a supervisor or an investigator closes it. */
+  /** It reports a past event, and remains until a person closes it. */
   CLOSED_ON_REQUEST,
   /** It ends when its cause is gone, or when an administrator dismisses it. */
   DISMISSAL,

@@ -119,6 +119,10 @@ public record TodoItem(
         none);
   }
 
+  public TodoItem withKey(String next) {
+    return new TodoItem(kind, next, subject, titleSource, rank, severity, state, facts);
+  }
+
   public TodoItem withTitle(Sentence next) {
     return new TodoItem(kind, key, subject, () -> next, rank, severity, state, facts);
   }

@@ -1,6 +1,8 @@
 package hotline.connectors.paging;
 
 import hotline.api.RecordUnavailableException;
+import hotline.api.alarm.PagingTopic;
+import hotline.api.query.ItemConsequences;
 import hotline.api.query.ItemKind;
 import hotline.api.query.LineApi;
 import hotline.api.query.TodoApi;
@@ -67,6 +69,9 @@ final class AlarmReader {
     queryFailed = list.items().stream().anyMatch(item -> item.kind() == ItemKind.RULE_FAILED);
     Set<PagedKind> incomplete = EnumSet.noneOf(PagedKind.class);
     list.incompleteTopics().forEach(topic -> incomplete.add(PagedKind.valueOf(topic.name())));
+    if (incomplete.contains(PagedKind.FAULT)) {
+      incomplete.add(PagedKind.MAINTENANCE);
+    }
     List<PagedAlarm> sounding = new ArrayList<>();
     for (TodoItem item : list.items()) {
       if (item.sounds()
@@ -74,6 +79,8 @@ final class AlarmReader {
           && pagedKinds.contains(kindOf(item))) {
         tryQuery(() -> toAlarm(item))
             .ifPresentOrElse(sounding::add, () -> incomplete.add(kindOf(item)));
+      } else if (pagesAdministrator(item)) {
+        sounding.add(toMaintenanceAlarm(item));
       }
     }
     return new AlarmSnapshot(
@@ -104,7 +111,43 @@ final class AlarmReader {
     }
   }
 
+  /**
+   * Returns whether an item that is not paged as an alarm is paged as maintenance. That includes
+   * one that sounds, so that paging does not end just because the fault has become worse.
+   */
+  private boolean pagesAdministrator(TodoItem item) {
+    return pagedKinds.contains(PagedKind.MAINTENANCE)
+        && ItemConsequences.of(item).concernsAdministrator()
+        && !(item.kind() == ItemKind.URGENT_ONLY && item.state() == TodoItem.State.QUIET);
+  }
+
+  private PagedAlarm toMaintenanceAlarm(TodoItem item) {
+    String id =
+        "maintenance-"
+            + (item.subject() instanceof Views.Trouble warning ? warning.code() : item.id());
+    return new PagedAlarm(
+        id,
+        id,
+        PagedKind.MAINTENANCE,
+        Variant.PLAIN,
+        null,
+        nodeMode,
+        item.raised(),
+        null,
+        "/todo",
+        1,
+        toListAlarm(item).details(),
+        item.title());
+  }
+
   private static PagedKind kindOf(TodoItem item) {
+    if (item.subject() instanceof Views.Trouble warning) {
+      return switch (warning.id().kind()) {
+        case UNREADABLE_STOP -> PagedKind.STOP;
+        case UNREADABLE_DISTRESS -> PagedKind.DISTRESS;
+        default -> PagedKind.FAULT;
+      };
+    }
     return PagedKind.valueOf(item.topic().name());
   }
 
@@ -205,14 +248,16 @@ final class AlarmReader {
         item.occurrenceId(),
         kind,
         Variant.PLAIN,
-        kind == PagedKind.OFF_PLAN || kind == PagedKind.SUSPENSION ? item.facts().party() : null,
+        kind == PagedKind.OFF_PLAN || kind == PagedKind.SUSPENSION || kind.isStopOrDistress()
+            ? item.facts().party()
+            : null,
         nodeMode,
         item.raised(),
         null,
         "/todo",
         1,
         details,
-        kind == PagedKind.FAULT ? item.title() : null);
+        item.topic() == PagingTopic.FAULT ? item.title() : null);
   }
 
   private static String callsignOrId(TrafficViews.Aircraft aircraft) {
@@ -223,9 +268,12 @@ final class AlarmReader {
     String id = alarm.source();
     return switch (alarm.kind()) {
       case STOP, DISTRESS, WARNING, QUESTION ->
-          api.messages()
-              .message(id.substring(MESSAGE_ALARM_ID_PREFIX.length()))
-              .flatMap(AlarmReader::outcomeOf);
+          // A STOP that cannot be read is a warning of the node, and not a message.
+          !id.startsWith(MESSAGE_ALARM_ID_PREFIX)
+              ? findListOutcome(id)
+              : api.messages()
+                  .message(id.substring(MESSAGE_ALARM_ID_PREFIX.length()))
+                  .flatMap(AlarmReader::outcomeOf);
       case TRAFFIC ->
           api.alerts().alerts(true).stream()
               .filter(each -> TodoItem.idOf(each).equals(id))
@@ -239,11 +287,15 @@ final class AlarmReader {
               .flatMap(each -> outcomeOf(each.alarm(), each.acceptedBy(), each.accepted()));
       case CALL ->
           api.calls().call(id.substring("call-".length())).flatMap(AlarmReader::outcomeOfCall);
-      case OFF_PLAN, CONFLICT, SUSPENSION, FAULT, OTHER ->
-          api.todo()
-              .findAcknowledgement(id)
-              .map(each -> AlarmOutcome.acknowledged(each.officer(), each.at()));
+      case OFF_PLAN, CONFLICT, SUSPENSION, FAULT, OTHER -> findListOutcome(id);
+      case MAINTENANCE -> Optional.empty();
     };
+  }
+
+  private Optional<AlarmOutcome> findListOutcome(String id) {
+    return api.todo()
+        .findAcknowledgement(id)
+        .map(each -> AlarmOutcome.acknowledged(each.officer(), each.at()));
   }
 
   private static Optional<AlarmOutcome> outcomeOf(

@@ -33,7 +33,12 @@ enum PagedKind {
    * Any other item on the officers' to-do list that sounds an alarm, such as an offer from another
    * party or a refused request.
    */
-  OTHER;
+  OTHER,
+  /**
+   * A fault that the administrator should repair, even if it is silent in the duty room. It is
+   * paged only to a receiver that asks for it.
+   */
+  MAINTENANCE;
 
   /** Returns the name that the settings file and JSON messages use for this kind of alarm. */
   String externalName() {

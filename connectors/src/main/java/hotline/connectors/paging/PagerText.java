@@ -101,7 +101,7 @@ record PagerText(
           case OFF_PLAN -> Sentence.of("paging.alarm.off-plan", alarm.party());
           case CONFLICT -> Sentence.of("paging.alarm.conflict");
           case SUSPENSION -> Sentence.of("paging.alarm.suspension", alarm.party());
-          case FAULT -> Sentence.of("paging.alarm.fault");
+          case FAULT, MAINTENANCE -> Sentence.of("paging.alarm.fault");
           case OTHER -> Sentence.of("paging.alarm.other");
         };
     Sentence plain = Objects.requireNonNullElse(alarm.headline(), ofKind);
@@ -131,7 +131,9 @@ record PagerText(
           Sentence.of(alarm.count() > 1 ? "paging.body.flood" : "paging.body.alarm", party, time));
       lines.add(
           outcome == null
-              ? Sentence.of("paging.body.sounding")
+              ? alarm.kind() == PagedKind.MAINTENANCE
+                  ? Sentence.of("paging.body.maintenance")
+                  : Sentence.of("paging.body.sounding")
               : describeOutcome(outcome, message));
       details(message).forEach(each -> lines.add(Sentence.of("paging.body.detail", each)));
     }
@@ -150,7 +152,10 @@ record PagerText(
               : Sentence.of(
                   "paging.body.acknowledged", truncateAlarmDetail(toSingleLine(by)), time);
       case LIFTED -> Sentence.of("paging.body.lifted", time);
-      case OVER -> Sentence.of("paging.body.over");
+      case OVER ->
+          Objects.requireNonNull(message.alarm()).kind() == PagedKind.MAINTENANCE
+              ? Sentence.of("paging.body.repaired")
+              : Sentence.of("paging.body.over");
     };
   }
 

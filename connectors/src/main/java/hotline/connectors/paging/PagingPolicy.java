@@ -50,7 +50,7 @@ record PagingPolicy(
         table
             .strings("alarms")
             .map(PagingPolicy::parseKinds)
-            .orElseGet(() -> EnumSet.allOf(PagedKind.class));
+            .orElseGet(() -> EnumSet.complementOf(EnumSet.of(PagedKind.MAINTENANCE)));
     if (kinds.isEmpty() && heartbeat == null) {
       throw SettingsTable.invalid(
           "alarms", "nothing would be sent; list a kind of alarm, or remove this setting");

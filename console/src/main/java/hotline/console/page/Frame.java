@@ -1,5 +1,6 @@
 package hotline.console.page;
 
+import hotline.api.alarm.Loss;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ public final class Frame {
   private Html replayBanner = Html.empty();
   private Html alarmBanner = Html.empty();
   private String alarmTitle = "";
+  private List<Loss> losses = List.of();
 
   public Frame(PageContext page, Assets assets) {
     this.page = page;
@@ -56,6 +58,12 @@ public final class Frame {
   public Frame withAlarmBanner(Html banner, String title) {
     alarmBanner = banner;
     alarmTitle = title;
+    return this;
+  }
+
+  /** Adds to the top bar what the officer cannot rely on at present. */
+  public Frame withLosses(List<Loss> current) {
+    losses = current;
     return this;
   }
 
@@ -95,6 +103,7 @@ public final class Frame {
                 "css", css,
                 "list", list,
                 "alarm", alarmBanner,
+                "losses", losses,
                 "replay", replayBanner));
     return renderDocument(
         assets, found.title(), alarmTitle, body, metaRefreshContent, scripts, true);

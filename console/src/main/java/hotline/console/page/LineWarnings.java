@@ -1,9 +1,13 @@
 package hotline.console.page;
 
+import hotline.api.alarm.Loss;
 import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
+import hotline.api.query.ItemConsequences;
+import hotline.api.query.TodoItem;
 import hotline.api.view.Views;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Looks up the warnings that the top bar and the status page show beside a party's name. */
@@ -19,6 +23,25 @@ public final class LineWarnings {
   /** Returns whether a party has signed a suspension that is not yet recorded. */
   public static boolean isSuspending(PageContext page, String party) {
     return startOf(page, WarningKind.DIRECT_SUSPENSION.about(party)).isPresent();
+  }
+
+  /**
+   * Returns what the given items report as lost. An unreachable party is left out, because the top
+   * bar shows that in the place of its status.
+   */
+  public static List<Loss> lossesOf(List<TodoItem> items) {
+    return items.stream()
+        .filter(item -> !(item.subject() instanceof Views.Trouble each && isUnreachable(each)))
+        .map(ItemConsequences::lossOf)
+        .filter(loss -> loss != Loss.NOTHING)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static boolean isUnreachable(Views.Trouble warning) {
+    WarningKind kind = warning.id().kind();
+    return kind == WarningKind.NOT_REACHABLE || kind == WarningKind.NO_ADDRESS;
   }
 
   private static Optional<Instant> startOf(PageContext page, WarningId id) {

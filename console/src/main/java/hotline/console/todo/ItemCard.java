@@ -201,6 +201,8 @@ public final class ItemCard {
       case NOT_ORDERED -> link(page, text, "/record");
       case SUSPENSION_UNDONE, SUSPENSION_REPEATED -> link(page, text, "/status");
       case OBSERVER -> link(page, text, "/terms");
+      case UNREADABLE_STOP, UNREADABLE_DISTRESS ->
+          Template.of("todo/unreadable", page, "warning", warning);
       default -> link(page, text, "/record#rt");
     };
   }

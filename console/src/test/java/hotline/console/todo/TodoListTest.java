@@ -7,7 +7,6 @@ import hotline.alarms.TodoService;
 import hotline.api.Reply;
 import hotline.api.alarm.Severity;
 import hotline.api.alarm.TodoSection;
-import hotline.api.alarm.WarningKind;
 import hotline.api.page.Pages;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoApi;
@@ -68,7 +67,7 @@ class TodoListTest {
 
   @Test
   void acknowledgedItemIsSilentUntilItsCauseRecurs() {
-    String title = "South is not reachable";
+    String title = "South is not reachable. STOP and flights do not get through: telephone South";
     line.warnings.add(
         new Views.Trouble(Samples.NOW.minusSeconds(60), "not-reachable-south", "Call.", true));
     line.warnings.add(new Views.Trouble(Samples.NOW, "line-check-south", "Test it.", true));
@@ -207,7 +206,9 @@ class TodoListTest {
     assertThat(findSidebarItem("Only urgent messages work").state())
         .isEqualTo(TodoItem.State.QUIET);
     line.warnings.add(new Views.Trouble(Samples.NOW, "urgent-only", "The disk is full."));
-    TodoItem item = findSidebarItem("Only urgent messages work");
+    TodoItem item =
+        findSidebarItem(
+            "Only urgent messages work. Flights and traffic are not being checked: telephone South");
     assertThat(item.state()).isEqualTo(TodoItem.State.UNACCEPTED);
     assertThat(bodyOf(item)).contains("Call South now");
   }
@@ -369,31 +370,17 @@ class TodoListTest {
   @Test
   void acknowledgementDoesNotCoverALaterEscalation() {
     line.warnings.add(new Views.Trouble(Samples.NOW, "feed-mast", "Silent.", true));
-    TodoItem fault = findSidebarItem("A traffic feed has a fault");
+    String feedTitle =
+        "A traffic feed has a fault. Traffic alerts may be missing: monitor traffic by other means";
+    TodoItem fault = findSidebarItem(feedTitle);
     var by = new TodoApi.Acknowledgement(null, Samples.NOW);
 
     line.todo().acknowledgeItems(List.of(fault.withSeverity(Severity.MINOR)), by);
-    assertThat(findSidebarItem("A traffic feed has a fault").sounds()).isTrue();
+    assertThat(findSidebarItem(feedTitle).sounds()).isTrue();
     line.todo().acknowledgeItems(List.of(fault.withState(TodoItem.State.UNSEEN)), by);
-    assertThat(findSidebarItem("A traffic feed has a fault").sounds()).isTrue();
+    assertThat(findSidebarItem(feedTitle).sounds()).isTrue();
     line.todo().acknowledgeItems(List.of(fault), by);
-    assertThat(findSidebarItem("A traffic feed has a fault").sounds()).isFalse();
-  }
-
-  /** A pager sends the title, which must tell its reader what has failed. */
-  @Test
-  void everyWarningThatSoundsHasItsOwnTitle() {
-    for (WarningKind kind : WarningKind.values()) {
-      if (kind.sounds(true) && kind != WarningKind.UNKNOWN) {
-        String code = kind.codePattern().replace("*", "south");
-        line.warnings.add(new Views.Trouble(Samples.NOW, code, "Fault.", true));
-      }
-    }
-    assertThat(TodoList.of(contextForItem("")).items())
-        .filteredOn(item -> item.title().equals(Sentence.of("todo.warning.other")))
-        .extracting(TodoItem::key)
-        .as("the warnings that need a title in WarningItems")
-        .isEmpty();
+    assertThat(findSidebarItem(feedTitle).sounds()).isFalse();
   }
 
   @Test

@@ -27,7 +27,7 @@ class UnrecordedItemsTest {
         .containsOnlyOnce("South has suspended the line (not yet recorded)")
         .containsOnlyOnce("Answer from South (not yet recorded)")
         .containsOnlyOnce("South has withdrawn a statement")
-        .doesNotContain("The node reports a problem");
+        .doesNotContain("A statement of South is not recorded");
     assertThat(screen.fetchHtml("/status"))
         .contains("Suspension, not yet recorded")
         .doesNotContain("No party has suspended anything");

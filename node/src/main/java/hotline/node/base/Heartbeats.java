@@ -38,6 +38,11 @@ public final class Heartbeats {
     this.nanoTime = nanoTime;
   }
 
+  /** Returns the monotonic time by which ages are measured. */
+  long nanoTime() {
+    return nanoTime.getAsLong();
+  }
+
   /**
    * Records that the operation monitored by a health check has just succeeded.
    *

@@ -1,9 +1,14 @@
 package hotline.node.base;
 
+import hotline.api.alarm.Consequence;
+import hotline.api.alarm.Loss;
 import hotline.api.alarm.WarningId;
+import hotline.api.alarm.WarningKind;
 import hotline.api.view.Views;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,7 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Holds the warnings that a node currently shows to its users, at most one for each code, and logs
- * when they are raised and cleared. This class is thread-safe.
+ * when they are raised and cleared. A warning about a delay becomes an alarm when it has lasted for
+ * {@link Consequence#DELAY_MAX}. This class is thread-safe.
  */
 public final class Warnings {
   private static final Logger LOG = LoggerFactory.getLogger(Warnings.class);
@@ -29,6 +35,9 @@ public final class Warnings {
 
   /** The active warnings by code. Guarded by this object's lock. */
   private final Map<String, Views.Trouble> activeWarningsByCode = new TreeMap<>();
+
+  /** The monotonic time at which each active warning began. Guarded by this object's lock. */
+  private final Map<String, Long> startNsByCode = new HashMap<>();
 
   /**
    * Creates an empty set of warnings that runs {@code onChange} whenever one is raised or cleared.
@@ -60,9 +69,11 @@ public final class Warnings {
   /**
    * Raises a warning that has its own start time and alarm flag. An active warning with the same
    * code is replaced only if the new warning has a different text, or sounds an alarm where the
-   * active one does not.
+   * active one does not. A warning that can disable a function keeps its start time when it is
+   * replaced, so that a changing figure in its text does not make it a new alarm.
    */
   public void raise(Views.Trouble warning) {
+    boolean onlyProgressChanged;
     synchronized (this) {
       Views.Trouble existing = activeWarningsByCode.get(warning.code());
       if (existing == null
@@ -71,9 +82,17 @@ public final class Warnings {
               && (existing.alarm() || !warning.alarm())) {
         return;
       }
-      activeWarningsByCode.put(warning.code(), warning);
+      boolean continues = warning.id().kind().consequence().loss() != Loss.NOTHING;
+      activeWarningsByCode.put(
+          warning.code(),
+          existing != null && continues
+              ? new Views.Trouble(
+                  existing.since(), warning.code(), warning.sentence(), warning.alarm())
+              : warning);
+      startNsByCode.putIfAbsent(warning.code(), heartbeats.nanoTime());
+      onlyProgressChanged = existing != null && warning.id().kind() == WarningKind.CATCHING_UP;
     }
-    LOG.atWarn()
+    (onlyProgressChanged ? LOG.atDebug() : LOG.atWarn())
         .addKeyValue("alarm", warning.alarm())
         .addKeyValue("code", warning.code())
         .log(warning.sentence().toString());
@@ -90,6 +109,7 @@ public final class Warnings {
     boolean wasActive;
     synchronized (this) {
       wasActive = activeWarningsByCode.remove(id.code()) != null;
+      startNsByCode.remove(id.code());
     }
     if (wasActive) {
       LOG.atInfo().addKeyValue("code", id.code()).log(logMessage);
@@ -103,6 +123,15 @@ public final class Warnings {
 
   /** Returns the active warnings, sorted by code. */
   public synchronized List<Views.Trouble> activeWarnings() {
-    return new ArrayList<>(activeWarningsByCode.values());
+    long nowNs = heartbeats.nanoTime();
+    List<Views.Trouble> active = new ArrayList<>();
+    for (Views.Trouble each : activeWarningsByCode.values()) {
+      Duration age = Duration.ofNanos(nowNs - startNsByCode.getOrDefault(each.code(), nowNs));
+      active.add(
+          each.id().kind().consequence().soundsAfter(age)
+              ? new Views.Trouble(each.since(), each.code(), each.sentence(), true)
+              : each);
+    }
+    return active;
   }
 }

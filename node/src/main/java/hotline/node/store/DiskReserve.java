@@ -33,6 +33,9 @@ public final class DiskReserve implements Closeable {
    */
   static final int RESERVE_BYTES = 16 << 20;
 
+  /** The free space below which writes must be expected to fail. */
+  private static final long FULL_THRESHOLD_BYTES = 1L << 20;
+
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
   private final Path file;
@@ -84,6 +87,12 @@ public final class DiskReserve implements Closeable {
         warnings.raise(WarningKind.DISK_LOW, Sentence.of("warning.disk-low"));
       } else {
         warnings.clear(WarningKind.DISK_LOW);
+      }
+      // While the reserve exists, deleting it frees enough space to continue.
+      if (freeBytes < FULL_THRESHOLD_BYTES && !StoredFiles.exists(file)) {
+        warnings.raise(WarningKind.DISK_FULL, Sentence.of("warning.disk-full"));
+      } else if (freeBytes >= 2 * FULL_THRESHOLD_BYTES) {
+        warnings.clear(WarningKind.DISK_FULL);
       }
       if (freeBytes < RESERVE_BYTES) {
         if (Files.deleteIfExists(file)) {

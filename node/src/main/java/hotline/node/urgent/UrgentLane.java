@@ -2,6 +2,7 @@ package hotline.node.urgent;
 
 import hotline.api.RefusalCodes;
 import hotline.api.alarm.WarningKind;
+import hotline.api.view.Views;
 import hotline.line.body.Body;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
@@ -314,7 +315,13 @@ public final class UrgentLane implements Closeable {
 
   private void onWriteFailed() {
     writeFailed = true;
-    context.warnings().raise(WarningKind.URGENT_NOT_STORED, Sentence.of("warning.urgent-not-kept"));
+    // A write that is merely slow does not sound at once.
+    Sentence text = Sentence.of("warning.urgent-not-kept");
+    context
+        .warnings()
+        .raise(
+            new Views.Trouble(
+                clock.instant(), WarningKind.URGENT_NOT_STORED, text, store.hasLostWrites()));
   }
 
   /** Compacts the file, retries failed writes, and sends the receipts that have become due. */

@@ -3,6 +3,7 @@ package hotline.node.service.message;
 import hotline.api.alarm.CheckName;
 import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
+import hotline.api.view.Views;
 import hotline.node.base.Warnings;
 import hotline.node.record.ApplyResult;
 import hotline.text.Sentence;
@@ -26,6 +27,12 @@ public final class PeerClocks {
    */
   static final Duration CLOCK_SKEW_WARNING_THRESHOLD = Duration.ofSeconds(10);
 
+  /** The clock difference above which the warning sounds, because conflicts may be missed. */
+  private static final Duration CLOCK_SKEW_ALARM_THRESHOLD = Duration.ofMinutes(1);
+
+  /** The difference below which that alarm ends. The gap keeps it from sounding repeatedly. */
+  private static final Duration CLOCK_SKEW_ALARM_END = Duration.ofSeconds(50);
+
   /**
    * How long a clock difference must persist before a warning is raised. After a pause, a node
    * first processes old requests, whose times wrongly suggest a difference.
@@ -41,7 +48,7 @@ public final class PeerClocks {
    * How far a party's clock is ahead of this node's, and since when the difference has exceeded
    * {@link #CLOCK_SKEW_WARNING_THRESHOLD}.
    */
-  private record ClockOffset(Duration ahead, @Nullable Instant since) {}
+  private record ClockOffset(Duration ahead, @Nullable Instant since, boolean alarm) {}
 
   /**
    * Creates a tracker that compares other parties' clocks with {@code clock}, and reports large
@@ -76,14 +83,21 @@ public final class PeerClocks {
     Duration peerClockLead = Duration.between(now, peerTime);
     boolean skewed = peerClockLead.abs().compareTo(CLOCK_SKEW_WARNING_THRESHOLD) > 0;
     ClockOffset before = clockOffsetByParty.get(party);
-    Instant since = before == null || before.since() == null ? now : before.since();
-    clockOffsetByParty.put(party, new ClockOffset(peerClockLead, skewed ? since : null));
+    Instant since =
+        before == null || before.since() == null || before.since().isAfter(now)
+            ? now
+            : before.since();
+    Duration alarmThreshold =
+        before != null && before.alarm() ? CLOCK_SKEW_ALARM_END : CLOCK_SKEW_ALARM_THRESHOLD;
+    boolean alarm = peerClockLead.abs().compareTo(alarmThreshold) > 0;
+    clockOffsetByParty.put(party, new ClockOffset(peerClockLead, skewed ? since : null, alarm));
     WarningId warning = WarningKind.CLOCK_OFFSET.about(party.toLowerCase(Locale.ROOT));
     if (!skewed) {
       warnings.heartbeats().recordSuccess(CheckName.CLOCK, party);
       warnings.clear(warning);
     } else if (!since.plus(SKEW_DURATION_BEFORE_WARNING).isAfter(now)) {
-      warnings.raise(warning, describeClockOffset(party, peerClockLead));
+      warnings.raise(
+          new Views.Trouble(now, warning, describeClockOffset(party, peerClockLead), alarm));
     }
   }
 

@@ -1,0 +1,43 @@
+package hotline.api.query;
+
+import hotline.api.alarm.Consequence;
+import hotline.api.alarm.Loss;
+import hotline.api.query.HealthApi.HealthCheck;
+import hotline.api.view.Views;
+
+/** Determines the {@link Consequence} of the to-do items that report faults. */
+public final class ItemConsequences {
+  private ItemConsequences() {}
+
+  /** Returns an item's consequence, which is {@code INFORMATION} unless it reports a fault. */
+  public static Consequence of(TodoItem item) {
+    return switch (item.kind()) {
+      case NODE_WARNING -> item.subjectAs(Views.Trouble.class).id().kind().consequence();
+      case CHECK_FAILED -> of(item.subjectAs(HealthCheck.class));
+      case URGENT_ONLY -> Consequence.CHECK_AND_ALERTS_LOST;
+      case RECORD_STALLED -> Consequence.CHECK_DELAYED;
+      case RULE_FAILED -> Consequence.TASK_LOST;
+      default -> Consequence.INFORMATION;
+    };
+  }
+
+  /** Returns the consequence of a health check's failure, if no warning explains it. */
+  public static Consequence of(HealthCheck check) {
+    return switch (check.name()) {
+      case PEER -> Consequence.LINK_LOST;
+      case PORT -> Consequence.STOP_LOST;
+      case RECORD -> Consequence.CHECK_DELAYED;
+      case CLOCK -> Consequence.CHECK_AT_RISK;
+      case TRAFFIC -> Consequence.ALERTS_LOST;
+      case FEED -> Consequence.ALERTS_AT_RISK;
+      case TASK -> Consequence.TASK_LOST;
+      case CONNECTOR -> Consequence.MAINTENANCE;
+      case STATUS, WATCH, SOUND -> Consequence.INFORMATION;
+    };
+  }
+
+  /** Returns what an item reports as lost now. Acknowledging the item does not change this. */
+  public static Loss lossOf(TodoItem item) {
+    return item.state() == TodoItem.State.QUIET ? Loss.NOTHING : of(item).loss();
+  }
+}
