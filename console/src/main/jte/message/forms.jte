@@ -31,12 +31,11 @@
       <button class="btn big">${page.text("message.form.answer")}</button>
     `)
   `)
-@elseif(message.own() && text.isInEffect())
-  !{var details = page.form(MessageRequest.Send.class);}
+@elseif(message.own() && text.isInEffect() && message.understood().keepOut() == null)
+  !{var details = page.form(MessageRequest.AddDetails.class, message.id());}
   @template.part.pane("md", page.text("message.details"), body = @`
     @template.part.form(details, kind = message.kind().word(), body = @`
-      @template.part.hidden(details, "kind", message.kind().word())
-      @template.part.field(details, "text", page.text("message.form.text"), max = 1000)
+      @template.part.field(details, "text", page.text("message.form.text"), max = 890)
       @template.message.where(details)
       <p class="note">${page.text("message.details.effect", text.kindName())}</p>
       <button class="btn big">${page.text("message.details.send", text.kindName())}</button>

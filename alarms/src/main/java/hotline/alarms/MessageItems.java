@@ -31,12 +31,18 @@ public final class MessageItems {
     return Stream.concat(
             items.messages().stream()
                 .filter(message -> message.own() == own && !isObsoleteLineCheck(context, message))
+                .filter(message -> !KeepOutItems.isSettled(message))
                 .map(message -> toMessageItem(context, message)),
             items.floods().stream()
                 .filter(
                     flood -> flood.own() == own && !isObsoleteLineCheck(context, flood.newest()))
+                .filter(flood -> !isFloodOfSettledKeepOuts(flood))
                 .map(flood -> toFloodItem(context, flood)))
         .toList();
+  }
+
+  private static boolean isFloodOfSettledKeepOuts(Flood flood) {
+    return flood.stage() == FloodStage.ANSWERED && flood.newest().understood().keepOut() != null;
   }
 
   /** Returns a flood's key. It changes with each further message, so that the row sounds again. */
@@ -105,7 +111,8 @@ public final class MessageItems {
    */
   private static String messageItemKey(RuleContext context, MessageProgress progress) {
     MessagingViews.Message message = progress.message();
-    String meaning = message.understood().lifts() == null ? message.kind().word() : "lifting";
+    String plain = message.understood().keepOut() == null ? message.kind().word() : "keep-out";
+    String meaning = message.understood().lifts() == null ? plain : "lifting";
     String kind = isAnsweredOwnMessage(message) ? "answer" : meaning;
     String key =
         kind
@@ -169,6 +176,9 @@ public final class MessageItems {
     CallViews.CallLink call = message.understood().call();
     if (call != null) {
       return Sentence.displayNameOf("call.part", call.part());
+    }
+    if (message.understood().keepOut() != null) {
+      return Sentence.of("keep-out.name");
     }
     return message.understood().lifts() != null
         ? Sentence.of("message.lifting")

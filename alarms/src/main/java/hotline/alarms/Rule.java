@@ -9,6 +9,7 @@ enum Rule {
   INCOMING_MESSAGES(
       PagingTopic.STOP, PagingTopic.DISTRESS, PagingTopic.WARNING, PagingTopic.QUESTION),
   OWN_MESSAGES(PagingTopic.OTHER),
+  KEEP_OUTS(PagingTopic.OTHER),
   CALLS(PagingTopic.CALL),
   UNRECORDED(PagingTopic.SUSPENSION, PagingTopic.OTHER),
   CONFLICTS(PagingTopic.CONFLICT),
@@ -41,6 +42,7 @@ enum Rule {
     return switch (this) {
       case INCOMING_MESSAGES -> MessageItems.of(context, false);
       case OWN_MESSAGES -> MessageItems.of(context, true);
+      case KEEP_OUTS -> KeepOutItems.of(context);
       case CALLS -> CallItems.of(context);
       case UNRECORDED -> UnrecordedItems.of(context);
       case CONFLICTS -> ConflictItems.of(context);

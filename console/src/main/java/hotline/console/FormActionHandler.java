@@ -198,7 +198,8 @@ final class FormActionHandler {
       case MessageRequest.Accept accept -> "/messages/" + accept.message();
       case AlertRequest.Accept _ -> "/traffic";
       case Request _ when !reply.done() -> page;
-      case MessageRequest.Send _ -> reply.id() == null ? "/" : "/messages/" + reply.id();
+      case MessageRequest.Send _, MessageRequest.AddDetails _ ->
+          reply.id() == null ? "/" : "/messages/" + reply.id();
       case CallRequest.RingParty _ -> reply.id() == null ? "/calls" : "/calls/" + reply.id();
       case CallRequest.AnswerCall answer -> "/calls/" + answer.call();
       case CallRequest.HangUp hangUp -> "/calls/" + hangUp.call();
@@ -246,7 +247,13 @@ final class FormActionHandler {
       case STICK ->
           new FormResponse(
               OfflineTransferPage.importFile(api, form.upload()), OfflineTransferPage.PAGE_PATH);
-      case CHECK, CHECK_FLIGHT, DECLARE_BATCH, LOOK_AT_NOTICE, LOOK_AT_TERMS, REVIEW_IMPORT ->
+      case CHECK,
+          CHECK_FLIGHT,
+          DECLARE_BATCH,
+          LOOK_AT_KEEP_OUT,
+          LOOK_AT_NOTICE,
+          LOOK_AT_TERMS,
+          REVIEW_IMPORT ->
           unknownFormRefusal();
     };
   }

@@ -7,6 +7,7 @@ import hotline.api.query.AlertApi;
 import hotline.api.query.CallApi;
 import hotline.api.query.ConformanceApi;
 import hotline.api.query.ImportApi;
+import hotline.api.query.KeepOutApi;
 import hotline.api.query.KeyApi;
 import hotline.api.query.LineApi;
 import hotline.api.query.LineQueries;
@@ -19,6 +20,8 @@ import hotline.api.query.TermsSheetApi;
 import hotline.api.query.TodoApi;
 import hotline.api.query.TrafficApi;
 import hotline.api.query.UnrecordedStatementApi;
+import hotline.api.request.KeepOutRequest;
+import hotline.api.view.KeepOutViews;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -77,6 +80,21 @@ public abstract class FakeFeatures
   @Override
   public LineQueries.ConflictQueries conflicts() {
     return requireRecordOpen();
+  }
+
+  @Override
+  public KeepOutApi keepOuts() {
+    return new KeepOutApi() {
+      @Override
+      public List<KeepOutViews.KeepOut> keepOutsInEffect() {
+        return List.of();
+      }
+
+      @Override
+      public KeepOutViews.KeepOutPreview previewKeepOut(KeepOutRequest.SendKeepOut keepOut) {
+        throw new UnsupportedOperationException();
+      }
+    };
   }
 
   @Override

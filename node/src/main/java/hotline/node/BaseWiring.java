@@ -8,6 +8,7 @@ import hotline.node.keys.PartyKeys;
 import hotline.node.ledger.MessageLedger;
 import hotline.node.peer.PeerTransport;
 import hotline.node.record.keys.Keyring;
+import hotline.node.service.keepout.KeepOutService;
 import hotline.node.service.message.PeerClocks;
 import hotline.node.urgent.UrgentLane;
 
@@ -27,7 +28,8 @@ record BaseWiring(
     Keyring keyring,
     PeerTransport transport,
     UrgentLane urgent,
-    MessageLedger ledger) {
+    MessageLedger ledger,
+    KeepOutService keepOuts) {
   BaseWiring withConfigAndKeyring(NodeConfig newConfig, Keyring newKeyring) {
     return new BaseWiring(
         newConfig,
@@ -40,6 +42,7 @@ record BaseWiring(
         newKeyring,
         transport,
         urgent,
-        ledger);
+        ledger,
+        keepOuts);
   }
 }

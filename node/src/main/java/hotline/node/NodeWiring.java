@@ -35,6 +35,7 @@ import hotline.node.service.NodeApi;
 import hotline.node.service.UrgentOnlyService;
 import hotline.node.service.call.CallService;
 import hotline.node.service.common.ServiceContext;
+import hotline.node.service.keepout.KeepOutService;
 import hotline.node.service.message.LedgerWriter;
 import hotline.node.service.message.PeerClocks;
 import hotline.node.store.DataLock;
@@ -223,7 +224,8 @@ final class NodeWiring implements Closeable {
               keyring,
               transport,
               urgent,
-              ledger);
+              ledger,
+              new KeepOutService(this::currentKeepOutServices, peerClocks, data));
       recordOpenLoop =
           environment
               .threads()
@@ -240,6 +242,7 @@ final class NodeWiring implements Closeable {
               () -> urgentOnlyService,
               connectorWiring.layers(),
               calls,
+              baseWiring.keepOuts(),
               connectorWiring.connectors(),
               this::todo);
       todo = TodoWiring.open(baseWiring, api, resources);
@@ -300,6 +303,12 @@ final class NodeWiring implements Closeable {
    */
   private ServiceContext currentServiceContext() {
     return recordState instanceof Open open ? open.record().context() : urgentOnlyService.context();
+  }
+
+  private KeepOutService.Services currentKeepOutServices() {
+    return recordState instanceof Open open
+        ? open.services().requestService().keepOutServices()
+        : urgentOnlyService.keepOutServices();
   }
 
   /** Returns the file that stores the parties' keys for use while the record is unavailable. */
@@ -370,7 +379,8 @@ final class NodeWiring implements Closeable {
               api,
               baseWiring.warnings(),
               baseWiring.environment().threads())
-          .ifPresent(backgroundTasks::register);
+          .map(backgroundTasks::register)
+          .ifPresent(service -> baseWiring.keepOuts().setFormerStops(service::unrepeatedKeepOuts));
     }
   }
 

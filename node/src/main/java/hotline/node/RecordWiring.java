@@ -213,6 +213,7 @@ final class RecordWiring implements Closeable {
         follower,
         stick,
         new Terrain(config.terrain().folder()),
+        base.keepOuts(),
         RecordView.live(record, confirmations, base.urgent(), directStore, environment.clock()));
   }
 

@@ -36,6 +36,8 @@ public enum PageAct {
   FIND_SHIFT("notices/{notice}/find-shift", Right.SPEAK, "notices/{notice}/find-moves"),
   /** Declares many flights in one request. Only the API offers this. */
   DECLARE_BATCH("notices/batch", Right.SPEAK),
+  /** Shows a preview of a keep-out without sending it. */
+  LOOK_AT_KEEP_OUT("keep-out/preview", Right.SEE),
   /** Shows a preview of a notice without declaring it. */
   LOOK_AT_NOTICE("notices/draft", Right.SPEAK),
   /**

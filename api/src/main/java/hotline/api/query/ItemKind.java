@@ -27,6 +27,7 @@ import hotline.api.query.UnrecordedStatementApi.Unrecorded;
 import hotline.api.view.CallViews.VoiceCall;
 import hotline.api.view.ConformanceViews.Flight;
 import hotline.api.view.FlightViews.Conflict;
+import hotline.api.view.KeepOutViews.KeepOut;
 import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.PlanViews.OwnConflict;
 import hotline.api.view.Views.Offer;
@@ -54,6 +55,13 @@ public enum ItemKind {
   OWN_MESSAGE(Message.class, PagingTopic.OTHER, DUE, MINOR, QUIET, CAUSE_GONE),
   /** This party's question or WARNING that has been answered. */
   ANSWER(Message.class, PagingTopic.OTHER, STANDING, MINOR, UNSEEN, ACKNOWLEDGEMENT),
+  /** An answered keep-out. It ranks with a STOP while it may affect this party's flights. */
+  KEEP_OUT(KeepOut.class, PagingTopic.OTHER, STANDING, MAJOR, QUIET, CAUSE_GONE),
+  /** This party's keep-out whose period is over, and which must be lifted or extended. */
+  KEEP_OUT_OVER(KeepOut.class, PagingTopic.OTHER, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),
+  /** A party has more keep-outs in effect than are checked. */
+  KEEP_OUTS_UNCHECKED(Void.class, PagingTopic.OTHER, STANDING, MAJOR, QUIET, CAUSE_GONE),
+
   INCOMING_CALL(VoiceCall.class, PagingTopic.CALL, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),
   /** A call that is connected, or is ringing at the other party. */
   ACTIVE_CALL(VoiceCall.class, PagingTopic.OTHER, DUE, MINOR, QUIET, CAUSE_GONE),

@@ -8,10 +8,10 @@ import hotline.api.RecordUnavailableException;
  * by feature, as in {@code api.notices().notice(entity)}.
  *
  * <p>While the node's record is closed (see {@link #urgentOnly}), only {@link #line}, {@link
- * #fieldReader}, {@link #messages}, {@link #calls}, {@link #watches}, {@link #health}, {@link
- * #todo}, {@link #connectors} and {@link #noticeExclusions} are available. The other features and
- * {@link #viewAsOf} throw {@link RecordUnavailableException}. Ask for a feature each time you use
- * it, because the node replaces its services when it reopens the record.
+ * #fieldReader}, {@link #messages}, {@link #keepOuts}, {@link #calls}, {@link #watches}, {@link
+ * #health}, {@link #todo}, {@link #connectors} and {@link #noticeExclusions} are available. The
+ * other features and {@link #viewAsOf} throw {@link RecordUnavailableException}. Ask for a feature
+ * each time you use it, because the node replaces its services when it reopens the record.
  *
  * <p>Implementations are thread-safe.
  */
@@ -33,6 +33,8 @@ public interface LineApi
   NodeQueries.BundleExporter bundles();
 
   CallApi calls();
+
+  KeepOutApi keepOuts();
 
   CaseworkApi casework();
 

@@ -51,6 +51,7 @@ public record TodoItem(
           .thenComparing(TodoItem::effectiveRank)
           .thenComparing(item -> item.rank == Rank.IMMEDIATE ? item.severity : Severity.CRITICAL)
           .thenComparing(item -> item.rank == Rank.IMMEDIATE && item.state != State.UNACCEPTED)
+          .thenComparing(TodoItem::isKeepOut)
           .thenComparing(TodoItem::time, Comparator.nullsLast(Comparator.naturalOrder()));
 
   /**
@@ -290,6 +291,12 @@ public record TodoItem(
   /** Returns whether this is an incoming call that still sounds. */
   public boolean isRing() {
     return sounds() && kind == ItemKind.INCOMING_CALL;
+  }
+
+  /** Returns whether this is a keep-out, which is listed after a plain STOP of the same urgency. */
+  public boolean isKeepOut() {
+    return kind == ItemKind.KEEP_OUT
+        || (subject instanceof Message message && message.understood().keepOut() != null);
   }
 
   public boolean isConflict() {

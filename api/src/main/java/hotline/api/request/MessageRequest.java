@@ -157,7 +157,26 @@ public sealed interface MessageRequest extends Request {
     }
   }
 
-  /** Lifts a STOP or DISTRESS that this party has sent, so that it is no longer in effect. */
+  /**
+   * Sends the details of this party's STOP or DISTRESS to the same addressees, as another message
+   * of that kind. The details never narrow the original, and are lifted together with it.
+   */
+  @Operation(
+      path = "/messages/{message}/details",
+      summary = "Add details to one of this party's STOP or DISTRESS messages",
+      right = Right.URGENT)
+  record AddDetails(
+      String message,
+      @Nullable String text,
+      @InForm(as = Quantity.PLACE) @Nullable String position,
+      @InForm(as = Quantity.FLOOR) @Nullable String floor,
+      @Nullable String ceiling)
+      implements MessageRequest {}
+
+  /**
+   * Lifts a STOP or DISTRESS that this party has sent, together with its details or, for a
+   * keep-out, with all its versions.
+   */
   @Operation(
       path = "/messages/{message}/lift",
       summary = "Lift one of this party's STOP or DISTRESS messages",

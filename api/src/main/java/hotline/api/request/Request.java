@@ -13,6 +13,7 @@ public sealed interface Request
         ConnectorRequest,
         FileRequest,
         IncidentRequest,
+        KeepOutRequest,
         KeyRequest,
         LayerRequest,
         MessageRequest,

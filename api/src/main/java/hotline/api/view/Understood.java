@@ -2,6 +2,7 @@ package hotline.api.view;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import hotline.api.view.CallViews.CallLink;
+import hotline.api.view.KeepOutViews.KeepOutArea;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * @param notes a description of each additional field of the message
  * @param call the voice call that the message rings, ends or summarises, or null
  * @param answerBy the time by which a STOP or DISTRESS should be answered; null for other messages
+ * @param keepOut the area of a STOP that is a keep-out, or null
+ * @param replacedBy the id of the version that has replaced this keep-out, or null
+ * @param detailsOf the id of the STOP or DISTRESS to which this message adds details, or null
  */
 public record Understood(
     @Nullable String translates,
@@ -36,7 +40,10 @@ public record Understood(
     List<String> awaited,
     List<Sentence> notes,
     @Nullable CallLink call,
-    @Nullable Instant answerBy) {
+    @Nullable Instant answerBy,
+    @Nullable KeepOutArea keepOut,
+    @Nullable String replacedBy,
+    @Nullable String detailsOf) {
   /**
    * Replaces null lists with empty ones, because nodes of earlier releases omit these fields from
    * their JSON.
@@ -44,6 +51,34 @@ public record Understood(
   public Understood {
     awaited = List.copyOf(Objects.requireNonNullElse(awaited, List.of()));
     notes = List.copyOf(Objects.requireNonNullElse(notes, List.of()));
+  }
+
+  /** Creates the details of a message that is not a keep-out, and adds to no other message. */
+  public Understood(
+      @Nullable String translates,
+      @Nullable ReadBack readBack,
+      List<Translated> translations,
+      @Nullable Instant acceptBy,
+      @Nullable String lifts,
+      @Nullable Instant lifted,
+      List<String> awaited,
+      List<Sentence> notes,
+      @Nullable CallLink call,
+      @Nullable Instant answerBy) {
+    this(
+        translates,
+        readBack,
+        translations,
+        acceptBy,
+        lifts,
+        lifted,
+        awaited,
+        notes,
+        call,
+        answerBy,
+        null,
+        null,
+        null);
   }
 
   /** Returns whether the message rings or ends a call, and so must not be shown as a WARNING. */

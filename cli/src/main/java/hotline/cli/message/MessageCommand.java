@@ -86,10 +86,13 @@ public final class MessageCommand {
     output.printTable(table, "No messages.");
   }
 
-  /** Returns the name of a message's kind. Liftings and calls are not shown as WARNINGs. */
+  /** Returns the name of a message's kind. Liftings, calls and keep-outs have their own. */
   static String formatKind(MessagingViews.Message message) {
     if (message.understood().isCallSignal()) {
       return "CALL";
+    }
+    if (message.understood().keepOut() != null) {
+      return "KEEP-OUT";
     }
     return message.understood().lifts() == null ? message.kind().word() : "LIFTING";
   }
@@ -182,9 +185,26 @@ public final class MessageCommand {
   }
 
   @Command(
+      footer =
+          "hotline message details --data south --at \"47.05 N 8.3 E\" ff7233d21300 \"Debris.\"",
+      description =
+          "Adds details to a STOP or DISTRESS that this party sent. One lifting ends both.")
+  int details(
+      @Mixin NodeOptions node,
+      @Option(names = "--at", paramLabel = "POSITION") @Nullable String position,
+      @Option(names = "--floor", paramLabel = "HEIGHT") @Nullable String floor,
+      @Option(names = "--ceiling", paramLabel = "HEIGHT") @Nullable String ceiling,
+      @Parameters(paramLabel = "MESSAGE", description = "The message's id, or a prefix of it.")
+          String id,
+      @Parameters(paramLabel = "TEXT", arity = "0..1") @Nullable String text) {
+    return node.submit(line ->
+        new MessageRequest.AddDetails(resolveMessageId(line, id), text, position, floor, ceiling));
+  }
+
+  @Command(
       footer = "hotline message lift --data south ff7233d21300",
       description =
-          "Lifts a STOP or DISTRESS that this party sent. It remains in effect until it is lifted.")
+          "Lifts a STOP, keep-out or DISTRESS that this party sent, with its details and versions.")
   int lift(
       @Mixin NodeOptions node,
       @Parameters(paramLabel = "MESSAGE", description = "The message's id, or a prefix of it.")

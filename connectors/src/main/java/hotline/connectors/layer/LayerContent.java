@@ -2,6 +2,7 @@ package hotline.connectors.layer;
 
 import hotline.api.query.LineApi;
 import hotline.api.view.FlightViews;
+import hotline.api.view.KeepOutViews;
 import hotline.api.view.LineMode;
 import hotline.api.view.TermsState;
 import hotline.api.view.Views;
@@ -35,7 +36,7 @@ record LayerContent(String title, Instant madeAt, LineMode mode, List<MapFeature
   static final int ITEMS_SHOWN_MAX = 2_000;
 
   /**
-   * Reads the current zones, flights and conflicts from the node.
+   * Reads the current zones, flights, conflicts and keep-outs from the node.
    *
    * @throws hotline.api.RecordUnavailableException if the node's record (its signed log) is
    *     unavailable
@@ -75,6 +76,16 @@ record LayerContent(String title, Instant madeAt, LineMode mode, List<MapFeature
             drawOrOmit(
                 conflict.reference(),
                 () -> List.of(featureFactory.featureOfConflict(conflict, own, other, precision)),
+                undrawn));
+      }
+    }
+    for (KeepOutViews.KeepOut keepOut : api.keepOuts().keepOutsInEffect()) {
+      isComplete &= keepOut.check() != KeepOutViews.KeepOutCheck.TOO_MANY;
+      if (MapFeatures.isDrawn(keepOut)) {
+        features.addAll(
+            drawOrOmit(
+                "a keep-out of " + keepOut.from(),
+                () -> List.of(MapFeatures.featureOfKeepOut(keepOut, line.mode())),
                 undrawn));
       }
     }

@@ -207,7 +207,7 @@ final class AlarmReader {
         message.mode(),
         item.raised(),
         message.delivery().delivered(),
-        "/messages/" + message.id(),
+        "/messages/" + message.id() + (item.isKeepOut() ? PagedAlarm.KEEP_OUT_FRAGMENT : ""),
         1,
         details,
         message.late()
@@ -312,6 +312,9 @@ final class AlarmReader {
     Instant acknowledged = delivery.accepted() != null ? delivery.accepted() : delivery.answered();
     if (acknowledged != null) {
       return Optional.of(AlarmOutcome.acknowledged(delivery.acceptedBy(), acknowledged));
+    }
+    if (message.understood().replacedBy() != null) {
+      return Optional.of(AlarmOutcome.ENDED_FOR_OTHER_REASON);
     }
     return Optional.ofNullable(message.understood().lifted())
         .map(at -> new AlarmOutcome(AlarmOutcome.Cause.LIFTED, null, at));

@@ -39,6 +39,12 @@ record PagedAlarm(
     List<String> details,
     @JsonIgnore @Nullable Sentence headline) {
 
+  /**
+   * Ends the path of a keep-out, which is paged as a STOP but grouped apart. The previous release
+   * could not read a state file that marked it with a new member.
+   */
+  static final String KEEP_OUT_FRAGMENT = "#keep-out";
+
   /** Rejects null components, which can come from a damaged state file. */
   PagedAlarm {
     Stream.of(id, source, kind, variant, mode, time, path).forEach(Objects::requireNonNull);
@@ -60,7 +66,13 @@ record PagedAlarm(
 
   /** Returns the id of the group of all alarms that have this alarm's kind and party. */
   String groupId() {
-    return "flood-" + kind.externalName() + (party == null ? "" : "-" + party);
+    return "flood-"
+        + (isKeepOut() ? "keep-out" : kind.externalName())
+        + (party == null ? "" : "-" + party);
+  }
+
+  private boolean isKeepOut() {
+    return path.endsWith(KEEP_OUT_FRAGMENT);
   }
 
   boolean isGroupSummary() {
@@ -78,7 +90,7 @@ record PagedAlarm(
         mode,
         time,
         arrived,
-        "/todo",
+        isKeepOut() ? "/todo" + KEEP_OUT_FRAGMENT : "/todo",
         alarmCount,
         details,
         null);

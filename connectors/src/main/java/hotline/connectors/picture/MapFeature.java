@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.locationtech.jts.geom.Geometry;
 
 /**
- * An object on an exported map: a flight, a conflict, a zone, or the marker that shows the time of
- * the export. Its texts may come from another party, so every writer must escape them.
+ * An object on an exported map: a flight, a conflict, a keep-out, a zone, or the marker that shows
+ * the time of the export. Its texts may come from another party, so every writer must escape them.
  *
  * @param id an identifier that is the same in every export; it is also a valid XML name
  * @param name the label, which begins with {@code EXERCISE} or {@code TEST} unless the mode is live
@@ -31,6 +31,7 @@ public record MapFeature(
     OWN_FLIGHT("flight", 0x2f81f7),
     OTHER_FLIGHT("flight", 0xffb000),
     CONFLICT("conflict", 0xff2020),
+    KEEP_OUT("keep-out", 0xff40c0),
     ZONE("zone", 0xa0a0a0),
     /** A point marker whose label shows the time at which the map was exported. */
     TIME("time", 0xffffff);

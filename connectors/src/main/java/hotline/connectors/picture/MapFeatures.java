@@ -2,6 +2,8 @@ package hotline.connectors.picture;
 
 import hotline.api.view.Certainty;
 import hotline.api.view.FlightViews;
+import hotline.api.view.KeepOutViews;
+import hotline.api.view.KeepOutViews.KeepOutCheck;
 import hotline.api.view.LineMode;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.TermsViews;
@@ -15,6 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.locationtech.jts.geom.Envelope;
 import org.locationtech.jts.geom.Geometry;
+import org.locationtech.jts.operation.overlayng.OverlayNGRobust;
 
 /**
  * Converts the flights, conflicts and zones from the node's API into features for an exported map.
@@ -151,6 +154,42 @@ public final class MapFeatures {
         mode,
         geometry,
         period,
+        properties);
+  }
+
+  /**
+   * Returns whether a keep-out is drawn. Those beyond the bound of their party are not, so that a
+   * flood cannot displace the flights.
+   */
+  public static boolean isDrawn(KeepOutViews.KeepOut keepOut) {
+    return keepOut.check() != KeepOutCheck.OVER && keepOut.check() != KeepOutCheck.TOO_MANY;
+  }
+
+  /** Returns the map feature of a keep-out. It is always exact, as it is for every party. */
+  public static MapFeature featureOfKeepOut(KeepOutViews.KeepOut keepOut, LineMode mode) {
+    FlightViews.Band band = keepOut.area().band();
+    String floor =
+        band.startsAtGround() ? "GND" : ExportText.formatHeight(band.datum(), band.floor());
+    String ceiling =
+        band.hasNoCeiling() ? "UNL" : ExportText.formatHeight(band.datum(), band.ceiling());
+    Map<String, String> properties = new LinkedHashMap<>();
+    properties.put("reference", keepOut.id());
+    properties.put("party", keepOut.from());
+    properties.put("precision", "exact");
+    properties.put("floor", floor);
+    properties.put("ceiling", ceiling);
+    FlightViews.Volume first = keepOut.volumes().getFirst();
+    return new MapFeature(
+        "keep-out-" + keepOut.id(),
+        MapFeature.Kind.KEEP_OUT,
+        ExportText.withModePrefix(
+            mode, "KEEP OUT %s %s-%s".formatted(keepOut.from(), floor, ceiling)),
+        mode,
+        keepOut.volumes().stream()
+            .map(each -> Footprints.ofOutline(each.outlineLatLngNanodegrees(), each.radiusMm()))
+            .reduce((all, next) -> OverlayNGRobust.union(List.of(all, next)))
+            .orElseThrow(),
+        new MapFeature.Period(first.start(), first.end()),
         properties);
   }
 

@@ -5,6 +5,7 @@ import hotline.airspace.typed.TypedPosition;
 import hotline.api.RecordUnavailableException;
 import hotline.api.query.LineApi;
 import hotline.api.view.FlightViews;
+import hotline.api.view.KeepOutViews;
 import hotline.api.view.LineMode;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.NoticeStatus;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.locationtech.jts.geom.Polygon;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,7 +99,8 @@ final class TakPicture {
     for (MessagingViews.Message message : api.messages().openMessages()) {
       if (message.kind().isInEffectUntilLifted() && message.understood().lifted() == null) {
         TakItem emergency = toEmergency(message);
-        int count = countsBySender.merge(message.kind() + message.from(), 1, Integer::sum);
+        String kind = message.understood().keepOut() == null ? message.kind().name() : "KEEP-OUT";
+        int count = countsBySender.merge(kind + message.from(), 1, Integer::sum);
         if (count <= EMERGENCIES_PER_SENDER_MAX || shown.contains(emergency.identity().uid())) {
           current.add(emergency);
         }
@@ -118,7 +121,10 @@ final class TakPicture {
   private boolean hasEnded(TakItem.Identity emergency, LineMode lineMode, boolean recordWasOpen) {
     Optional<MessagingViews.Message> message =
         api.messages().message(Objects.requireNonNull(emergency.message()));
-    if (message.filter(each -> each.understood().lifted() != null).isPresent()) {
+    if (message
+        .map(MessagingViews.Message::understood)
+        .filter(each -> each.lifted() != null || each.replacedBy() != null)
+        .isPresent()) {
       return true;
     }
     // In exercise or test mode, the node does not list real (live) STOP and DISTRESS messages,
@@ -138,9 +144,7 @@ final class TakPicture {
   private TakItem toEmergency(MessagingViews.Message message) {
     String title =
         ExportText.withModePrefix(message.mode(), message.kind() + " from " + message.from());
-    FlightViews.Place place = message.place();
-    Position position =
-        place == null ? null : new Position(place.latNanodegrees(), place.lngNanodegrees());
+    Position position = positionOf(message);
     StringBuilder remarks = new StringBuilder(title);
     remarks.append(" to ").append(String.join(", ", message.to()));
     remarks.append(" at ").append(ExportText.formatInstant(message.signed())).append('.');
@@ -166,21 +170,62 @@ final class TakPicture {
         position);
   }
 
+  /** Returns the position of a message, which for a keep-out is its first point, or null. */
+  private static @Nullable Position positionOf(MessagingViews.Message message) {
+    KeepOutViews.KeepOutArea area = message.understood().keepOut();
+    if (area != null) {
+      return new Position(area.latLngNanodegrees().get(0), area.latLngNanodegrees().get(1));
+    }
+    FlightViews.Place place = message.place();
+    return place == null ? null : new Position(place.latNanodegrees(), place.lngNanodegrees());
+  }
+
+  private void addKeepOuts(List<TakItem> shapes, List<String> undrawn) {
+    for (KeepOutViews.KeepOut keepOut : api.keepOuts().keepOutsInEffect()) {
+      if (!MapFeatures.isDrawn(keepOut)) {
+        continue;
+      }
+      try {
+        LineMode mode = keepOut.message() == null ? api.line().mode() : keepOut.message().mode();
+        MapFeature feature = MapFeatures.featureOfKeepOut(keepOut, mode);
+        Instant start = keepOut.area().start();
+        Instant end = keepOut.area().end();
+        String label =
+            "%s %s-%s"
+                .formatted(
+                    feature.name(),
+                    ExportText.formatTimeOfDay(start),
+                    end == null ? "UFN" : ExportText.formatTimeOfDay(end));
+        String remarks =
+            "%s, from %s until %s."
+                .formatted(
+                    feature.name(),
+                    ExportText.formatInstant(start),
+                    end == null ? "it is lifted" : ExportText.formatInstant(end));
+        addShapes(feature, label, remarks, keepOut.volumes().getFirst().end(), shapes);
+      } catch (RuntimeException e) {
+        LOG.debug("the shapes of keep-out {} cannot be computed", keepOut.id(), e);
+        undrawn.add("a keep-out of " + keepOut.from());
+      }
+    }
+  }
+
   /**
-   * Returns the shapes of the flight volumes that are active or begin soon. While the node's record
-   * (its signed log) is unavailable, the flights are unknown, so the result has no shapes and
-   * reports none as ended.
+   * Returns the shapes of the keep-outs, and of the flight volumes that are active or begin soon.
+   * While the node's record (its signed log) is unavailable, the flights are unknown, so the result
+   * has only the keep-outs and reports no shape as ended.
    */
   Items currentShapes(Instant now) {
+    List<TakItem> shapes = new ArrayList<>();
+    List<String> undrawn = new ArrayList<>();
+    addKeepOuts(shapes, undrawn);
     List<FlightViews.Notice> notices;
     try {
       notices = new ArrayList<>(api.notices().notices(false));
     } catch (RecordUnavailableException _) {
-      return new Items(List.of(), _ -> false, true, List.of());
+      return new Items(shapes, _ -> false, true, undrawn);
     }
     notices.sort(Comparator.comparing(notice -> !notice.own()));
-    List<TakItem> shapes = new ArrayList<>();
-    List<String> undrawn = new ArrayList<>();
     for (FlightViews.Notice notice : notices) {
       if (!shouldShowVolume(notice, notice.start(), notice.end(), now)) {
         continue;
@@ -229,18 +274,18 @@ final class TakPicture {
                 feature.properties().get("category"),
                 ExportText.formatInstant(period.start()),
                 ExportText.formatInstant(period.end()));
+    addShapes(feature, label, remarks, period.end(), shapes);
+  }
+
+  private void addShapes(
+      MapFeature feature, String label, String remarks, Instant end, List<TakItem> shapes) {
     List<Polygon> parts = Footprints.polygonsOf(feature.geometry());
     for (int i = 0; i < parts.size(); i++) {
       var identity =
           new TakItem.Identity(eventEncoder.uid(feature.id() + "." + i), null, feature.mode(), "");
       shapes.add(
           new TakItem.Shape(
-              identity,
-              label,
-              remarks,
-              feature.kind().rgb(),
-              compactOutlineOf(parts.get(i)),
-              period.end()));
+              identity, label, remarks, feature.kind().rgb(), compactOutlineOf(parts.get(i)), end));
     }
   }
 

@@ -6,6 +6,7 @@ import hotline.api.query.HealthApi.HealthCheck;
 import hotline.api.query.TodoItem;
 import hotline.api.view.CallViews;
 import hotline.api.view.FlightViews.Conflict;
+import hotline.api.view.KeepOutViews;
 import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.OpenItems;
 import hotline.api.view.Views;
@@ -108,6 +109,9 @@ public final class ItemCard {
             : Template.of(
                 "todo/message", page, "text", new MessageText(page, item.subjectAs(Message.class)));
       }
+      case KEEP_OUT, KEEP_OUT_OVER ->
+          page.localise(item.subjectAs(KeepOutViews.KeepOut.class).summary());
+      case KEEP_OUTS_UNCHECKED -> page.text("keep-out.todo.too-many.why");
       case INCOMING_CALL, ACTIVE_CALL, ENDED_CALL ->
           Template.of(
               "call/card",

@@ -24,6 +24,11 @@ public final class LiftText {
   private static final Pattern LIFT_TEXT_PATTERN =
       Pattern.compile("LIFTED: [^\\[]*\\[([0-9a-f]{64})]");
 
+  private static final Pattern ACCOMPANYING_PATTERN =
+      Pattern.compile(
+          "LIFTED: our (?:STOP|DISTRESS) of [-\\d:TZ]{20} no longer stands, like the others that"
+              + " belong to it\\. \\[[0-9a-f]{64}]");
+
   private LiftText() {}
 
   /** Returns whether a message of this kind stays in effect until its sender lifts it. */
@@ -34,6 +39,21 @@ public final class LiftText {
   public static String format(Kind kind, Instant signedAt, StatementId stop) {
     return "LIFTED: our %s of %s no longer stands. [%s]"
         .formatted(kind.displayName(), signedAt.truncatedTo(ChronoUnit.SECONDS), stop);
+  }
+
+  /**
+   * Formats the lifting of an earlier version of a keep-out, or of the details of a STOP. It
+   * accompanies an ordinary lifting, which raises the alarm for all of them.
+   */
+  public static String formatAccompanying(Kind kind, Instant signedAt, StatementId stop) {
+    return "LIFTED: our %s of %s no longer stands, like the others that belong to it. [%s]"
+        .formatted(kind.displayName(), signedAt.truncatedTo(ChronoUnit.SECONDS), stop);
+  }
+
+  /** Returns whether a message was written by {@link #formatAccompanying}. */
+  public static boolean isAccompanying(MessageBody.Message message) {
+    return message.kind() == Kind.WARNING
+        && message.text().filter(ACCOMPANYING_PATTERN.asMatchPredicate()).isPresent();
   }
 
   /**

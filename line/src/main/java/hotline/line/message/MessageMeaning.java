@@ -25,6 +25,15 @@ public sealed interface MessageMeaning {
   record Lifting(StatementId stop) implements MessageMeaning {}
 
   /**
+   * A STOP that asks the addressees to keep out of an area. It remains a STOP wherever messages are
+   * counted or exported.
+   *
+   * @param replaces the version that it claims to replace. The claim holds only for a keep-out with
+   *     the same sender, mode and addressees.
+   */
+  record KeepOut(KeepOutArea area, Optional<StatementId> replaces) implements MessageMeaning {}
+
+  /**
    * A message that starts a voice call by ringing every post of {@code party}. It is sent as a
    * WARNING.
    */
@@ -54,11 +63,17 @@ public sealed interface MessageMeaning {
     return this instanceof Lifting(StatementId stop) ? Optional.of(stop) : Optional.empty();
   }
 
+  /** Returns the keep-out that a message carries, if any. */
+  static Optional<KeepOut> keepOutOf(MessageBody.Message message) {
+    return KeepOutText.parse(message);
+  }
+
   /** Determines the meaning of a message from its kind and text. */
   static MessageMeaning of(MessageBody.Message message) {
     return LiftText.parseLiftedMessageId(message)
         .<MessageMeaning>map(Lifting::new)
         .or(() -> CallText.parse(message))
+        .or(() -> keepOutOf(message))
         .orElseGet(() -> new Plain(message.kind()));
   }
 }

@@ -4,6 +4,7 @@ import hotline.line.Outcome;
 import hotline.line.agreement.ChainEffect;
 import hotline.line.agreement.TermsEffect;
 import hotline.line.body.BreachBody;
+import hotline.line.body.Kind;
 import hotline.line.body.NoticeState;
 import hotline.line.casefile.breach.Breach;
 import hotline.line.casefile.breach.BreachEffect;
@@ -143,8 +144,9 @@ public final class Statistics {
     switch (effect) {
       case MessageEffect.MessageArrived(LineMessage message) -> {
         // Messages that lift a STOP, or that start or end a voice call, are sent as WARNINGs, but
-        // are not counted as warnings.
-        if (message.mode() == lineMode && message.meaning() instanceof MessageMeaning.Plain) {
+        // are not counted as warnings. A keep-out counts as a STOP, as it does at older nodes.
+        if (message.mode() == lineMode
+            && (message.kind() == Kind.STOP || message.meaning() instanceof MessageMeaning.Plain)) {
           answerStatistics.countRecordedMessage(message, countedWeeks);
         }
       }

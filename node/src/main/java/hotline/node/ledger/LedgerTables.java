@@ -150,6 +150,11 @@ public final class LedgerTables implements Closeable {
     if (changed > 0 && lifts != null) {
       markForReview(lifts);
     }
+    Optional<StatementId> replaced =
+        MessageMeaning.keepOutOf(message).flatMap(MessageMeaning.KeepOut::replaces);
+    if (changed > 0 && replaced.isPresent()) {
+      markForReview(replaced.get().bytes());
+    }
   }
 
   /**

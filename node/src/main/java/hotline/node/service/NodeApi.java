@@ -11,6 +11,7 @@ import hotline.api.query.ConnectorApi;
 import hotline.api.query.FlightAttentionApi;
 import hotline.api.query.HealthApi;
 import hotline.api.query.ImportApi;
+import hotline.api.query.KeepOutApi;
 import hotline.api.query.KeyApi;
 import hotline.api.query.LayerApi;
 import hotline.api.query.LineApi;
@@ -29,6 +30,7 @@ import hotline.api.query.TrafficApi;
 import hotline.api.query.UnrecordedStatementApi;
 import hotline.api.request.CallRequest;
 import hotline.api.request.ConnectorRequest;
+import hotline.api.request.KeepOutRequest;
 import hotline.api.request.LayerRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
@@ -36,6 +38,7 @@ import hotline.api.view.Views;
 import hotline.connectors.Connectors;
 import hotline.connectors.layer.MapLayers;
 import hotline.node.service.call.CallService;
+import hotline.node.service.keepout.KeepOutService;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
@@ -54,6 +57,7 @@ public final class NodeApi implements LineApi {
   private final Supplier<UrgentOnlyService> urgentOnlyServiceSupplier;
   private final MapLayers layers;
   private final CallService calls;
+  private final KeepOutService keepOuts;
   private final Connectors connectors;
   private final Supplier<TodoApi> todo;
 
@@ -69,12 +73,14 @@ public final class NodeApi implements LineApi {
       Supplier<UrgentOnlyService> urgentOnlyServiceSupplier,
       MapLayers layers,
       CallService calls,
+      KeepOutService keepOuts,
       Connectors connectors,
       Supplier<TodoApi> todo) {
     this.requestServiceSupplier = requestServiceSupplier;
     this.urgentOnlyServiceSupplier = urgentOnlyServiceSupplier;
     this.layers = layers;
     this.calls = calls;
+    this.keepOuts = keepOuts;
     this.connectors = connectors;
     this.todo = todo;
   }
@@ -96,6 +102,9 @@ public final class NodeApi implements LineApi {
   public Reply submit(Request request) {
     if (request instanceof CallRequest call) {
       return calls.submit(call);
+    }
+    if (request instanceof KeepOutRequest keepOut) {
+      return keepOuts.submit(keepOut);
     }
     if (request instanceof ConnectorRequest.Test(String name)) {
       return connectors.sendTestMessage(name);
@@ -126,6 +135,7 @@ public final class NodeApi implements LineApi {
   /** Returns whether a request goes to a service that outlives the record's services. */
   private static boolean isExecutedHere(Request request) {
     return request instanceof CallRequest
+        || request instanceof KeepOutRequest
         || request instanceof ConnectorRequest
         || request instanceof LayerRequest;
   }
@@ -268,6 +278,11 @@ public final class NodeApi implements LineApi {
   @Override
   public CallApi calls() {
     return calls;
+  }
+
+  @Override
+  public KeepOutApi keepOuts() {
+    return keepOuts;
   }
 
   @Override

@@ -9,6 +9,7 @@ import hotline.api.request.CaseRequest;
 import hotline.api.request.ConnectorRequest;
 import hotline.api.request.FileRequest;
 import hotline.api.request.IncidentRequest;
+import hotline.api.request.KeepOutRequest;
 import hotline.api.request.KeyRequest;
 import hotline.api.request.LayerRequest;
 import hotline.api.request.MessageRequest;
@@ -40,7 +41,10 @@ import hotline.node.service.health.HealthService;
 import hotline.node.service.imports.ImportService;
 import hotline.node.service.imports.SpreadsheetFlights;
 import hotline.node.service.incident.CaseworkService;
+import hotline.node.service.keepout.KeepOutEffects;
+import hotline.node.service.keepout.KeepOutService;
 import hotline.node.service.keys.KeyService;
+import hotline.node.service.message.KeepOutMessages;
 import hotline.node.service.message.MessageService;
 import hotline.node.service.message.PeerClocks;
 import hotline.node.service.message.PhraseReviews;
@@ -81,6 +85,7 @@ public final class RequestService implements Closeable {
   private final PastStates pastStates;
   private final TrafficRecorder trafficRecorder;
   private final PostMonitor postMonitor;
+  private final KeepOutEffects keepOutEffects;
   private final UndeclaredFlights undeclaredFlights;
 
   final RecordServices services;
@@ -217,6 +222,9 @@ public final class RequestService implements Closeable {
             new FlightCoverageService(
                     context, detailExchange.store(), traffic, conformance, positions)
                 ::compute);
+    keepOutEffects =
+        new KeepOutEffects(
+            context, detailExchange.store(), traffic, flightAttention::flightCoverage);
     health = HealthService.withRecord(context, traffic.feeds());
     imports =
         new ImportService(
@@ -235,6 +243,11 @@ public final class RequestService implements Closeable {
             trafficRecorder);
     this.offlineTransfer = offlineTransfer;
     this.unrecordedStatements = unrecordedStatements;
+  }
+
+  public KeepOutService.Services keepOutServices() {
+    return new KeepOutService.Services(
+        context, messages, new KeepOutMessages(context, services.messageViews), keepOutEffects);
   }
 
   /** Starts recording aircraft tracks and alerts, so that they can be replayed later. */
@@ -273,7 +286,7 @@ public final class RequestService implements Closeable {
       case BreachRequest breach -> services.breachService.submit(breach);
       case CallRequest _ -> throw new IllegalArgumentException("NodeApi executes calls");
       case CaseRequest group -> services.cases.submit(group);
-      case ConnectorRequest _, LayerRequest _ ->
+      case ConnectorRequest _, KeepOutRequest _, LayerRequest _ ->
           throw new IllegalArgumentException("NodeApi executes this request");
       case FileRequest file -> services.fileService.submit(file);
       case IncidentRequest.OpenFrom source -> casework.openFrom(source);

@@ -11,7 +11,9 @@ import hotline.line.body.Kind;
 import hotline.node.base.ChangeCounter;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.health.HealthService;
+import hotline.node.service.keepout.KeepOutService;
 import hotline.node.service.keys.KeyService;
+import hotline.node.service.message.KeepOutMessages;
 import hotline.node.service.message.MessageService;
 import hotline.node.service.message.MessageViews;
 import hotline.node.service.message.PeerClocks;
@@ -89,6 +91,11 @@ public final class UrgentOnlyService implements LineQueries.WatchQueries {
 
   public ServiceContext context() {
     return context;
+  }
+
+  public KeepOutService.Services keepOutServices() {
+    return new KeepOutService.Services(
+        context, messages, new KeepOutMessages(context, messageViews), null);
   }
 
   ChangeCounter changeCounter() {

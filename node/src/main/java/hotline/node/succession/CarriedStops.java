@@ -4,10 +4,13 @@ import hotline.api.Reply;
 import hotline.api.alarm.WarningId;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
+import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.SignedBy;
 import hotline.api.view.Views;
 import hotline.line.body.MessageBody;
+import hotline.line.message.KeepOutText;
+import hotline.line.message.StopNotes;
 import hotline.node.base.Warnings;
 import hotline.node.succession.CarryOver.StopInEffect;
 import hotline.text.Sentence;
@@ -40,6 +43,7 @@ final class CarriedStops {
   private final Warnings warnings;
   private final CarryOverProgress progress;
   private final List<StopInEffect> newestFirst;
+  private volatile List<StopInEffect> unrepeated;
 
   CarriedStops(
       LineApi api, Warnings warnings, CarryOverProgress progress, List<StopInEffect> stops) {
@@ -48,6 +52,16 @@ final class CarriedStops {
     this.progress = progress;
     this.newestFirst =
         stops.stream().sorted(Comparator.comparing(StopInEffect::signed).reversed()).toList();
+    unrepeated = findUnrepeated();
+  }
+
+  private List<StopInEffect> findUnrepeated() {
+    return newestFirst.stream().filter(each -> !progress.isDone(each.code())).toList();
+  }
+
+  /** Returns the messages that are neither repeated nor dismissed. Any thread may call this. */
+  List<StopInEffect> unrepeated() {
+    return unrepeated;
   }
 
   /**
@@ -69,6 +83,7 @@ final class CarriedStops {
         progress.markDone(stop.code());
       }
     }
+    unrepeated = findUnrepeated();
     return updateWarnings(line.party(), parties);
   }
 
@@ -76,7 +91,15 @@ final class CarriedStops {
     return message.kind() == stop.kind()
         && message.from().equals(stop.from())
         && !message.by().equals(SignedBy.UNVERIFIED)
+        && (message.understood().keepOut() == null || isKeepOut(stop))
         && Objects.toString(message.text(), "").contains(stop.id());
+  }
+
+  static boolean isKeepOut(StopInEffect stop) {
+    return stop.kind() == MessageKind.STOP
+        && stop.position() == null
+        && stop.floor() == null
+        && KeepOutText.parse(Objects.toString(stop.text(), "")).isPresent();
   }
 
   /**
@@ -92,6 +115,10 @@ final class CarriedStops {
         "(Repeats our %s of %s on the previous line, id %s.)"
             .formatted(stop.kind(), stop.signed().truncatedTo(ChronoUnit.SECONDS), stop.id());
     String original = Objects.toString(stop.text(), "");
+    if (isKeepOut(stop)) {
+      // The notes of earlier changes of host would eventually leave no room for the area.
+      original = StopNotes.withoutRepetitionNotes(original);
+    }
     int room = MessageBody.TEXT_LENGTH_MAX - reference.length() - 1;
     if (original.codePointCount(0, original.length()) > room) {
       original = original.substring(0, original.offsetByCodePoints(0, room - 1)) + "…";

@@ -19,6 +19,7 @@ import hotline.line.terms.Terms;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
+import hotline.node.service.keepout.KeepOutService;
 import hotline.node.store.StoredFiles;
 import hotline.node.succession.CarryOver.OwnStatus;
 import hotline.text.Sentence;
@@ -107,6 +108,16 @@ public final class CarryOverService implements Closeable {
       warnings.raise(unreadableWarning(api.line().now(), e));
       return Optional.empty();
     }
+  }
+
+  /** Returns the former line's keep-outs that are neither repeated nor dismissed. */
+  public List<KeepOutService.FormerStop> unrepeatedKeepOuts() {
+    return stops.unrepeated().stream()
+        .filter(CarriedStops::isKeepOut)
+        .map(each ->
+            new KeepOutService.FormerStop(
+                each.id(), each.from(), each.signed(), Objects.toString(each.text(), "")))
+        .toList();
   }
 
   private static Views.Trouble unreadableWarning(Instant now, IOException failure) {

@@ -2,7 +2,11 @@ package hotline.node.urgent;
 
 import hotline.api.view.MessageKind;
 import hotline.line.body.Kind;
+import hotline.line.body.MessageBody;
+import hotline.line.message.KeepOutText;
+import hotline.line.message.MessageMeaning;
 import hotline.record.statement.Statement;
+import java.nio.charset.StandardCharsets;
 
 /**
  * The priority classes of urgent statements, highest first. They prevent a flood of receipts from
@@ -16,6 +20,8 @@ enum SendPriority {
   KEY,
   /** The priority of messages that raise an alarm, such as STOP. */
   ALARM,
+  /** The priority of keep-outs, which must not use up the limits of a plain STOP. */
+  KEEP_OUT,
   /**
    * The priority of officers' statements that raise no alarm, such as answers and acknowledgements.
    */
@@ -29,8 +35,19 @@ enum SendPriority {
       return KEY;
     }
     if (kind.isMessage() && MessageKind.valueOf(kind.name()).raisesAlarm()) {
-      return ALARM;
+      return kind == Kind.STOP && isKeepOut(statement) ? KEEP_OUT : ALARM;
     }
     return kind == Kind.DELIVERED || kind == Kind.DISPLAYED ? RECEIPT : WORD;
+  }
+
+  private static boolean isKeepOut(Statement stop) {
+    // Searching the bytes is much faster than decoding them, which matters in a flood of STOPs.
+    return new String(stop.bytes(), StandardCharsets.ISO_8859_1).contains(KeepOutText.PREFIX)
+        && UrgentLane.decodeUrgentBody(stop).orElse(null) instanceof MessageBody.Message message
+        && MessageMeaning.keepOutOf(message).isPresent();
+  }
+
+  boolean raisesAlarm() {
+    return this == ALARM || this == KEEP_OUT;
   }
 }

@@ -30,6 +30,7 @@ final class UrgentAdmission {
   private final UrgentLane.Identity identity;
   private final UrgentLane.LaneContext context;
   private final RateLimit alarmRateLimit;
+  private final RateLimit keepOutRateLimit;
   private final RateLimit officerStatementRateLimit;
   private final RateLimit receiptRateLimit;
   private final RateLimit keyStatementRateLimit;
@@ -38,6 +39,7 @@ final class UrgentAdmission {
     this.identity = identity;
     this.context = context;
     this.alarmRateLimit = newRateLimit(context);
+    this.keepOutRateLimit = newRateLimit(context);
     this.officerStatementRateLimit = newRateLimit(context);
     this.receiptRateLimit = newRateLimit(context);
     this.keyStatementRateLimit = newRateLimit(context);
@@ -114,6 +116,7 @@ final class UrgentAdmission {
           case KEY -> keyStatementRateLimit;
           // Alarms have their own limit, so that a flood of receipts cannot block a STOP.
           case ALARM -> alarmRateLimit;
+          case KEEP_OUT -> keepOutRateLimit;
           case WORD -> officerStatementRateLimit;
           case RECEIPT -> receiptRateLimit;
         };

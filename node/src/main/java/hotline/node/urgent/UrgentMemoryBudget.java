@@ -19,13 +19,10 @@ import java.util.function.Predicate;
  * Access is guarded by the owning {@link UrgentStore}.
  */
 final class UrgentMemoryBudget {
-  /** The memory budget, in bytes, for one party's statements that raise an alarm. */
+  /** The memory budget, in bytes, for one party's alarms, and again for its keep-outs. */
   private static final long ALARM_PARTITION_BYTES_MAX = 3 << 20;
 
-  /**
-   * The memory budget, in bytes, for one party's statements of any one priority other than {@link
-   * SendPriority#ALARM}.
-   */
+  /** The memory budget, in bytes, for one party's statements of any one other priority. */
   private static final long OTHER_PARTITION_BYTES_MAX = 1 << 20;
 
   /**
@@ -66,7 +63,7 @@ final class UrgentMemoryBudget {
     long usedBytes = usedBytesByPartition.merge(partition, bytes, Long::sum);
     List<StatementId> evicted = new ArrayList<>();
     while (usedBytes
-        > (partition.urgency() == SendPriority.ALARM
+        > (partition.urgency().raisesAlarm()
             ? ALARM_PARTITION_BYTES_MAX
             : OTHER_PARTITION_BYTES_MAX)) {
       Optional<StatementId> evictable =

@@ -15,10 +15,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -178,7 +178,7 @@ final class UrgentSender implements Closeable {
     Iterator<Statement> remaining = pendingInPriorityOrder(permanentlyRefusedIds);
     if (!inFlightStatementIds.isEmpty() && remaining.hasNext() && context.isParty(peer)) {
       Statement next = remaining.next();
-      if (SendPriority.of(next) == SendPriority.ALARM && !next.id().equals(lastExpeditedAlarmId)) {
+      if (SendPriority.of(next).raisesAlarm() && !next.id().equals(lastExpeditedAlarmId)) {
         lastExpeditedAlarmId = next.id();
         AttemptResult _ = attemptDelivery(next);
         loop.wake();
@@ -215,10 +215,12 @@ final class UrgentSender implements Closeable {
   private Iterator<Statement> pendingInPriorityOrder(Set<StatementId> attemptedIds) {
     return pendingStatements().stream()
         .filter(each -> !attemptedIds.contains(each.id()) && resends.isDue(each.id()))
+        .map(each -> Map.entry(SendPriority.of(each), each))
         .sorted(
-            Comparator.comparing(SendPriority::of)
-                .thenComparingLong(each ->
-                    SendPriority.of(each) == SendPriority.ALARM ? -each.header().timeUs() : 0))
+            Map.Entry.<SendPriority, Statement>comparingByKey()
+                .thenComparingLong(
+                    each -> each.getKey().raisesAlarm() ? -each.getValue().header().timeUs() : 0))
+        .map(Map.Entry::getValue)
         .iterator();
   }
 

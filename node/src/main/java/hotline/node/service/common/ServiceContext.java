@@ -9,6 +9,7 @@ import hotline.node.base.ChangeCounter;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
 import hotline.node.config.NodeConfig;
+import hotline.node.keepout.KeepOutObstacles;
 import hotline.node.ledger.MessageLedger;
 import hotline.node.outbox.Outbox;
 import hotline.node.outbox.OutboxSender;
@@ -58,6 +59,7 @@ public record ServiceContext(
     Optional<Follower> follower,
     OfflineTransferStore stick,
     EarthSurface surface,
+    KeepOutObstacles keepOuts,
     RecordView view)
     implements SigningContext, MessageContext {
   /** Returns a copy of this context in which queries see the line as it was at a past instant. */
@@ -81,6 +83,7 @@ public record ServiceContext(
         follower,
         stick,
         surface,
+        KeepOutObstacles.NONE,
         view.asOf(at, pastStates));
   }
 

@@ -11,6 +11,7 @@ import hotline.line.party.Genesis;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.config.NodeConfig;
+import hotline.node.keepout.KeepOutObstacles;
 import hotline.node.record.keys.Keyring;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
@@ -37,6 +38,9 @@ public interface ViewContext {
 
   /** Returns the heights of sea level and the ground, as far as this node knows them. */
   EarthSurface surface();
+
+  /** Returns the keep-outs that obstruct now. A replay has none. */
+  KeepOutObstacles keepOuts();
 
   /** Returns the record as it is now or, in a replay, as it was at a past instant. */
   RecordView view();

@@ -32,7 +32,7 @@ public final class CallMessages {
           Optional.of(new CallLink(message.id().toString(), CallPart.RING));
       case MessageMeaning.CallEnd end ->
           Optional.of(new CallLink(end.call().toString(), CallPart.END));
-      case MessageMeaning.Plain _, MessageMeaning.Lifting _ ->
+      case MessageMeaning.Plain _, MessageMeaning.KeepOut _, MessageMeaning.Lifting _ ->
           summarisedCall(message.body()).map(call -> new CallLink(call, CallPart.SUMMARY));
     };
   }

@@ -45,7 +45,7 @@ final class FloodCollapser {
     List<MessageStatus> individualMessages = new ArrayList<>();
     List<OpenItems.Flood> floods = new ArrayList<>();
     Set<String> collapsedGroupKeys = new HashSet<>();
-    for (OpenGroup group : ledgerSummary.groups()) {
+    for (OpenGroup group : listedGroups()) {
       if (ledgerSummary.current() && group.isFlood() && isInCurrentMode(group)) {
         floods.add(toFloodRow(group));
         collapsedGroupKeys.add(group.key());
@@ -59,6 +59,16 @@ final class FloodCollapser {
                     : members)));
     individualMessages.sort(OpenMessages.OLDEST_FIRST);
     return new OpenItems(messageViews.toViews(individualMessages), floods);
+  }
+
+  private List<OpenGroup> listedGroups() {
+    return ledgerSummary.groups().stream()
+        .filter(group -> !OpenMessages.isReplacedGroup(group.key()))
+        .toList();
+  }
+
+  private static boolean isKeepOut(MessagingViews.Message message) {
+    return message.understood().keepOut() != null;
   }
 
   private boolean isInCurrentMode(OpenGroup group) {
@@ -104,12 +114,13 @@ final class FloodCollapser {
     List<MessagingViews.Message> sounding =
         listedMessages.stream().filter(each -> each.alarm() == MessageAlarm.UNACCEPTED).toList();
     long omitted = 0;
-    for (OpenGroup group : ledgerSummary.groups()) {
+    for (OpenGroup group : listedGroups()) {
       if (group.stage() == FloodStage.UNACKNOWLEDGED && group.count() > group.samples().size()) {
         MessagingViews.Message sample = toFloodRow(group).newest();
         long listedCount =
             sounding.stream()
                 .filter(each -> each.from().equals(sample.from()) && each.kind() == sample.kind())
+                .filter(each -> isKeepOut(each) == isKeepOut(sample))
                 .count();
         if (isInCurrentMode(group) && !sample.own() && sample.kind().raisesAlarm()) {
           omitted += Math.max(0, group.count() - listedCount);

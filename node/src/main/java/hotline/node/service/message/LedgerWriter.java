@@ -233,8 +233,12 @@ public final class LedgerWriter implements Closeable {
   private boolean reviewNextMessageBatch(ServiceContext context) throws IOException {
     MessageFinder finder = new MessageFinder(context);
     List<ReviewResult> reviews = new ArrayList<>();
-    for (LedgerMessage stored : ledger.openTables().findAwaitingReview(LEDGER_BATCH_SIZE)) {
-      MessageStatus message = finder.statusFromLedger(stored);
+    List<LedgerMessage> batch = ledger.openTables().findAwaitingReview(LEDGER_BATCH_SIZE);
+    List<MessageStatus> messages = batch.stream().map(finder::statusFromLedger).toList();
+    Set<StatementId> replaced = new StandingStops(finder).successorsOf(messages).keySet();
+    for (int i = 0; i < batch.size(); i++) {
+      LedgerMessage stored = batch.get(i);
+      MessageStatus message = messages.get(i);
       Long liftedUs = firstLiftTimeUs(finder, message);
       OpenMessages openMessages =
           new OpenMessages(context, finder, liftedUs == null ? Set.of() : Set.of(message.id()));
@@ -243,6 +247,9 @@ public final class LedgerWriter implements Closeable {
           openMessages.isOpenIgnoringNodeMode(message, stored.late())
               ? openMessages.groupKey(message, stage)
               : null;
+      if (group != null && replaced.contains(message.id())) {
+        group = OpenMessages.replacedGroupKey(message);
+      }
       reviews.add(new ReviewResult(message.id(), group, stage, liftedUs));
     }
     if (!reviews.isEmpty()) {

@@ -67,9 +67,15 @@ final class MessageFinder {
    * every recorded message in memory.
    */
   Stream<MessageStatus> findMatchingOrUnrecordedMessages(Predicate<LineMessage> filter) {
+    return findMessages(filter, _ -> true);
+  }
+
+  /** Returns the recorded and the unrecorded messages that satisfy their filter, newest first. */
+  Stream<MessageStatus> findMessages(
+      Predicate<LineMessage> filter, Predicate<Statement> unrecordedFilter) {
     return mergeRecordedAndUrgentMessages(
         state -> recordedMessagesMatching(state, filter),
-        _ -> true,
+        unrecordedFilter,
         statusConverterAddingJoinedParties());
   }
 

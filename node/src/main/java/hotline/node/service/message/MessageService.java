@@ -11,7 +11,8 @@ import hotline.line.body.Body;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.line.body.Word;
-import hotline.line.message.LiftText;
+import hotline.line.message.KeepOutText;
+import hotline.line.message.MessageMeaning;
 import hotline.line.rule.Refusals;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Micros;
@@ -54,6 +55,7 @@ public final class MessageService {
   private final MessageViews messageViews;
   private final WatchService watchService;
   private final DeliveryReport deliveryReport;
+  private final OwnStops ownStops;
   private final Function<String, Optional<NoticeRef>> noticeLookup;
 
   /** Creates the service. {@code noticeLookup} looks up a notice by ID or reference. */
@@ -72,6 +74,7 @@ public final class MessageService {
     this.messageViews = messageViews;
     this.watchService = watchService;
     this.noticeLookup = noticeLookup;
+    ownStops = new OwnStops(context, messageViews);
     deliveryReport = new DeliveryReport(context, threads, changeCounter, urgentLane, messageViews);
   }
 
@@ -81,7 +84,9 @@ public final class MessageService {
       case MessageRequest.Stop stop ->
           sendAndReportDelivery(() -> sendMessage(stop.toSendRequest()));
       case MessageRequest.Lift(String message) ->
-          sendAndReportDelivery(() -> liftStopOrDistress(message));
+          sendAndReportDelivery(() -> ownStops.lift(message));
+      case MessageRequest.AddDetails details ->
+          sendAndReportDelivery(() -> ownStops.addDetails(details, this::sendMessage));
       case MessageRequest.Displayed(String message, String post) ->
           sendReceiptOrAnswerOnce(
               message,
@@ -155,7 +160,7 @@ public final class MessageService {
         kind,
         to,
         replyDeadlineUs(kind, request),
-        InputParser.nonBlankText(request.text()),
+        textOf(request),
         InputParser.nonBlankText(request.language()),
         InputParser.nonBlankText(request.position()).map(context.inputReader()::position),
         InputParser.parseHeightBandNear(
@@ -230,40 +235,29 @@ public final class MessageService {
         .map(terms -> Micros.fromInstant(now) + terms.times().replyByUs());
   }
 
+  /** Sends the text of a keep-out as a STOP. */
+  public Reply sendKeepOut(String text, List<String> to) {
+    return submit(new MessageRequest.Stop(to, text, "en", null, null, null, null, null));
+  }
+
+  /** Sends the text of a keep-out to the addressees of the version that it replaces. */
+  public Reply sendNextVersion(String text, MessageStatus earlier) {
+    return sendAndReportDelivery(() -> ownStops.sendText(Kind.STOP, text, earlier));
+  }
+
   /**
-   * Lifts a STOP or DISTRESS that this party sent, by notifying its addressees that it is no longer
-   * in effect.
+   * Returns the text of a message. Replacing a keep-out requires the right to lift it, so a text
+   * that would do so is quoted, which makes it a plain STOP.
    */
-  private Reply liftStopOrDistress(String messageId) {
-    MessageStatus stop =
-        ViewContext.parseStatementId(messageId).flatMap(messageViews::find).orElse(null);
-    if (stop == null) {
-      return StatementService.refused(Refusals.MESSAGE_UNKNOWN);
-    }
-    if (!LiftText.staysInEffectUntilLifted(stop.body().kind())
-        || !stop.party().equals(context.party())) {
-      return Reply.refused(RefusalCodes.NOT_LIFTABLE, Sentence.of("message.refused.not-liftable"));
-    }
-    if (stop.mode() != context.config().mode()) {
-      return StatementService.refused(Refusals.WRONG_MODE, context.config().mode(), stop.mode());
-    }
-    if (messageViews.message(messageId).orElseThrow().understood().lifted() != null) {
-      return alreadySentReply();
-    }
-    return context
-        .statements()
-        .submitUrgent(
-            new MessageBody.Message(
-                Kind.WARNING,
-                stop.body().to(),
-                Optional.empty(),
-                Optional.of(
-                    LiftText.format(
-                        stop.body().kind(), Micros.toInstant(stop.signedAtUs()), stop.id())),
-                Optional.of("en"),
-                Optional.empty(),
-                Optional.empty(),
-                List.of()));
+  private Optional<String> textOf(MessageRequest.Send request) {
+    return InputParser.nonBlankText(request.text())
+        .map(text ->
+            KeepOutText.parse(text)
+                    .flatMap(MessageMeaning.KeepOut::replaces)
+                    .flatMap(messageViews::find)
+                    .isPresent()
+                ? '"' + text + '"'
+                : text);
   }
 
   private Reply acknowledgeMessage(String messageId, String post, String officer) {

@@ -16,6 +16,7 @@ import hotline.line.body.Address;
 import hotline.line.body.MessageBody;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.message.LiftText;
+import hotline.line.message.StopNotes;
 import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
 import hotline.node.base.Micros;
@@ -63,6 +64,7 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
   private final UrgentLane urgentLane;
   private final OfflineTransferStore offlineTransfers;
   private final MessageFinder messageFinder;
+  final StandingStops standingStops;
 
   final ReadBacks readBacks;
 
@@ -82,6 +84,7 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
     this.urgentLane = context.urgent();
     this.offlineTransfers = offlineTransfers;
     this.messageFinder = new MessageFinder(context);
+    standingStops = new StandingStops(messageFinder);
   }
 
   @Override
@@ -139,11 +142,13 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
   List<MessagingViews.Message> toViews(List<MessageStatus> messages) {
     Optional<Terms> terms = context.terms();
     Map<StatementId, Instant> lifted = messageFinder.liftTimesOf(stopIdsAmong(messages));
+    Map<StatementId, StatementId> successors = standingStops.successorsOf(messages);
     return messages.stream()
         .map(each ->
             toView(
                 each,
                 terms,
+                successors.get(each.id()),
                 lifted.containsKey(each.id())
                     ? lifted.get(each.id())
                     : messageFinder.liftTimeFromLedger(each)))
@@ -208,7 +213,8 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
     if (!stopIdsAmong(all).isEmpty()) {
       Set<StatementId> lifted = messageFinder.liftTimesOf(openIds).keySet();
       lifted.forEach(urgentLane.openAlarms()::markClosed);
-      all.removeIf(each -> lifted.contains(each.id()));
+      Set<StatementId> replaced = standingStops.successorsOf(all).keySet();
+      all.removeIf(each -> lifted.contains(each.id()) || replaced.contains(each.id()));
     }
     return all;
   }
@@ -244,11 +250,10 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
     List<Views.Trouble> all = new ArrayList<>();
     Set<StatementId> ownAlarmIds = openAlarmIds(true);
     Set<StatementId> lifted = messageFinder.liftTimesOf(ownAlarmIds).keySet();
-    for (StatementId each : ownAlarmIds) {
-      MessageStatus message = find(each).orElse(null);
-      if (message == null) {
-        continue;
-      }
+    List<MessageStatus> ownAlarms = ownAlarmIds.stream().flatMap(id -> find(id).stream()).toList();
+    Set<StatementId> replaced = standingStops.successorsOf(ownAlarms).keySet();
+    for (MessageStatus message : ownAlarms) {
+      StatementId each = message.id();
       List<String> unacknowledgedParties =
           message.steps().stream()
               .filter(steps -> !steps.isAcknowledged())
@@ -258,6 +263,7 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
               .toList();
       if (unacknowledgedParties.isEmpty()
           || lifted.contains(each)
+          || replaced.contains(each)
           || !isInCurrentMode(message)
           || !isAlarm(message)
           || message.signedAtUs() + UNACKNOWLEDGED_WARNING_DURATION_US < nowUs) {
@@ -285,7 +291,10 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
   }
 
   private MessagingViews.Message toView(
-      MessageStatus message, Optional<Terms> terms, @Nullable Instant liftedAt) {
+      MessageStatus message,
+      Optional<Terms> terms,
+      @Nullable StatementId successor,
+      @Nullable Instant liftedAt) {
     boolean own = message.party().equals(context.party());
     boolean late = hasArrivedLate(message);
     MessageBody.Message body = message.body();
@@ -307,7 +316,9 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
         body.notices().stream().map(each -> NoticeText.shortReference(each.entity())).toList(),
         toDeliveryView(message),
         toAnswerViews(message),
-        late && liftedAt != null ? MessageAlarm.NONE : alarmState(message, late),
+        successor != null || (late && liftedAt != null)
+            ? MessageAlarm.NONE
+            : alarmState(message, late),
         late,
         deliveryRoute(message),
         LineMode.valueOf(message.mode().name()),
@@ -326,7 +337,10 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
             addresseesWithLeastProgress(message),
             body.displayNotes(message.signedAtUs()),
             CallMessages.linkOf(message).orElse(null),
-            answerDeadlineOfStop(message, terms)));
+            answerDeadlineOfStop(message, terms),
+            StandingStops.keepOutOf(message).map(KeepOutMessages::describe).orElse(null),
+            Objects.toString(successor, null),
+            StopNotes.detailsOf(body).map(StatementId::toString).orElse(null)));
   }
 
   /**
@@ -454,7 +468,8 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
 
   private static boolean isOfAlarmingKind(MessageStatus message) {
     return MessageKind.of(message.body().kind().displayName()).raisesAlarm()
-        && !CallMessages.isSignal(message);
+        && !CallMessages.isSignal(message)
+        && !LiftText.isAccompanying(message.body());
   }
 
   private MessageAlarm alarmState(MessageStatus message, boolean late) {

@@ -44,6 +44,8 @@ final class OpenMessages {
    */
   private static final long ANSWER_VISIBLE_DURATION_US = Duration.ofMinutes(15).toNanos() / 1_000;
 
+  private static final String REPLACED = "replaced";
+
   private final MessageContext context;
   private final MessageFinder messageFinder;
   private final Set<StatementId> liftedMessageIds;
@@ -78,6 +80,7 @@ final class OpenMessages {
         .map(messageFinder::statusFromLedger)
         .forEachOrdered(each -> candidates.put(each.id(), each));
     candidates.values().stream().filter(this::isOpen).forEach(each -> open.put(each.id(), each));
+    open.keySet().removeAll(new StandingStops(messageFinder).successorsOf(open.values()).keySet());
     return open.values().stream()
         .sorted(OLDEST_FIRST)
         .collect(
@@ -107,9 +110,27 @@ final class OpenMessages {
    */
   String groupKey(MessageStatus message, FloodStage stage) {
     String kind =
-        messageFinder.findMessageLiftedBy(message).isPresent()
-            ? "lifting"
-            : message.body().kind().name();
+        StandingStops.keepOutOf(message).isPresent()
+            ? "keep-out"
+            : messageFinder.findMessageLiftedBy(message).isPresent()
+                ? "lifting"
+                : message.body().kind().name();
+    return groupKey(message, kind, stage);
+  }
+
+  /**
+   * Returns the key of the ledger's group for a keep-out that has been replaced. It remains open
+   * until it is lifted, but its group is never listed.
+   */
+  static String replacedGroupKey(MessageStatus message) {
+    return groupKey(message, REPLACED, FloodStage.ANSWERED);
+  }
+
+  static boolean isReplacedGroup(String groupKey) {
+    return groupKey.startsWith(REPLACED + "-", groupKey.indexOf('-') + 1);
+  }
+
+  private static String groupKey(MessageStatus message, String kind, FloodStage stage) {
     return (message.mode().name() + "-" + kind + "-" + stage.name() + "-").toLowerCase(Locale.ROOT)
         + message.party();
   }
@@ -188,14 +209,16 @@ final class OpenMessages {
             && message.deliveryTo(context.party()).finalAnswer().isEmpty());
   }
 
-  private boolean isOpen(MessageStatus message) {
+  boolean isOpen(MessageStatus message) {
     return message.mode() == context.config().mode() && needsAttention(message);
   }
 
   private boolean needsAttention(MessageStatus message) {
     boolean own = message.party().equals(context.party());
     List<MessageStatus.PartyProgress> steps = progressRelevantToOwnParty(message);
-    if (steps.isEmpty() || CallMessages.isSignal(message)) {
+    if (steps.isEmpty()
+        || CallMessages.isSignal(message)
+        || LiftText.isAccompanying(message.body())) {
       return false;
     }
     if (hasLeftMoreThanOneShiftAgo(message.party())) {

@@ -16,14 +16,14 @@ import java.util.List;
  * <p>Corners are added only where the edge that is straight in latitude and longitude lies outside
  * the outline. An outline that has been enlarged therefore stays the same when it is entered again.
  */
-final class LongEdges {
+public final class LongEdges {
   /** The tolerated distance between the two readings of an edge, as for imported outlines. */
   private static final long DEVIATION_MAX_MM = 100_000;
 
   private LongEdges() {}
 
   /** Returns the outline itself if its edges are short, and otherwise a larger one. */
-  static Outline enlarge(Outline outline) {
+  public static Outline enlarge(Outline outline) {
     List<Position> typed = outline.vertices();
     List<Position> corners = new ArrayList<>();
     for (int i = 0; i < typed.size(); i++) {

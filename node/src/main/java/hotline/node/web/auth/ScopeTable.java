@@ -30,7 +30,7 @@ final class ScopeTable {
       /out-of-time-flights /flight-coverage /own-conflicts /progress
       /off-plan-flights /undeclared-flights /spreadsheet/template /spreadsheet/days/*
       /messages /messages/* /messages/*/incident /messages/*/acknowledgements
-      /todo /alarms /open-messages /open-items /floods/*
+      /keep-outs /todo /alarms /open-messages /open-items /floods/*
       /record/entries /record/entries/* /record/prove/* /unrecorded /unrecorded/*/statement
       /stick /stick/waiting /stick/brought /keys /keys/requests
       /feeds /traffic /tracks /conformance /proximity /proximity/exclusions
@@ -48,7 +48,7 @@ final class ScopeTable {
       /import /import/review /import/declare
       """;
 
-  private static final String URGENT_ROUTES = "/stop /messages";
+  private static final String URGENT_ROUTES = "/stop /messages /messages/*/details /keep-out";
 
   private static final String ADMINISTER_ROUTES =
       "/feeds/*/run /host/sequencer /keys /connectors/*/test";

@@ -1,0 +1,25 @@
+package hotline.node.keepout;
+
+import hotline.airspace.AgreedMinima;
+import hotline.airspace.DeclaredVolume;
+import hotline.airspace.Volume;
+import java.util.List;
+
+/**
+ * A keep-out against which flights and aircraft are checked.
+ *
+ * @param id the id of its message
+ * @param own whether this party sent it
+ * @param volumes its airspace, during its period by the clocks of both parties. They all have the
+ *     same heights and times.
+ */
+public record KeepOutObstacle(String id, String party, boolean own, List<Volume> volumes) {
+  public KeepOutObstacle {
+    volumes = List.copyOf(volumes);
+  }
+
+  /** Returns its volumes as blocks. A flight crosses the keep-out if it conflicts with one. */
+  public List<DeclaredVolume> blocksUnder(AgreedMinima minima) {
+    return volumes.stream().map(each -> new DeclaredVolume(each, null, minima)).toList();
+  }
+}

@@ -1,0 +1,285 @@
+package hotline.node.service.keepout;
+
+import hotline.airspace.Circle;
+import hotline.airspace.Outline;
+import hotline.airspace.Position;
+import hotline.airspace.Volume;
+import hotline.api.RefusalCodes;
+import hotline.api.Reply;
+import hotline.api.query.KeepOutApi;
+import hotline.api.request.KeepOutRequest;
+import hotline.api.view.FlightViews;
+import hotline.api.view.KeepOutViews;
+import hotline.api.view.KeepOutViews.KeepOutCheck;
+import hotline.api.view.KeepOutViews.KeepOutEffect;
+import hotline.api.view.MessagingViews;
+import hotline.line.body.MessageBody;
+import hotline.line.message.KeepOutText;
+import hotline.line.message.MessageMeaning;
+import hotline.node.base.Micros;
+import hotline.node.keepout.KeepOutObstacle;
+import hotline.node.keepout.KeepOutObstacles;
+import hotline.node.service.common.PlaceText;
+import hotline.node.service.common.ServiceContext;
+import hotline.node.service.keepout.KeepOutRegister.Entry;
+import hotline.node.service.keepout.KeepOutRegister.Standing;
+import hotline.node.service.message.KeepOutMessages;
+import hotline.node.service.message.MessageService;
+import hotline.node.service.message.MessageStatus;
+import hotline.node.service.message.PeerClocks;
+import hotline.record.statement.StatementId;
+import hotline.text.Sentence;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends, lists and checks keep-outs. One instance serves for the life of the node, whether the
+ * record is open or not. This class is thread-safe.
+ */
+public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
+  /**
+   * The services that are current.
+   *
+   * @param effects null while the record is closed
+   */
+  public record Services(
+      ServiceContext context,
+      MessageService sender,
+      KeepOutMessages messages,
+      @Nullable KeepOutEffects effects) {}
+
+  /** A STOP of the former line that has not been repeated on this one. */
+  public record FormerStop(String id, String party, Instant signed, String text) {}
+
+  private final Supplier<Services> currentServices;
+  private final PeerClocks peerClocks;
+  private final UncheckedKeepOuts unchecked;
+  private final KeepOutRegister register = new KeepOutRegister();
+  private volatile Supplier<List<FormerStop>> formerStops = List::of;
+
+  public KeepOutService(
+      Supplier<Services> currentServices, PeerClocks peerClocks, Path dataFolder) {
+    this.currentServices = currentServices;
+    this.peerClocks = peerClocks;
+    unchecked = new UncheckedKeepOuts(dataFolder);
+  }
+
+  /** Sets the source of the STOPs that a change of host has left without a repetition. */
+  public void setFormerStops(Supplier<List<FormerStop>> source) {
+    formerStops = source;
+  }
+
+  public Reply submit(KeepOutRequest request) {
+    Services services = currentServices.get();
+    try {
+      return switch (request) {
+        case KeepOutRequest.SendKeepOut(var volume, var to) ->
+            send(services, volume, to == null ? List.of() : to);
+        case KeepOutRequest.ChangeKeepOut(String id, var volume) -> change(services, id, volume);
+        case KeepOutRequest.CheckKeepOut check -> setChecked(services, check);
+      };
+    } catch (IllegalArgumentException e) {
+      return Reply.refused(RefusalCodes.NOT_UNDERSTOOD, Sentence.from(e));
+    }
+  }
+
+  private static Reply send(
+      Services services, KeepOutRequest.KeepOutVolume volume, List<String> to) {
+    return services.sender().sendKeepOut(textOf(services, volume, Optional.empty()), to);
+  }
+
+  private static String textOf(
+      Services services, KeepOutRequest.KeepOutVolume volume, Optional<StatementId> replaces) {
+    return KeepOutText.format(
+        KeepOutParser.parse(volume, services.context().bandReader()), replaces);
+  }
+
+  /** Sends a new version. Two changes at once must not both replace the same version. */
+  private synchronized Reply change(
+      Services services, String id, KeepOutRequest.KeepOutVolume volume) {
+    MessageStatus earlier =
+        services.messages().inEffect().stream()
+            .filter(each -> each.id().toString().equals(id))
+            .filter(each -> each.party().equals(services.context().party()))
+            .findFirst()
+            .orElse(null);
+    return earlier == null
+        ? Reply.refused(RefusalCodes.KEEP_OUT_UNKNOWN, Sentence.of("keep-out.refused.not-current"))
+        : services
+            .sender()
+            .sendNextVersion(textOf(services, volume, Optional.of(earlier.id())), earlier);
+  }
+
+  private Reply setChecked(Services services, KeepOutRequest.CheckKeepOut request) {
+    if (standing(services).stream().noneMatch(each -> each.id().equals(request.id()))) {
+      return Reply.refused(RefusalCodes.KEEP_OUT_UNKNOWN, Sentence.of("keep-out.refused.unknown"));
+    }
+    String officer =
+        request.officer().isBlank()
+            ? services.context().config().officer()
+            : request.officer().strip();
+    if (officer.length() > MessageBody.OFFICER_NAME_LENGTH_MAX) {
+      return Reply.refused(
+          RefusalCodes.NOT_UNDERSTOOD,
+          Sentence.of("keep-out.refused.officer", MessageBody.OFFICER_NAME_LENGTH_MAX));
+    }
+    try {
+      unchecked.set(request.id(), request.checked() ? null : officer);
+    } catch (IOException e) {
+      return Reply.refused(
+          RefusalCodes.DISK, Sentence.of("keep-out.refused.disk", String.valueOf(e.getMessage())));
+    }
+    services.context().changes().increment();
+    return Reply.ok(
+        request.checked() ? Sentence.of("keep-out.resumed") : Sentence.of("keep-out.stopped"));
+  }
+
+  private List<Standing> standing(Services services) {
+    String ownParty = services.context().party();
+    // Read the former line first, so that a keep-out that is repeated meanwhile is not missed.
+    List<FormerStop> former = formerStops.get();
+    List<Standing> all = new ArrayList<>();
+    for (MessageStatus each : services.messages().inEffect()) {
+      all.add(
+          new Standing(
+              each.id().toString(),
+              each.party(),
+              each.party().equals(ownParty),
+              each.signedAtUs(),
+              MessageMeaning.keepOutOf(each.body()).orElseThrow(),
+              each));
+    }
+    for (FormerStop each : former) {
+      long signedUs = Micros.fromInstant(each.signed());
+      boolean own = each.party().equals(ownParty);
+      KeepOutText.parse(each.text())
+          .ifPresent(meaning ->
+              all.add(new Standing(each.id(), each.party(), own, signedUs, meaning, null)));
+    }
+    return all;
+  }
+
+  private List<Entry> entries(Services services) {
+    return KeepOutRegister.classify(
+        standing(services),
+        Micros.fromInstant(services.context().clock().instant()),
+        peerClocks::clockOffsetOf,
+        id -> unchecked.stoppedBy(id).isPresent());
+  }
+
+  @Override
+  public List<KeepOutObstacle> obstacles() {
+    return obstaclesAmong(entries(currentServices.get()));
+  }
+
+  private List<KeepOutObstacle> obstaclesAmong(List<Entry> entries) {
+    return entries.stream()
+        .filter(each -> each.check() == KeepOutCheck.CHECKED)
+        .map(register::toObstacle)
+        .toList();
+  }
+
+  @Override
+  public List<KeepOutViews.KeepOut> keepOutsInEffect() {
+    Services services = currentServices.get();
+    List<Entry> entries = entries(services);
+    if (entries.isEmpty()) {
+      return List.of();
+    }
+    Map<String, KeepOutEffect> effects =
+        services.effects() == null
+            ? Map.of()
+            : services.effects().of(obstaclesAmong(entries), false);
+    Map<String, MessagingViews.Message> messages = new HashMap<>();
+    services
+        .messages()
+        .toViews(
+            entries.stream().flatMap(each -> Stream.ofNullable(each.standing().message())).toList())
+        .forEach(each -> messages.put(each.id(), each));
+    return entries.stream()
+        .map(each ->
+            toView(each, messages.get(each.standing().id()), effects.get(each.standing().id())))
+        .sorted(Comparator.comparing(KeepOutViews.KeepOut::signed).reversed())
+        .toList();
+  }
+
+  private KeepOutViews.KeepOut toView(
+      Entry entry, MessagingViews.@Nullable Message message, @Nullable KeepOutEffect effect) {
+    Standing keepOut = entry.standing();
+    KeepOutCheck check =
+        entry.check() == KeepOutCheck.CHECKED && effect == null
+            ? KeepOutCheck.RECORD_CLOSED
+            : entry.check();
+    String stoppedBy = unchecked.stoppedBy(keepOut.id()).orElse(null);
+    return new KeepOutViews.KeepOut(
+        keepOut.id(),
+        keepOut.party(),
+        keepOut.own(),
+        Micros.toInstant(keepOut.signedUs()),
+        message,
+        KeepOutMessages.describe(keepOut.meaning()),
+        toViews(register.toObstacle(entry).volumes()),
+        entry.period(),
+        check,
+        stoppedBy,
+        effect == null
+            ? null
+            : effect.flights().stream().map(KeepOutViews.AffectedFlight::name).toList(),
+        effect,
+        effect == null ? KeepOutSummary.ofUnchecked(check, stoppedBy) : KeepOutSummary.of(effect));
+  }
+
+  @Override
+  public KeepOutViews.KeepOutPreview previewKeepOut(KeepOutRequest.SendKeepOut keepOut) {
+    Services services = currentServices.get();
+    String text = textOf(services, keepOut.volume(), Optional.empty());
+    MessageMeaning.KeepOut meaning = KeepOutText.parse(text).orElseThrow();
+    List<Volume> volumes = register.volumesOf(meaning.area(), meaning.area().times());
+    var obstacle = new KeepOutObstacle("preview", services.context().party(), true, volumes);
+    KeepOutEffect effect =
+        services.effects() == null
+            ? null
+            : services.effects().of(List.of(obstacle), true).get(obstacle.id());
+    return new KeepOutViews.KeepOutPreview(
+        KeepOutMessages.describe(meaning),
+        toViews(volumes),
+        text,
+        effect,
+        effect == null
+            ? KeepOutSummary.ofUnchecked(KeepOutCheck.RECORD_CLOSED, null)
+            : KeepOutSummary.of(effect));
+  }
+
+  private static List<FlightViews.Volume> toViews(List<Volume> volumes) {
+    List<FlightViews.Volume> views = new ArrayList<>();
+    for (Volume each : volumes) {
+      List<Position> points =
+          switch (each.footprint()) {
+            case Circle circle -> List.of(circle.centre());
+            case Outline outline -> outline.vertices();
+          };
+      views.add(
+          new FlightViews.Volume(
+              views.size(),
+              points.stream()
+                  .flatMap(point -> Stream.of(point.latNanodegrees(), point.lngNanodegrees()))
+                  .toList(),
+              each.footprint() instanceof Circle circle ? circle.radiusMm() : null,
+              PlaceText.describeBand(each.heights()),
+              Micros.toInstant(each.times().startUs()),
+              Micros.toInstant(each.times().endUs()),
+              null));
+    }
+    return views;
+  }
+}

@@ -1,0 +1,87 @@
+package hotline.node.service.message;
+
+import hotline.airspace.Position;
+import hotline.airspace.typed.TypedPosition;
+import hotline.api.input.Distances;
+import hotline.api.view.KeepOutViews.KeepOutArea;
+import hotline.api.view.KeepOutViews.KeepOutShape;
+import hotline.api.view.MessagingViews;
+import hotline.line.message.KeepOutText;
+import hotline.line.message.MessageMeaning;
+import hotline.node.base.Micros;
+import hotline.node.service.common.MessageContext;
+import hotline.node.service.common.PlaceText;
+import hotline.record.statement.StatementId;
+import hotline.text.Sentence;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the messages that carry a keep-out, and describes what they state. */
+public final class KeepOutMessages {
+  private final MessageContext context;
+  private final MessageViews views;
+
+  public KeepOutMessages(MessageContext context, MessageViews views) {
+    this.context = context;
+    this.views = views;
+  }
+
+  /**
+   * Returns the keep-outs of the node's mode that this party has sent or received, and that are
+   * neither lifted nor replaced, oldest first.
+   */
+  public List<MessageStatus> inEffect() {
+    MessageFinder finder = new MessageFinder(context);
+    List<MessageStatus> current = new StandingStops(finder).currentKeepOuts();
+    if (current.isEmpty()) {
+      return current;
+    }
+    OpenMessages open = new OpenMessages(context, finder, Set.of());
+    return current.stream().filter(open::isOpen).toList();
+  }
+
+  public List<MessagingViews.Message> toViews(List<MessageStatus> messages) {
+    return views.toViews(messages);
+  }
+
+  /** Returns the view of what a keep-out states. */
+  public static KeepOutArea describe(MessageMeaning.KeepOut keepOut) {
+    var area = keepOut.area();
+    List<Position> points = area.points();
+    KeepOutShape shape =
+        area.isPolygon()
+            ? KeepOutShape.POLYGON
+            : area.isCircle() ? KeepOutShape.CIRCLE : KeepOutShape.CORRIDOR;
+    Sentence positions =
+        Sentence.join(" – ", points.stream().map(TypedPosition::readable).toList());
+    Sentence where =
+        switch (shape) {
+          case CIRCLE ->
+              Sentence.of(
+                  "keep-out.circle", Distances.formatSeparation(area.radiusMm()), positions);
+          case CORRIDOR ->
+              Sentence.of(
+                  "keep-out.corridor", Distances.formatSeparation(area.radiusMm()), positions);
+          case POLYGON -> Sentence.of("keep-out.polygon", positions);
+        };
+    String levels =
+        KeepOutText.formatFloor(area.heights()) + "–" + KeepOutText.formatCeiling(area.heights());
+    Instant start = Micros.toInstant(area.times().startUs());
+    Instant end = area.hasEnd() ? Micros.toInstant(area.times().endUs()) : null;
+    return new KeepOutArea(
+        shape,
+        points.stream()
+            .flatMap(each -> Stream.of(each.latNanodegrees(), each.lngNanodegrees()))
+            .toList(),
+        area.isPolygon() ? null : area.radiusMm(),
+        PlaceText.describeBand(area.heights()),
+        start,
+        end,
+        keepOut.replaces().map(StatementId::toString).orElse(null),
+        end == null
+            ? Sentence.of("keep-out.area.open", where, levels, start)
+            : Sentence.of("keep-out.area", where, levels, start, end));
+  }
+}
