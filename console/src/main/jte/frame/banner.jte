@@ -36,7 +36,7 @@
       <div class="actions">
         <a class="btn big" href="${page.messageUrl(message.id())}">${page.text("frame.banner.open")}</a>
         @if(item.isAlarm())
-          @template.message.accept(page, message)
+          @template.todo.acceptAlarm(page, item)
         @elseif(page.may(Right.URGENT))
           !{var form = Form.forAction(page, "/act/todo/accept").withFields("item");}
           @template.part.form(form, css = "accept", body = @`

@@ -31,7 +31,7 @@
     @else
       ${list.renderBody(page, item)}
       @if(item.isAlarm())
-        @template.message.accept(page, item.incomingMessage())
+        @template.todo.acceptAlarm(page, item)
       @elseif(item.canBeAcknowledged() && page.visitor().hasRight(Right.URGENT))
         !{var form = Form.forAction(page, "/act/todo/accept").withFields("item");}
         @template.part.form(form, css = "accept", body = @`

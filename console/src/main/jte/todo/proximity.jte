@@ -3,6 +3,7 @@
 @import hotline.api.view.traffic.ProximityViews
 @param hotline.console.page.PageContext page
 @param ProximityViews.Warning warning
+@if(warning.contactLost() != null)<p><b>${page.text("todo.contact-lost.why")}</b></p>@endif
 @template.traffic.intruders(page, warning, 2)
 @if(warning.quiet())<p class="note">${page.text("proximity.separated")}</p>@endif
 @if(warning.own() && warning.state() != AlertState.PAST)

@@ -4,14 +4,17 @@
 @param hotline.console.page.PageContext page
 @param hotline.api.view.traffic.PositionViews.ReportedAlert alert
 !{boolean advises = alert.advice() != null && alert.state() != AlertState.PAST;}
+@if(alert.contactLost() != null)<p><b>${page.text("todo.contact-lost.why")}</b></p>@endif
 <p>
   @if(advises)<span class="advice"><b>${page.localise(alert.advice())}</b></span>@endif
   @if(advises)<span class="expected">${page.text("traffic.advice.cockpit")}</span>@endif
   ${page.localise(alert.details())}
 </p>
 <p class="note">${page.text("positions.alert.source", Format.party(alert.party()))}</p>
-@if(alert.state() != AlertState.PAST)
+@if(alert.state() != AlertState.PAST || alert.contactLost() != null)
   @template.message.call(page, alert.party())
+@endif
+@if(alert.state() != AlertState.PAST)
   <a href="/?view=map&amp;select=flight:${alert.entity()}" data-select="flight:${alert.entity()}">${page.text("todo.show-on-map")}</a>
 @endif
 <a href="/traffic#ps">${page.text("todo.details")}</a>

@@ -11,6 +11,7 @@
 @param TrafficViews.Alert alert
 @param AdviceMode advice
 !{boolean live = alert.state() != AlertState.PAST;}
+@if(alert.contactLost() != null)<p><b>${page.text("todo.contact-lost.why")}</b></p>@endif
 <p>
   <span data-advice="${alert.number()}" data-kept="${advice == AdviceMode.KEPT}">
     @if(advice == AdviceMode.INCLUDED)${hotline.console.todo.ItemCard.advice(page, alert)}@endif
@@ -29,6 +30,9 @@
       ${page.text("todo.traffic.warn", page.otherParties().stream().map(party -> Format.party(party.party())).toList())}
     </button>
   `)
+@endif
+@if(alert.contactLost() != null)
+  @for(var party : page.otherParties())@template.message.call(page, party.party())@endfor
 @endif
 @if(live)
   <a href="/?view=map&amp;select=alert:${alert.number()}" data-select="alert:${alert.number()}">${page.text("todo.traffic.show")}</a>

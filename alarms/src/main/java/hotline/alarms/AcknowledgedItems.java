@@ -1,10 +1,8 @@
 package hotline.alarms;
 
-import hotline.api.alarm.Ending;
 import hotline.api.alarm.Severity;
 import hotline.api.query.TodoApi.Acknowledgement;
 import hotline.api.query.TodoItem;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,13 +12,13 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The to-do items that an officer of this party has acknowledged. An acknowledgement covers one
- * occurrence of an item, and only until the item becomes more severe or begins to sound. If it is
- * lost, the item sounds again.
+ * Stores the acknowledgements of the open occurrences. {@link Occurrences} decides when each one
+ * ends. If an acknowledgement is lost, its item sounds again.
  *
- * <p>This class is thread-safe. Reading never waits for the disk.
+ * <p>This class is thread-safe. Only {@link #persist} waits for the disk.
  */
 public final class AcknowledgedItems {
   private static final int ENTRIES_MAX = 10_000;
@@ -43,9 +41,10 @@ public final class AcknowledgedItems {
   /** Held while the entries are stored, so that an older list never replaces a newer one. */
   private final Object storageLock = new Object();
 
-  // This object's lock guards these two fields.
+  // This object's lock guards these three fields.
   private final SequencedMap<String, Entry> entries = new LinkedHashMap<>();
-  private final Set<String> reusedIds = new HashSet<>();
+  private final Set<String> transientIds = new HashSet<>();
+  private boolean changed;
 
   /** Creates a set that begins with {@code stored}, and passes its entries to {@code storage}. */
   public AcknowledgedItems(List<Entry> stored, Consumer<List<Entry>> storage) {
@@ -53,54 +52,56 @@ public final class AcknowledgedItems {
     stored.forEach(entry -> entries.put(entry.occurrenceId(), entry));
   }
 
-  void add(List<TodoItem> items, Acknowledgement acknowledgement) {
+  /** Adds an entry in memory. If it is {@code durable}, it survives a restart once persisted. */
+  synchronized void put(Entry entry, boolean durable) {
+    entries.putLast(entry.occurrenceId(), entry);
+    if (durable) {
+      changed = true;
+    } else {
+      transientIds.add(entry.occurrenceId());
+    }
+    if (entries.size() > ENTRIES_MAX) {
+      remove(entries.firstEntry().getKey());
+    }
+  }
+
+  synchronized void remove(String occurrenceId) {
+    entries.remove(occurrenceId);
+    changed |= !transientIds.remove(occurrenceId);
+  }
+
+  synchronized @Nullable Entry find(String occurrenceId) {
+    return entries.get(occurrenceId);
+  }
+
+  synchronized List<Entry> all() {
+    return List.copyOf(entries.values());
+  }
+
+  /** Returns whether there is no acknowledgement, so that no end can be missed. */
+  public synchronized boolean isEmpty() {
+    return entries.isEmpty();
+  }
+
+  synchronized boolean hasChanged() {
+    return changed;
+  }
+
+  /** Passes the durable entries to the storage, if they have changed. */
+  public void persist() {
     synchronized (storageLock) {
-      storage.accept(addInMemory(items, acknowledgement));
+      takeChanges().ifPresent(storage);
     }
   }
 
-  /** Adds the entries, and returns all that must survive a restart. */
-  private synchronized List<Entry> addInMemory(List<TodoItem> items, Acknowledgement by) {
-    for (TodoItem item : items) {
-      String id = item.occurrenceId();
-      entries.putLast(id, new Entry(id, item.severity(), item.sounds(), by));
-      if (item.kind().reusesKey()) {
-        reusedIds.add(id);
-      }
-      if (entries.size() > ENTRIES_MAX) {
-        entries.pollFirstEntry();
-      }
+  private synchronized Optional<List<Entry>> takeChanges() {
+    if (!changed) {
+      return Optional.empty();
     }
-    return entries.values().stream()
-        .filter(entry -> !reusedIds.contains(entry.occurrenceId()))
-        .toList();
-  }
-
-  /**
-   * Returns all open items with the acknowledged ones silenced or, if acknowledging ends them,
-   * removed. Forgets the acknowledgement of each fault that is over, so that it sounds if it
-   * returns.
-   */
-  synchronized List<TodoItem> applyTo(List<TodoItem> open) {
-    Set<String> ended = new HashSet<>(reusedIds);
-    List<TodoItem> result = new ArrayList<>();
-    for (TodoItem item : open) {
-      Entry entry = entries.isEmpty() ? null : entries.get(item.occurrenceId());
-      if (entry != null) {
-        ended.remove(entry.occurrenceId());
-      }
-      if (entry == null || !entry.covers(item) || !item.canBeAcknowledged() || item.isAlarm()) {
-        result.add(item);
-      } else if (item.kind().ending() != Ending.ACKNOWLEDGEMENT) {
-        result.add(item.withState(TodoItem.State.ACCEPTED));
-      }
-    }
-    reusedIds.removeAll(ended);
-    ended.forEach(entries::remove);
-    return result;
-  }
-
-  synchronized Optional<Acknowledgement> find(String occurrenceId) {
-    return Optional.ofNullable(entries.get(occurrenceId)).map(Entry::acknowledgement);
+    changed = false;
+    return Optional.of(
+        entries.values().stream()
+            .filter(each -> !transientIds.contains(each.occurrenceId()))
+            .toList());
   }
 }

@@ -63,11 +63,19 @@ final class FlightItems {
         past ? "todo.traffic.past" : current ? "todo.traffic.current" : "todo.traffic.predicted";
     ItemKind live = current ? ItemKind.SEPARATION_LOSS : ItemKind.PREDICTED_SEPARATION_LOSS;
     boolean secondIsOurs = alert.second().own() && !alert.first().own();
-    Sentence title =
-        Sentence.of(
-            key,
-            aircraftName(secondIsOurs ? alert.second() : alert.first()),
-            aircraftName(secondIsOurs ? alert.first() : alert.second()));
+    var first = aircraftName(secondIsOurs ? alert.second() : alert.first());
+    var second = aircraftName(secondIsOurs ? alert.first() : alert.second());
+    TrafficViews.ContactLoss loss = alert.contactLost();
+    if (loss != null) {
+      return ContactLossItems.withOutage(
+          TodoItem.of(
+              ItemKind.CONTACT_LOST,
+              "contact-lost:" + alert.number(),
+              alert,
+              ContactLossItems.title(loss, first, second)),
+          loss);
+    }
+    Sentence title = Sentence.of(key, first, second);
     TodoItem item =
         TodoItem.of(
                 past ? ItemKind.PAST_SEPARATION_LOSS : live,

@@ -32,15 +32,22 @@ public final class PositionItems {
 
   private static TodoItem toItem(ReportedAlert alert, Duration timeOffset) {
     boolean past = alert.state() == AlertState.PAST;
+    TrafficViews.ContactLoss loss = alert.contactLost();
+    ItemKind ended = loss == null ? ItemKind.PAST_REPORTED_ALERT : ItemKind.REPORTED_CONTACT_LOST;
     // Each party has its own group, so that its reports cannot crowd out any other item.
-    return TodoItem.of(
-            past ? ItemKind.PAST_REPORTED_ALERT : ItemKind.REPORTED_ALERT,
-            "reported-" + alert.party() + ":" + alert.id(),
-            alert,
-            title(alert))
-        .withParty(alert.party())
-        .withRaised(alert.raised())
-        .withTime(past ? null : alert.begins().plus(timeOffset));
+    TodoItem item =
+        TodoItem.of(
+                past ? ended : ItemKind.REPORTED_ALERT,
+                "reported-" + alert.party() + ":" + alert.id(),
+                alert,
+                title(alert))
+            .withParty(alert.party())
+            .withRaised(alert.raised())
+            .withTime(past ? null : alert.begins().plus(timeOffset));
+    if (alert.aircraft() == null && item.sounds()) {
+      item = item.withRank(TodoItem.Rank.DUE);
+    }
+    return loss == null ? item : ContactLossItems.withOutage(item, loss);
   }
 
   /** Returns the title of an alert, which names the party on whose report it rests. */
@@ -51,12 +58,16 @@ public final class PositionItems {
             new TitleNames.Identifier(alert.reference()),
             TitleNames.party(alert.party()));
     TrafficViews.Aircraft aircraft = alert.aircraft();
+    TrafficViews.ContactLoss loss = alert.contactLost();
     if (aircraft == null) {
       var flight = new TitleNames.Identifier(String.valueOf(alert.airspace()));
       return switch (alert.state()) {
         case PREDICTED -> Sentence.of("positions.area.predicted", reported, flight);
         case CURRENT -> Sentence.of("positions.area.current", reported, flight);
-        case PAST -> Sentence.of("todo.traffic.past", flight, reported);
+        case PAST ->
+            loss == null
+                ? Sentence.of("todo.traffic.past", flight, reported)
+                : Sentence.of("todo.contact-lost.area", reported, flight);
       };
     }
     var seen =
@@ -64,7 +75,10 @@ public final class PositionItems {
     return switch (alert.state()) {
       case PREDICTED -> Sentence.of("todo.traffic.predicted", seen, reported);
       case CURRENT -> Sentence.of("todo.traffic.current", seen, reported);
-      case PAST -> Sentence.of("todo.traffic.past", seen, reported);
+      case PAST ->
+          loss == null
+              ? Sentence.of("todo.traffic.past", seen, reported)
+              : ContactLossItems.title(loss, seen, reported);
     };
   }
 

@@ -8,6 +8,7 @@ import hotline.api.query.TodoItem.State;
 import hotline.api.view.traffic.AlertAlarm;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.ProximityViews.Warning;
+import hotline.api.view.traffic.TrafficViews.ContactLoss;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.util.List;
@@ -29,14 +30,19 @@ public final class ProximityItems {
 
   private static TodoItem toItem(Warning warning, Duration timeOffset) {
     boolean past = warning.state() == AlertState.PAST;
+    ContactLoss loss = warning.contactLost();
+    ItemKind ended = loss == null ? ItemKind.PAST_PROXIMITY : ItemKind.PROXIMITY_CONTACT_LOST;
     TodoItem item =
         TodoItem.of(
-                past ? ItemKind.PAST_PROXIMITY : ItemKind.PROXIMITY,
+                past ? ended : ItemKind.PROXIMITY,
                 "proximity:" + warning.number() + "." + warning.revision(),
                 warning,
                 title(warning))
             .withRaised(warning.raised())
             .withTime(past ? null : warning.entry().plus(timeOffset));
+    if (loss != null) {
+      return ContactLossItems.withOutage(item, loss);
+    }
     if (warning.quiet() && !past) {
       return item.withState(State.QUIET)
           .withSeverity(Severity.MINOR)
@@ -47,6 +53,10 @@ public final class ProximityItems {
 
   private static Sentence title(Warning warning) {
     Object flight = flightLabel(warning);
+    ContactLoss loss = warning.contactLost();
+    if (loss != null) {
+      return Sentence.of("todo.contact-lost.area", ContactLossItems.names(loss), flight);
+    }
     if (warning.state() == AlertState.PAST) {
       return Sentence.of("proximity.past", flight);
     }

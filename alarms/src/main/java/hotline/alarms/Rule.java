@@ -21,7 +21,7 @@ enum Rule {
   UNSEEN(PagingTopic.OTHER),
   TRAFFIC(PagingTopic.TRAFFIC),
   PROXIMITY(PagingTopic.PROXIMITY),
-  POSITIONS(PagingTopic.OTHER),
+  POSITIONS(PagingTopic.TRAFFIC, PagingTopic.PROXIMITY, PagingTopic.OTHER),
   CASEWORK(PagingTopic.OTHER),
   WARNINGS(PagingTopic.FAULT),
   LINE(PagingTopic.SUSPENSION, PagingTopic.OTHER),

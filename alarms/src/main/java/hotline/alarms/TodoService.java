@@ -1,17 +1,20 @@
 package hotline.alarms;
 
-import hotline.api.alarm.PagingTopic;
+import hotline.api.RefusalCodes;
+import hotline.api.Reply;
+import hotline.api.query.IfRecordOpen;
 import hotline.api.query.LineApi;
 import hotline.api.query.TodoApi;
 import hotline.api.query.TodoItem;
+import hotline.api.request.Request;
+import hotline.api.request.TodoRequest;
 import hotline.api.view.Views;
+import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.EnumSet;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -19,13 +22,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The to-do list of one node. Each read evaluates all rules at once on an executor, and waits only
  * a limited time for them, so a slow or failing rule neither delays nor hides another kind of
- * alarm.
+ * alarm. {@link Occurrences} then applies the acknowledgements.
  *
  * <p>This class is thread-safe.
  */
@@ -33,14 +40,29 @@ public final class TodoService implements TodoApi {
   private static final Duration BRIEF_WAIT = Duration.ofMillis(100);
   private static final Duration LONG_WAIT = Duration.ofSeconds(5);
 
+  private static final int ITEMS_PER_REQUEST_MAX = 10_000;
+  private static final int OFFICER_NAME_LENGTH_MAX = 40;
+
   private final LineApi api;
   private final InstantSource clock;
   private final AcknowledgedItems acknowledgedItems;
   private final List<RuleRunner> runners;
   private final FaultConsolidator faults;
+  private final LongSupplier nanoTime;
+  private final Executor executor;
+  private final AtomicBoolean persistPending = new AtomicBoolean();
+
+  /** Its lock also covers the collection of the results, so that they are applied in order. */
+  private final Occurrences occurrences;
+
+  /** The results from which the list was last built. */
+  private volatile Evaluation latest;
 
   /** Whether this node was an observer when the line was last read. Nothing sounds there. */
   private volatile boolean observer;
+
+  /** This node's party, once the line has been read. */
+  private volatile String party = "";
 
   /**
    * Creates the list.
@@ -57,37 +79,53 @@ public final class TodoService implements TodoApi {
     this.clock = clock;
     this.acknowledgedItems = acknowledgedItems;
     faults = new FaultConsolidator(nanoTime);
+    this.nanoTime = nanoTime;
+    this.executor = executor;
+    occurrences = new Occurrences(acknowledgedItems);
     runners =
         Stream.of(Rule.values()).map(rule -> new RuleRunner(rule, executor, nanoTime)).toList();
+    latest = new Evaluation(runners, faults, clock.instant());
   }
 
   @Override
   public Listing readList(Patience patience) {
     Instant now = clock.instant();
     evaluateRules(new RuleContext(api, now, this::readLine), patience);
-    Map<String, TodoItem> itemsByKey = new LinkedHashMap<>();
-    Set<PagingTopic> incompleteTopics = EnumSet.noneOf(PagingTopic.class);
-    for (RuleRunner runner : runners) {
-      RuleRunner.Result result = runner.latestResult(now);
-      // A suspension that is being recorded can come from two rules, under the same key.
-      result.items().forEach(item -> itemsByKey.put(item.key(), item));
-      if (!result.complete()) {
-        incompleteTopics.addAll(runner.rule().topics());
-      }
+    Evaluation evaluation;
+    List<TodoItem> open;
+    synchronized (occurrences) {
+      evaluation = new Evaluation(runners, faults, now);
+      latest = evaluation;
+      open = occurrences.update(evaluation, nanoTime.getAsLong());
     }
-    List<TodoItem> open = faults.apply(HealthItems.consolidate(List.copyOf(itemsByKey.values())));
+    persistInBackground();
     List<TodoItem> items =
-        acknowledgedItems.applyTo(open).stream()
+        open.stream()
             .map(item -> observer ? item.withState(TodoItem.State.QUIET) : item)
             .sorted(TodoItem.URGENCY_ORDER)
             .toList();
-    return new Listing(ConflictItems.withMostPressingAsCards(items, now), incompleteTopics);
+    return new Listing(
+        ConflictItems.withMostPressingAsCards(items, now), evaluation.incompleteTopics());
+  }
+
+  /** Stores the ends of occurrences. A reader must not wait for the disk. */
+  private void persistInBackground() {
+    if (acknowledgedItems.hasChanged() && persistPending.compareAndSet(false, true)) {
+      executor.execute(() -> {
+        try {
+          acknowledgedItems.persist();
+        } finally {
+          persistPending.set(false);
+        }
+      });
+    }
   }
 
   private Views.Line readLine() {
     Views.Line line = api.line();
     observer = LineItems.isObserver(line);
     faults.onLineRead(line);
+    party = line.party();
     return line;
   }
 
@@ -123,6 +161,7 @@ public final class TodoService implements TodoApi {
         .map(item ->
             new ListedItem(
                 item.id(),
+                item.key(),
                 item.kind(),
                 item.topic(),
                 item.severity(),
@@ -137,12 +176,96 @@ public final class TodoService implements TodoApi {
   }
 
   @Override
+  public Reply acknowledge(TodoRequest.AcknowledgeItems request) {
+    if (request.items().isEmpty() || request.items().size() > ITEMS_PER_REQUEST_MAX) {
+      return Reply.refused(
+          RefusalCodes.NOT_UNDERSTOOD, Sentence.of("todo.reply.name-them", ITEMS_PER_REQUEST_MAX));
+    }
+    SourceRequests sources = new SourceRequests(request.post(), request.officer());
+    Set<String> names = new LinkedHashSet<>(request.items());
+    List<TodoItem> items = findItems(names);
+    if (items.isEmpty() && names.stream().allMatch(name -> sources.forName(name).isEmpty())) {
+      var _ = readList(Patience.BRIEF);
+      items = findItems(names);
+    }
+    Set<Request> requests = new LinkedHashSet<>();
+    List<TodoItem> open = items.stream().filter(TodoItem::canBeAcknowledged).toList();
+    open.forEach(item -> sources.forItem(item).ifPresent(requests::add));
+    items.forEach(item -> names.removeAll(List.of(item.key(), item.id())));
+    names.forEach(name -> sources.forName(name).ifPresent(requests::add));
+    if (items.isEmpty() && requests.isEmpty()) {
+      return Reply.refused(RefusalCodes.TODO_ITEM_UNKNOWN, Sentence.of("todo.reply.unknown"));
+    }
+    List<TodoItem> recorded =
+        open.stream()
+            .filter(
+                item -> !SourceRequests.isSilencedBySource(item) || item.facts().cause() != null)
+            .toList();
+    if (!recorded.isEmpty()) {
+      record(
+          recorded,
+          new Acknowledgement(resolveOfficer(request), clock.instant()),
+          SourceRequests::isSilencedBySource);
+    }
+    // A receipt must not wait for the file of acknowledgements.
+    List<Reply> replies = requests.stream().map(api::submit).toList();
+    if (!recorded.isEmpty()) {
+      acknowledgedItems.persist();
+    }
+    return replies.stream()
+        .filter(reply -> !reply.done() || replies.size() == 1)
+        .findFirst()
+        .orElseGet(() -> Reply.ok(Sentence.of("todo.accepted")));
+  }
+
+  private List<TodoItem> findItems(Set<String> names) {
+    return latest.items().stream()
+        .filter(item -> names.contains(item.key()) || names.contains(item.id()))
+        .toList();
+  }
+
+  /** Returns the officer whom a request names, or else the officer on watch at its post. */
+  private @Nullable String resolveOfficer(TodoRequest.AcknowledgeItems request) {
+    String named = request.officer().strip();
+    if (!named.isEmpty()) {
+      return named
+          .codePoints()
+          .limit(OFFICER_NAME_LENGTH_MAX)
+          .mapToObj(Character::toString)
+          .collect(Collectors.joining());
+    }
+    return IfRecordOpen.queryOrEmptyList(() -> api.watches().watch()).stream()
+        .filter(watch -> watch.post().equals(request.post()) && watch.party().equals(party))
+        .flatMap(watch -> Stream.ofNullable(watch.officer()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  @Override
   public void acknowledgeItems(List<TodoItem> items, Acknowledgement acknowledgement) {
-    acknowledgedItems.add(items, acknowledgement);
+    record(items, acknowledgement, _ -> false);
+    acknowledgedItems.persist();
+  }
+
+  /** Records an acknowledgement in memory. For some items, it covers only the cause. */
+  private void record(List<TodoItem> items, Acknowledgement by, Predicate<TodoItem> onlyCause) {
+    synchronized (occurrences) {
+      Evaluation evaluation = latest;
+      long nowNs = nanoTime.getAsLong();
+      for (TodoItem item : items) {
+        if (onlyCause.test(item)) {
+          occurrences.acknowledgeCause(item, by, evaluation, nowNs);
+        } else {
+          occurrences.acknowledge(item, by, evaluation, nowNs);
+        }
+      }
+    }
   }
 
   @Override
   public Optional<Acknowledgement> findAcknowledgement(String occurrenceId) {
-    return acknowledgedItems.find(occurrenceId);
+    synchronized (occurrences) {
+      return occurrences.findAcknowledgement(occurrenceId);
+    }
   }
 }

@@ -59,6 +59,8 @@ final class WarningItems {
             .withTime(warning.since());
     return switch (warning.id().kind()) {
       case NOT_REACHABLE -> item.withRank(Rank.DUE);
+      case FEED_FAULT ->
+          item.withCause(ContactLossItems.causeOf(warning.id().subject(), warning.since()));
       case UNREADABLE_STOP, UNREADABLE_DISTRESS ->
           item.withRank(Rank.IMMEDIATE)
               .withSeverity(Severity.CRITICAL)

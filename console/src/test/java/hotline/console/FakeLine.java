@@ -16,6 +16,7 @@ import hotline.api.request.Request;
 import hotline.api.request.ReviewRequest;
 import hotline.api.request.StatusRequest;
 import hotline.api.request.TermsRequest;
+import hotline.api.request.TodoRequest;
 import hotline.api.request.WatchRequest;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.ConflictState;
@@ -87,6 +88,9 @@ public class FakeLine extends FakeDisputeFeatures {
    */
   @Override
   public Reply submit(Request request) {
+    if (request instanceof TodoRequest.AcknowledgeItems items) {
+      return todo().acknowledge(items);
+    }
     if (request instanceof LayerRequest.Create create) {
       String url = "https://node.example/layers/" + create.exact() + "-secret/";
       return new Reply(true, Reply.State.RECORDED, "ok", "Created.", url, null);

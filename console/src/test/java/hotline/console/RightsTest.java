@@ -45,7 +45,7 @@ class RightsTest {
    */
   private static final String EXPECTED_RIGHTS_TABLE =
       """
-      officer supervisor: stop urgent todo/accept messages/*/accept floods/*/accept messages/*/displayed alerts/accept proximity/*/accept undeclared-flights/*/accept watch/*/sounding
+      officer supervisor: stop urgent todo/accept todo/acknowledge messages/*/accept floods/*/accept messages/*/displayed alerts/accept proximity/*/accept undeclared-flights/*/accept watch/*/sounding
       officer supervisor: messages messages/*/answer messages/*/lift messages/*/hand-off alerts/*/* proximity/switch
       officer supervisor: calls calls/*/answer calls/*/decline calls/*/hang-up calls/*/summaries
       supervisor working-group investigator: calls/*/attach

@@ -46,7 +46,8 @@ final class SampleProximity {
         alarm,
         alarm == AlertAlarm.ACCEPTED ? Samples.NOW : null,
         alarm == AlertAlarm.ACCEPTED ? "Ann" : null,
-        false);
+        false,
+        null);
   }
 
   static ProximityViews.Exclusion transitCategoryExclusion() {

@@ -114,6 +114,7 @@ class TemplateFormsTest {
             "Ask",
             "Tell",
             "AcknowledgeUndeclared",
+            "AcknowledgeItems",
             "RunFeed",
             "Sequencer");
   }

@@ -3,11 +3,14 @@ package hotline.node;
 import hotline.alarms.AcknowledgedItems;
 import hotline.alarms.TodoService;
 import hotline.api.query.LineApi;
+import hotline.api.query.TodoApi;
 import hotline.node.base.CloseStack;
 import hotline.node.keys.OwnerOnlyJsonFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +23,8 @@ final class TodoWiring {
 
   /** The number of acknowledgements that are stored, the newest last. They fit the file's limit. */
   private static final int STORED_MAX = 2_000;
+
+  private static final int END_CHECK_INTERVAL_S = 2;
 
   /** The contents of {@code acknowledged.json}. */
   record Stored(List<AcknowledgedItems.Entry> items) {
@@ -38,13 +43,46 @@ final class TodoWiring {
             Stored.class,
             "It is replaced at the next acknowledgement.");
     Environment environment = base.environment();
-    return new TodoService(
-        api,
-        new AcknowledgedItems(read(file), entries -> write(file, entries)),
-        // A node without ports is being simulated or only read, and must start no threads.
-        environment.opensPorts() ? startRuleThreads(resources) : Runnable::run,
-        environment.clock(),
-        environment.threads()::nanoTime);
+    var acknowledged = new AcknowledgedItems(read(file), entries -> write(file, entries));
+    resources.register(acknowledged::persist);
+    TodoService todo =
+        new TodoService(
+            api,
+            acknowledged,
+            // A node without ports is being simulated or only read, and must start no threads.
+            environment.opensPorts() ? startRuleThreads(resources) : Runnable::run,
+            environment.clock(),
+            environment.threads()::nanoTime);
+    if (environment.opensPorts()) {
+      watchForEnds(todo, acknowledged, resources);
+    }
+    return todo;
+  }
+
+  /**
+   * Reads the list while anything is acknowledged, so that the end of an occurrence is noticed even
+   * if no page or pager is reading.
+   */
+  private static void watchForEnds(
+      TodoService todo, AcknowledgedItems acknowledged, CloseStack resources) {
+    ScheduledExecutorService timer =
+        Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("to-do ends").factory());
+    resources.register(timer::shutdown);
+    var _ =
+        timer.scheduleWithFixedDelay(
+            () -> {
+              try {
+                if (!acknowledged.isEmpty()) {
+                  var _ = todo.readList(TodoApi.Patience.BRIEF);
+                }
+              } catch (RuntimeException e) {
+                LOG.atDebug().setCause(e).log("the to-do list cannot be read");
+              }
+            },
+            END_CHECK_INTERVAL_S,
+            END_CHECK_INTERVAL_S,
+            TimeUnit.SECONDS);
   }
 
   /**

@@ -4,6 +4,7 @@ import hotline.airspace.Minima;
 import hotline.traffic.area.AreaWarning;
 import hotline.traffic.area.AreaWatch;
 import hotline.traffic.report.Place;
+import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.AircraftAdvice;
 import hotline.traffic.watch.AircraftState;
@@ -15,8 +16,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -34,7 +37,12 @@ import org.jspecify.annotations.Nullable;
  * <p>This class is not thread-safe.
  */
 public final class ReportWatch {
-  private static final int ADVISED_ALERTS_MAX = 4;
+  /** The number of alerts that have advice, which is as many as a node lists for one party. */
+  private static final int ADVISED_ALERTS_MAX = 100;
+
+  /** Limits the time that one update spends on advice. Further alerts wait for their turn. */
+  private static final int ADVICE_REVIEWS_PER_UPDATE_MAX = 4;
+
   private static final long ADVICE_REVIEW_INTERVAL_US = 2_000_000;
 
   /** The fastest closure that is allowed for when feed tracks are preselected, about 1,700 kt. */
@@ -71,6 +79,7 @@ public final class ReportWatch {
   private static final class Shown {
     int revision;
     boolean wasCurrent;
+    boolean wasContactLost;
     long advisedUs;
     @Nullable AircraftAdvice advice;
   }
@@ -98,11 +107,21 @@ public final class ReportWatch {
     largestMinimumMm = largest.horizontalMm();
   }
 
+  /** Sets the feeds that have stopped, which decides how the alerts of their aircraft end. */
+  public void setOutages(FeedOutages outages) {
+    watch.setOutages(outages);
+  }
+
   /** Checks the reported tracks, at a time that is later than that of the previous update. */
   public Result update(Collection<Track> reported, OwnPicture own) {
     List<Track> all = new ArrayList<>(reported);
+    // The seen aircraft of an alert must not appear to be lost together with the reported one.
+    Set<String> alerted = new HashSet<>();
+    watch.situations().forEach(each -> alerted.addAll(List.of(each.first(), each.second())));
     own.tracks().stream()
-        .filter(seen -> reported.stream().anyMatch(each -> isWithinReach(each, seen)))
+        .filter(seen ->
+            alerted.contains(seen.id())
+                || reported.stream().anyMatch(each -> isWithinReach(each, seen)))
         .forEach(all::add);
     twins.beginUpdate(own.nowUs());
     watch.setDatumMarginFt(own.datumMarginFt());
@@ -124,7 +143,7 @@ public final class ReportWatch {
     List<AircraftState> unseen =
         checked.stream().filter(each -> twins.twinsOf(each.id()).isEmpty()).toList();
     areaWatch.update(
-        new AreaWatch.Observation(own.nowUs(), unseen, Set.of(), silent),
+        new AreaWatch.Observation(own.nowUs(), unseen, Set.of(), silent, List.copyOf(reported)),
         own.areas(),
         own.datumMarginFt());
     return new Result(
@@ -166,6 +185,8 @@ public final class ReportWatch {
             ownAlertEndsUs.merge(Set.of(each.first(), each.second()), each.lastUs(), Math::max));
     List<PairAlert> alerts = new ArrayList<>();
     List<Situation> advised = new ArrayList<>();
+    long reviewedUpToUs = findReviewLimitUs(situations, own);
+    int firstAdvices = 0;
     for (Situation situation : situations) {
       String reportedId = isReported(situation.first()) ? situation.first() : situation.second();
       String seenId = isReported(situation.first()) ? situation.second() : situation.first();
@@ -185,11 +206,20 @@ public final class ReportWatch {
         shown.wasCurrent = true;
         shown.revision++;
       }
+      boolean isContactLost = situation.lostContact() != null;
+      if (shown.wasContactLost ? !isPast : isContactLost) {
+        shown.revision++;
+      }
+      shown.wasContactLost = isContactLost;
       boolean isAdvised =
           !isPast && own.ownTrackIds().contains(seenId) && advised.size() < ADVISED_ALERTS_MAX;
       if (isAdvised) {
         advised.add(situation);
-        reviewAdvice(situation, seenId, shown, own.nowUs());
+        if (shown.advisedUs == 0
+            ? firstAdvices++ < ADVICE_REVIEWS_PER_UPDATE_MAX
+            : shown.advisedUs <= reviewedUpToUs) {
+          reviewAdvice(situation, seenId, shown, own.nowUs());
+        }
       }
       alerts.add(
           new PairAlert(
@@ -201,6 +231,22 @@ public final class ReportWatch {
     }
     advisor.retain(advised);
     return alerts;
+  }
+
+  /** Returns the time up to which advice is reviewed now, so that the oldest is reviewed first. */
+  private long findReviewLimitUs(List<Situation> situations, OwnPicture own) {
+    return situations.stream()
+        .filter(each -> each.state() != Situation.State.PAST)
+        .filter(each ->
+            own.ownTrackIds().contains(each.first()) || own.ownTrackIds().contains(each.second()))
+        .limit(ADVISED_ALERTS_MAX)
+        .map(each -> shownByNumber.get(each.number()))
+        .filter(each -> each != null && each.advisedUs > 0)
+        .mapToLong(each -> Objects.requireNonNull(each).advisedUs)
+        .sorted()
+        .skip(ADVICE_REVIEWS_PER_UPDATE_MAX - 1)
+        .findFirst()
+        .orElse(Long.MAX_VALUE);
   }
 
   private void reviewAdvice(Situation situation, String ownId, Shown shown, long nowUs) {

@@ -71,17 +71,36 @@ public enum ItemKind {
   SEPARATION_LOSS(Alert.class, PagingTopic.TRAFFIC, IMMEDIATE, CRITICAL, UNACCEPTED, CAUSE_GONE),
   PAST_SEPARATION_LOSS(Alert.class, PagingTopic.TRAFFIC, PAST, MINOR, UNSEEN, ACKNOWLEDGEMENT),
 
-  /** An alert that rests on another party's report. It ranks below those of this node's feeds. */
+  /** An alert that ended because sight of an aircraft was lost. The danger may still exist. */
+  CONTACT_LOST(Alert.class, PagingTopic.TRAFFIC, IMMEDIATE, MAJOR, UNACCEPTED, ACKNOWLEDGEMENT),
+  /**
+   * An alert that rests on another party's report. It ranks below those of this node's feeds. If it
+   * concerns airspace, it is ranked and paged like an area proximity warning.
+   */
   REPORTED_ALERT(
-      PositionViews.ReportedAlert.class, PagingTopic.OTHER, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),
+      PositionViews.ReportedAlert.class,
+      PagingTopic.TRAFFIC,
+      IMMEDIATE,
+      MAJOR,
+      UNACCEPTED,
+      CAUSE_GONE),
   PAST_REPORTED_ALERT(
-      PositionViews.ReportedAlert.class, PagingTopic.OTHER, PAST, MINOR, UNSEEN, ACKNOWLEDGEMENT),
+      PositionViews.ReportedAlert.class, PagingTopic.TRAFFIC, PAST, MINOR, UNSEEN, ACKNOWLEDGEMENT),
+  REPORTED_CONTACT_LOST(
+      PositionViews.ReportedAlert.class,
+      PagingTopic.TRAFFIC,
+      IMMEDIATE,
+      MAJOR,
+      UNACCEPTED,
+      ACKNOWLEDGEMENT),
 
   /** Positions that the terms provide for are missing, incomplete or switched off. */
   POSITIONS_MISSING(
       PositionViews.SharingLink.class, PagingTopic.OTHER, STANDING, MAJOR, QUIET, CAUSE_GONE),
   PROXIMITY(Warning.class, PagingTopic.PROXIMITY, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),
   PAST_PROXIMITY(Warning.class, PagingTopic.PROXIMITY, PAST, MINOR, UNSEEN, CAUSE_GONE),
+  PROXIMITY_CONTACT_LOST(
+      Warning.class, PagingTopic.PROXIMITY, DUE, MAJOR, UNACCEPTED, ACKNOWLEDGEMENT),
   /** A conflict that is imminent, or that this party has been asked to resolve. */
   CONFLICT(Conflict.class, PagingTopic.CONFLICT, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),
   /** Any other conflict, including one in which only the margins overlap. */
@@ -166,20 +185,15 @@ public enum ItemKind {
     this.ending = ending;
   }
 
-  /** Returns whether the item reveals another party's position, and so must not be passed on. */
-  public boolean restsOnSharedPosition() {
-    return subjectType == PositionViews.ReportedAlert.class;
-  }
-
   public Ending ending() {
     return ending;
   }
 
   /**
-   * Returns whether every occurrence of such an item has the same key. Its acknowledgement is then
-   * forgotten as soon as the item ends, and when the node stops.
+   * Returns whether such an item reports a fault of the running process. Its acknowledgement is not
+   * stored, because the same fault after a restart is news.
    */
-  public boolean reusesKey() {
+  public boolean endsWithProcess() {
     return this == CHECK_FAILED || this == RULE_FAILED;
   }
 }

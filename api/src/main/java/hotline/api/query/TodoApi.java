@@ -1,8 +1,10 @@
 package hotline.api.query;
 
+import hotline.api.Reply;
 import hotline.api.alarm.PagingTopic;
 import hotline.api.alarm.Severity;
 import hotline.api.alarm.TodoSection;
+import hotline.api.request.TodoRequest;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
@@ -12,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The officers' to-do list, from which the pages, the pagers and the command line learn what
- * sounds. It is available while the record is closed. Only {@link #todoItems} is published over
- * HTTP.
+ * sounds. It is available while the record is closed. Only {@link #todoItems} and {@link
+ * #acknowledge} are published over HTTP.
  */
 public interface TodoApi {
   /** Returns the items of the list, the most urgent first. */
@@ -30,8 +32,15 @@ public interface TodoApi {
   Listing readList(Patience patience);
 
   /**
-   * Acknowledges these occurrences of the items at their present severity, for every post of this
-   * party. Messages, traffic alerts and undeclared flights are acknowledged by their own requests.
+   * Acknowledges the items that a request names, as they were last computed. It does not wait for
+   * the rules, unless the list does not contain an item yet. {@link LineApi#submit} calls this.
+   */
+  Reply acknowledge(TodoRequest.AcknowledgeItems request);
+
+  /**
+   * Records in the list itself that these occurrences have been acknowledged at their present
+   * severity. Unlike {@link #acknowledge}, it signs no receipt and does not silence a traffic
+   * alert.
    */
   void acknowledgeItems(List<TodoItem> items, Acknowledgement acknowledgement);
 
@@ -61,6 +70,8 @@ public interface TodoApi {
    * An item of the to-do list.
    *
    * @param id identifies the item, here and in the messages of every pager
+   * @param key identifies the item as it is listed now, for {@code POST /todo/acknowledge}; null
+   *     from a node of an earlier release
    * @param sounding whether the item sounds an alarm now
    * @param party the party whose message, call, flight or suspension it is, if any
    * @param warning the code of the warning that the item shows, if any
@@ -69,6 +80,7 @@ public interface TodoApi {
    */
   record ListedItem(
       String id,
+      @Nullable String key,
       ItemKind kind,
       PagingTopic topic,
       Severity severity,

@@ -8,6 +8,7 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.MessageAlarm;
 import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.OpenItems.Flood;
+import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.text.Sentence;
@@ -24,8 +25,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * An item of the officers' to-do list.
  *
- * @param key identifies one occurrence of the item's cause; an item with a new key sounds again.
- *     Items whose keys are equal up to the colon share one quota of rows beside a page.
+ * @param key identifies what an officer acknowledges. An item sounds again if its key changes, and
+ *     also if it ends and later returns with the same key. Items whose keys are equal up to the
+ *     colon share one quota of rows beside a page.
  * @param subject what the item is about, of the type that its kind states; for a flood, its newest
  *     message
  * @param titleSource computes the title, which can need a query
@@ -39,20 +41,14 @@ public record TodoItem(
     Severity severity,
     State state,
     Facts facts) {
+  /** Precedes the id of another party's message in the {@link #id} of its item. */
+  public static final String MESSAGE_ID_PREFIX = "message-";
+
   /** How long information counts as recent. */
   private static final Duration INFORMATION_PROMINENCE = Duration.ofMinutes(5);
 
-  /**
-   * Orders items by rank and then by time. Among immediate items, an unacknowledged STOP comes
-   * first. Information follows everything that needs action.
-   */
-  public static final Comparator<TodoItem> URGENCY_ORDER =
-      Comparator.comparing(TodoItem::isInformation)
-          .thenComparing(TodoItem::effectiveRank)
-          .thenComparing(item -> item.rank == Rank.IMMEDIATE ? item.severity : Severity.CRITICAL)
-          .thenComparing(item -> item.rank == Rank.IMMEDIATE && item.state != State.UNACCEPTED)
-          .thenComparing(TodoItem::isKeepOut)
-          .thenComparing(TodoItem::time, Comparator.nullsLast(Comparator.naturalOrder()));
+  /** Orders items by their urgency, as {@link UrgencyOrder} describes. */
+  public static final Comparator<TodoItem> URGENCY_ORDER = UrgencyOrder.create();
 
   /**
    * The optional properties of an item.
@@ -64,6 +60,7 @@ public record TodoItem(
    * @param statementId the id by which a handover refers to it
    * @param flood the flood that it summarises
    * @param section its section while it is silent, if its rank does not decide that
+   * @param cause identifies a cause that the item may share with others; see {@link #withCause}
    */
   public record Facts(
       @Nullable Instant raised,
@@ -71,7 +68,8 @@ public record TodoItem(
       @Nullable String party,
       @Nullable String statementId,
       @Nullable Flood flood,
-      @Nullable TodoSection section) {}
+      @Nullable TodoSection section,
+      @Nullable String cause) {}
 
   /** The degrees of urgency, in order. */
   public enum Rank {
@@ -108,7 +106,7 @@ public record TodoItem(
   /** Creates an item whose title is computed only if it is needed. */
   public static TodoItem withDeferredTitle(
       ItemKind kind, String key, @Nullable Object subject, Supplier<Sentence> title) {
-    Facts none = new Facts(null, null, null, null, null, null);
+    Facts none = new Facts(null, null, null, null, null, null, null);
     return new TodoItem(
         kind,
         key,
@@ -146,32 +144,85 @@ public record TodoItem(
 
   public TodoItem withRaised(@Nullable Instant next) {
     return withFacts(
-        new Facts(next, facts.time, facts.party, facts.statementId, facts.flood, facts.section));
+        new Facts(
+            next,
+            facts.time,
+            facts.party,
+            facts.statementId,
+            facts.flood,
+            facts.section,
+            facts.cause));
   }
 
   public TodoItem withTime(@Nullable Instant next) {
     return withFacts(
-        new Facts(facts.raised, next, facts.party, facts.statementId, facts.flood, facts.section));
+        new Facts(
+            facts.raised,
+            next,
+            facts.party,
+            facts.statementId,
+            facts.flood,
+            facts.section,
+            facts.cause));
   }
 
   public TodoItem withParty(@Nullable String next) {
     return withFacts(
-        new Facts(facts.raised, facts.time, next, facts.statementId, facts.flood, facts.section));
+        new Facts(
+            facts.raised,
+            facts.time,
+            next,
+            facts.statementId,
+            facts.flood,
+            facts.section,
+            facts.cause));
   }
 
   public TodoItem withStatement(@Nullable String next) {
     return withFacts(
-        new Facts(facts.raised, facts.time, facts.party, next, facts.flood, facts.section));
+        new Facts(
+            facts.raised, facts.time, facts.party, next, facts.flood, facts.section, facts.cause));
   }
 
   public TodoItem withFlood(@Nullable Flood next) {
     return withFacts(
-        new Facts(facts.raised, facts.time, facts.party, facts.statementId, next, facts.section));
+        new Facts(
+            facts.raised,
+            facts.time,
+            facts.party,
+            facts.statementId,
+            next,
+            facts.section,
+            facts.cause));
   }
 
   public TodoItem inSection(@Nullable TodoSection next) {
     return withFacts(
-        new Facts(facts.raised, facts.time, facts.party, facts.statementId, facts.flood, next));
+        new Facts(
+            facts.raised,
+            facts.time,
+            facts.party,
+            facts.statementId,
+            facts.flood,
+            next,
+            facts.cause));
+  }
+
+  /**
+   * Names the item's cause. Only one of the items that have the same cause sounds, and
+   * acknowledging any of them silences all. The others remain listed until they are acknowledged
+   * themselves.
+   */
+  public TodoItem withCause(@Nullable String next) {
+    return withFacts(
+        new Facts(
+            facts.raised,
+            facts.time,
+            facts.party,
+            facts.statementId,
+            facts.flood,
+            facts.section,
+            next));
   }
 
   /**
@@ -180,7 +231,7 @@ public record TodoItem(
    */
   public String id() {
     return switch (subject) {
-      case Message message when isIncoming() && flood() == null -> "message-" + message.id();
+      case Message message when isIncoming() && flood() == null -> MESSAGE_ID_PREFIX + message.id();
       case CallViews.VoiceCall call -> "call-" + call.id();
       case TrafficViews.Alert alert -> idOf(alert);
       case ProximityViews.Warning warning -> idOf(warning);
@@ -204,10 +255,13 @@ public record TodoItem(
     return opaqueId(key);
   }
 
+  /** Returns the text with which the occurrence ids of a topic begin. */
+  public static String idPrefixOf(PagingTopic topic) {
+    return topic.name().toLowerCase(Locale.ROOT).replace('_', '-') + "-";
+  }
+
   private String opaqueId(String name) {
-    return kind.topic.name().toLowerCase(Locale.ROOT).replace('_', '-')
-        + "-"
-        + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+    return idPrefixOf(kind.topic) + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
   }
 
   public Sentence title() {
@@ -215,7 +269,9 @@ public record TodoItem(
   }
 
   public PagingTopic topic() {
-    return kind.topic;
+    return subject instanceof PositionViews.ReportedAlert alert && alert.aircraft() == null
+        ? PagingTopic.PROXIMITY
+        : kind.topic;
   }
 
   /** Returns the subject, which must have the type that the item's kind states. */
@@ -241,12 +297,12 @@ public record TodoItem(
   }
 
   /** Returns the rank for sorting. An ongoing condition is ranked as due while it sounds. */
-  private Rank effectiveRank() {
+  Rank effectiveRank() {
     return rank == Rank.STANDING && sounds() ? Rank.DUE : rank;
   }
 
   /** Returns whether the item reports an event that needs no action, such as an answer. */
-  private boolean isInformation() {
+  boolean isInformation() {
     return rank == Rank.STANDING && severity == Severity.MINOR && canBeAcknowledged();
   }
 

@@ -26,6 +26,7 @@ public sealed interface Request
         StatusRequest,
         TermsRequest,
         ThirdPartyRequest,
+        TodoRequest,
         TrafficRequest,
         WaitingItemRequest,
         WatchRequest {}

@@ -35,14 +35,13 @@
     if (isWatchPage(target) && !target.searchParams.has("select")) document.getElementById("chart")?.forDrawing?.resetView();
   }
 
-  // Acknowledges what earlier steps have left in the list, as the room's officer would. These
-  // acknowledgements exist only in the console, so the story cannot make them through the API.
-  // Messages and traffic alerts have other forms, and are left to the story or the visitor.
+  // Acknowledges what earlier steps have left in the list, as the room's officer would.
+  // The buttons of alarm messages have no value; these are left to the story or the visitor.
   async function tidy(pointer) {
     const page = hotline.parse(await (await fetch("/todo")).text());
     const action = "/act/todo/accept";
     const skipped = new Set([...(pointer ? page.querySelectorAll(pointer.selector) : [])].map((each) => each.dataset.key));
-    for (const button of page.querySelectorAll(`form[action="${action}"] button`)) {
+    for (const button of page.querySelectorAll(`form[action="${action}"] button[value]`)) {
       if (skipped.has(button.value)) continue;
       skipped.add(button.value);
       await fetch(action, { method: "POST", body: new URLSearchParams(new FormData(button.form, button)), redirect: "manual" });

@@ -197,7 +197,12 @@ public final class AlertCommand {
     Instant now = Instant.now();
     Table.of(alerts)
         .column("ALERT", each -> Long.toString(each.number()))
-        .column("STATE", each -> each.state().name().toLowerCase(Locale.ROOT))
+        .column(
+            "STATE",
+            each ->
+                each.contactLost() != null
+                    ? "contact lost"
+                    : each.state().name().toLowerCase(Locale.ROOT))
         .column("FIRST", each -> formatAircraft(each.first()))
         .column("SECOND", each -> formatAircraft(each.second()))
         .column("RAISED", each -> QuantityText.formatTime(each.raised(), now))

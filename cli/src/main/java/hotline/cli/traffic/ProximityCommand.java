@@ -114,7 +114,12 @@ public final class ProximityCommand {
   private static void printWarnings(Output output, List<ProximityViews.Warning> warnings) {
     Table.of(warnings)
         .column("WARNING", each -> Long.toString(each.number()))
-        .column("STATE", each -> QuantityText.toLowerCaseWords(each.state()))
+        .column(
+            "STATE",
+            each ->
+                each.contactLost() != null
+                    ? "contact lost"
+                    : QuantityText.toLowerCaseWords(each.state()))
         .column("PARTY", ProximityViews.Warning::party)
         .column(
             "NOTICE",

@@ -14,6 +14,8 @@ import hotline.api.view.OpenItems;
 import hotline.api.view.SignedBy;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.AlertAlarm;
+import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.connectors.paging.PagedAlarm.Variant;
@@ -22,11 +24,13 @@ import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +46,9 @@ final class AlarmReader {
 
   private static final String MESSAGE_ALARM_ID_PREFIX = "message-";
   private static final int DETAILED_AIRCRAFT_MAX = 3;
+  private static final Set<ItemKind> CONTACT_LOST_KINDS =
+      Set.of(
+          ItemKind.CONTACT_LOST, ItemKind.REPORTED_CONTACT_LOST, ItemKind.PROXIMITY_CONTACT_LOST);
 
   private final LineApi api;
   private final LineMode nodeMode;
@@ -73,10 +80,16 @@ final class AlarmReader {
       incomplete.add(PagedKind.MAINTENANCE);
     }
     List<PagedAlarm> sounding = new ArrayList<>();
+    // If the item that sounds for a cause is not paged here, another item of that cause stands in.
+    Set<String> unpagedCauses = new HashSet<>();
+    list.items().stream()
+        .filter(item -> item.sounds() && !pagedKinds.contains(kindOf(item)))
+        .flatMap(item -> Stream.ofNullable(item.facts().cause()))
+        .forEach(unpagedCauses::add);
     for (TodoItem item : list.items()) {
-      if (item.sounds()
-          && !item.kind().restsOnSharedPosition()
-          && pagedKinds.contains(kindOf(item))) {
+      if (pagedKinds.contains(kindOf(item))
+          && (item.sounds()
+              || (item.canBeAcknowledged() && unpagedCauses.remove(item.facts().cause())))) {
         tryQuery(() -> toAlarm(item))
             .ifPresentOrElse(sounding::add, () -> incomplete.add(kindOf(item)));
       } else if (pagesAdministrator(item)) {
@@ -185,6 +198,8 @@ final class AlarmReader {
                   .limit(DETAILED_AIRCRAFT_MAX)
                   .map(one -> one.words().toString())
                   .toList());
+      // A page never contains what another party has reported, even if details are allowed.
+      case PositionViews.ReportedAlert _ -> toTrafficAlarm(item, "/todo", List.of());
       case null, default -> toListAlarm(item);
     };
   }
@@ -216,20 +231,25 @@ final class AlarmReader {
   }
 
   private PagedAlarm toTrafficAlarm(TodoItem item, String path, List<String> details) {
-    Variant variant = item.kind() == ItemKind.SEPARATION_LOSS ? Variant.LOST : Variant.PLAIN;
+    boolean isLost =
+        item.kind() == ItemKind.SEPARATION_LOSS
+            || (item.subject() instanceof PositionViews.ReportedAlert alert
+                && alert.aircraft() != null
+                && alert.state() == AlertState.CURRENT);
+    Variant variant = isLost ? Variant.LOST : Variant.PLAIN;
     return new PagedAlarm(
         item.id(),
         item.id(),
         kindOf(item),
         variant,
-        null,
+        item.facts().party(),
         nodeMode,
         item.raised(),
         null,
         path,
         1,
         details,
-        null);
+        CONTACT_LOST_KINDS.contains(item.kind()) ? Sentence.of("paging.alarm.contact-lost") : null);
   }
 
   /** Converts an item that is acknowledged in the list itself. A fault is named by its title. */
@@ -266,6 +286,9 @@ final class AlarmReader {
 
   private Optional<AlarmOutcome> findOutcome(PagedAlarm alarm) {
     String id = alarm.source();
+    if (alarm.isReported()) {
+      return findListOutcome(id);
+    }
     return switch (alarm.kind()) {
       case STOP, DISTRESS, WARNING, QUESTION ->
           // A STOP that cannot be read is a warning of the node, and not a message.

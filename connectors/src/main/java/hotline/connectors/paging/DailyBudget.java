@@ -10,7 +10,8 @@ import hotline.connectors.spi.MessageCounts;
  * <p>Lesser messages, which are all except the pages of a STOP or DISTRESS, share half of the
  * quota. The less important ones stop earlier, so repetitions never prevent the first page of an
  * alarm. The repetitions of STOP and DISTRESS have a separate share, after which one is sent in
- * each hour. The first page of a STOP or DISTRESS is never withheld.
+ * each hour. Alerts from reported positions also have a separate share, because another party can
+ * cause them at will. The first page of a STOP or DISTRESS is never withheld.
  *
  * <p>This class is thread-safe.
  *
@@ -22,6 +23,8 @@ record DailyBudget(int dailyLimit, String destination, MessageCounts counts) {
   private static final int OTHER_FIRST_PAGES_PERCENT = 40;
   private static final int REPETITIONS_AND_REPORTS_PERCENT = 25;
   private static final int STOP_REPETITIONS_PERCENT = 30;
+  private static final int REPORTED_FIRST_PAGES_PERCENT = 10;
+  private static final int REPORTED_REPETITIONS_AND_REPORTS_PERCENT = 5;
 
   /**
    * Returns whether a message may be sent now.
@@ -46,6 +49,9 @@ record DailyBudget(int dailyLimit, String destination, MessageCounts counts) {
   }
 
   private String counterOf(PagerMessage message) {
+    if (message.isAboutReportedAlert()) {
+      return destination + " reported";
+    }
     return destination + (message.isStopOrDistressPage() ? " stop-repetitions" : " lesser");
   }
 
@@ -53,6 +59,11 @@ record DailyBudget(int dailyLimit, String destination, MessageCounts counts) {
     PagedAlarm alarm = message.alarm();
     if (message.isStopOrDistressPage()) {
       return STOP_REPETITIONS_PERCENT;
+    }
+    if (message.isAboutReportedAlert()) {
+      return message.type() == EventType.ALARM_RAISED
+          ? REPORTED_FIRST_PAGES_PERCENT
+          : REPORTED_REPETITIONS_AND_REPORTS_PERCENT;
     }
     if (alarm == null || message.type() != EventType.ALARM_RAISED) {
       return REPETITIONS_AND_REPORTS_PERCENT;

@@ -247,8 +247,10 @@ final class PageSchedule {
             || (alarm.isGroupSummary()
                 && alarm.count() == previous.count()
                 && !alarm.source().equals(previous.source()))
-            || (alarm.variant() == PagedAlarm.Variant.LOST
-                && previous.variant() != alarm.variant());
+            || (alarm.variant() == PagedAlarm.Variant.LOST && previous.variant() != alarm.variant())
+            // An alert has a headline only while contact is lost.
+            || (alarm.kind().isAlert()
+                && (alarm.headline() == null) != (previous.headline() == null));
     tracked.alarm = alarm;
     tracked.inLatestSnapshot = true;
   }

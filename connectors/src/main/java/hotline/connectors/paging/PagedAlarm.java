@@ -75,6 +75,11 @@ record PagedAlarm(
     return path.endsWith(KEEP_OUT_FRAGMENT);
   }
 
+  /** Returns whether this is an alert that rests on a position that {@link #party} reported. */
+  boolean isReported() {
+    return party != null && kind.isAlert();
+  }
+
   boolean isGroupSummary() {
     return id.equals(groupId());
   }

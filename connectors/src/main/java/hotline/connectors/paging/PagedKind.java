@@ -53,6 +53,11 @@ enum PagedKind {
     return this == STOP || this == DISTRESS;
   }
 
+  /** Returns whether alarms of this kind are raised from the positions of aircraft. */
+  boolean isAlert() {
+    return this == TRAFFIC || this == PROXIMITY;
+  }
+
   /** Returns whether alarms of this kind are paged with the receiver's highest priority. */
   boolean isCritical() {
     return compareTo(CALL) <= 0;

@@ -77,4 +77,9 @@ record PagerMessage(
     return new PagerMessage(
         id, type, created, alarm == null ? null : alarm.withoutDetails(), outcome);
   }
+
+  /** Returns whether this message concerns an alert from another party's reported positions. */
+  boolean isAboutReportedAlert() {
+    return alarm != null && alarm.isReported();
+  }
 }

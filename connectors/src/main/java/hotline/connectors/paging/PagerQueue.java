@@ -38,7 +38,8 @@ final class PagerQueue {
   private static final Duration PERMANENT_FAILURE_RETRY_DELAY = Duration.ofMinutes(5);
   private static final Duration REFUSED_STOP_RETRY_DELAY = Duration.ofMinutes(2);
 
-  // The following two limits apply separately to STOP and DISTRESS pages, and to other messages.
+  // The following two limits apply separately to STOP and DISTRESS pages, to alerts from reported
+  // positions, and to other messages.
   private static final int TRANSMITTING_ATTEMPTS_MAX = 4;
   private static final int ATTEMPTS_IN_FLIGHT_MAX = 64;
 
@@ -73,9 +74,9 @@ final class PagerQueue {
 
     int priority() {
       if (message.isPage()) {
-        return message.isStopOrDistressPage() ? 0 : 1;
+        return message.isStopOrDistressPage() ? 0 : message.isAboutReportedAlert() ? 2 : 1;
       }
-      return message.type() == EventType.HEARTBEAT ? 2 : acceptedAtNs == null ? 3 : 4;
+      return message.type() == EventType.HEARTBEAT ? 3 : acceptedAtNs == null ? 4 : 5;
     }
   }
 
@@ -186,10 +187,14 @@ final class PagerQueue {
     return taken;
   }
 
-  /** Counts the attempts that have the same limits as a message: STOP and DISTRESS, or the rest. */
+  private static boolean haveSameLimits(PagerMessage one, PagerMessage other) {
+    return one.isStopOrDistressPage() == other.isStopOrDistressPage()
+        && one.isAboutReportedAlert() == other.isAboutReportedAlert();
+  }
+
   private long countInFlightLike(PagerMessage message) {
     return attemptsInFlight.stream()
-        .filter(each -> each.message().isStopOrDistressPage() == message.isStopOrDistressPage())
+        .filter(each -> haveSameLimits(each.message(), message))
         .count();
   }
 
@@ -202,7 +207,7 @@ final class PagerQueue {
           || (isTransmitting && other.queueKey().equals(message.queueKey()))) {
         return false;
       }
-      if (other.isStopOrDistressPage() == message.isStopOrDistressPage()) {
+      if (haveSameLimits(other, message)) {
         transmitting += isTransmitting ? 1 : 0;
       }
     }

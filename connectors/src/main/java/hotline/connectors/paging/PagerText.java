@@ -115,6 +115,9 @@ record PagerText(
               alarm.isGroupSummary() ? plain : Sentence.of("paging.alarm.lifting", alarm.party());
           case LOST -> Sentence.of("paging.alarm.lost");
         };
+    if (alarm.isReported()) {
+      subject = Sentence.of("paging.alarm.reported", subject, alarm.party());
+    }
     return alarm.count() > 1 ? Sentence.of("paging.alarm.flood", subject, alarm.count()) : subject;
   }
 

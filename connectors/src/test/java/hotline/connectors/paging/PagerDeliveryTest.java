@@ -70,7 +70,7 @@ class PagerDeliveryTest {
         .anyMatch(each -> each.second() > 22 * HOUR_S && each.message().isStopOrDistressPage());
     simulation.deliveryAttempts.clear();
     simulation.raiseAlarm("q", PagedKind.QUESTION, "south");
-    simulation.raiseAlarm("near", PagedKind.TRAFFIC, "south");
+    simulation.raiseAlarm("near", PagedKind.TRAFFIC, null);
     simulation.raiseAlarm("d", PagedKind.DISTRESS, "south");
     simulation.runForSeconds(1);
     assertThat(simulation.deliveryAttempts)

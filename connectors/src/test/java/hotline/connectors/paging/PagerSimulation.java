@@ -66,7 +66,7 @@ final class PagerSimulation {
     schedule.restoreSavedAlarms(saved, nowNs(), now());
   }
 
-  void raiseAlarm(String id, PagedKind kind, String party) {
+  void raiseAlarm(String id, PagedKind kind, @Nullable String party) {
     Instant arrived =
         now().minusNanos(1_000_000 - soundingAlarms.size() - outcomesByAlarmId.size());
     soundingAlarms.put(id, SampleAlarms.alarm(id, kind, party, arrived));

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Creates alarms and texts for the tests of paging. */
 final class SampleAlarms {
@@ -14,7 +15,7 @@ final class SampleAlarms {
   private SampleAlarms() {}
 
   static PagedAlarm alarm(
-      String id, PagedKind kind, String party, Instant arrived, String... details) {
+      String id, PagedKind kind, @Nullable String party, Instant arrived, String... details) {
     return new PagedAlarm(
         id,
         id,

@@ -6,6 +6,6 @@ public enum AdviceMode {
   INCLUDED,
   /** The browser keeps the advice that it already has, until the page's next update. */
   KEPT,
-  /** The card has no advice. */
+  /** The card has no advice, because its alert is past. */
   OMITTED
 }

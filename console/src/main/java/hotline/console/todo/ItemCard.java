@@ -118,18 +118,20 @@ public final class ItemCard {
               page,
               "text",
               new CallDescription(page, item.subjectAs(CallViews.VoiceCall.class)));
-      case PREDICTED_SEPARATION_LOSS, SEPARATION_LOSS, PAST_SEPARATION_LOSS ->
+      case PREDICTED_SEPARATION_LOSS, SEPARATION_LOSS, PAST_SEPARATION_LOSS, CONTACT_LOST ->
           new Template(
               "todo/traffic",
               Map.of("page", page, "alert", item.subjectAs(Object.class), "advice", advice));
-      case PROXIMITY, PAST_PROXIMITY -> ofSubject(page, item, "todo/proximity", "warning");
+      case PROXIMITY, PAST_PROXIMITY, PROXIMITY_CONTACT_LOST ->
+          ofSubject(page, item, "todo/proximity", "warning");
       case CONFLICT, DISTANT_CONFLICT -> ofSubject(page, item, "todo/conflict", "conflict");
       case CONFLICT_BATCH -> Template.of("todo/conflicts", page);
       case OFF_PLAN_FLIGHT -> ofSubject(page, item, "todo/offPlan", "flight");
       case OWN_AIRCRAFT_OFF_PLAN -> ofSubject(page, item, "todo/ownAircraft", "flight");
       case OUT_OF_TIME_FLIGHT -> ofSubject(page, item, "todo/outOfTime", "flight");
       case OWN_CONFLICT -> ofSubject(page, item, "todo/ownConflict", "conflict");
-      case REPORTED_ALERT, PAST_REPORTED_ALERT -> ofSubject(page, item, "todo/reported", "alert");
+      case REPORTED_ALERT, PAST_REPORTED_ALERT, REPORTED_CONTACT_LOST ->
+          ofSubject(page, item, "todo/reported", "alert");
       case POSITIONS_MISSING ->
           link(
               page,

@@ -27,25 +27,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The to-do list as one screen presents it.
  *
  * @param items the items, the most urgent first
- * @param advisedAlerts the keys of the losses of separation whose cards include advice
- * @param adviceMode how those cards treat their advice
+ * @param adviceMode how the cards of alerts treat their advice
  */
-public record TodoList(List<TodoItem> items, Set<String> advisedAlerts, AdviceMode adviceMode) {
+public record TodoList(List<TodoItem> items, AdviceMode adviceMode) {
   /** The session key that records that the officer heard no test sound when taking the watch. */
   public static final String SOUND_TEST_FAILED_SESSION_KEY = "deaf";
-
-  /**
-   * The number of alerts for which the list shows advice: those of this party's aircraft first, and
-   * then the soonest. The others show it in the side view.
-   */
-  private static final int ALERTS_WITH_ADVICE_MAX = 4;
 
   /**
    * The number of items of each group that the sidebar shows. It also shows the group's first
@@ -76,27 +68,13 @@ public record TodoList(List<TodoItem> items, Set<String> advisedAlerts, AdviceMo
   }
 
   static TodoList of(PageContext page, List<TodoItem> items) {
-    Set<String> advised =
-        items.stream()
-            .filter(item ->
-                item.subject() instanceof TrafficViews.Alert alert
-                    && alert.state() != AlertState.PAST)
-            .sorted(
-                Comparator.comparing(
-                    item -> item.subjectAs(TrafficViews.Alert.class),
-                    Comparator.comparing((TrafficViews.Alert alert) ->
-                            !alert.first().own() && !alert.second().own())
-                        .thenComparing(TrafficViews.Alert::begins)))
-            .limit(ALERTS_WITH_ADVICE_MAX)
-            .map(TodoItem::key)
-            .collect(Collectors.toSet());
     page.cache().adoptConflictNames(conflictsOf(items));
     for (TodoItem item : items) {
       if (item.subject() instanceof CallViews.VoiceCall call) {
         page.screenState().observe(call);
       }
     }
-    return new TodoList(items, advised, AdviceMode.INCLUDED);
+    return new TodoList(items, AdviceMode.INCLUDED);
   }
 
   /** Returns the items' conflicts, the earliest first. */
@@ -112,12 +90,13 @@ public record TodoList(List<TodoItem> items, Set<String> advisedAlerts, AdviceMo
 
   /** Returns a copy for the alarm stream, which must not wait for advice. */
   public TodoList keepingAdvice() {
-    return new TodoList(items, advisedAlerts, AdviceMode.KEPT);
+    return new TodoList(items, AdviceMode.KEPT);
   }
 
   public Html renderBody(PageContext page, TodoItem item) {
-    return ItemCard.body(
-        page, item, advisedAlerts.contains(item.key()) ? adviceMode : AdviceMode.OMITTED);
+    boolean hasEnded =
+        item.subject() instanceof TrafficViews.Alert alert && alert.state() == AlertState.PAST;
+    return ItemCard.body(page, item, hasEnded ? AdviceMode.OMITTED : adviceMode);
   }
 
   /**

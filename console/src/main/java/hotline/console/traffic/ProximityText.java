@@ -33,6 +33,9 @@ public final class ProximityText {
   }
 
   public static Html stateLabel(PageContext page, Warning warning) {
+    if (warning.contactLost() != null) {
+      return AlarmShapes.renderLabelledShape("p2", page.text("traffic.contact-lost"));
+    }
     Html word = page.word("proximity.state", warning.state());
     return warning.state() == AlertState.PAST ? word : AlarmShapes.renderLabelledShape("p2", word);
   }

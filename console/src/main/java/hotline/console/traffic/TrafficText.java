@@ -86,7 +86,10 @@ public final class TrafficText {
     return switch (alert.state()) {
       case CURRENT -> AlarmShapes.renderLabelledShape("p1", word);
       case PREDICTED -> AlarmShapes.renderLabelledShape("p2", word);
-      case PAST -> word;
+      case PAST ->
+          alert.contactLost() == null
+              ? word
+              : AlarmShapes.renderLabelledShape("p2", page.text("traffic.contact-lost"));
     };
   }
 

@@ -39,20 +39,26 @@ public record TrackedAlert(
     if (accepted != null) {
       return AlertAlarm.ACCEPTED;
     }
-    return situation.state() == Situation.State.PAST ? AlertAlarm.RETURNED : AlertAlarm.UNACCEPTED;
+    boolean hasEnded = situation.state() == Situation.State.PAST && situation.lostContact() == null;
+    return hasEnded ? AlertAlarm.RETURNED : AlertAlarm.UNACCEPTED;
   }
 
   /**
-   * Returns a copy with an updated situation. The first loss of separation clears the
-   * acknowledgement, so that the alarm sounds again, unless the alert is marked as a nuisance.
+   * Returns a copy with an updated situation. The first loss of separation, a loss of contact, and
+   * the return of the danger after a loss of contact clear the acknowledgement, so that the alarm
+   * sounds again, unless the alert is marked as a nuisance.
    */
   public TrackedAlert withSituation(Situation latestSituation) {
     boolean escalated = !wasCurrent && latestSituation.state() == Situation.State.CURRENT;
+    boolean isContactChanged =
+        situation.lostContact() == null
+            ? latestSituation.lostContact() != null
+            : latestSituation.state() != Situation.State.PAST;
     return new TrackedAlert(
         number,
         latestSituation,
         wasCurrent || escalated,
-        escalated && nuisance == null ? null : accepted,
+        (escalated || isContactChanged) && nuisance == null ? null : accepted,
         nuisance,
         warned);
   }

@@ -9,11 +9,13 @@ import hotline.api.view.traffic.TrafficViews;
 import hotline.connectors.spi.TrackRelay;
 import hotline.line.terms.Terms;
 import hotline.node.base.Loop;
+import hotline.node.base.Micros;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
 import hotline.node.config.TrafficConfig;
 import hotline.record.merkle.Hash;
 import hotline.text.Sentence;
+import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.Track;
 import hotline.traffic.track.Tracks;
 import hotline.traffic.watch.Declarations;
@@ -25,10 +27,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -90,6 +94,7 @@ public final class LiveTraffic implements Closeable {
   private volatile TrackObserver trackObserver = (_, _) -> {};
   private volatile Runnable updateListener = () -> {};
   private volatile Runnable clockStepListener = () -> {};
+  private volatile FeedOutages outages = FeedOutages.NONE;
   private volatile Scene scene = Scene.EMPTY;
   private volatile TrafficSnapshot snapshot =
       new TrafficSnapshot(0, List.of(), List.of(), 0, 0, 0, true);
@@ -307,6 +312,9 @@ public final class LiveTraffic implements Closeable {
     notifyTrackObserver(nowUs, allTracks);
     applyMinimaFromTerms();
     separationWatch.declarations(declarationsSource.get());
+    List<TrafficViews.Feed> feedStates = feeds.feedStatusViews();
+    outages = findOutages(feedStates);
+    separationWatch.setOutages(outages);
     separationWatch.update(nowUs, allTracks, ownTrackPredicate);
     scene = separationWatch.scene();
     snapshot =
@@ -318,12 +326,34 @@ public final class LiveTraffic implements Closeable {
             tracks.forgotten(),
             tracks.refused(),
             separationWatch.isWhole());
-    publishState();
+    publishState(feedStates);
     warnings.heartbeats().recordSuccess(CheckName.TRAFFIC, "");
     updateListener.run();
   }
 
-  private void publishState() {
+  private FeedOutages findOutages(List<TrafficViews.Feed> feedStates) {
+    Map<String, Long> failed = new HashMap<>();
+    Set<String> finished = new HashSet<>();
+    for (TrafficViews.Feed feed : feedStates) {
+      if (feed.trouble() != null && feeds.hasLostAircraft(feed)) {
+        failed.put(feed.name(), Micros.fromInstant(faultStartOf(feed)));
+      } else if (feed.kind().isRecorded() && feed.state() != FeedState.RUNNING) {
+        finished.add(feed.name());
+      }
+    }
+    return new FeedOutages(failed, finished);
+  }
+
+  private Instant faultStartOf(TrafficViews.Feed feed) {
+    return faultStartByFeed.computeIfAbsent(feed.name(), _ -> clock.instant());
+  }
+
+  /** Returns the feeds that had stopped at the latest update. */
+  public FeedOutages outages() {
+    return outages;
+  }
+
+  private void publishState(List<TrafficViews.Feed> feedStates) {
     if (snapshot.nowUs() >= clockStepWarningEndUs) {
       warnings.clear(WarningKind.TRAFFIC_CLOCK_STEP);
     }
@@ -332,15 +362,15 @@ public final class LiveTraffic implements Closeable {
     } else {
       warnings.raise(WarningKind.TRAFFIC_CROWDED, Sentence.of("feed.crowded"));
     }
-    for (TrafficViews.Feed feed : feeds.feedStatusViews()) {
+    for (TrafficViews.Feed feed : feedStates) {
       WarningId warning = WarningKind.FEED_FAULT.about(feed.name());
       if (feed.trouble() != null) {
         warnings.raise(
             new Views.Trouble(
-                faultStartByFeed.computeIfAbsent(feed.name(), _ -> clock.instant()),
+                faultStartOf(feed),
                 warning,
                 Sentence.of("feed.warning", feed.name(), feed.trouble()),
-                feeds.hasLostAircraft(feed)));
+                outages.failedSinceUs().containsKey(feed.name())));
       } else if (feed.state() != FeedState.CONNECTING) {
         faultStartByFeed.remove(feed.name());
         warnings.clear(warning);
@@ -348,7 +378,7 @@ public final class LiveTraffic implements Closeable {
     }
     String summary =
         snapshot.situations().stream()
-            .map(each -> each.number() + " " + each.state())
+            .map(each -> each.number() + " " + each.state() + " " + each.lostContact())
             .collect(Collectors.joining(","));
     if (!summary.equals(lastSituationSummary)) {
       lastSituationSummary = summary;

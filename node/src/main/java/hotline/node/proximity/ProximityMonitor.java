@@ -163,7 +163,8 @@ public final class ProximityMonitor implements Closeable {
   private void checkScene(Scene scene, DeclaredAreas areaSource) {
     Set<String> own = new HashSet<>();
     Set<String> silent = new HashSet<>();
-    for (Track track : traffic.latestSnapshot().tracks()) {
+    List<Track> tracks = traffic.latestSnapshot().tracks();
+    for (Track track : tracks) {
       if (traffic.isOwnAircraft(track)) {
         own.add(track.id());
       }
@@ -178,8 +179,9 @@ public final class ProximityMonitor implements Closeable {
             scene.nowUs(),
             flights,
             aircraft.stream().filter(each -> own.contains(each.id())).toList());
+    areaWatch.setOutages(traffic.outages());
     areaWatch.update(
-        new AreaWatch.Observation(scene.nowUs(), aircraft, own, silent),
+        new AreaWatch.Observation(scene.nowUs(), aircraft, own, silent, tracks),
         declaredAreas.stream().map(DeclaredArea::area).toList(),
         TermsMinima.datumMarginFt(context.terms()));
     if (areaWatch.isComplete() && areaSource.hasIncludedAllForeignNotices()) {
@@ -222,6 +224,7 @@ public final class ProximityMonitor implements Closeable {
                     + "."
                     + each.warning().revision()
                     + each.warning().state()
+                    + each.warning().lostContact()
                     + each.quiet())
             .collect(Collectors.joining(","));
     if (!newSummary.equals(lastPublishedWarningSummary)) {

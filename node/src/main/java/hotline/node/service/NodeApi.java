@@ -34,6 +34,7 @@ import hotline.api.request.KeepOutRequest;
 import hotline.api.request.LayerRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
+import hotline.api.request.TodoRequest;
 import hotline.api.view.Views;
 import hotline.connectors.Connectors;
 import hotline.connectors.layer.MapLayers;
@@ -109,6 +110,9 @@ public final class NodeApi implements LineApi {
     if (request instanceof ConnectorRequest.Test(String name)) {
       return connectors.sendTestMessage(name);
     }
+    if (request instanceof TodoRequest.AcknowledgeItems items) {
+      return todo().acknowledge(items);
+    }
     if (request instanceof LayerRequest layer) {
       return layers.submit(layer);
     }
@@ -137,7 +141,8 @@ public final class NodeApi implements LineApi {
     return request instanceof CallRequest
         || request instanceof KeepOutRequest
         || request instanceof ConnectorRequest
-        || request instanceof LayerRequest;
+        || request instanceof LayerRequest
+        || request instanceof TodoRequest;
   }
 
   @Override

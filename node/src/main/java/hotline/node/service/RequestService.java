@@ -24,6 +24,7 @@ import hotline.api.request.ReviewRequest;
 import hotline.api.request.StatusRequest;
 import hotline.api.request.TermsRequest;
 import hotline.api.request.ThirdPartyRequest;
+import hotline.api.request.TodoRequest;
 import hotline.api.request.TrafficRequest;
 import hotline.api.request.WaitingItemRequest;
 import hotline.api.request.WatchRequest;
@@ -286,7 +287,7 @@ public final class RequestService implements Closeable {
       case BreachRequest breach -> services.breachService.submit(breach);
       case CallRequest _ -> throw new IllegalArgumentException("NodeApi executes calls");
       case CaseRequest group -> services.cases.submit(group);
-      case ConnectorRequest _, KeepOutRequest _, LayerRequest _ ->
+      case ConnectorRequest _, KeepOutRequest _, LayerRequest _, TodoRequest _ ->
           throw new IllegalArgumentException("NodeApi executes this request");
       case FileRequest file -> services.fileService.submit(file);
       case IncidentRequest.OpenFrom source -> casework.openFrom(source);

@@ -310,6 +310,8 @@ class ApiContractTest {
       reached.addAll(List.of("readList", "acknowledgeItems", "findAcknowledgement"));
       reached.addAll(List.of("displayImport", "noticeDeclaredAt", "enteredFlight"));
       reached.add("pastSharedTraffic");
+      // The node calls this method when it executes a TodoRequest.
+      reached.add("acknowledge");
       Set<String> all =
           Stream.concat(
                   Stream.of(LineApi.class),

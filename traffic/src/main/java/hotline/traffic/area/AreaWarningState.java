@@ -1,12 +1,19 @@
 package hotline.traffic.area;
 
+import hotline.traffic.track.Contacts;
+import hotline.traffic.track.Contacts.Status;
+import hotline.traffic.track.LostContact;
 import hotline.traffic.watch.Situation;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The mutable state of one area's warning. Not thread-safe. */
 final class AreaWarningState {
@@ -23,6 +30,13 @@ final class AreaWarningState {
   private final long number;
   private final long raisedUs;
   private final Map<String, TrackedIntrusion> intrusionsByTrack = new HashMap<>();
+
+  /** When each intrusion was last found, until its aircraft is seen outside or is lost. */
+  private final Map<String, Long> unresolvedSinceUs = new HashMap<>();
+
+  private final Map<String, LostContact> lossesByTrack = new TreeMap<>();
+  private boolean wasContactLost;
+  private long lastLossUs = Long.MIN_VALUE;
   private long lastUs;
   private int revision;
 
@@ -33,6 +47,41 @@ final class AreaWarningState {
     lastUs = nowUs;
   }
 
+  /** Returns the aircraft whose contact decides how this warning ends. */
+  Stream<String> followedTracks() {
+    return Stream.concat(unresolvedSinceUs.keySet().stream(), lossesByTrack.keySet().stream());
+  }
+
+  /** Notes which intruders are lost or seen again, and returns those that are overdue. */
+  Set<String> reviewContacts(Contacts contacts, long nowUs) {
+    lossesByTrack.values().removeIf(contacts::isRegained);
+    Set<String> overdue = new HashSet<>();
+    Map.copyOf(unresolvedSinceUs)
+        .forEach((track, sinceUs) -> {
+          Status status = contacts.statusOf(track, sinceUs);
+          if (status == Status.OVERDUE) {
+            overdue.add(track);
+          } else {
+            unresolvedSinceUs.remove(track);
+          }
+          if (status == Status.LOST) {
+            lossesByTrack.put(track, contacts.describeLoss(List.of(track)));
+            lastLossUs = nowUs;
+          }
+        });
+    return overdue;
+  }
+
+  /** Stops following the intruders, because the area no longer exists. */
+  void forgetContacts() {
+    unresolvedSinceUs.clear();
+    lossesByTrack.clear();
+  }
+
+  boolean hasLostContact() {
+    return !lossesByTrack.isEmpty();
+  }
+
   /** Applies one update. A silent track keeps the intrusion that it had at the previous one. */
   void update(Collection<Intrusion> found, Set<String> silent, long previousUs, long nowUs) {
     intrusionsByTrack.replaceAll((track, each) ->
@@ -40,14 +89,22 @@ final class AreaWarningState {
             ? new TrackedIntrusion(each.intrusion(), nowUs, each.wasInside(), each.wasExact())
             : each);
     if (!found.isEmpty() || !isPast(nowUs)) {
-      intrusionsByTrack.values().removeIf(each -> nowUs - each.lastUs() > REENTRY_WINDOW_US);
+      intrusionsByTrack
+          .values()
+          .removeIf(each ->
+              nowUs - each.lastUs() > REENTRY_WINDOW_US
+                  && !lossesByTrack.containsKey(each.intrusion().track()));
     }
     boolean needsNewRevision = false;
     for (Intrusion next : found) {
       needsNewRevision |= mergeIntrusion(next, nowUs);
+      unresolvedSinceUs.put(next.track(), nowUs);
     }
-    revision += needsNewRevision ? 1 : 0;
     intrusionsByTrack.values().forEach(each -> lastUs = Math.max(lastUs, each.lastUs()));
+    boolean isContactLost = isPast(nowUs) && hasLostContact();
+    needsNewRevision |= wasContactLost ? !isPast(nowUs) : isContactLost;
+    wasContactLost = isContactLost;
+    revision += needsNewRevision ? 1 : 0;
   }
 
   /**
@@ -75,6 +132,8 @@ final class AreaWarningState {
   /** Removes aircraft that turned out to belong in the area; returns whether none remains. */
   boolean removeMembers(Set<String> members) {
     members.forEach(intrusionsByTrack::remove);
+    members.forEach(unresolvedSinceUs::remove);
+    members.forEach(lossesByTrack::remove);
     return intrusionsByTrack.isEmpty();
   }
 
@@ -84,7 +143,7 @@ final class AreaWarningState {
   }
 
   boolean isPast(long nowUs) {
-    return nowUs - lastUs > INTRUSION_HOLD_US;
+    return nowUs - lastUs > INTRUSION_HOLD_US || lastLossUs > lastUs;
   }
 
   long lastUs() {
@@ -97,10 +156,12 @@ final class AreaWarningState {
             .mapToLong(TrackedIntrusion::lastUs)
             .max()
             .orElse(lastUs);
-    boolean past = nowUs - newestUs > INTRUSION_HOLD_US;
+    boolean past = isPast(nowUs) || nowUs - newestUs > INTRUSION_HOLD_US;
     List<Intrusion> shown =
         intrusionsByTrack.values().stream()
-            .filter(each -> (past ? newestUs : nowUs) - each.lastUs() <= INTRUSION_HOLD_US)
+            .filter(each ->
+                (past ? newestUs : nowUs) - each.lastUs() <= INTRUSION_HOLD_US
+                    || (past && lossesByTrack.containsKey(each.intrusion().track())))
             .map(TrackedIntrusion::intrusion)
             .sorted(Comparator.comparingLong(Intrusion::entryUs).thenComparing(Intrusion::track))
             .toList();
@@ -109,6 +170,22 @@ final class AreaWarningState {
             ? Situation.State.CURRENT
             : Situation.State.PREDICTED;
     return new AreaWarning(
-        number, area, past ? Situation.State.PAST : live, revision, raisedUs, lastUs, shown);
+        number,
+        area,
+        past ? Situation.State.PAST : live,
+        revision,
+        raisedUs,
+        lastUs,
+        shown,
+        past ? lostContact() : null);
+  }
+
+  /** Names all lost intruders, together with the latest outage. */
+  private @Nullable LostContact lostContact() {
+    return lossesByTrack.values().stream()
+        .max(Comparator.comparingLong(LostContact::sinceUs))
+        .map(last ->
+            new LostContact(List.copyOf(lossesByTrack.keySet()), last.source(), last.sinceUs()))
+        .orElse(null);
   }
 }

@@ -1,14 +1,19 @@
 package hotline.traffic.area;
 
+import hotline.traffic.track.Contacts;
+import hotline.traffic.track.FeedOutages;
+import hotline.traffic.track.Track;
 import hotline.traffic.watch.AircraftState;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks aircraft against protected areas, and maintains one warning for each area.
@@ -20,7 +25,8 @@ import java.util.TreeMap;
  * volumes or the area is {@linkplain ProtectedArea#unanswered unanswered}.
  *
  * <p>A warning is past five seconds after its last intrusion, and is then retained for half an
- * hour. The warning of a disabled area is removed at once. This class is not thread-safe.
+ * hour, or for {@link Contacts#LOST_RETENTION_US} if contact was lost. The warning of a disabled
+ * area is removed at once. This class is not thread-safe.
  */
 public final class AreaWatch {
   /** How far ahead an entry is predicted, in seconds. */
@@ -35,6 +41,7 @@ public final class AreaWatch {
   private static final long PAST_WARNING_RETENTION_US = 1_800_000_000;
 
   private final Map<String, AreaWarningState> warningsByArea = new HashMap<>();
+  private final Contacts contacts = new Contacts();
   private Optional<AreaIndex> index = Optional.empty();
   private long lastUpdateUs;
   private long raisedWarningCount;
@@ -46,9 +53,26 @@ public final class AreaWatch {
    * @param nowUs µs since 1970 UTC
    * @param own the tracks of this party's aircraft
    * @param silent tracks that are no longer reported but not yet lost; their intrusions persist
+   * @param tracks all tracks, from which the watch learns whether an intruder has left, has landed
+   *     or is lost. If this is null, no warning ends with a lost contact.
    */
   public record Observation(
-      long nowUs, List<AircraftState> aircraft, Set<String> own, Set<String> silent) {}
+      long nowUs,
+      List<AircraftState> aircraft,
+      Set<String> own,
+      Set<String> silent,
+      @Nullable List<Track> tracks) {
+    /** Creates an observation without tracks. */
+    public Observation(
+        long nowUs, List<AircraftState> aircraft, Set<String> own, Set<String> silent) {
+      this(nowUs, aircraft, own, silent, null);
+    }
+  }
+
+  /** Sets the feeds that have stopped, which decides how the alerts of their aircraft end. */
+  public void setOutages(FeedOutages outages) {
+    contacts.setOutages(outages);
+  }
 
   /**
    * Checks all aircraft at a time that is later than that of the previous update. It is fastest if
@@ -72,6 +96,7 @@ public final class AreaWatch {
       }
     }
     lastUpdateComplete = search.isComplete();
+    updateContacts(traffic);
     Map<String, ProtectedArea> byId = new HashMap<>();
     areas.forEach(each -> byId.put(each.id(), each));
     Map<String, Map<String, Intrusion>> found = new TreeMap<>(search.intrusionsByArea());
@@ -89,10 +114,11 @@ public final class AreaWatch {
           Map<String, Intrusion> intrusions = found.remove(each.getKey());
           warning.update(
               intrusions == null ? List.of() : intrusions.values(),
-              area == null ? Set.of() : traffic.silent(),
+              heldTracks(warning, traffic, area != null),
               lastUpdateUs,
               nowUs);
-          return nowUs - warning.lastUs() > PAST_WARNING_RETENTION_US;
+          return nowUs - warning.lastUs()
+              > (warning.hasLostContact() ? Contacts.LOST_RETENTION_US : PAST_WARNING_RETENTION_US);
         });
     for (boolean own : new boolean[] {true, false}) {
       List<String> added =
@@ -108,6 +134,29 @@ public final class AreaWatch {
       }
     }
     lastUpdateUs = nowUs;
+  }
+
+  private void updateContacts(Observation traffic) {
+    List<Track> tracks = traffic.tracks();
+    if (tracks != null) {
+      Set<String> followed = new HashSet<>();
+      warningsByArea.values().forEach(each -> each.followedTracks().forEach(followed::add));
+      contacts.update(
+          traffic.nowUs(),
+          followed,
+          tracks,
+          traffic.aircraft().stream().map(AircraftState::id).toList());
+    }
+  }
+
+  /** Returns the aircraft whose intrusions persist, although they may not have been found. */
+  private Set<String> heldTracks(
+      AreaWarningState warning, Observation traffic, boolean areaExists) {
+    if (areaExists && traffic.tracks() != null) {
+      return warning.reviewContacts(contacts, traffic.nowUs());
+    }
+    warning.forgetContacts();
+    return areaExists ? traffic.silent() : Set.of();
   }
 
   /** Removes the oldest past warnings as far as needed; returns how many warnings can be added. */

@@ -4,6 +4,8 @@ import hotline.airspace.HeightBand;
 import hotline.airspace.Minima;
 import hotline.airspace.Position;
 import hotline.traffic.separation.RelativeMotion;
+import hotline.traffic.track.Contacts;
+import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.Predictor.Prediction;
 import java.util.ArrayDeque;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * position is extrapolated to the time of the update, by at most {@link
  * Tracker#EXTRAPOLATION_MAX_US}. At most {@link #SITUATIONS_MAX} situations are open at once, with
  * priority for those that begin soonest. The same number of ended situations is retained for {@link
- * #KEPT_US}.
+ * #KEPT_US}, or for {@link Contacts#LOST_RETENTION_US} if contact was lost.
  *
  * <p>This class is not thread-safe.
  */
@@ -51,9 +53,6 @@ public final class LiveWatch {
    */
   public static final long DEFAULT_DATUM_MARGIN_FT = 3_000;
 
-  /** How long a prediction may lapse before its situation becomes past. */
-  private static final long PREDICTION_LAPSE_US = 5_000_000;
-
   /** The maximum number of cached predictors, one for each distinct set of minima. */
   private static final int CACHED_PREDICTORS_MAX = 256;
 
@@ -67,6 +66,7 @@ public final class LiveWatch {
   private final Map<String, WatchedTrack> watchedTracks = new HashMap<>();
   private final Map<TrackIdPair, OpenSituation> openSituations = new TreeMap<>();
   private final Deque<Situation> endedSituations = new ArrayDeque<>();
+  private final Contacts contacts = new Contacts();
   private long lastUpdateUs = Long.MIN_VALUE / 2;
   private long raisedAlertCount;
   private boolean lastUpdateComplete = true;
@@ -167,6 +167,11 @@ public final class LiveWatch {
     pairFilter = filter;
   }
 
+  /** Sets the feeds that have stopped, which decides how the alerts of their aircraft end. */
+  public void setOutages(FeedOutages outages) {
+    contacts.setOutages(outages);
+  }
+
   private Minima minimaAt(AircraftSnapshot one, AircraftSnapshot other) {
     return minimaAt(one).larger(minimaAt(other));
   }
@@ -188,6 +193,10 @@ public final class LiveWatch {
   private record TrackIdPair(String first, String second) implements Comparable<TrackIdPair> {
     static TrackIdPair of(String one, String other) {
       return one.compareTo(other) < 0 ? new TrackIdPair(one, other) : new TrackIdPair(other, one);
+    }
+
+    List<String> ids() {
+      return List.of(first, second);
     }
 
     @Override
@@ -241,7 +250,7 @@ public final class LiveWatch {
     scene = new Scene(nowUs, ids, now, largestMinima, minimaLookup, lookAheadS, datumMarginFt);
     CandidatePairFinder.CandidatePairs pairs = candidateFinder.findPairs(now, datumMarginFt);
     lastUpdateComplete = pairs.isComplete();
-    holdSilentAlerts(silent, nowUs);
+    reviewSituations(tracks, ids, silent, nowUs);
     expireSituations(nowUs);
     for (int[] pair : pairs.indexPairs()) {
       Track one = flying.get(pair[0]);
@@ -266,17 +275,13 @@ public final class LiveWatch {
     lastUpdateUs = nowUs;
   }
 
-  /**
-   * Keeps the alerts of silent aircraft active until they are reported again or lost, because
-   * silence does not mean that the conflict has ended.
-   */
-  private void holdSilentAlerts(Set<String> silent, long nowUs) {
-    openSituations.forEach((pair, each) -> {
-      boolean isActive = each.alertState.isRaised() && each.state != Situation.State.PAST;
-      if (isActive && (silent.contains(pair.first()) || silent.contains(pair.second()))) {
-        each.alertState.keepActive(nowUs);
-      }
-    });
+  private void reviewSituations(
+      List<Track> tracks, List<String> checkedIds, Set<String> silent, long nowUs) {
+    Set<String> followed = new HashSet<>();
+    openSituations.keySet().forEach(pair -> followed.addAll(pair.ids()));
+    contacts.update(nowUs, followed, tracks, checkedIds);
+    openSituations.forEach((pair, each) ->
+        each.review(pair.ids(), contacts, pair.ids().stream().anyMatch(silent::contains), nowUs));
   }
 
   private void checkPair(
@@ -320,21 +325,23 @@ public final class LiveWatch {
       known.alertNumber = ++raisedAlertCount;
     }
     known.recordDistance(metres, feet, basis);
+    known.recordApproach(motion, lookAheadS, nowUs);
   }
 
   /**
-   * Marks lapsed alerts as past, closes those that can no longer resume, and enforces the limits on
-   * their number and age.
+   * Closes the alerts that can no longer resume, and enforces the limits on their number and age.
+   * An alert whose contact was lost stays open, so that it is noticed when the aircraft is seen
+   * again.
    */
   private void expireSituations(long nowUs) {
     Iterator<Map.Entry<TrackIdPair, OpenSituation>> all = openSituations.entrySet().iterator();
     while (all.hasNext()) {
       Map.Entry<TrackIdPair, OpenSituation> each = all.next();
       PairAlertState alertState = each.getValue().alertState;
-      if (nowUs - alertState.lastPredictedUs() > PREDICTION_LAPSE_US) {
-        each.getValue().state = Situation.State.PAST;
-      }
-      if (alertState.hasExpired(nowUs)) {
+      boolean isAwaited =
+          each.getValue().lostContact != null
+              && nowUs - alertState.lastPredictedUs() <= Contacts.LOST_RETENTION_US;
+      if (alertState.hasExpired(nowUs) && !isAwaited) {
         if (alertState.isRaised()) {
           endedSituations.addLast(
               each.getValue().toSituation(each.getKey().first(), each.getKey().second()));
@@ -343,7 +350,9 @@ public final class LiveWatch {
       }
     }
     if (openSituations.size() > SITUATIONS_MAX) {
-      lastUpdateComplete = false;
+      lastUpdateComplete &=
+          openSituations.values().stream().filter(each -> each.lostContact == null).count()
+              <= SITUATIONS_MAX;
       openSituations.entrySet().stream()
           .sorted(
               Comparator.comparing(
@@ -354,8 +363,8 @@ public final class LiveWatch {
           .toList()
           .forEach(openSituations::remove);
     }
-    while (endedSituations.size() > SITUATIONS_MAX
-        || (!endedSituations.isEmpty() && nowUs - endedSituations.getFirst().lastUs() > KEPT_US)) {
+    endedSituations.removeIf(each -> nowUs - each.lastUs() > KEPT_US);
+    while (endedSituations.size() > SITUATIONS_MAX) {
       endedSituations.removeFirst();
     }
   }

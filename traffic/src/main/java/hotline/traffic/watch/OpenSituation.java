@@ -1,11 +1,32 @@
 package hotline.traffic.watch;
 
+import hotline.traffic.separation.RelativeMotion;
+import hotline.traffic.track.Contacts;
+import hotline.traffic.track.Contacts.Status;
+import hotline.traffic.track.LostContact;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /** The mutable state of a situation, or of a prediction that is not confirmed yet. */
 final class OpenSituation {
+  /** How long a prediction may lapse before its situation becomes past. */
+  private static final long PREDICTION_LAPSE_US = 5_000_000;
+
+  // Slower closures, below about 6 kt and 300 ft/min, are the noise of aircraft in formation.
+  private static final double CLOSURE_MIN_MPS = 3;
+  private static final double CLOSURE_MIN_FPS = 5;
+
   final PairAlertState alertState;
   long alertNumber;
   Situation.State state = Situation.State.PREDICTED;
   long lossStartUs;
+  @Nullable LostContact lostContact;
+
+  /** When a loss was last predicted or found. Unlike the alert, it is not held during silence. */
+  private long lastAppliedUs;
+
+  private @Nullable Long closestApproachUs;
+
   private Cause cause = Cause.STRAIGHT;
   private double minHorizontalDistanceM = Double.POSITIVE_INFINITY;
   private double verticalDistanceAtClosestFt;
@@ -19,7 +40,36 @@ final class OpenSituation {
     return state == Situation.State.PAST;
   }
 
+  /**
+   * Ends the alert if its prediction has lapsed. The alert remains active while an aircraft is
+   * overdue, because silence does not mean that the conflict has ended.
+   *
+   * @param isSilent whether the position of either aircraft is too old for a prediction
+   */
+  void review(List<String> ids, Contacts contacts, boolean isSilent, long nowUs) {
+    if (lostContact != null && contacts.isRegained(lostContact)) {
+      lostContact = null;
+    }
+    boolean hasLapsed = nowUs - alertState.lastPredictedUs() > PREDICTION_LAPSE_US;
+    if (alertState.isRaised() && !isPast()) {
+      List<Status> statuses = ids.stream().map(id -> contacts.statusOf(id, lastAppliedUs)).toList();
+      if (!statuses.contains(Status.ACCOUNTED_FOR)) {
+        if (statuses.contains(Status.LOST)) {
+          lostContact = contacts.describeLoss(ids);
+          hasLapsed = true;
+        } else if (isSilent || (hasLapsed && statuses.contains(Status.OVERDUE))) {
+          alertState.keepActive(nowUs);
+          hasLapsed = false;
+        }
+      }
+    }
+    if (hasLapsed) {
+      state = Situation.State.PAST;
+    }
+  }
+
   void recordPrediction(Predictor.Prediction predicted, long nowUs, long lastUpdateUs) {
+    lastAppliedUs = nowUs;
     alertState.recordPrediction(predicted, nowUs, lastUpdateUs);
     if (state != Situation.State.CURRENT) {
       lossStartUs = nowUs + Math.round(predicted.secondsUntilLoss() * 1e6);
@@ -29,6 +79,7 @@ final class OpenSituation {
 
   /** Records that separation is lost, which raises the alert whatever was predicted. */
   void recordLoss(long nowUs) {
+    lastAppliedUs = nowUs;
     if (state != Situation.State.CURRENT) {
       lossStartUs = nowUs;
     }
@@ -50,6 +101,25 @@ final class OpenSituation {
     }
   }
 
+  /** Records when the aircraft will be closest, given their present relative motion per second. */
+  void recordApproach(RelativeMotion motion, int lookAheadS, long nowUs) {
+    double horizontalS = motion.nearest(0, lookAheadS);
+    double inS = -1;
+    if (horizontalS > 0
+        && motion.horizontalM(0) - motion.horizontalM(horizontalS)
+            > CLOSURE_MIN_MPS * horizontalS) {
+      inS = horizontalS;
+    } else if (motion.above() * motion.climb() < 0 && Math.abs(motion.climb()) > CLOSURE_MIN_FPS) {
+      inS = -motion.above() / motion.climb();
+    }
+    long atUs = nowUs + Math.round(inS * 1e6);
+    if (state == Situation.State.PREDICTED) {
+      closestApproachUs = Math.max(atUs, lossStartUs);
+    } else {
+      closestApproachUs = inS < 0 ? null : atUs;
+    }
+  }
+
   Situation toSituation(String first, String second) {
     return new Situation(
         alertNumber,
@@ -62,6 +132,8 @@ final class OpenSituation {
         lossStartUs,
         Math.round(minHorizontalDistanceM * 1000),
         (int) Math.round(verticalDistanceAtClosestFt),
-        heightBasis);
+        heightBasis,
+        closestApproachUs,
+        lostContact);
   }
 }

@@ -1,5 +1,8 @@
 package hotline.traffic.watch;
 
+import hotline.traffic.track.LostContact;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A predicted, current or past loss of separation between two aircraft. It represents one alert
  * from beginning to end.
@@ -13,6 +16,10 @@ package hotline.traffic.watch;
  * @param closestMm the minimum horizontal distance while the alert applied
  * @param closestFt the vertical distance at that moment
  * @param heights how the heights were compared when the alert last applied
+ * @param closestApproachUs the latest prediction of when the aircraft will be closest; null if they
+ *     were not converging when the alert last applied
+ * @param lostContact null unless the alert is {@linkplain State#PAST past} because sight of an
+ *     aircraft was lost. It becomes null again when that aircraft is seen.
  */
 public record Situation(
     long number,
@@ -25,7 +32,27 @@ public record Situation(
     long beginsUs,
     long closestMm,
     int closestFt,
-    HeightBasis heights) {
+    HeightBasis heights,
+    @Nullable Long closestApproachUs,
+    @Nullable LostContact lostContact) {
+  /** Creates a situation that has neither a closest approach nor a lost contact. */
+  public Situation(
+      long number,
+      String first,
+      String second,
+      State state,
+      Cause cause,
+      long firstUs,
+      long lastUs,
+      long beginsUs,
+      long closestMm,
+      int closestFt,
+      HeightBasis heights) {
+    this(
+        number, first, second, state, cause, firstUs, lastUs, beginsUs, closestMm, closestFt,
+        heights, null, null);
+  }
+
   /** Creates a situation of two aircraft that both report a pressure height. */
   public Situation(
       long number,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.airspace.Minima;
 import hotline.traffic.report.Place;
 import hotline.traffic.report.TargetReport;
+import hotline.traffic.track.Contacts;
 import hotline.traffic.track.Tracks;
 import java.util.ArrayList;
 import java.util.List;
@@ -223,7 +224,10 @@ class LiveWatchTest {
     later = START_US + 125 * SECOND_US;
     watch.update(later, tracks.at(later), any -> false);
     assertThat(watch.situations().getFirst().state()).isEqualTo(Situation.State.PAST);
-    long afterRetention = START_US + 3_000 * SECOND_US;
+    later = START_US + 3_000 * SECOND_US;
+    watch.update(later, tracks.at(later), any -> false);
+    assertThat(watch.situations().getFirst().lostContact()).isNotNull();
+    long afterRetention = later + Contacts.LOST_RETENTION_US;
     watch.update(afterRetention, tracks.at(afterRetention), any -> false);
     assertThat(watch.situations()).isEmpty();
   }

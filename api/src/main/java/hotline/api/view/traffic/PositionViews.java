@@ -90,6 +90,8 @@ public final class PositionViews {
    *     airspace instead
    * @param airspace the name of this party's flight whose airspace it enters, or null
    * @param advice the advice for this party's aircraft, or null if there is none
+   * @param closestApproach when the aircraft are predicted to be closest; null unless they converge
+   * @param contactLost null unless the alert is {@code PAST} because sight of an aircraft was lost
    */
   public record ReportedAlert(
       String id,
@@ -102,5 +104,7 @@ public final class PositionViews {
       Instant raised,
       Instant begins,
       @Nullable Sentence details,
-      @Nullable Sentence advice) {}
+      @Nullable Sentence advice,
+      @Nullable Instant closestApproach,
+      TrafficViews.@Nullable ContactLoss contactLost) {}
 }

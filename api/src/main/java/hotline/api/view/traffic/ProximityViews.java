@@ -1,5 +1,6 @@
 package hotline.api.view.traffic;
 
+import hotline.api.view.traffic.TrafficViews.ContactLoss;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
@@ -28,6 +29,8 @@ public final class ProximityViews {
    * @param aircraft at most 20 of those aircraft, in order of entry
    * @param quiet whether the warning does not sound, because the corridor's own aircraft is seen on
    *     its path and is predicted to stay separated from every intruder
+   * @param contactLost null unless the warning is {@code PAST} because sight of an intruder was
+   *     lost
    */
   public record Warning(
       long number,
@@ -47,7 +50,8 @@ public final class ProximityViews {
       AlertAlarm alarm,
       @Nullable Instant accepted,
       @Nullable String acceptedBy,
-      Boolean quiet) {
+      Boolean quiet,
+      @Nullable ContactLoss contactLost) {
     /** Treats a missing {@code quiet} as false, because nodes of earlier releases omit it. */
     public Warning {
       quiet = Boolean.TRUE.equals(quiet);

@@ -118,6 +118,8 @@ public final class TrafficViews {
    * @param closestFt the vertical distance at that moment
    * @param life the actions that officers have taken on the alert
    * @param heights how the heights were compared; null for alerts that were stored by release 0.2.0
+   * @param closestApproach when the aircraft are predicted to be closest; null unless they converge
+   * @param contactLost null unless the alert is {@code PAST} because sight of an aircraft was lost
    */
   public record Alert(
       long number,
@@ -131,7 +133,38 @@ public final class TrafficViews {
       long closestMm,
       int closestFt,
       Life life,
-      @Nullable AlertHeights heights) {}
+      @Nullable AlertHeights heights,
+      @Nullable Instant closestApproach,
+      @Nullable ContactLoss contactLost) {
+    /** Creates an alert that has neither a closest approach nor a lost contact. */
+    public Alert(
+        long number,
+        AlertState state,
+        Aircraft first,
+        Aircraft second,
+        AlertCause cause,
+        Instant raised,
+        Instant last,
+        Instant begins,
+        long closestMm,
+        int closestFt,
+        Life life,
+        @Nullable AlertHeights heights) {
+      this(
+          number, state, first, second, cause, raised, last, begins, closestMm, closestFt, life,
+          heights, null, null);
+    }
+  }
+
+  /**
+   * The end of an alert whose aircraft were not seen to part or land. The danger may still exist.
+   *
+   * @param aircraft the call signs, or else the ids, of the aircraft that are no longer seen
+   * @param source the feed or the party that last supplied their positions
+   * @param since when the outage was detected. All alerts that one outage ended have the same
+   *     source and time.
+   */
+  public record ContactLoss(List<String> aircraft, String source, Instant since) {}
 
   /**
    * The actions that officers have taken on a traffic alert.

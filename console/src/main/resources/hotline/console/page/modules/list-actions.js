@@ -1,9 +1,20 @@
 // The buttons of the to-do list and the key F2, which act without leaving the page.
-import { firstUnacknowledged } from "./live-regions.js";
 import { refreshSoon } from "./page-updates.js";
 
 const TIMEOUT_MS = 15_000; // A routine statement waits for the record.
 const IN_PLACE = "#todo, #todo-all, #alarm-banner, #side-view, .stopbox";
+const SOUNDING = [".alarm-banner", "#todo .item[data-state=unaccepted]"];
+const QUICK_PRESS_MS = 1_000;
+
+/**
+ * The keys of the items that F2 has acknowledged, and that the list may still show as sounding.
+ *
+ * @type {Set<string | null>}
+ */
+const pendingKeys = new Set();
+
+/** When the latest series of quick presses began, and the keys of the items drawn at that time. */
+let lastPress = { at: -Infinity, drawnKeys: new Set() };
 
 /** Counts the pages, because the same button on the next page is not a double press. */
 let pageNumber = 0;
@@ -63,9 +74,32 @@ function onKeyDown(event) {
   )
     return;
   event.preventDefault();
-  const alarm = document.querySelector(".alarm-banner") ?? firstUnacknowledged();
-  const button = alarm?.querySelector("form.accept button");
-  if (button instanceof HTMLElement) button.click();
+  acknowledgeNext();
+}
+
+/** @param {Element} item */
+const keyOf = (item) => item.getAttribute("data-key");
+
+/**
+ * Acknowledges the first sounding item that no earlier press has taken. A quick second press takes
+ * only an item that was drawn at the first one, because the officer cannot have read a newer one.
+ */
+function acknowledgeNext() {
+  const items = SOUNDING.flatMap((selector) => [...document.querySelectorAll(selector)]);
+  const now = Date.now();
+  if (Math.abs(now - lastPress.at) >= QUICK_PRESS_MS)
+    lastPress = { at: now, drawnKeys: new Set(items.map(keyOf)) };
+  for (const item of items) {
+    const key = keyOf(item);
+    const button = item.querySelector("form.accept button");
+    if (pendingKeys.has(key) || !lastPress.drawnKeys.has(key)) continue;
+    if (!(button instanceof HTMLButtonElement) || !button.form) continue;
+    pendingKeys.add(key);
+    sendInPlace(button.form, button)
+      .catch(hotline.unanswered)
+      .finally(() => setTimeout(() => pendingKeys.delete(key), QUICK_PRESS_MS));
+    return;
+  }
 }
 
 export function startListActions() {

@@ -30,7 +30,7 @@ for (const type of ["pointerup", "pointercancel"]) {
   );
 }
 
-export const firstUnacknowledged = () =>
+const firstUnacknowledged = () =>
   document.querySelector("#todo .item[data-state=unaccepted]");
 
 /** Numbers an update when it is requested, so that a late one cannot replace a newer one. */

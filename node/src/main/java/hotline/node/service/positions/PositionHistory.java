@@ -136,7 +136,9 @@ final class PositionHistory implements Closeable {
         alert.raised(),
         alert.begins(),
         null,
-        null);
+        null,
+        alert.closestApproach(),
+        alert.contactLost());
   }
 
   private static void insert(NodeDatabase database, String source, Instant at, byte[] bytes)

@@ -101,9 +101,9 @@ final class ReportMonitor {
         Map<EntityId, Track> reported = receiver.tracksOf(party).tracksAt(nowUs);
         reported.keySet().retainAll(receiver.liveFlightsOf(party, reported.keySet()));
         tracks.put(party, reported);
-        checks.put(
-            party,
-            watchesByParty.computeIfAbsent(party, this::newWatch).update(reported.values(), own));
+        ReportWatch watch = watchesByParty.computeIfAbsent(party, this::newWatch);
+        watch.setOutages(context.traffic().outages());
+        checks.put(party, watch.update(reported.values(), own));
       }
     }
     watchesByParty.keySet().retainAll(checks.keySet());
@@ -175,8 +175,13 @@ final class ReportMonitor {
       result.tracks().forEach(each -> summary.add(List.of(each.entity(), each.checked())));
       result
           .alerts()
-          .forEach(
-              each -> summary.add(List.of(each.id(), each.state(), String.valueOf(each.advice()))));
+          .forEach(each ->
+              summary.add(
+                  List.of(
+                      each.id(),
+                      each.state(),
+                      String.valueOf(each.advice()),
+                      each.contactLost() == null)));
     }
     if (!summary.equals(lastSummary)) {
       lastSummary = summary;

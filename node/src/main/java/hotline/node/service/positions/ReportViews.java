@@ -8,6 +8,7 @@ import hotline.api.view.traffic.TrafficViews;
 import hotline.line.base.EntityId;
 import hotline.node.base.Micros;
 import hotline.node.service.common.NoticeText;
+import hotline.node.service.traffic.AlertEndings;
 import hotline.node.service.traffic.AlertText;
 import hotline.node.service.traffic.TrafficService;
 import hotline.positions.OwnPicture;
@@ -85,11 +86,19 @@ final class ReportViews {
     return Stream.concat(
             check.alerts().stream()
                 .sorted(
-                    Comparator.comparing(each -> each.situation().state() == Situation.State.PAST))
+                    Comparator.comparing((ReportWatch.PairAlert each) ->
+                            each.situation().state() == Situation.State.PAST)
+                        .thenComparing(each -> each.situation().lostContact() == null)
+                        .thenComparingLong(each ->
+                            each.situation().state() == Situation.State.PAST
+                                ? -each.situation().lastUs()
+                                : 0))
                 .limit(LISTED_MAX)
                 .map(each -> toView(party, each)),
             check.intrusions().stream()
-                .sorted(Comparator.comparing(each -> each.state() == Situation.State.PAST))
+                .sorted(
+                    Comparator.comparing((AreaWarning each) -> each.state() == Situation.State.PAST)
+                        .thenComparing(each -> each.lostContact() == null))
                 .limit(LISTED_MAX)
                 .map(each -> toView(party, each)))
         .toList();
@@ -133,7 +142,14 @@ final class ReportViews {
                 describe(
                     advice,
                     seen == null || seen.callsign() == null ? alert.seenId() : seen.callsign()))
-            .orElse(null));
+            .orElse(null),
+        AlertEndings.closestApproach(situation),
+        AlertEndings.toView(
+            situation.lostContact(),
+            id ->
+                id.equals(alert.reportedId())
+                    ? NoticeText.shortReference(flight)
+                    : AlertEndings.nameOf(id, seenById)));
   }
 
   /** Gives no manoeuvre to an aircraft that another watch advises, since the two could conflict. */
@@ -187,6 +203,9 @@ final class ReportViews {
         Micros.toInstant(warning.raisedUs()),
         Micros.toInstant(first.entryUs()),
         count > 1 ? Sentence.of("positions.alert.several", count) : null,
-        null);
+        null,
+        null,
+        AlertEndings.toView(
+            warning.lostContact(), id -> NoticeText.shortReference(ReportedTracks.flightOf(id))));
   }
 }

@@ -139,7 +139,7 @@ public final class AlertService implements AlertApi {
   }
 
   private boolean hasEndedUnacknowledged(Situation situation) {
-    return trackedAlertFor(situation).alarm() == AlertAlarm.RETURNED;
+    return trackedAlertFor(situation).alarm() != AlertAlarm.ACCEPTED;
   }
 
   /**
@@ -180,7 +180,9 @@ public final class AlertService implements AlertApi {
         situation.closestMm(),
         situation.closestFt(),
         officerActionsView(trackedAlert),
-        AlertHeights.valueOf(situation.heights().name()));
+        AlertHeights.valueOf(situation.heights().name()),
+        AlertEndings.closestApproach(situation),
+        AlertEndings.toView(situation.lostContact(), tracks));
   }
 
   private TrafficViews.Life officerActionsView(TrackedAlert trackedAlert) {
@@ -324,7 +326,11 @@ public final class AlertService implements AlertApi {
     addEventIfPresent(
         all, actions.nuisance(), Sentence.of("alert.event.nuisance", actions.nuisanceBy()));
     if (trackedAlert.situation().state() == Situation.State.PAST) {
-      addEventIfPresent(all, alert.last(), Sentence.of("alert.event.past"));
+      addEventIfPresent(
+          all,
+          alert.last(),
+          Sentence.of(
+              alert.contactLost() == null ? "alert.event.past" : "alert.event.contact-lost"));
     }
     all.sort(Comparator.comparing(AlertViews.Event::at));
     return all;

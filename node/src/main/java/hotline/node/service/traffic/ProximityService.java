@@ -98,7 +98,8 @@ public final class ProximityService implements ProximityApi {
     boolean hasEnded = warning.state() == Situation.State.PAST;
     ProximityMonitor.Acknowledgement acknowledgement =
         proximityMonitor.acknowledgement(warning).orElse(null);
-    AlertAlarm unacknowledgedAlarm = hasEnded ? AlertAlarm.RETURNED : AlertAlarm.UNACCEPTED;
+    AlertAlarm unacknowledgedAlarm =
+        hasEnded && warning.lostContact() == null ? AlertAlarm.RETURNED : AlertAlarm.UNACCEPTED;
     return new ProximityViews.Warning(
         warning.number(),
         warning.revision(),
@@ -120,7 +121,8 @@ public final class ProximityService implements ProximityApi {
         acknowledgement == null ? unacknowledgedAlarm : AlertAlarm.ACCEPTED,
         acknowledgement == null ? null : acknowledgement.at(),
         acknowledgement == null ? null : acknowledgement.officer(),
-        raised.quiet());
+        raised.quiet(),
+        AlertEndings.toView(warning.lostContact(), tracks));
   }
 
   private ProximityViews.Intruder toView(

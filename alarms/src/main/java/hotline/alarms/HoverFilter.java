@@ -1,0 +1,96 @@
+package hotline.alarms;
+
+import hotline.alarms.AcknowledgedItems.Entry;
+import hotline.api.alarm.Ending;
+import hotline.api.query.TodoItem;
+import hotline.api.view.ConformanceViews;
+import hotline.api.view.FlightViews;
+import hotline.api.view.Views;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a measured value that hovers at its threshold from sounding repeatedly.
+ *
+ * <p>The first return of an acknowledged item always sounds, because it cannot be told from a new
+ * danger. If it is acknowledged again within {@link #SETTLING_TIME} of its end, it is hovering. Its
+ * further returns are then listed as acknowledged, until it has been absent for that time.
+ *
+ * <p>This applies only to measurements. What a party declares does not hover, and traffic alerts
+ * have a hysteresis of their own. This class is not thread-safe.
+ */
+final class HoverFilter {
+  static final Duration SETTLING_TIME = Duration.ofMinutes(1);
+
+  /** An occurrence that lasts longer than this is a steady condition, whose return sounds. */
+  private static final Duration HOVERING_OCCURRENCE_MAX = Duration.ofMinutes(5);
+
+  private record Ended(Entry entry, long atNs, boolean wasHovering) {}
+
+  private final Map<String, Ended> endedByMeasurement = new HashMap<>();
+  private final Map<String, Long> hoveringSinceNsByMeasurement = new HashMap<>();
+
+  /** Identifies what an item measures, whatever its key; returns null if it is no measurement. */
+  private static @Nullable String measurementOf(TodoItem item) {
+    return switch (item.subject()) {
+      case Views.Trouble warning -> {
+        Ending ending = warning.id().kind().ending();
+        boolean isCondition = ending == Ending.CAUSE_GONE || ending == Ending.CAUSE_GONE_OR_RELOAD;
+        yield isCondition ? warning.code() : null;
+      }
+      case ConformanceViews.Flight flight -> flight.entity() + " " + flight.proposal();
+      case FlightViews.Conflict _ -> item.key();
+      case null, default -> item.kind().endsWithProcess() ? item.key() : null;
+    };
+  }
+
+  void onAcknowledged(TodoItem item, long nowNs) {
+    forgetSettled(nowNs);
+    String measurement = measurementOf(item);
+    if (measurement != null && endedByMeasurement.remove(measurement) != null) {
+      hoveringSinceNsByMeasurement.put(measurement, nowNs);
+    }
+  }
+
+  /**
+   * Notes the end of an acknowledged occurrence.
+   *
+   * @param successor the silent item that has taken its place, or null if it has left the list
+   */
+  void onEnded(TodoItem item, @Nullable TodoItem successor, Entry entry, long nowNs) {
+    forgetSettled(nowNs);
+    String measurement = measurementOf(item);
+    if (measurement == null) {
+      return;
+    }
+    Long sinceNs = hoveringSinceNsByMeasurement.remove(measurement);
+    // A conflict depends on a measurement only if it fell silent because its aircraft conform.
+    if (!item.isConflict()
+        || (successor != null && successor.subjectAs(FlightViews.Conflict.class).quiet())) {
+      boolean wasHovering = sinceNs != null && nowNs - sinceNs <= HOVERING_OCCURRENCE_MAX.toNanos();
+      endedByMeasurement.put(measurement, new Ended(entry, nowNs, wasHovering));
+    }
+  }
+
+  /** Returns the acknowledgement that still covers an item because it is hovering, or null. */
+  @Nullable Entry resume(TodoItem item, long nowNs) {
+    forgetSettled(nowNs);
+    String measurement = endedByMeasurement.isEmpty() ? null : measurementOf(item);
+    Ended ended = measurement == null ? null : endedByMeasurement.get(measurement);
+    if (measurement == null
+        || ended == null
+        || !ended.wasHovering()
+        || !ended.entry().covers(item)) {
+      return null;
+    }
+    endedByMeasurement.remove(measurement);
+    hoveringSinceNsByMeasurement.put(measurement, nowNs);
+    return ended.entry();
+  }
+
+  private void forgetSettled(long nowNs) {
+    endedByMeasurement.values().removeIf(each -> nowNs - each.atNs() > SETTLING_TIME.toNanos());
+  }
+}

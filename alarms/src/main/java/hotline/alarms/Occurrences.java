@@ -1,0 +1,248 @@
+package hotline.alarms;
+
+import hotline.alarms.AcknowledgedItems.Entry;
+import hotline.api.alarm.Ending;
+import hotline.api.alarm.PagingTopic;
+import hotline.api.query.ItemKind;
+import hotline.api.query.TodoApi.Acknowledgement;
+import hotline.api.query.TodoItem;
+import hotline.api.query.TodoItem.State;
+import hotline.api.query.UnrecordedStatementApi.Unrecorded;
+import hotline.api.view.MessagingViews.Message;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides how long an acknowledgement counts. The rules report only what needs attention now.
+ *
+ * <p>An <em>occurrence</em> begins when an item begins to need attention, and ends when a complete
+ * evaluation of its rule no longer finds that need. An acknowledgement belongs to one occurrence,
+ * and covers it until the item becomes more severe or begins to sound. A danger that returns
+ * therefore sounds again, unless {@link HoverFilter} finds that it merely hovers at a threshold.
+ *
+ * <p>This class is not thread-safe.
+ */
+final class Occurrences {
+  /**
+   * How long a suspension may be missing while it passes from the rule for unrecorded statements to
+   * the rule for the line. The two are not evaluated at the same instant.
+   */
+  static final Duration RECORDING_GAP_MAX = Duration.ofMinutes(1);
+
+  /** How long a node may take to find its conflicts again after it has opened the record. */
+  static final Duration COMPARISON_TIME_MAX = Duration.ofSeconds(30);
+
+  /** How long the acknowledgement of an ended occurrence can still be found by a pager. */
+  private static final Duration ENDED_RETENTION = Duration.ofMinutes(1);
+
+  /** The latest appearance of an acknowledged occurrence. */
+  private record Sighting(TodoItem item, List<Rule> rules, long atNs) {}
+
+  private record Ended(Acknowledgement acknowledgement, long atNs) {}
+
+  private final AcknowledgedItems acknowledged;
+  private final HoverFilter hoverFilter = new HoverFilter();
+  private final Map<String, Sighting> sightingsById = new HashMap<>();
+  private final Map<String, Ended> endedById = new HashMap<>();
+
+  /** The key of the item that sounds for each cause. It stays the same for as long as possible. */
+  private Map<String, String> soundingKeyByCause = Map.of();
+
+  /** When the record was last found closed, or else when the list was first read. */
+  private @Nullable Long recordOpenedNs;
+
+  Occurrences(AcknowledgedItems acknowledged) {
+    this.acknowledged = acknowledged;
+  }
+
+  /**
+   * Ends the occurrences that are over, and returns the open items with the acknowledged ones
+   * silenced or, if acknowledging ends them, removed.
+   */
+  List<TodoItem> update(Evaluation evaluation, long nowNs) {
+    endedById.values().removeIf(each -> nowNs - each.atNs() > ENDED_RETENTION.toNanos());
+    if (recordOpenedNs == null
+        || !(evaluation.isComplete(Rule.CONFLICTS) || evaluation.hasFailed(Rule.CONFLICTS))) {
+      recordOpenedNs = nowNs;
+    }
+    if (!acknowledged.isEmpty()) {
+      endOccurrences(evaluation, nowNs);
+    }
+    List<TodoItem> result = new ArrayList<>();
+    for (TodoItem item : evaluation.items()) {
+      if (!item.canBeAcknowledged() || item.isAlarm() || !isCovered(item, evaluation, nowNs)) {
+        result.add(item);
+      } else if (item.kind().ending() != Ending.ACKNOWLEDGEMENT) {
+        result.add(item.withState(State.ACCEPTED));
+      }
+    }
+    return soundOnceForEachCause(result);
+  }
+
+  private boolean isCovered(TodoItem item, Evaluation evaluation, long nowNs) {
+    Entry entry = acknowledged.isEmpty() ? null : acknowledged.find(item.occurrenceId());
+    if (entry != null) {
+      return entry.covers(item);
+    }
+    if (!endedById.isEmpty()) {
+      endedById.remove(item.occurrenceId());
+    }
+    Entry earlier = hoverFilter.resume(item, nowNs);
+    if (earlier != null) {
+      put(item.occurrenceId(), item, earlier.acknowledgement(), evaluation, nowNs);
+    }
+    return earlier != null;
+  }
+
+  private void endOccurrences(Evaluation evaluation, long nowNs) {
+    Set<String> open = new HashSet<>();
+    Map<String, TodoItem> quietById = new HashMap<>();
+    for (TodoItem item : evaluation.items()) {
+      if (item.state() == State.QUIET) {
+        quietById.put(item.occurrenceId(), item);
+        continue;
+      }
+      for (String id :
+          Stream.concat(Stream.of(item.occurrenceId()), Stream.ofNullable(causeIdOf(item)))
+              .toList()) {
+        if (acknowledged.find(id) != null) {
+          open.add(id);
+          sightingsById.put(id, new Sighting(item, evaluation.rulesOf(item), nowNs));
+        }
+      }
+    }
+    for (Entry entry : acknowledged.all()) {
+      String id = entry.occurrenceId();
+      Sighting last = sightingsById.get(id);
+      if (!open.contains(id) && isOver(id, last, evaluation, nowNs)) {
+        acknowledged.remove(id);
+        endedById.put(id, new Ended(entry.acknowledgement(), nowNs));
+        if (last != null && id.equals(last.item().occurrenceId())) {
+          hoverFilter.onEnded(last.item(), quietById.get(id), entry, nowNs);
+        }
+      }
+    }
+    sightingsById.keySet().removeIf(id -> acknowledged.find(id) == null);
+  }
+
+  /** Returns whether the absence of an item proves that its occurrence has ended. */
+  private boolean isOver(String id, @Nullable Sighting last, Evaluation evaluation, long nowNs) {
+    long openedNs = Objects.requireNonNullElse(recordOpenedNs, nowNs);
+    if (id.startsWith(TodoItem.idPrefixOf(PagingTopic.CONFLICT))
+        && (last == null || last.atNs() - openedNs < 0)
+        && nowNs - openedNs <= COMPARISON_TIME_MAX.toNanos()) {
+      return false;
+    }
+    if (last == null) {
+      return possibleRulesOf(id).allMatch(evaluation::isComplete);
+    }
+    ItemKind kind = last.item().kind();
+    if (kind.endsWithProcess()) {
+      // These faults do not depend on the record, so they can end while it is closed.
+      return last.rules().stream().noneMatch(evaluation::hasFailed);
+    }
+    return last.rules().stream().allMatch(evaluation::isComplete)
+        && !mayBeInFlood(last.item(), evaluation)
+        && (kind != ItemKind.UNRECORDED_SUSPENSION
+            || nowNs - last.atNs() > RECORDING_GAP_MAX.toNanos());
+  }
+
+  /** Returns whether a row that stands for many statements may have absorbed a missing item. */
+  private static boolean mayBeInFlood(TodoItem item, Evaluation evaluation) {
+    return switch (item.subject()) {
+      case Unrecorded _ ->
+          evaluation.items().stream()
+              .anyMatch(each ->
+                  each.kind() == item.kind()
+                      && Objects.equals(each.facts().party(), item.facts().party()));
+      case Message message when item.flood() == null ->
+          evaluation.items().stream()
+              .flatMap(each -> Stream.ofNullable(each.flood()))
+              .anyMatch(flood ->
+                  flood.from().equals(message.from()) && flood.newest().kind() == message.kind());
+      case null, default -> false;
+    };
+  }
+
+  /** Returns the rules that could yield an item that was acknowledged before the node started. */
+  private static Stream<Rule> possibleRulesOf(String id) {
+    // Any rule may yield items of the topic OTHER without declaring it.
+    Optional<PagingTopic> topic =
+        Stream.of(PagingTopic.values())
+            .filter(each -> each != PagingTopic.OTHER && id.startsWith(TodoItem.idPrefixOf(each)))
+            .findAny();
+    return Stream.of(Rule.values())
+        .filter(rule -> topic.isEmpty() || rule.topics().contains(topic.get()));
+  }
+
+  private List<TodoItem> soundOnceForEachCause(List<TodoItem> items) {
+    Map<String, String> soundingKeys = new HashMap<>();
+    items.stream()
+        .filter(item -> item.sounds() && item.facts().cause() != null)
+        .sorted(TodoItem.URGENCY_ORDER)
+        .forEach(item -> {
+          String cause = causeIdOf(item);
+          Entry entry = cause == null ? null : acknowledged.find(cause);
+          if (cause != null
+              && (entry == null || !entry.covers(item))
+              && (!soundingKeys.containsKey(cause)
+                  || item.key().equals(soundingKeyByCause.get(cause)))) {
+            soundingKeys.put(cause, item.key());
+          }
+        });
+    soundingKeyByCause = soundingKeys;
+    return items.stream()
+        .map(item ->
+            item.sounds() && item.facts().cause() != null && !soundingKeys.containsValue(item.key())
+                ? item.withState(State.UNSEEN)
+                : item)
+        .toList();
+  }
+
+  private static @Nullable String causeIdOf(TodoItem item) {
+    String cause = item.facts().cause();
+    return cause == null
+        ? null
+        : "cause-" + UUID.nameUUIDFromBytes(cause.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Acknowledges an item in the state in which its rule reported it, and also its cause. */
+  void acknowledge(TodoItem item, Acknowledgement by, Evaluation evaluation, long nowNs) {
+    put(item.occurrenceId(), item, by, evaluation, nowNs);
+    hoverFilter.onAcknowledged(item, nowNs);
+    acknowledgeCause(item, by, evaluation, nowNs);
+  }
+
+  /** Silences the other items that have the same cause as this one. */
+  void acknowledgeCause(TodoItem item, Acknowledgement by, Evaluation evaluation, long nowNs) {
+    String cause = causeIdOf(item);
+    if (cause != null && item.sounds()) {
+      put(cause, item, by, evaluation, nowNs);
+    }
+  }
+
+  private void put(
+      String id, TodoItem item, Acknowledgement by, Evaluation evaluation, long nowNs) {
+    acknowledged.put(
+        new Entry(id, item.severity(), item.sounds(), by), !item.kind().endsWithProcess());
+    sightingsById.put(id, new Sighting(item, evaluation.rulesOf(item), nowNs));
+  }
+
+  /** Returns the acknowledgement of an occurrence that is open, or has just ended. */
+  Optional<Acknowledgement> findAcknowledgement(String occurrenceId) {
+    return Optional.ofNullable(acknowledged.find(occurrenceId))
+        .map(Entry::acknowledgement)
+        .or(() -> Optional.ofNullable(endedById.get(occurrenceId)).map(Ended::acknowledgement));
+  }
+}

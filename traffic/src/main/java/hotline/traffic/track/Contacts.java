@@ -1,0 +1,148 @@
+package hotline.traffic.track;
+
+import hotline.traffic.report.Place;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Follows whether the aircraft of open alerts are still seen. A prediction also ceases when an
+ * aircraft is no longer reported, so a watch asks this class before it concludes that a danger has
+ * ended.
+ *
+ * <p>This class is not thread-safe.
+ */
+public final class Contacts {
+  /** How long an alert that ended with a {@link LostContact} is retained: one shift. */
+  public static final long LOST_RETENTION_US = 43_200_000_000L;
+
+  /** The largest difference of position between a removed track and its successor, about 1 NM. */
+  private static final double SUCCESSOR_DISTANCE_MAX_DEGREES = 1.0 / 60;
+
+  /** What is known of an aircraft since a given time. */
+  public enum Status {
+    /** It has reported a newer position, and has been checked. */
+    SEEN,
+    /** It has landed, it continues as a track with another ID, or its recording has ended. */
+    ACCOUNTED_FOR,
+    /** It has not been seen, but is not lost yet. */
+    OVERDUE,
+    LOST
+  }
+
+  private Map<String, Track> present = Map.of();
+  private final Map<String, Track> lastKnown = new HashMap<>();
+  private final Set<String> checked = new HashSet<>();
+  private final Set<String> succeeded = new HashSet<>();
+  private final Map<String, Long> outageStartUsBySource = new HashMap<>();
+  private FeedOutages outages = FeedOutages.NONE;
+  private long nowUs;
+
+  /** Sets the feeds that have stopped, for the next updates. */
+  public void setOutages(FeedOutages current) {
+    outages = current;
+  }
+
+  /**
+   * Records the state of the followed aircraft, and forgets all others.
+   *
+   * @param checkedIds the tracks for which a prediction is possible now
+   */
+  public void update(
+      long timeUs, Set<String> followedIds, List<Track> tracks, Collection<String> checkedIds) {
+    nowUs = timeUs;
+    Map<String, Track> previous = present;
+    present = new HashMap<>();
+    checked.clear();
+    if (!followedIds.isEmpty()) {
+      tracks.stream()
+          .filter(each -> followedIds.contains(each.id()))
+          .forEach(each -> present.put(each.id(), each));
+      checkedIds.stream().filter(followedIds::contains).forEach(checked::add);
+    }
+    for (Track last : previous.values()) {
+      if (followedIds.contains(last.id())
+          && !present.containsKey(last.id())
+          && tracks.stream()
+              .anyMatch(each -> !followedIds.contains(each.id()) && succeeds(each, last))) {
+        succeeded.add(last.id());
+      }
+    }
+    succeeded.removeIf(id -> !followedIds.contains(id) || present.containsKey(id));
+    lastKnown.keySet().retainAll(followedIds);
+    lastKnown.putAll(present);
+    outageStartUsBySource.values().removeIf(each -> Math.abs(nowUs - each) > Tracks.HELD_US);
+  }
+
+  /** Returns whether a track has taken the place of a live one that has just been removed. */
+  private static boolean succeeds(Track track, Track removed) {
+    Place one = track.place();
+    Place other = removed.place();
+    if (one == null
+        || other == null
+        || track.state() != Track.State.LIVE
+        || removed.state() != Track.State.LIVE) {
+      return false;
+    }
+    double northDegrees = (one.latNanodegrees() - other.latNanodegrees()) * 1e-9;
+    double eastDegrees =
+        (one.lngNanodegrees() - other.lngNanodegrees())
+            * 1e-9
+            * Math.cos(Math.toRadians(one.latNanodegrees() * 1e-9));
+    Integer oneFt = track.pressureFt();
+    Integer otherFt = removed.pressureFt();
+    return Math.hypot(northDegrees, eastDegrees) <= SUCCESSOR_DISTANCE_MAX_DEGREES
+        && (oneFt == null || otherFt == null || Math.abs(oneFt - otherFt) <= 500);
+  }
+
+  /** Returns what is known of a followed aircraft since its alert last applied. */
+  public Status statusOf(String id, long lastAppliedUs) {
+    Track track = present.get(id);
+    if (track == null) {
+      return succeeded.contains(id) ? Status.ACCOUNTED_FOR : Status.LOST;
+    }
+    if (track.onGround()) {
+      return Status.ACCOUNTED_FOR;
+    }
+    if (checked.contains(id)) {
+      return track.placeUs() > lastAppliedUs ? Status.SEEN : Status.OVERDUE;
+    }
+    // A track can be live and still be impossible to check, for example if it has lost its height.
+    boolean isLost =
+        track.state() == Track.State.LOST
+            || outages.failedSinceUs().containsKey(track.source())
+            || (!track.isTooOldToPredict(nowUs) && nowUs - lastAppliedUs > Tracks.LOST_US);
+    if (!isLost) {
+      return Status.OVERDUE;
+    }
+    return outages.finished().contains(track.source()) ? Status.ACCOUNTED_FOR : Status.LOST;
+  }
+
+  /** Describes the loss of those of the given aircraft that cannot be checked now. */
+  public LostContact describeLoss(List<String> ids) {
+    List<String> lost = ids.stream().filter(id -> !checked.contains(id)).toList();
+    List<String> sources =
+        lost.stream()
+            .filter(lastKnown::containsKey)
+            .map(id -> Objects.requireNonNull(lastKnown.get(id)).source())
+            .toList();
+    for (String source : sources) {
+      Long sinceUs = outages.failedSinceUs().get(source);
+      if (sinceUs != null) {
+        return new LostContact(lost, source, sinceUs);
+      }
+    }
+    String source = sources.isEmpty() ? "" : sources.getFirst();
+    return new LostContact(lost, source, outageStartUsBySource.computeIfAbsent(source, _ -> nowUs));
+  }
+
+  /** Returns whether every aircraft of a loss is checked again, or has been seen on the ground. */
+  public boolean isRegained(LostContact loss) {
+    return loss.tracks().stream()
+        .allMatch(id -> checked.contains(id) || statusOf(id, nowUs) == Status.ACCOUNTED_FOR);
+  }
+}
