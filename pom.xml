@@ -62,14 +62,16 @@
     <slf4j.version>2.0.20</slf4j.version>
 
     <!--
-      Tests that compute run in one JVM, a class on each core, so that their code is loaded and compiled once.
-      Tests with real nodes wait for disks and processes: their modules take several JVMs, a class in each.
+      A module's tests share one JVM, so that their code is loaded and compiled once. Tests that only compute run a
+      class on each core. The modules whose tests start nodes run one class at a time.
     -->
     <test.forks>1</test.forks>
     <test.parallel>true</test.parallel>
     <!-- In short tests the optimising JIT costs more than it gives. Longer ones take it, with less inlining. -->
-    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
+    <jit.quick>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</jit.quick>
+    <test.jit>${jit.quick}</test.jit>
     <jit.optimising>-XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5 -XX:LoopOptsCount=5</jit.optimising>
+    <test.youngHeap>256m</test.youngHeap>
     <lint.more/>
     <!-- JaCoCo (-Pcoverage) fills it in; the same two switches stand in the launcher. -->
     <argLine/>
@@ -269,6 +271,7 @@
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-Xms512m</arg>
+            <arg>-J-Xmn96m</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -276,7 +279,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>@{argLine} ${jvm.switches} ${test.jit} -XX:+UseSerialGC -Xmn256m</argLine>
+          <argLine>@{argLine} ${jvm.switches} ${test.jit} -XX:+UseSerialGC -Xmn${test.youngHeap}</argLine>
           <forkCount>${test.forks}</forkCount>
           <systemPropertyVariables>
             <junit.jupiter.execution.parallel.enabled>${test.parallel}</junit.jupiter.execution.parallel.enabled>
@@ -293,6 +296,10 @@
     <profile>
       <id>quick</id>
       <activation><property><name>!hotline.suite</name></property></activation>
+      <properties>
+        <jit.optimising>${jit.quick}</jit.optimising>
+        <test.youngHeap>96m</test.youngHeap>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -12,7 +12,6 @@
 
   <!-- From the end of the alphabet, so that the long test of the demo begins early. -->
   <properties>
-    <test.forks>2</test.forks>
     <test.parallel>false</test.parallel>
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
     <!-- The toolchain's JDK, if Maven runs on an older one. -->
@@ -30,7 +29,6 @@
   <profiles>
     <profile>
       <id>full</id>
-      <properties><test.forks>2</test.forks></properties>
       <dependencies>
         <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><scope>test</scope></dependency>
       </dependencies>

@@ -5,6 +5,7 @@ import static hotline.airspace.TestShapes.offsetPosition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.Chance;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -78,6 +79,7 @@ class BoundsTest {
     assertThat(latLng(0, 0).initialBearingMillidegrees(latLng(60, -0.000_000_1))).isZero();
   }
 
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void distanceToDestinationMatchesDistanceTravelled(long seed) {

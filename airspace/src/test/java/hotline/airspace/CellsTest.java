@@ -5,6 +5,7 @@ import static hotline.airspace.TestShapes.offsetPosition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import com.google.common.geometry.S2CellId;
 import com.google.common.geometry.S2CellUnion;
 import hotline.testkit.Chance;
@@ -20,6 +21,7 @@ class CellsTest {
     return Chance.seeds();
   }
 
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void coveringContainsEveryPointOfFootprint(long seed) {
@@ -43,6 +45,7 @@ class CellsTest {
     }
   }
 
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void coveringContainsAndIntersectsItsOwnFootprint(long seed) {
@@ -91,6 +94,7 @@ class CellsTest {
     }
   }
 
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void intersectingFootprintsHaveIntersectingCoverings(long seed) {
@@ -108,6 +112,7 @@ class CellsTest {
     assertThat(Cells.covering(a, 13, 64).meets(Cells.covering(b, 13, 64))).isTrue();
   }
 
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void setOperationsAgreeWithThoseOfS2(long seed) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.Chance;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,7 @@ class FlightPathTest {
    * Checks the computed closest approach against the distances at 301 evenly spaced instants, for
    * which the test computes the positions independently.
    */
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void closestApproachIsNoFartherThanAnySample(long seed) {

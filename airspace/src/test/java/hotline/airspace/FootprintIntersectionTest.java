@@ -5,6 +5,7 @@ import static hotline.airspace.TestShapes.offsetPosition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.Chance;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -25,6 +26,7 @@ class FootprintIntersectionTest {
    * Checks the intersection of random shapes, of any size and location, against a reference
    * implementation that samples points on their borders.
    */
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void intersectionAgreesWithSampledBorders(long seed) {
@@ -65,6 +67,7 @@ class FootprintIntersectionTest {
    * Places a vertex at a known perpendicular distance from a long side, so that the exact gap is
    * known.
    */
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void gapToLongSideIsResolvedWithinErrorBound(long seed) {

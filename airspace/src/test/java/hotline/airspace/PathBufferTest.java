@@ -5,6 +5,7 @@ import static hotline.airspace.TestShapes.offsetPosition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.Chance;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ class PathBufferTest {
     return Chance.seeds();
   }
 
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void outlineContainsEveryPointWithinRadius(long seed) {
@@ -49,6 +51,7 @@ class PathBufferTest {
     }
   }
 
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void outlineOfStraightPathExceedsRadiusByAboutTwoPercent(long seed) {

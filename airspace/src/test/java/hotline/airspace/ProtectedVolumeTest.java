@@ -5,6 +5,7 @@ import static hotline.airspace.TestShapes.latLng;
 import static hotline.airspace.TestShapes.offsetPosition;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.Chance;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -147,6 +148,7 @@ class ProtectedVolumeTest {
    * The expected distance is estimated by sampling points on both borders. Cases within one
    * sampling step of the separation minimum are therefore skipped.
    */
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void blocksConflictWithinHorizontalMinimum(long seed) {
@@ -174,6 +176,7 @@ class ProtectedVolumeTest {
         protectedBlock(large), protectedLevelFlight(CENTRE_POSITION, 0, 20_999, 1_000, 1), true);
   }
 
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void conflictSearchExtentContainsEveryPointWithinMinima(long seed) {

@@ -5,6 +5,7 @@ import static hotline.airspace.TestShapes.offsetPosition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.Chance;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -23,6 +24,7 @@ class SeparationTest {
    * Checks the computed separation of two outlines against a ternary search from every corner of
    * each outline to every side of the other.
    */
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void separationEqualsMinimumCornerToSideDistance(long seed) {

@@ -3,6 +3,7 @@ package hotline.airspace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import com.google.common.geometry.S2CellId;
 import hotline.testkit.Chance;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ class VolumeIndexTest {
   /**
    * Applies random insertions, replacements and removals, and compares queries with a linear scan.
    */
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void indexAgreesWithLinearScan(long seed) {

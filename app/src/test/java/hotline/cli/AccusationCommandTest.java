@@ -3,6 +3,7 @@ package hotline.cli;
 import static hotline.cli.Cli.runSuccessfully;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.cli.command.ExitCode;
 import hotline.line.evidence.accusation.Accusation;
 import hotline.line.evidence.accusation.Violation;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the command that verifies an accusation against a party of a real line. */
+@GateTest
 class AccusationCommandTest {
   @TempDir private static Path temp;
   private static TwoPartyLine line;

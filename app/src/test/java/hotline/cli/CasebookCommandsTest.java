@@ -2,12 +2,14 @@ package hotline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.cli.command.ExitCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 class CasebookCommandsTest {
+  @GateTest
   @Test
   void singleCaseIsNarratedFromSourceToRemainingRisk() {
     assertThat(Cli.runSuccessfully("casebook 11 --fast").out())
@@ -22,6 +24,7 @@ class CasebookCommandsTest {
         .doesNotContain("NOT HELD", "http://127.0.0.1");
   }
 
+  @GateTest
   @Test
   void seedOptionRunsEveryVariation() {
     JsonNode result = Cli.runSuccessfully("casebook 5 --seed 7 --json").outputAsJson().get(0);

@@ -2,6 +2,7 @@ package hotline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,6 +16,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * Checks that {@code docs/reference/cli.md} has one line for each command, that {@code --help}
  * lists every flag, and that every command line in the manual can be parsed.
  */
+@GateTest
 class CliDocTest {
   private static final Pattern EXAMPLE_COMMAND_PATTERN =
       Pattern.compile("(?m)^ {4,}(?:\\w*\\$ +)?(?:\\./)?hotline (\\S.*?)(?: {3,}.*)?$");

@@ -2,6 +2,7 @@ package hotline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
 import hotline.testkit.ProjectRoot;
@@ -79,6 +80,7 @@ class DocsTest {
     assertThat(count).isGreaterThan(50);
   }
 
+  @GateTest
   @Test
   void everyPageNamedInTheSourceExists() throws IOException {
     List<String> broken = new ArrayList<>();

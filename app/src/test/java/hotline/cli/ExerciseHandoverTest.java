@@ -5,6 +5,7 @@ import static hotline.cli.TwoPartyLine.awaitJson;
 import static hotline.cli.TwoPartyLine.hasElementWithField;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.query.LineApi;
 import hotline.api.request.WatchRequest;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Checks that in exercise mode, only the open items of the exercise's own handover must be read.
  */
+@GateTest
 class ExerciseHandoverTest {
   @TempDir private Path temp;
 

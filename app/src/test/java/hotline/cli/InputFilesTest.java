@@ -6,6 +6,7 @@ import static hotline.cli.Cli.singleArgument;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.api.page.Pages;
 import hotline.console.Console;
 import hotline.node.config.NodeConfigFile;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests typed values and saved files in various encodings, through the commands and the import page
  * of a real node.
  */
+@GateTest
 class InputFilesTest {
   private static final String ZONE_GEOJSON =
       """

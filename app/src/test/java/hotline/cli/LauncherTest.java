@@ -2,6 +2,7 @@ package hotline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.ProjectRoot;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -122,6 +123,7 @@ class LauncherTest {
     }
   }
 
+  @GateTest
   @Test
   void launcherRebuildsOnlyWhenSourcesAreNewer() throws Exception {
     Path hotline = checkoutDirectory.resolve("hotline");
@@ -147,6 +149,7 @@ class LauncherTest {
   }
 
   /** The JDK would otherwise run cached machine code on a processor that lacks its instructions. */
+  @GateTest
   @Test
   void aotCacheIsCreatedAndUsedWithAdapterCachingDisabled() throws Exception {
     assertThat(runLauncher(checkoutDirectory, checkoutDirectory.resolve("hotline"), "up").out())
@@ -159,6 +162,7 @@ class LauncherTest {
     }
   }
 
+  @GateTest
   @Test
   void launcherWorksFromAnyDirectoryAndThroughSymbolicLinks() throws Exception {
     Path link = temp.resolve("a link");
@@ -167,6 +171,7 @@ class LauncherTest {
     assertThat(runLauncher(temp, link, "demo").out()).endsWith("<demo>\n");
   }
 
+  @GateTest
   @Test
   void plainLocaleIsReplacedByAUtf8Locale() throws Exception {
     Path hotline = checkoutDirectory.resolve("hotline");
@@ -179,6 +184,7 @@ class LauncherTest {
     assertThat(runLauncher(checkoutDirectory, hotline, "demo").out()).startsWith("de_CH.UTF-8 <");
   }
 
+  @GateTest
   @Test
   void failedBuildShowsItsErrorAndTheLogFile() throws Exception {
     extraEnvironment.put("FAIL", "1");
@@ -204,6 +210,7 @@ class LauncherTest {
     assertThat(result.err()).contains("Install Maven 3.8.7 or newer");
   }
 
+  @GateTest
   @Test
   void concurrentLaunchesBuildOnlyOnce() throws Exception {
     List<Process> both = new ArrayList<>();
@@ -218,6 +225,7 @@ class LauncherTest {
     assertThat(countBuilds()).isEqualTo(1);
   }
 
+  @GateTest
   @Test
   void staleBuildLockIsIgnored() throws Exception {
     Process dead = new ProcessBuilder("true").start();

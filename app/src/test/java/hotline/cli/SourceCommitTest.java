@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that a build reports its version and commit, whether it was made from a clone or from a
  * source archive.
  */
+@GateTest
 class SourceCommitTest {
   private static final Path PROJECT_ROOT = ProjectRoot.path();
 
@@ -32,7 +33,6 @@ class SourceCommitTest {
 
   /** Needs Git, which {@code mvn verify} does not require. */
   @Test
-  @GateTest
   void cloneAndSourceArchiveNameTheSameCommit(@TempDir Path folder) throws IOException {
     for (String name : List.of("bin/source-commit", ".gitattributes")) {
       Files.createDirectories(folder.resolve(name).resolveSibling(""));

@@ -2,6 +2,7 @@ package hotline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.ProjectRoot;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks the project's conventions that can be automated, across all source files. */
+@GateTest
 class SourceConventionsTest {
   /** Matches the source folders of the regular, full and browser tests. */
   private static final Pattern TEST_SOURCE_PATH_PATTERN =

@@ -3,6 +3,7 @@ package hotline.cli;
 import static hotline.cli.Cli.runSuccessfully;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import com.sun.net.httpserver.HttpServer;
 import hotline.cli.command.ExitCode;
 import hotline.node.store.DataLock;
@@ -29,6 +30,7 @@ class TokenTest {
   /**
    * A killed node leaves its address file behind, and another node may have taken the port since.
    */
+  @GateTest
   @Test
   void commandIsNotSentToAnotherPartysNode() throws IOException {
     try (TwoPartyLine line = new TwoPartyLine(temp).startBothNodes()) {
@@ -108,6 +110,7 @@ class TokenTest {
     }
   }
 
+  @GateTest
   @Test
   void commandsUseAScopedTokenUntilItIsRevoked() throws IOException {
     try (TwoPartyLine line = new TwoPartyLine(temp).startBothNodes().agreeOnFirstTerms()) {

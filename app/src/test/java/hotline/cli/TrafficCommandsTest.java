@@ -2,6 +2,7 @@ package hotline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.cli.command.ExitCode;
 import hotline.testkit.ProjectRoot;
 import java.io.IOException;
@@ -113,6 +114,7 @@ class TrafficCommandsTest {
     }
   }
 
+  @GateTest
   @Test
   void replayCommandWritesLossesAndAlerts() throws IOException {
     Path recording = temp.resolve("two.csv");

@@ -2,6 +2,7 @@ package hotline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.cli.command.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import picocli.CommandLine;
 class UsageTest {
   @TempDir private Path temp;
 
+  @GateTest
   @Test
   void usageErrorExitsWithCodeTwo() {
     for (List<String> args :
@@ -48,6 +50,7 @@ class UsageTest {
     }
   }
 
+  @GateTest
   @Test
   void unreachableNodeOrFileExitsWithCodeThree() throws IOException {
     Path file = Files.writeString(temp.resolve("file"), "no folder");
@@ -72,6 +75,7 @@ class UsageTest {
         .contains("Cannot write in " + file + ": give a writable folder");
   }
 
+  @GateTest
   @Test
   void everyCommandHasADescriptionAndAJsonOption() {
     List<CommandLine> leaves = new ArrayList<>();
@@ -90,6 +94,7 @@ class UsageTest {
     }
   }
 
+  @GateTest
   @Test
   void everyExampleInAHelpTextParses() {
     List<CommandLine> leaves = new ArrayList<>();

@@ -2,6 +2,7 @@ package hotline.casebook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
 import hotline.casebook.play.CaseDescription;
@@ -39,7 +40,7 @@ class CasebookTest {
     return Suite.selectCases(all, 1, 3).stream().mapToInt(Integer::intValue);
   }
 
-  @RotatingTest
+  @GateTest
   @ParameterizedTest
   @MethodSource("caseNumbers")
   void casePassesUnderEveryVariationAndMatchesTheDocumentedTable(int number) throws IOException {
@@ -64,7 +65,7 @@ class CasebookTest {
     return caseNumbers().filter(number -> Casebook.scenario(number).hasDrill());
   }
 
-  @RotatingTest
+  @GateTest
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("drillCaseNumbers")
   void drillHasAtLeastOneTaskAndCompletesInExerciseMode(int number) {

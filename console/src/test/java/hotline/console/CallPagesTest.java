@@ -2,6 +2,7 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.auth.Role;
 import hotline.api.auth.Visitor;
 import hotline.api.page.Pages;
@@ -19,6 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests a call's card and page, as the node renders them. */
+@GateTest
 class CallPagesTest {
   private static final String CALL_PATH = "/calls/" + FakeCalls.ID;
   private static final String TELEPHONE_LINK = "tel:+41225550142";

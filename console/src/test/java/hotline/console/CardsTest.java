@@ -2,6 +2,7 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.CallViews.CallState;
 import hotline.api.view.CallViews.Fallback;
@@ -127,6 +128,7 @@ class CardsTest {
   }
 
   /** Wherever a sender inserts words of its own, the officer sees them. */
+  @GateTest
   @Test
   void wordsInsertedIntoAGeneratedWarningAreNeverHidden() {
     for (String words : List.of(" We fire.", " FIRE", "FIRE")) {

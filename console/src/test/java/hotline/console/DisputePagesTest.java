@@ -2,6 +2,7 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.casefile.DisclosureCheck;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests the content and the forms of the pages for incidents, cases, breaches and third parties.
  */
+@GateTest
 class DisputePagesTest {
   private static final String EXHIBIT_ID = Samples.statementId(230);
 

@@ -2,6 +2,7 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.access.Rights;
 import hotline.api.auth.Role;
 import hotline.api.auth.SignIn;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests what a user can do and sees once the sign-in is idle or has expired. */
+@GateTest
 class LapsedSignInTest {
   private static final String ON_WATCH = "M. Okafor";
   private static final String SIGN_IN_LINK =

@@ -2,6 +2,7 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.view.TermsViews;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ class ObserverTest {
   private final FakeLine line = new FakeLine();
   private final ConsoleClient screen = new ConsoleClient(line);
 
+  @GateTest
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -2,6 +2,7 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.access.Rights;
 import hotline.api.auth.Role;
 import hotline.api.auth.Visitor;
@@ -239,6 +240,7 @@ class RightsTest {
     return Visitor.of(role == Role.OFFICER ? "M. Okafor" : "O. " + role.displayName(), role, false);
   }
 
+  @GateTest
   @Test
   void everyRoleHasExactlyTheRightsInTheTable() throws Exception {
     for (String path : apiPostPaths()) {

@@ -2,10 +2,12 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.console.page.Format;
 import org.junit.jupiter.api.Test;
 
 /** Tests traffic alerts in the to-do list and on their pages. */
+@GateTest
 class TrafficTest {
   private final FakeLine line = new FakeLine();
   private final ConsoleClient screen = new ConsoleClient(line);

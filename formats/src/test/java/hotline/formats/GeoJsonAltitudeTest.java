@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import org.junit.jupiter.api.Test;
 
 /** Tests altitudes that a GeoJSON file gives as text instead of as a number. */
@@ -15,6 +16,7 @@ class GeoJsonAltitudeTest {
         .isEqualTo(pointAt("900.5").statedHeights);
   }
 
+  @GateTest
   @Test
   void longTextIsRefusedWithoutBeingConverted() {
     AirspaceItem item = pointAt('"' + "1".repeat(20_000) + "x\"");

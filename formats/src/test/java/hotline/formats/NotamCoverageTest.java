@@ -3,6 +3,7 @@ package hotline.formats;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
 import hotline.airspace.typed.TypedDistance;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * Guards the regular expressions for NOTAM text. It joins random phrases, and requires the area to
  * cover every position and length in the result, unless the item has a warning or an error.
  */
+@GateTest
 class NotamCoverageTest {
   private static final int TEXTS_PER_SEED = 3;
   private static final long TOLERANCE_MM = 5_000;

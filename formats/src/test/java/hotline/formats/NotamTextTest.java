@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
@@ -55,6 +56,7 @@ class NotamTextTest {
     return AirspaceFile.read(notam.getBytes(UTF_8), Long.MAX_VALUE).items().getFirst();
   }
 
+  @GateTest
   @Test
   void importedAreaContainsTheDescribedAreaOrHasAWarning() {
     Chance.seeds()

@@ -2,6 +2,7 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.base.RulesVersion;
 import hotline.line.body.KeyBody;
 import hotline.line.body.Kind;
@@ -26,10 +27,10 @@ import org.junit.jupiter.api.Test;
  * can still revoke each of its keys, a restarted node can send a STOP, and no statement is recorded
  * twice.
  */
+@GateTest
 class CapacityPropertiesTest {
   private static final int STEPS_PER_HISTORY = 2_000;
 
-  @RotatingTest
   @Test
   void revocationsAndStopsStillWorkAndNothingIsRecordedTwiceAfterManyRestarts() {
     Seeds.scaledToSuite(1).forEach(seed -> new KeyHistory(seed).run());

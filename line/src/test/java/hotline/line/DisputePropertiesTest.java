@@ -2,6 +2,7 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.body.Body;
 import hotline.line.body.FileBody;
 import hotline.line.body.Kind;
@@ -59,11 +60,12 @@ public class DisputePropertiesTest {
           "veto-not-yours",
           "relayed-enough");
 
+  @GateTest
   @Test
   void randomStatementsTriggerEveryRefusalCodeForBreachesIncidentsAndCases() {
     Set<String> triggeredCodes = new TreeSet<>();
     // The test needs at least twenty generated histories to trigger every refusal code.
-    Suite.selectSeeds(20, 200)
+    Suite.selectSeedsWithFixed(20, 200)
         .forEach(seed ->
             generateHistory(seed).outcomes.stream()
                 .map(Outcome::code)
@@ -81,7 +83,7 @@ public class DisputePropertiesTest {
    * a claim or a signature, and that it adds contributions only in the name of the party that
    * signed it.
    */
-  @RotatingTest
+  @GateTest
   @Test
   void statementChangesOnlyContributionsOfItsOwnSigner() {
     Seeds.scaledToSuite(6)
@@ -116,7 +118,7 @@ public class DisputePropertiesTest {
   }
 
   /** Compares the state of each motion with an independent model built from the statements. */
-  @RotatingTest
+  @GateTest
   @Test
   void motionIsAgreedExactlyWhenAllPartiesHaveSigned() {
     Set<Motion.State> seenStates = EnumSet.noneOf(Motion.State.class);
@@ -173,7 +175,7 @@ public class DisputePropertiesTest {
     }
   }
 
-  @RotatingTest
+  @GateTest
   @Test
   void replayGivesSameOutcomesAndState() {
     Seeds.scaledToSuite(10)
@@ -193,7 +195,7 @@ public class DisputePropertiesTest {
         });
   }
 
-  @RotatingTest
+  @GateTest
   @Test
   void applyingOnlyTheEffectsReproducesTheState() {
     Seeds.scaledToSuite(10)

@@ -2,6 +2,7 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.base.EntityId;
 import hotline.line.body.ChannelState;
 import hotline.line.body.Condition;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * Tests which notices {@link ExcludedNotices} reports after a party changes its status: those that
  * a suspension or condition now forbids (excluded notices), and those that are permitted again.
  */
+@GateTest
 class ExcludedNoticesTest {
   private static final Scope EAST_ZONE_SCOPE = new Scope(Optional.of("east"), Optional.empty());
   private static final Scope SURVEY_CATEGORY_SCOPE =
@@ -147,7 +149,6 @@ class ExcludedNoticesTest {
    * Checks on random histories that a notice is reported as excluded if, and only if, the current
    * status of at least one party forbids the flight.
    */
-  @RotatingTest
   @Test
   void excludedNoticesMatchModelForRandomStatuses() {
     Seeds.scaledToSuite(20)

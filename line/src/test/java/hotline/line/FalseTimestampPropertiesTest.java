@@ -2,6 +2,7 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.agreement.Proposal;
 import hotline.line.base.RulesVersion;
 import hotline.line.body.Body;
@@ -39,11 +40,11 @@ import org.junit.jupiter.api.Test;
  * in its statements, withholds statements and submits them in bursts. The honest parties have
  * correct clocks and withdraw their expired offers, as real nodes do.
  */
+@GateTest
 class FalseTimestampPropertiesTest {
   private static final long HOUR_US = 3600 * TestLine.SECOND_US;
   private static final String DISHONEST_PARTY = "north";
 
-  @RotatingTest
   @Test
   void falseTimestampsCannotBypassOtherPartiesSuspensionsOrDeadlines() {
     Seeds.scaledToSuite(40)

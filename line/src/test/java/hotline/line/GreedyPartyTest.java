@@ -2,6 +2,7 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.StatementSamples.SampleStatement;
 import hotline.line.base.EntityId;
 import hotline.line.body.Body;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Test;
  * Every statement of North that would have been accepted before the flood must still be accepted
  * after it.
  */
+@GateTest
 class GreedyPartyTest {
   /**
    * The number of statements in a small flood. It exceeds every limit on the number of statements
@@ -58,7 +60,6 @@ class GreedyPartyTest {
    * Checks that North can still submit every kind of statement after South has sent a flood of
    * statements. The line has two parties.
    */
-  @RotatingTest
   @Test
   void floodFromOnePartyDoesNotBlockAnother() {
     Seeds.scaledToSuite(2)
@@ -76,7 +77,6 @@ class GreedyPartyTest {
    * Checks, on a line with three parties, that a flood from South does not block North's statements
    * about the remaining party, East.
    */
-  @RotatingTest
   @Test
   void floodDoesNotBlockStatementsAboutAnotherParty() {
     Seeds.scaledToSuite(2)

@@ -2,6 +2,7 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.base.RulesVersion;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
@@ -44,6 +45,7 @@ class NodeRestartsTest {
    * Checks that a node that has reached the restart limit can still upgrade to version 2 of the
    * rules. The node declares its support for version 2 in the last chain that it was able to begin.
    */
+  @GateTest
   @Test
   void upgradeToRulesTwoLiftsRestartLimit() {
     TestLine line = TestLine.createWithRules(RulesVersion.ONE);

@@ -2,6 +2,7 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.agreement.EndedProposal;
 import hotline.line.agreement.Proposal;
 import hotline.line.agreement.ProposalEnd;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
  * all parties have signed them. The expected values come from the recorded statements ({@link
  * RawRecordModel}), not from the state that the rules compute.
  */
+@GateTest
 class PartyAutonomyTest {
   private static final int STATEMENTS_PER_HISTORY = 120;
 
@@ -67,7 +69,6 @@ class PartyAutonomyTest {
     }
   }
 
-  @RotatingTest
   @Test
   void partyCannotCreateChangeOrRemoveStatementsOfAnother() {
     Map<Ending, Integer> offerCountByEnding = new EnumMap<>(Ending.class);

@@ -2,6 +2,7 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.base.RulesVersion;
 import hotline.line.body.Body;
 import hotline.line.body.ChannelState;
@@ -174,6 +175,7 @@ class PerPartyLimitsTest {
    * acknowledgement from being retained. The acknowledgement is recorded before its STOP, so it
    * counts towards the same limit as those receipts: the limit on replies to unknown messages.
    */
+  @GateTest
   @Test
   void acknowledgementBeforeItsMessageIsRetainedAfterFloodOfLineChecks() {
     TestLine line = TestLine.createWithRules(RulesVersion.TWO);
@@ -241,6 +243,7 @@ class PerPartyLimitsTest {
    * Checks that the 8 MiB limit on the text in incidents and working group cases applies to each
    * party separately.
    */
+  @GateTest
   @ParameterizedTest
   @EnumSource
   void memoryLimitForIncidentsAndCasesIsPerPartyUnderRulesTwo(RulesVersion rules) {

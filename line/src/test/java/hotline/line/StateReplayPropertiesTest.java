@@ -2,6 +2,8 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.Suite;
+import hotline.testkit.GateTest;
 import hotline.line.fixture.HistoryGenerator;
 import hotline.line.fixture.Seeds;
 import hotline.line.fixture.TestLine;
@@ -26,10 +28,11 @@ import org.junit.jupiter.api.Test;
 class StateReplayPropertiesTest {
   private static final int STATEMENTS_PER_HISTORY = 150;
 
+  @GateTest
   @Test
   void generatedHistoriesTriggerManyRefusalCodes() {
     Set<String> triggeredCodes = new TreeSet<>();
-    Seeds.scaledToSuite(30)
+    Suite.selectSeedsWithFixed(8, 300)
         .forEach(seed ->
             generateHistory(seed).outcomes.stream()
                 .map(Outcome::code)
@@ -42,7 +45,7 @@ class StateReplayPropertiesTest {
         .hasSizeGreaterThan(30);
   }
 
-  @RotatingTest
+  @GateTest
   @Test
   void replayOfRecordPrefixReproducesEarlierState() {
     Seeds.scaledToSuite(12)
@@ -63,7 +66,7 @@ class StateReplayPropertiesTest {
         });
   }
 
-  @RotatingTest
+  @GateTest
   @Test
   void replayGivesTheSameOutcomeRoot() {
     Seeds.scaledToSuite(12)
@@ -82,7 +85,7 @@ class StateReplayPropertiesTest {
    * Checks that the line's state can be rebuilt by applying only the effects of the outcomes. Two
    * nodes with equal digests of those effects therefore have equal states.
    */
-  @RotatingTest
+  @GateTest
   @Test
   void applyingOnlyTheEffectsReproducesTheState() {
     Seeds.scaledToSuite(12)
@@ -119,7 +122,7 @@ class StateReplayPropertiesTest {
         });
   }
 
-  @RotatingTest
+  @GateTest
   @Test
   void refusedAndVoidStatementsLeaveRuleStateUnchanged() {
     Seeds.scaledToSuite(12)
@@ -143,7 +146,7 @@ class StateReplayPropertiesTest {
         });
   }
 
-  @RotatingTest
+  @GateTest
   @Test
   void corruptedEntriesAreVoidAndNeverThrow() {
     Seeds.scaledToSuite(6)

@@ -2,6 +2,7 @@ package hotline.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.AgreedMinima;
 import hotline.airspace.Cells;
 import hotline.airspace.Circle;
@@ -27,6 +28,7 @@ class HighLevelsTest {
     return Chance.seeds();
   }
 
+  @GateTest
   @ParameterizedTest
   @MethodSource("seeds")
   void planCreatesNoConflictAndListsExactlyThoseThatRemain(long seed) {
@@ -34,6 +36,7 @@ class HighLevelsTest {
     assertCreatesNoConflict(problem, Planner.resolve(problem));
   }
 
+  @GateTest
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
   void briefPlanIsJustAsSafe(long seed) {

@@ -30,7 +30,7 @@ class PlannerPropertiesTest {
         });
   }
 
-  @RotatingTest
+  @GateTest
   @Test
   void resolutionObeysRulesAndReportsAllRemainingConflicts() {
     forEachSeed(seed -> {

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
  * is certain that the record will never accept it. Each test runs on a line without random faults;
  * the seed only supplies keys and latencies.
  */
+@GateTest
 class OutboxDrainsTest {
   private static final String HOST = "north";
   private static final String SOUTH = "south";
@@ -58,7 +59,6 @@ class OutboxDrainsTest {
     assertThat(world.violations()).isEmpty();
   }
 
-  @GateTest
   @Test
   void resubmittedKeyStatementIsRemovedFromOutboxIfAlreadyRecorded() throws IOException {
     assertOutboxEmptiesAfterResubmittingKeyStatements(SOUTH);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.text.BadInput;
 import java.nio.charset.Charset;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that each variation of a valid CSV file either yields the same flights, or is reported with
  * a message that gives the cause.
  */
+@GateTest
 class CsvVariationsTest {
   private static final String VALID =
       """

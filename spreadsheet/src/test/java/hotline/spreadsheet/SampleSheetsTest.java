@@ -3,6 +3,7 @@ package hotline.spreadsheet;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests sample files, each of which has one trait that is easily misread. The files and their
  * expected results are model-written. {@link Reviews#summarise} defines the notation.
  */
+@GateTest
 class SampleSheetsTest {
   private static final String CIRCLE = "17T06:30 17T07:20 59,16 5 NM GND/FL095";
   private static final String LEG = "4.87,31.6>6.19,31.6 10 NM FL080/FL100";

@@ -3,6 +3,7 @@ package hotline.terrain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Circle;
 import hotline.airspace.Position;
 import hotline.airspace.typed.EarthSurface.SeaLevel;
@@ -24,6 +25,7 @@ class GeoidTest {
     assertThat(Geoid.metres(-17, 179.9999)).isCloseTo(Geoid.metres(-17, -179.9999), within(0.01));
   }
 
+  @GateTest
   @Test
   void rangeContainsEveryPositionOfACircleAnywhereOnEarth() {
     Chance chance = Chance.of(1);

@@ -2,6 +2,7 @@ package hotline.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.ProjectRoot;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,6 +51,7 @@ class LanguageFilesTest {
     return found;
   }
 
+  @GateTest
   @Test
   void everyKeyInTheCodeHasAText() {
     Set<String> referencedKeys =
@@ -63,6 +65,7 @@ class LanguageFilesTest {
     assertThat(referencedKeys).as("keys without a text").isEmpty();
   }
 
+  @GateTest
   @Test
   void everyTextIsUsed() {
     Set<String> named = findInSources(QUOTED_KEY_REGEX);
@@ -88,6 +91,7 @@ class LanguageFilesTest {
     return Languages.BUILT_IN.codes();
   }
 
+  @GateTest
   @ParameterizedTest
   @MethodSource("builtInLanguageCodes")
   void translationHasNoInvalidTexts(String code) {

@@ -3,6 +3,7 @@ package hotline.traffic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.Chance;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,6 +87,7 @@ class LossSearchTest {
   }
 
   /** Compares the closed form with distances that GeographicLib computes four times a second. */
+  @GateTest
   @Test
   void closedFormAgreesWithSampledDistances() {
     int[] seen = new int[2];

@@ -2,6 +2,7 @@ package hotline.traffic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.ProjectRoot;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +17,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the loss search on the demo's two hours of real traffic, superimposed on each other. */
+@GateTest
 class SwissTwoHoursTest {
   private static final Path RECORDING_FILE =
       ProjectRoot.resolve("demo/src/main/resources/hotline/demo/stage/swiss-two-hours.csv.gz");

@@ -3,6 +3,7 @@ package hotline.voice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.api.RefusedException;
 import hotline.api.query.CallConnection;
 import hotline.api.view.CallViews.CallParticipant;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a connected call under each of the failures in docs/reference/network.md. */
+@GateTest
 class CallFailuresTest {
   private TestLine line;
   private StatementId id;

@@ -2,6 +2,7 @@ package hotline.voice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.view.CallViews.CallArrival;
 import hotline.api.view.CallViews.CallPassage;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a party that signs speech which the other party's officer never heard. */
+@GateTest
 class DishonestSpeakerTest {
   private static final int UNHEARD_PACKET = 777_777;
 

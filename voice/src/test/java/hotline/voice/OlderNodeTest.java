@@ -2,6 +2,7 @@ package hotline.voice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.view.CallViews.CallState;
 import hotline.api.view.CallViews.EndReason;
 import hotline.api.view.CallViews.Fallback;
@@ -95,6 +96,7 @@ class OlderNodeTest {
     assertThat(endMessagesOfNorth()).isEmpty();
   }
 
+  @GateTest
   @Test
   void endMessageWithSealsIsSentEvenAfterStatus404DuringAConversation() {
     StatementId id = line.connect();

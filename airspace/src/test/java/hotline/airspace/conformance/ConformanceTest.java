@@ -3,6 +3,7 @@ package hotline.airspace.conformance;
 import static hotline.airspace.conformance.FitTest.TOLERANCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
@@ -92,6 +93,7 @@ class ConformanceTest {
     assertThat(reportSighting(0, RADIUS_MM + 50_000, 31_000)).isInstanceOf(Verdict.Outside.class);
   }
 
+  @GateTest
   @ParameterizedTest
   @MethodSource("seeds")
   void jitterBelowToleranceChangesVerdictAtMostOnce(long seed) {
@@ -116,6 +118,7 @@ class ConformanceTest {
    * seconds in advance, and without interruption. The time of its exit is predicted to within a
    * second.
    */
+  @GateTest
   @ParameterizedTest
   @MethodSource("seeds")
   void straightExitIsPredictedInAdvance(long seed) {

@@ -3,6 +3,7 @@ package hotline.airspace.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.airspace.Footprint;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares {@link Fit} with a brute-force reference implementation, which measures the distance to
  * every volume in a local plane instead of along geodesics.
  */
+@GateTest
 class FitTest {
   static final Tolerance TOLERANCE = new Tolerance(200_000, 200, 30_000_000);
   private static final long DATUM_MARGIN_FEET = 1_500;

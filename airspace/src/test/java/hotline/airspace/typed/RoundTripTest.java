@@ -2,6 +2,7 @@ package hotline.airspace.typed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Position;
 import hotline.testkit.Chance;
 import java.math.BigDecimal;
@@ -65,6 +66,7 @@ class RoundTripTest {
     });
   }
 
+  @GateTest
   @Test
   void positionsRoundTrip() {
     forEachSeed(chance -> {

@@ -5,6 +5,7 @@ import static hotline.cli.Cli.runSuccessfully;
 import static hotline.cli.Cli.singleArgument;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.cli.UpCommand;
 import hotline.node.account.Account;
 import hotline.node.account.Accounts;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the procedure in docs/operations/accounts.md for setting up officers' accounts. */
+@GateTest
 class OfficerCommandsTest {
   @TempDir private Path dataDirectory;
 

@@ -3,6 +3,7 @@ package hotline.cli.keys;
 import static hotline.cli.Cli.runSuccessfully;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.cli.setup.PartyFolder;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests which addresses a node uses for a host whose party file lists more addresses than the
  * settings do.
  */
+@GateTest
 class PeerAddressesTest {
   private static final String FIRST_HOST_URL = "https://192.0.2.7:8501";
   private static final String SECOND_HOST_URL = "https://192.0.2.17:8501";

@@ -3,6 +3,7 @@ package hotline.demo.stage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -17,6 +18,7 @@ class PollingTest {
         .until("the plan", () -> ++minutes < wantedMinute ? Optional.empty() : Optional.of("done"));
   }
 
+  @GateTest
   @Test
   void waitContinuesWhileWorkProgresses() {
     assertThat(awaitMinute(20, () -> minutes)).isEqualTo("done");
@@ -30,6 +32,7 @@ class PollingTest {
     assertThat(minutes).isEqualTo(12);
   }
 
+  @GateTest
   @Test
   void waitIsBoundedIfWorkNeverFinishes() {
     assertThatThrownBy(() -> awaitMinute(Long.MAX_VALUE, () -> minutes))

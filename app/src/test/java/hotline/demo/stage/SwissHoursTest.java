@@ -3,6 +3,7 @@ package hotline.demo.stage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Minima;
 import hotline.demo.ReferenceVolume;
 import hotline.demo.chapter.NoticesChapter;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * Checks, without nodes, that conflict search, a brute-force search and the search for losses of
  * separation agree on the demo's recording.
  */
+@GateTest
 class SwissHoursTest {
   private static final Instant START_TIME = Instant.parse("2026-11-22T15:00:00Z");
 

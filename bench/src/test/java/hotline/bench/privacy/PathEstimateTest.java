@@ -2,6 +2,7 @@ package hotline.bench.privacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.planning.FlightPathConverter;
@@ -48,6 +49,7 @@ class PathEstimateTest {
         Extents.enclosing(volumes, TermsDefaults.GRANULARITY).list(), paddingUs);
   }
 
+  @GateTest
   @Test
   void estimateIsCloseToStraightFlight() {
     RecordedTrack track = eastboundTrack(47, 33_000);

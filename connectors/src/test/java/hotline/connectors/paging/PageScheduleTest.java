@@ -2,6 +2,7 @@ package hotline.connectors.paging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.connectors.paging.DeliveryFailure.Reason;
 import hotline.connectors.paging.PagerMessage.EventType;
 import hotline.connectors.paging.PagerSimulation.Attempt;
@@ -152,6 +153,7 @@ class PageScheduleTest {
     assertThat(queue.takeDue(nowNs)).isEmpty();
   }
 
+  @GateTest
   @Test
   void queuedEndOfAlarmMessagesAreLimitedInNumberAndAge() {
     PagerSimulation simulation = simulate(DEFAULT_POLICY);
@@ -250,6 +252,7 @@ class PageScheduleTest {
    * Checks that the messages that the receiver has accepted match the alarms that are sounding,
    * after random alarms, delivery failures and restarts.
    */
+  @GateTest
   @Test
   void receiverEventuallyLearnsOfNewestAlarmInEachGroupAndOfEachAlarmEnding() {
     for (long seed : Chance.seeds().limit(60).toArray()) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.api.view.LineMode;
 import hotline.connectors.paging.DeliveryFailure.Reason;
 import hotline.connectors.paging.PagerMessage.EventType;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the bytes that each channel sends, and its handling of receivers that misbehave. */
+@GateTest
 class PagerChannelsTest {
   private static final String WEBHOOK_SECRET = "whsec_MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3";
   private static final PagerText PAGER_TEXT = SampleAlarms.pagerText(LineMode.LIVE, "en", false);

@@ -2,6 +2,7 @@ package hotline.connectors.picture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Cells;
 import hotline.airspace.Circle;
 import hotline.airspace.Position;
@@ -25,6 +26,7 @@ class FootprintsTest {
             part -> part.getNumInteriorRing() == 0 && Orientation.isCCW(part.getCoordinates()));
   }
 
+  @GateTest
   @Test
   void circleAndItsS2CellsCoverInteriorPointsEvenAtAntimeridianAndPoles() {
     Chance.seeds()

@@ -3,6 +3,7 @@ package hotline.connectors.tak;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Position;
 import hotline.api.view.LineMode;
 import hotline.testkit.Chance;
@@ -74,6 +75,7 @@ class CotEventsTest {
     assertThat(compact.getArea() / circle.getArea()).isLessThan(1.1);
   }
 
+  @GateTest
   @Test
   void compactOutlineContainsTheOriginalAndStaysOnTheMap() {
     for (long seed : Chance.seeds().limit(20).toArray()) {

@@ -2,6 +2,7 @@ package hotline.console.help;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.page.Pages;
 import hotline.console.Console;
 import hotline.console.FakeLine;
@@ -125,6 +126,7 @@ class HelpPagesTest {
     return block.spans().filter(span -> span.kind() == SpanKind.EMPHASIS).map(Span::text).toList();
   }
 
+  @GateTest
   @Test
   void allMarkupIsRenderedAndEveryAnchorExists() {
     for (String code : Languages.BUILT_IN.codes()) {

@@ -2,6 +2,7 @@ package hotline.console.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.Chance;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,7 @@ class HtmlTest {
         .isEqualTo("می\u200cخواهم Привет 😀\n");
   }
 
+  @GateTest
   @Test
   void everyCodePointIsEscapedOrMadeVisible() {
     // Tests every code point in the assigned planes, and a sample of the unassigned ones.

@@ -2,6 +2,7 @@ package hotline.console.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.access.Rights;
 import hotline.api.auth.Role;
 import hotline.api.auth.Visitor;
@@ -66,6 +67,7 @@ class OfficerPagesTest {
   }
 
   /** Users must not be able to fill in a form that the node would refuse for their role. */
+  @GateTest
   @Test
   void formIsDisabledWithAReasonIfTheRoleMayNotUseIt() {
     Pattern form = Pattern.compile("<form[^>]* action=\"(/act/[^\"]+)\"");

@@ -2,6 +2,7 @@ package hotline.console.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.view.Views;
 import hotline.console.ConsoleClient;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the pages for partial suspensions, offers and counter-offers, and changes of terms. */
+@GateTest
 class StatusAndTermsPagesTest {
   private final FakeLine line = new FakeLine();
   private final ConsoleClient screen = new ConsoleClient(line);

@@ -3,6 +3,7 @@ package hotline.console.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.html.HtmlAttribute;
@@ -73,6 +74,7 @@ class TemplateTest {
     }
   }
 
+  @GateTest
   @Test
   void templatesHaveNoInlineStyleScriptExternalLinkOrHardCodedText() throws IOException {
     String generated = generateJavaSource(Path.of("src/main/jte"));

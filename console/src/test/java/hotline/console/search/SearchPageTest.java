@@ -2,6 +2,7 @@ package hotline.console.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.console.ConsoleClient;
 import hotline.console.FakeLine;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,7 @@ class SearchPageTest {
         .contains("Bern Belp Airport (LSZB), CH");
   }
 
+  @GateTest
   @Test
   void resultsAreBoundedAndTheQueryIsEscaped() {
     assertThat(ConsoleClient.countOccurrences(screen.fetchHtml("/search?q=san"), "/?lat="))

@@ -2,6 +2,7 @@ package hotline.console.todo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.alarms.AcknowledgedItems;
 import hotline.alarms.TodoService;
 import hotline.api.alarm.PagingTopic;
@@ -78,6 +79,7 @@ class RuleIsolationTest {
         .doesNotContain(PagingTopic.STOP);
   }
 
+  @GateTest
   @Test
   void blockedRuleIsNotStartedAgainAndSoundsUntilItReturns() {
     for (int i = 0; i < 3; i++) {

@@ -101,6 +101,7 @@ class MotionSigningTest {
     assertAllActionSequencesMatchModel(line, Set.copyOf(PARTIES), 4);
   }
 
+  @GateTest
   @Test
   void motionOutcomesMatchModelWhenTermsNameRequiredSigners() {
     for (List<String> requiredSigners : List.of(List.of("north", "south"), List.of("north"))) {

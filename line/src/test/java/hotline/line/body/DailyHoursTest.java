@@ -3,6 +3,7 @@ package hotline.line.body;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.TimeInterval;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +17,7 @@ class DailyHoursTest {
    * Compares {@code DailyHours.contains} with a simple hour-by-hour check, for every daily range of
    * whole hours and every time interval of up to two days.
    */
+  @GateTest
   @Test
   void dailyHoursContainIntervalOnlyIfTheyContainEveryHourOfIt() {
     for (int rangeStartHour = 0; rangeStartHour < 24; rangeStartHour++) {

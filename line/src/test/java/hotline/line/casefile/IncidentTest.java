@@ -3,6 +3,7 @@ package hotline.line.casefile;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.body.Body;
 import hotline.line.body.EventTime;
 import hotline.line.body.FileBody;
@@ -232,6 +233,7 @@ class IncidentTest {
         .isEqualTo("ok");
   }
 
+  @GateTest
   @Test
   void limitOnOpenedIncidentsAndCasesIsPerParty() {
     for (int opened = 1; opened < 1_000; opened++) {

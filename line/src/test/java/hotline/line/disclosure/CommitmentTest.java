@@ -3,6 +3,7 @@ package hotline.line.disclosure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import hotline.testkit.GateTest;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.CommitmentSubject;
@@ -32,6 +33,7 @@ class CommitmentTest {
     return Chance.seeds();
   }
 
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void disclosedVolumeVerifiesOnlyWithCorrectLinePartyNoticeAndLeafCount(long seed) {
@@ -64,6 +66,7 @@ class CommitmentTest {
     }
   }
 
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void flippingAnyBitInvalidatesVolumeOpening(long seed) {
@@ -88,6 +91,7 @@ class CommitmentTest {
    * Checks that the encoded opening of one volume contains neither the data nor the salt of any
    * other volume.
    */
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void disclosureOfOneVolumeRevealsNoOtherVolume(long seed) {

@@ -2,6 +2,7 @@ package hotline.line.disclosure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.AgreedMinima;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
@@ -39,6 +40,7 @@ class EnquiriesTest {
     return Chance.seeds();
   }
 
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void answeredEnquiriesDiscloseEveryConflictingVolume(long seed) {

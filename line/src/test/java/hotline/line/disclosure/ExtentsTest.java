@@ -3,6 +3,7 @@ package hotline.line.disclosure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Cells;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
@@ -34,6 +35,7 @@ class ExtentsTest {
     return Chance.seeds();
   }
 
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void extentsContainAllVolumesAndRespectGranularity(long seed) {
@@ -59,6 +61,7 @@ class ExtentsTest {
    * Checks that the extents of two notices overlap whenever their exact volumes do. Nodes compare
    * extents first, so they would otherwise miss a conflict.
    */
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void volumesThatOverlapHaveExtentsThatOverlap(long seed) {
@@ -178,6 +181,7 @@ class ExtentsTest {
         .isEqualTo(fine.count());
   }
 
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void corruptedBytesAreRejectedOrReencodeIdentically(long seed) {

@@ -2,6 +2,7 @@ package hotline.line.disclosure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Granularity;
 import hotline.line.terms.TermsDefaults;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests that honest answers are never taken for omissions, and that most omissions are provable.
  */
+@GateTest
 class OmissionsTest {
   private static final Granularity GRANULARITY = TermsDefaults.GRANULARITY;
 

@@ -3,6 +3,7 @@ package hotline.line.disclosure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
@@ -35,6 +36,7 @@ class VolumeCodecTest {
     return Chance.seeds();
   }
 
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void volumeSurvivesRoundTrip(long seed) {
@@ -46,6 +48,7 @@ class VolumeCodecTest {
    * Checks that corrupted bytes are either rejected without an exception, or decode to a volume
    * that encodes to the same bytes again.
    */
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void corruptedBytesAreRejectedOrReencodeIdentically(long seed) {

@@ -2,6 +2,7 @@ package hotline.line.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.body.ChainBody;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
  * Merkle trees and proofs independently of the main code, from the recursive definitions in section
  * 2.1 of RFC 6962.
  */
+@GateTest
 class AccusationTest {
   private static final byte[] MALFORMED_ENTRY = {1, 2, 3};
 

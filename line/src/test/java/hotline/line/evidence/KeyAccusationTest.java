@@ -2,6 +2,7 @@ package hotline.line.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.airspace.Extent;
@@ -127,6 +128,7 @@ class KeyAccusationTest {
             "outcome-proof", inclusionProof(false, outcomeIndex, false).bytes()));
   }
 
+  @GateTest
   @Test
   void entrySignedByRevokedKeyProvesForgeryByHost() {
     int before =
@@ -308,6 +310,7 @@ class KeyAccusationTest {
     return new Accusation(line.lineId(), Violation.FALSE_DETAILS, "south", evidenceParts);
   }
 
+  @GateTest
   @Test
   void volumesThatContradictCommitmentProveFalseDisclosure() {
     int notice = entryIndexOf(line.submitAccepted("south", noticeCommittedTo(COMMITTED_VOLUME)));
@@ -366,6 +369,7 @@ class KeyAccusationTest {
         "match the commitment of the notice");
   }
 
+  @GateTest
   @Test
   void falseDisclosureAccusationMustIncludeEnrolmentOfSigningKey() {
     int notice = entryIndexOf(line.submitAccepted("south", noticeCommittedTo(COMMITTED_VOLUME)));

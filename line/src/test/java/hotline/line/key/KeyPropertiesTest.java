@@ -2,6 +2,7 @@ package hotline.line.key;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.RecordCheck;
 import hotline.line.Verdict;
 import hotline.line.body.Body;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * sign depends only on its party's enrolled and revoked keys, which only that party's root key can
  * change.
  */
+@GateTest
 class KeyPropertiesTest {
   private static final List<String> PARTIES = List.of("north", "south");
   private static final int STEPS_PER_HISTORY = 60;
@@ -81,7 +83,6 @@ class KeyPropertiesTest {
     }
   }
 
-  @RotatingTest
   @Test
   void keyValidityMatchesModelForRandomHistories() {
     Seeds.scaledToSuite(8)

@@ -2,6 +2,7 @@ package hotline.line.key;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.Outcome;
 import hotline.line.RecordCheck;
 import hotline.line.base.RulesVersion;
@@ -126,6 +127,7 @@ class OfficerTest {
     assertThat(line.submit(line.nodeSigner("north"), again).code()).isEqualTo("officer-replayed");
   }
 
+  @GateTest
   @Test
   void officerSignatureCannotBeReplayedAfterItsNonceIsEvicted() {
     enrolOfficer("north", "Anna", "anna");

@@ -2,6 +2,7 @@ package hotline.line.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Cells;
 import hotline.airspace.Datum;
 import hotline.airspace.Extent;
@@ -110,6 +111,7 @@ class StaleBasisRetryTest {
    * Checks that North's second attempt to declare a notice is accepted, although South changes its
    * worldwide notices and its status many times between the two attempts.
    */
+  @GateTest
   @Test
   void secondDeclarationAttemptIsAcceptedDespiteFloodOfConflictingUpdates() {
     line.submitAccepted("north", AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT));
@@ -175,6 +177,7 @@ class StaleBasisRetryTest {
    * notices that overlap them. Under version 1 of the rules, that many overlapping notices would
    * block North.
    */
+  @GateTest
   @Test
   void floodOfWorldwideNoticesDoesNotBlockPlanning() {
     line.submitAccepted("north", AirspaceSamples.noticeDeclaration(1, 1, SAMPLE_EXTENT));
@@ -219,7 +222,7 @@ class StaleBasisRetryTest {
         new TimeInterval(startUs, startUs + 1_000 * AirspaceSamples.MINUTE_US));
   }
 
-  @RotatingTest
+  @GateTest
   @Test
   void staleNoticeRefusalsMatchBruteForceCheckForRandomHistories() {
     Seeds.scaledToSuite(4)

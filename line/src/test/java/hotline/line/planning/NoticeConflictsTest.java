@@ -78,6 +78,7 @@ class NoticeConflictsTest {
    * Checks that the generated notices include both conflicting and separated pairs. Otherwise the
    * property test of the conflict search would prove nothing.
    */
+  @GateTest
   @Test
   void randomNoticesIncludeConflictingAndSeparatedPairs() {
     int found = 0;
@@ -127,6 +128,7 @@ class NoticeConflictsTest {
   /**
    * Checks that the position reported for two intersecting footprints lies within 100 m of both.
    */
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void commonPositionLiesInBothFootprints(long seed) {

@@ -2,6 +2,7 @@ package hotline.line.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Minima;
 import hotline.airspace.Volume;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Test;
  * Tests the declaration and disclosure of notices and the search for conflicts on recorded real
  * traffic. The results are compared with a brute-force search.
  */
+@GateTest
 class SwissTrafficSampleTest {
   private static final SeparationTerms SEPARATION_TERMS = TermsDefaults.SEPARATION;
   private static final LineId LINE_ID = LineId.of(new byte[LineId.BYTES]);

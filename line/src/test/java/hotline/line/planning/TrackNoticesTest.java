@@ -2,6 +2,7 @@ package hotline.line.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
 import hotline.airspace.Minima;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests that the volumes built from a flight's track contain the whole track, and that two flights
  * that lose separation always have overlapping volumes.
  */
+@GateTest
 class TrackNoticesTest {
   private static final SeparationTerms SEPARATION_TERMS = TermsDefaults.SEPARATION;
   private static final Planning PLANNING_TERMS = TermsDefaults.PLANNING;

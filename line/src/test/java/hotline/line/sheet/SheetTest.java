@@ -2,6 +2,7 @@ package hotline.line.sheet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.terms.Area;
 import hotline.line.terms.SheetClause;
 import hotline.line.terms.SheetText;
@@ -253,6 +254,7 @@ class SheetTest {
     assertThat(next.effectiveUs()).isEmpty();
   }
 
+  @GateTest
   @Test
   void changingOneClauseChangesNoOther() {
     ALTERNATIVE_VALUES_BY_CLAUSE.forEach((name, values) -> {
@@ -264,6 +266,7 @@ class SheetTest {
     });
   }
 
+  @GateTest
   @Test
   void invalidValueIsReportedOnlyForItsClause() {
     INVALID_VALUE_AND_ERROR_BY_CLAUSE.forEach((name, bad) -> {

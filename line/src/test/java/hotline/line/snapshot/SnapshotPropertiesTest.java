@@ -2,6 +2,7 @@ package hotline.line.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.DisputePropertiesTest;
 import hotline.line.LineState;
 import hotline.line.Outcome;
@@ -18,10 +19,10 @@ import hotline.testkit.RotatingTest;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a snapshot plus the later entries gives the same state as a replay of all entries. */
+@GateTest
 class SnapshotPropertiesTest {
   private record StateWithStatistics(LineState state, Statistics statistics) {}
 
-  @RotatingTest
   @Test
   void snapshotMatchesReplayForNoticesMessagesAndTerms() {
     Seeds.scaledToSuite(6)
@@ -31,7 +32,6 @@ class SnapshotPropertiesTest {
                 seed));
   }
 
-  @RotatingTest
   @Test
   void snapshotMatchesReplayForIncidentsAndCases() {
     Seeds.scaledToSuite(2)

@@ -2,6 +2,7 @@ package hotline.line.statistics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.LineState;
 import hotline.line.agreement.AgreementTest;
 import hotline.line.body.BreachBody;
@@ -135,7 +136,7 @@ class StatisticsTest {
             new CountedPlace(CountedPlace.Sort.NEAR, "bravo"));
   }
 
-  @RotatingTest
+  @GateTest
   @Test
   void nodesComputeTheSameReportRegardlessOfEarlierQueries() {
     Seeds.scaledToSuite(5)

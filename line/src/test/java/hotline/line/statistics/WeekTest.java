@@ -2,6 +2,7 @@ package hotline.line.statistics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import java.time.LocalDate;
 import java.time.temporal.IsoFields;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 class WeekTest {
   private static final long DAY_US = 86_400_000_000L;
 
+  @GateTest
   @Test
   void weekOfEveryDayMatchesIsoCalendar() {
     for (long day = 0; day < 365 * 200; day++) {

@@ -2,6 +2,7 @@ package hotline.line.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.base.RulesVersion;
 import hotline.line.body.ChannelState;
 import hotline.line.body.Scope;
@@ -60,6 +61,7 @@ class StatusHistoryTest {
     }
   }
 
+  @GateTest
   @Test
   void longHistoriesRetainEveryStatusThatStillApplies() {
     for (long seed = 0; seed < 20; seed++) {

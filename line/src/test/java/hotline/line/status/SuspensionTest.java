@@ -2,6 +2,7 @@ package hotline.line.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.Outcome;
 import hotline.line.StatementSamples;
 import hotline.line.StatementSamples.SampleStatement;
@@ -233,6 +234,7 @@ public class SuspensionTest {
     }
   }
 
+  @GateTest
   @Test
   void suspensionRefusesExactlyTheExpectedKinds() {
     for (List<Kind> allowedWhileSuspended :
@@ -250,6 +252,7 @@ public class SuspensionTest {
     }
   }
 
+  @GateTest
   @Test
   void kindsListedInTermsAreNeverSuspended() {
     for (SuspensionScenario situation : SUSPENSION_SCENARIOS) {

@@ -3,6 +3,7 @@ package hotline.line.terms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Cells;
 import hotline.airspace.Circle;
 import hotline.airspace.Position;
@@ -49,6 +50,7 @@ class TermsTest {
     assertThat(full.toDraft().build()).isEqualTo(full);
   }
 
+  @GateTest
   @Test
   void corruptedBytesAreRejectedOrDecodeToDifferentTerms() {
     byte[] bytes = TermsSamples.TERMS_WITH_EVERY_CLAUSE.encode();

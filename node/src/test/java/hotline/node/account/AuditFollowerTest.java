@@ -2,6 +2,7 @@ package hotline.node.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ class AuditFollowerTest {
         .containsExactly("first", "second", "third");
   }
 
+  @GateTest
   @Test
   void detailPreservesANameAndCannotForgeAnEvent() throws IOException {
     AuditLog log = AuditLog.of(Accounts.inDataFolder(folder));

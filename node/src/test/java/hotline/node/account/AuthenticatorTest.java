@@ -3,6 +3,7 @@ package hotline.node.account;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.api.auth.Role;
 import hotline.text.Sentence;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which sign-in attempts succeed, and what the audit log records about them. */
+@GateTest
 class AuthenticatorTest {
   private static final String PASSWORD = "correct horse battery";
   private static final SecureRandom RANDOM = new SecureRandom();

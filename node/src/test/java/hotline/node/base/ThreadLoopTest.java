@@ -2,6 +2,7 @@ package hotline.node.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.view.Views;
 import hotline.node.Waiting;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
+@GateTest
 class ThreadLoopTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -3,6 +3,7 @@ package hotline.node.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.record.disk.FileDisk;
 import hotline.record.merkle.Merkle;
 import hotline.record.signature.SigningKey;
@@ -50,6 +51,7 @@ class IdIndexTest {
     }
   }
 
+  @GateTest
   @Test
   void everyIdIsFoundAfterMergesRestartsAndDamage() throws IOException {
     int entryCount = 512 + 32 + 5;

@@ -3,6 +3,7 @@ package hotline.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.api.view.traffic.FeedKind;
 import hotline.record.statement.Mode;
 import hotline.traffic.track.SilenceLimits;
@@ -322,6 +323,7 @@ class NodeConfigTest {
    * a restart. The last line of each example is the changed setting. Any lines before it belong to
    * both the old and the new configuration.
    */
+  @GateTest
   @Test
   void everySettingNeedsARestartOrIsReloaded() {
     List<String> restartExamples =

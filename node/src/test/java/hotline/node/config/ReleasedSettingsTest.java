@@ -2,6 +2,7 @@ package hotline.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.Released;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests that every setting in the {@code hotline.toml} files of earlier releases is still accepted
  * and still has an effect.
  */
+@GateTest
 class ReleasedSettingsTest {
   @ParameterizedTest
   @EnumSource

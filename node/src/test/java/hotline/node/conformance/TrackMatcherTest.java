@@ -3,6 +3,7 @@ package hotline.node.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Cells;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
@@ -208,6 +209,7 @@ class TrackMatcherTest {
     assertThat(matcher.ownTrackIds()).containsExactly("00000a");
   }
 
+  @GateTest
   @ParameterizedTest
   @MethodSource("seeds")
   void trackMatchesAtMostOneNoticeAndIsThenRegardedAsOwnAircraft(long seed) {

@@ -2,6 +2,7 @@ package hotline.node.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.FeedState;
@@ -68,6 +69,7 @@ class FeedFaultsTest {
     threads.advance(Duration.ofSeconds(1));
   }
 
+  @GateTest
   @Test
   void feedWarningSurvivesReconnectionAndAlarmsOnlyIfFeedHasReportedAircraft() throws IOException {
     try (FakeReceiver receiver = new FakeReceiver();

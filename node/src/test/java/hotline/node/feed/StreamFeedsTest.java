@@ -2,6 +2,7 @@ package hotline.node.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.FeedState;
 import hotline.testkit.Chance;
@@ -52,6 +53,7 @@ class StreamFeedsTest {
     }
   }
 
+  @GateTest
   @Test
   void partialLineIsDiscardedAndFeedReconnects() throws IOException {
     try (FakeReceiver tower = new FakeReceiver();
@@ -93,6 +95,7 @@ class StreamFeedsTest {
     }
   }
 
+  @GateTest
   @Test
   void endlessLineAndFloodDoNotBlockOtherFeeds() throws IOException {
     try (FakeReceiver flood = new FakeReceiver();

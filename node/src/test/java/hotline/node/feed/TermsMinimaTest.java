@@ -2,6 +2,7 @@ package hotline.node.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Cells;
 import hotline.airspace.Minima;
 import hotline.airspace.Outline;
@@ -101,6 +102,7 @@ class TermsMinimaTest {
    * search for close pairs of aircraft uses the largest minima, and would otherwise miss some
    * pairs.
    */
+  @GateTest
   @ParameterizedTest
   @MethodSource("seeds")
   void localMinimaNeverExceedLargestMinima(long seed) {

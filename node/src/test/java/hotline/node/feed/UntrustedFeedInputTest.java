@@ -2,6 +2,7 @@ package hotline.node.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
@@ -49,6 +50,7 @@ class UntrustedFeedInputTest {
     }
   }
 
+  @GateTest
   @Test
   void compressedOrEndlessBodyIsRejected() throws IOException {
     byte[] compressed = compressionBomb();

@@ -3,6 +3,7 @@ package hotline.node.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,6 +70,7 @@ class PartyKeysTest {
         .hasMessageContaining("missing");
   }
 
+  @GateTest
   @Test
   void interruptedKeyCreationStartsAgain() throws IOException {
     Files.createDirectory(dataFolder.resolve("keys.new"));

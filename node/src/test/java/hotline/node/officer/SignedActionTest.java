@@ -2,6 +2,7 @@ package hotline.node.officer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.record.signature.SigningKey;
@@ -104,6 +105,7 @@ class SignedActionTest {
     assertThat(action.awaitResult()).startsWith("Nothing was sent");
   }
 
+  @GateTest
   @Test
   void urgentStatementIsSentDespiteInvalidOrMissingSignature() throws Exception {
     SignedAction<String> badlySigned = beginAction(true);

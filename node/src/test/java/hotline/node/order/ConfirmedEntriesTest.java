@@ -2,6 +2,7 @@ package hotline.node.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.node.order.OrderedMachine.Position;
 import hotline.node.order.OrderedMachine.RestorePoint;
 import java.nio.file.Path;
@@ -80,6 +81,7 @@ class ConfirmedEntriesTest {
     }
   }
 
+  @GateTest
   @Test
   void entriesAfterTheSnapshotAreRetained() throws Exception {
     ListMachine machine = new ListMachine();

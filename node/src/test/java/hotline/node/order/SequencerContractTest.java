@@ -5,6 +5,7 @@ import static hotline.node.order.RatisSequencerTest.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SequencerContractTest {
   @TempDir Path folder;
 
+  @GateTest
   @ParameterizedTest
   @ValueSource(strings = {"ratis", "direct"})
   void continuesItsLogAfterARestart(String sequencerKind) throws IOException {
@@ -51,6 +53,7 @@ class SequencerContractTest {
     assertThat(machine.entries()).containsExactly(entryBytes(1), entryBytes(2));
   }
 
+  @GateTest
   @ParameterizedTest
   @ValueSource(strings = {"ratis", "direct"})
   void entriesFromOneThreadAreAppliedInSubmissionOrderWithTheirHints(String sequencerKind)

@@ -2,6 +2,7 @@ package hotline.node.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.apache.ratis.server.RaftServer;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class UnappliedEntriesTest {
   @TempDir Path folder;
 
+  @GateTest
   @Test
   void abandonSetsTheStopIndexOfRatis() throws Exception {
     try (RatisSequencer sequencer = RatisSequencer.of(folder, new ListMachine())) {

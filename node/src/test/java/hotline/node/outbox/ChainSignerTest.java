@@ -2,6 +2,7 @@ package hotline.node.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.body.ChainBody;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the times that a node puts in its statements, and when it begins a new chain, after its
  * clock has been set back.
  */
+@GateTest
 class ChainSignerTest {
   private static final Instant START_TIME = Instant.parse("2026-11-22T19:00:00Z");
 

@@ -2,6 +2,7 @@ package hotline.node.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.body.Body;
 import hotline.line.body.ChainBody;
 import hotline.line.body.Kind;
@@ -135,6 +136,7 @@ class OutboxTest {
    * Checks that compaction removes the statements that no longer wait to be recorded from the
    * outbox file. Otherwise the file would eventually be too large to read at startup.
    */
+  @GateTest
   @Test
   void compactionRemovesSettledStatements() throws IOException {
     try (Outbox outbox = Outbox.open(outboxFile)) {
@@ -155,6 +157,7 @@ class OutboxTest {
     }
   }
 
+  @GateTest
   @Test
   void truncationAtAnyByteLeavesEitherTheStatementOrItsWithdrawal() throws IOException {
     StatementId withdrawn;

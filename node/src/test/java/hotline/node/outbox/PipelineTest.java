@@ -2,6 +2,7 @@ package hotline.node.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.body.Body;
 import hotline.line.body.ChainBody;
 import hotline.line.body.TermsBody;
@@ -39,7 +40,7 @@ class PipelineTest {
 
   @TempDir Path folder;
 
-  @RotatingTest
+  @GateTest
   @Test
   void everyStatementIsOrderedOnceAndInOrderUnderFaults() throws IOException {
     List<ModelHost> hosts = new ArrayList<>();

@@ -92,6 +92,7 @@ class HttpPeerTransportTest {
     }
   }
 
+  @GateTest
   @Test
   void stalledResponseTimesOut() {
     assertThatThrownBy(() ->

@@ -2,6 +2,7 @@ package hotline.node.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.disclosure.Document;
 import hotline.line.disclosure.DocumentType;
 import hotline.line.disclosure.Nonce;
@@ -54,6 +55,7 @@ class PeerCallLimiterTest {
         .orElse(PeerCallLimiter.FILE_READS_PER_SECOND_MAX);
   }
 
+  @GateTest
   @ParameterizedTest
   @MethodSource("kinds")
   void floodingPartyIsRateLimitedWithoutAffectingOthers(Optional<Call> floodedCall) {

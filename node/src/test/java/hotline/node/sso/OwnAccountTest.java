@@ -3,6 +3,7 @@ package hotline.node.sso;
 import static hotline.node.sso.SsoFixture.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.node.sso.SsoFixture.Browser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that users can change their own password and end their own sessions, and nobody else's. */
+@GateTest
 class OwnAccountTest {
   private static final String NEW_PASSWORD = "winter comes early here";
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a provider which is down, stalled or untrusted affects only new sign-ins. */
+@GateTest
 class SsoOutageTest {
   private static final Await AWAIT = Await.atMost(Duration.ofSeconds(60));
 
@@ -115,7 +116,6 @@ class SsoOutageTest {
   }
 
   @Test
-  @GateTest
   void providerWithAPrivateAuthorityIsTrustedOnlyThroughTheCaFile() throws Exception {
     try (var secure = new MockIdentityProvider(SelfSignedCertificate.createSslContext(folder))) {
       node.configure(secure.issuer(), "");

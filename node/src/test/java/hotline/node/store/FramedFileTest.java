@@ -3,6 +3,7 @@ package hotline.node.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.Chance;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ class FramedFileTest {
     filePath = folder.resolve("file");
   }
 
+  @GateTest
   @Test
   void truncationAtAnyByteRetainsAllEarlierFrames() throws IOException {
     List<byte[]> written = new ArrayList<>();
@@ -118,6 +120,7 @@ class FramedFileTest {
    * A large file must report that it needs a rewrite, because a file that grew without bound could
    * not be read at startup.
    */
+  @GateTest
   @Test
   void largeFileNeedsRewriteUntilItIsRewritten() throws IOException {
     byte[] frame = new byte[FramedFile.FRAME_BYTES_MAX];

@@ -3,6 +3,7 @@ package hotline.node.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,6 +46,7 @@ class NodeDatabaseTest {
    * Opening a database must not depend on the temporary directory for SQLite's native library,
    * because many systems forbid executing code from there.
    */
+  @GateTest
   @Test
   void opensWithoutATemporaryDirectory() throws Exception {
     Process child =

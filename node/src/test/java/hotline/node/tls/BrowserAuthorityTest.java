@@ -3,6 +3,7 @@ package hotline.node.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.node.base.Warnings;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
@@ -92,6 +93,7 @@ class BrowserAuthorityTest {
                 new GeneralNames(new GeneralName(type, host))));
   }
 
+  @GateTest
   @ParameterizedTest
   @ValueSource(strings = {"hotline.example", "192.0.2.7", "2001:db8::7"})
   void authorityIsValidOnlyForTheHostOfThePages(String host) throws Exception {
@@ -133,6 +135,7 @@ class BrowserAuthorityTest {
     assertThat(importedAuthority()).isEqualTo(authority);
   }
 
+  @GateTest
   @Test
   void anotherHostGetsANewAuthority() throws Exception {
     startNode("hotline.example");

@@ -5,6 +5,7 @@ import static hotline.node.tls.TlsNodePair.SOUTH;
 import static hotline.node.tls.TlsNodePair.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
 import java.net.http.HttpClient;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests, with an adjustable clock, that a long-lived connection is not used after its certificate
  * has expired.
  */
+@GateTest
 class LongLivedConnectionTest {
   private static final MessageRequest.Send STOP_REQUEST =
       MessageRequest.Send.toAll(MessageKind.STOP, null, null);

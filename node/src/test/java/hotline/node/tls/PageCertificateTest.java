@@ -4,6 +4,7 @@ import static hotline.node.tls.TlsNodePair.RANDOM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.api.alarm.WarningKind;
 import hotline.node.base.Warnings;
 import hotline.node.config.NodeConfig;
@@ -162,6 +163,7 @@ class PageCertificateTest {
     assertThat(presentedChain(tls.newWebPort(), "")).startsWith(first);
   }
 
+  @GateTest
   @Test
   void expiredCertificateDoesNotPreventTheStartOrLocalCommands() throws IOException {
     X509Certificate expired = issue("127.0.0.1", -90, -1);

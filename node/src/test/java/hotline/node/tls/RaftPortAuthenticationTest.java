@@ -3,6 +3,7 @@ package hotline.node.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.node.config.ListenAddress;
 import hotline.node.order.GroupMember;
 import hotline.node.order.GroupSequencer;
@@ -96,6 +97,7 @@ class RaftPortAuthenticationTest {
     assertRefused(() -> MachineTls.forMachine(southDataFolder, "north", "a", CLOCK, RANDOM).keys());
   }
 
+  @GateTest
   @Test
   void nodeCertificateOfHostIsRefused() {
     assertRefused(() -> new IdentityKeyManager(nodeIdentity(northDataFolder, "north")));
@@ -110,6 +112,7 @@ class RaftPortAuthenticationTest {
    * Ratis serves the host's machines, clients and administrators on a single port, so no part of
    * that port may accept a connection without TLS.
    */
+  @GateTest
   @Test
   void clearTextClientIsRefused() throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), raftPort)) {

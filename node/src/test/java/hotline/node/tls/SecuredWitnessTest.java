@@ -4,6 +4,7 @@ import static hotline.node.tls.TlsNodePair.NORTH;
 import static hotline.node.tls.TlsNodePair.SOUTH;
 import static hotline.node.tls.TlsNodePair.assertSucceeded;
 
+import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.StatusRequest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Tests a witness that the terms name, which runs as its own node and is reached over mutual TLS.
  */
+@GateTest
 class SecuredWitnessTest {
   private static final String WITNESS_NAME = "seal";
 

@@ -2,6 +2,7 @@ package hotline.node.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.auth.Role;
 import hotline.node.account.Account;
 import hotline.node.account.Accounts;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the name under which a user acts after the sign-in has lapsed. */
+@GateTest
 class LapsedSignInNameTest {
   @TempDir private Path folder;
 

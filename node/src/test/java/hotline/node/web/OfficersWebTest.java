@@ -2,6 +2,7 @@ package hotline.node.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.auth.Role;
 import hotline.api.auth.Visitor;
 import hotline.api.request.Right;
@@ -96,6 +97,7 @@ class OfficersWebTest {
     assertThat(AuditLog.of(accounts).readLatestEvents(10)).isEmpty();
   }
 
+  @GateTest
   @Test
   void unauthenticatedClientSeesOnlySignInPageIfAccountsExist() throws Exception {
     addAccount("anna", Role.OFFICER);
@@ -117,6 +119,7 @@ class OfficersWebTest {
     assertThat(web.submitForm("/act/decide", "csrf=" + csrf).statusCode()).isEqualTo(403);
   }
 
+  @GateTest
   @Test
   void roleChangeAndDisablingTakeEffectOnTheNextRequest() throws Exception {
     addAccount("anna", Role.OFFICER);
@@ -177,6 +180,7 @@ class OfficersWebTest {
     assertThat(web.getAsBrowser("/").statusCode()).isEqualTo(401);
   }
 
+  @GateTest
   @Test
   void passwordChangeEndsExistingSessions() throws Exception {
     addAccount("anna", Role.OFFICER);

@@ -2,6 +2,7 @@ package hotline.node.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.Released;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 class ReleasedApiTest {
   @TempDir private Path folder;
 
+  @GateTest
   @Test
   void currentApiRetainsEveryReleasedOperationAndField() throws Exception {
     JsonNode currentDocument;

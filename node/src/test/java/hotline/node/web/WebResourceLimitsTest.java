@@ -2,6 +2,7 @@ package hotline.node.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.auth.Role;
 import hotline.node.account.Account;
 import hotline.node.account.Accounts;
@@ -70,6 +71,7 @@ class WebResourceLimitsTest {
         + "\r\n\r\n";
   }
 
+  @GateTest
   @Test
   void accessIsCheckedBeforeTheBodyIsRead() throws Exception {
     String viewer = signInAndGetCookieHeader("vera");
@@ -94,6 +96,7 @@ class WebResourceLimitsTest {
         .startsWith("HTTP/1.1 403");
   }
 
+  @GateTest
   @Test
   void endlessOrStalledRequestsAreCutOff() throws Exception {
     String chunked =
@@ -138,6 +141,7 @@ class WebResourceLimitsTest {
     }
   }
 
+  @GateTest
   @Test
   void eventStreamEndsWhenTheAccountIsDisabled() throws Exception {
     String viewer = signInAndGetCookieHeader("vera");

@@ -2,6 +2,7 @@ package hotline.record.cbor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import com.authlete.cbor.CBORDecoder;
 import hotline.testkit.Chance;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@GateTest
 class CborPropertyTest {
   private static final int INPUT_BYTES_MAX = 1 << 20;
 

@@ -3,6 +3,7 @@ package hotline.record.merkle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.Chance;
 import hotline.testkit.Suite;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
+@GateTest
 class MerkleProofsTest {
   private static final int TESTED_TREE_SIZE_MAX = Suite.isLong() ? 300 : 130;
   private static final List<byte[]> SAMPLE_ENTRIES = TlogVectors.firstEntries(TESTED_TREE_SIZE_MAX);

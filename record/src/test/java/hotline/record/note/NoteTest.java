@@ -3,6 +3,7 @@ package hotline.record.note;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.record.merkle.Merkle;
 import hotline.record.merkle.TlogVectors;
 import hotline.record.signature.Algorithm;
@@ -24,6 +25,7 @@ class NoteTest {
   private static final Checkpoint SAMPLE_CHECKPOINT =
       new Checkpoint("example.com/log", 1, Merkle.leaf(new byte[0]));
 
+  @GateTest
   @Test
   void flippingAnyBitInvalidatesSignedNote() {
     byte[] bytes =

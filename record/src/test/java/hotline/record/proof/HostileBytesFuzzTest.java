@@ -2,6 +2,7 @@ package hotline.record.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import hotline.record.merkle.Frontier;
 import hotline.record.merkle.TlogVectors;
@@ -21,6 +22,7 @@ import java.util.List;
  * round-trips, and never throws. The build replays the stored corpus; set {@code JAZZER_FUZZ=1} to
  * run the fuzzer.
  */
+@GateTest
 class HostileBytesFuzzTest {
   /**
    * Holds the test fixtures, so that no production class is loaded before the fuzzer can instrument

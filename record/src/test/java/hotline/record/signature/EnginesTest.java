@@ -3,6 +3,7 @@ package hotline.record.signature;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import hotline.testkit.GateTest;
 import hotline.record.signature.EngineReport.Standing;
 import hotline.record.signature.Engines.EngineCandidate;
 import java.security.GeneralSecurityException;
@@ -45,6 +46,7 @@ class EnginesTest {
   }
 
   /** An engine is refused even if it returns the wrong result for only one test vector. */
+  @GateTest
   @Test
   void engineThatFailsOneVectorIsRefused() {
     for (SignatureTestVectors.TestVector flippedVector : SignatureTestVectors.loadVectors()) {

@@ -2,6 +2,7 @@ package hotline.record.signature;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.record.signature.SignatureTestVectors.TestVector;
 import hotline.record.signature.SignatureTestVectors.Verdict;
 import java.io.IOException;
@@ -34,6 +35,7 @@ class SignatureTestVectorsTest {
                         .map(vector -> Arguments.of(algorithm, engine.name(), engine, vector))));
   }
 
+  @GateTest
   @ParameterizedTest(name = "{0} {1}: {3}")
   @MethodSource("enginesAndVectors")
   void everyEngineMatchesEveryTestVector(

@@ -5,6 +5,7 @@ import static hotline.record.statement.ChainRulesTest.withdrawalClaim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.record.statement.ChainVerdict.Admitted;
 import hotline.record.statement.ChainVerdict.Used;
 import hotline.testkit.Suite;
@@ -49,6 +50,7 @@ class ChainRulesExhaustiveTest {
 
   private long checkedDeliveryCount;
 
+  @GateTest
   @Test
   void rulesAgreeWithOracleForEveryDeliveryOrder() {
     checkAllDeliverySequences(new ArrayList<>(), new ChainHeads(), DELIVERIES_PER_SEQUENCE);

@@ -3,6 +3,7 @@ package hotline.record.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.record.cbor.CborArray;
 import hotline.record.cbor.CborMap;
 import hotline.record.statement.ChainVerdict.Admitted;
@@ -146,6 +147,7 @@ class ChainRulesTest {
   }
 
   /** Compares the rules with a plain set, for random orders with few and with many gaps. */
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void urgentSequenceTrackingMatchesReferenceSet(long seed) {

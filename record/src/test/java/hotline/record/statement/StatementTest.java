@@ -3,6 +3,7 @@ package hotline.record.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.record.cbor.CborArray;
 import hotline.record.cbor.CborMap;
 import hotline.record.cbor.CborNull;
@@ -103,6 +104,7 @@ class StatementTest {
   }
 
   /** Flipping any bit makes a statement either unparsable or not validly signed. */
+  @GateTest
   @Test
   void flippingAnyBitInvalidatesStatement() {
     for (Statement statement :

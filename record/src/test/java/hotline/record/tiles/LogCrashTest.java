@@ -123,7 +123,7 @@ class LogCrashTest {
     return all;
   }
 
-  @RotatingTest
+  @GateTest
   @Test
   void publishedEntriesSurviveCrashWithTruncationAtAnyByte() throws IOException {
     assertThat(findProblemsAfterEveryCrash(SMALL_LOG_SIZES, _ -> {}, true)).isEmpty();
@@ -155,6 +155,7 @@ class LogCrashTest {
    * Fails each operation once, as on a full disk. Readers must be unaffected, and the retry must
    * succeed.
    */
+  @GateTest
   @Test
   void fullDiskDoesNotAffectReadersOrLoseData() throws IOException {
     CrashDisk reference = new CrashDisk();

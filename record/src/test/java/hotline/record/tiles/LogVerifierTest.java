@@ -2,6 +2,7 @@ package hotline.record.tiles;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.record.merkle.TlogVectors;
 import hotline.record.note.VerifierKey;
 import hotline.testkit.Suite;
@@ -55,11 +56,13 @@ class LogVerifierTest {
     return (LogVerifier.Verdict.Damaged) verdict;
   }
 
+  @GateTest
   @Test
   void flippedByteInSmallLogIsAttributedToItsFile() throws IOException {
     assertEachFlippedByteIsLocated(createLogFiles(9), 1);
   }
 
+  @GateTest
   @Test
   void flippedByteInMultiLevelLogIsAttributedToItsFile() throws IOException {
     assertEachFlippedByteIsLocated(createLogFiles(300), IS_LONG_SUITE ? 1 : 11);
@@ -121,6 +124,7 @@ class LogVerifierTest {
   }
 
   /** Uses a log large enough to have a full level-1 tile, and damages files at every level. */
+  @GateTest
   @Test
   void damageIsLocatedAtEveryTileLevel() throws IOException {
     Map<String, byte[]> files = createLogFiles(66_000);

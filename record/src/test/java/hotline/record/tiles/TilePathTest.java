@@ -2,6 +2,7 @@ package hotline.record.tiles;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.record.merkle.TlogVectors;
 import hotline.testkit.Chance;
 import java.util.List;
@@ -114,6 +115,7 @@ class TilePathTest {
     assertThat(TilePath.parse(path)).isEmpty();
   }
 
+  @GateTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void pathRoundTripsAndMutationsParseOnlyIfCanonical(long seed) {

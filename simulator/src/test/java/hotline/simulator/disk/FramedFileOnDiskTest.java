@@ -2,6 +2,7 @@ package hotline.simulator.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.node.store.FramedFile;
 import hotline.simulator.world.Seed;
 import java.io.IOException;
@@ -81,6 +82,7 @@ class FramedFileOnDiskTest {
   }
 
   /** A file that is opened while syncs still fail can contain frames that are not on the disk. */
+  @GateTest
   @Test
   void openedFramesSurviveAPowerCutIfTheyAreReportedAsDurable() throws IOException {
     int lostCount = 0;
@@ -107,6 +109,7 @@ class FramedFileOnDiskTest {
    * A disk that cannot sync can still be read. The incomplete batch at the end of the file must
    * neither hide the durable frames nor remain in front of a later batch.
    */
+  @GateTest
   @Test
   void fileWithAnIncompleteBatchOpensWhileSyncsFail() throws IOException {
     for (long seed = 0; seed < SEED_COUNT; seed++) {
@@ -159,6 +162,7 @@ class FramedFileOnDiskTest {
    * Even if a rewrite of the file fails, the file must contain either all the original durable
    * frames or their complete replacement.
    */
+  @GateTest
   @Test
   void rewriteLosesNoDurableFrame() throws IOException {
     int keptOriginalCount = 0;

@@ -2,6 +2,7 @@ package hotline.simulator.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.node.base.Threads;
@@ -32,6 +33,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests North's urgent lane when its node restarts while the disk cannot sync. */
+@GateTest
 class UrgentLaneOnDiskTest {
   private static final LineId LINE_ID = new LineId(Merkle.plain(new byte[] {1}));
   private static final InstantSource CLOCK = InstantSource.fixed(Instant.EPOCH);

@@ -2,6 +2,7 @@ package hotline.simulator.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.node.base.Threads;
@@ -170,6 +171,7 @@ class UrgentLaneSlowDiskTest {
    * While the first STOP is blocked by a disk that hangs, submitting a second STOP must still
    * return, and must report that the second STOP is not durable.
    */
+  @GateTest
   @Test
   void hungDiskBlocksOnlyTheFirstStop() throws Exception {
     CountDownLatch syncStarted = new CountDownLatch(1);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.text.BadInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the reading of minimal workbooks, which use the namespaces of Strict Open XML. */
+@GateTest
 class WorkbookReaderTest {
   private static final String DIGITS = "1".repeat(2_000);
   private static final String STRICT = "http://purl.oclc.org/ooxml/officeDocument/relationships";

@@ -3,6 +3,7 @@ package hotline.traffic.area;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Cells;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
@@ -107,6 +108,7 @@ class AreaWatchTest {
         && volume.footprint().contains(from.toward(bearing, Math.round(1_000 * mps * seconds)));
   }
 
+  @GateTest
   @Test
   void predictedEntryMatchesGeodesicFlight() {
     List<Position> sites =

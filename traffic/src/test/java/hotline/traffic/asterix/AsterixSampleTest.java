@@ -3,6 +3,7 @@ package hotline.traffic.asterix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.Chance;
 import hotline.traffic.Samples;
 import hotline.traffic.pcap.Capture;
@@ -180,6 +181,7 @@ class AsterixSampleTest {
    * Truncated, corrupted and random input never causes an exception, or more reports than it has
    * bytes.
    */
+  @GateTest
   @Test
   void decoderNeverThrowsOnCorruptedInput() {
     List<byte[]> validDatagrams = new ArrayList<>();

@@ -3,6 +3,7 @@ package hotline.traffic.modes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import hotline.testkit.GateTest;
 import hotline.testkit.Chance;
 import hotline.traffic.Samples;
 import hotline.traffic.report.Place;
@@ -78,6 +79,7 @@ class ModeSSampleTest {
    * Decodes a flight as received from the apron onwards. rs1090 was given the airport's position,
    * so it decodes positions earlier.
    */
+  @GateTest
   @Test
   void recordedFlightMatchesReferenceDecoder() {
     CompactPosition position = new CompactPosition();

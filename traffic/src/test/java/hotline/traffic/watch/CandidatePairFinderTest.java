@@ -2,6 +2,7 @@ package hotline.traffic.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Minima;
 import hotline.testkit.Chance;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class CandidatePairFinderTest {
   private static final Minima MINIMA = new Minima(9_260_000, 800);
 
+  @GateTest
   @Test
   void candidatesIncludeEveryPredictedPair() {
     long predicted = 0;

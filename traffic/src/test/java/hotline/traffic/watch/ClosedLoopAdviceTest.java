@@ -129,18 +129,21 @@ class ClosedLoopAdviceTest {
   }
 
   /** In these encounters, the action that suits the pair best ends 700 or 800 ft from a third. */
+  @GateTest
   @Test
   void levellingOffKeepsTheAgreedMinimumFromAThirdAircraft() {
     assertThat(flyCoordinated(3726, 6524).closerToThird).isEmpty();
   }
 
   /** A climb meets the third aircraft only if the pilot is neither prompt nor very slow. */
+  @GateTest
   @Test
   void adviceAvoidsAThirdAircraftAfterEveryDelay() {
     assertThat(flyCoordinated(5052).closerToThird).isEmpty();
   }
 
   /** In these encounters, an aircraft meets the third one late, with or without advice. */
+  @GateTest
   @Test
   void lateMeetingWithAThirdAircraftIsNotChargedToTheAdvice() {
     int[] seeds = {3820, 4492, 5247, 5364, 5644, 7038, 9730, 9911};

@@ -2,6 +2,7 @@ package hotline.traffic.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Minima;
 import hotline.testkit.Chance;
 import hotline.traffic.watch.Advice.Effect;
@@ -117,6 +118,7 @@ class SceneTest {
     assertThat(stop.effect()).isEqualTo(Effect.SOLVES);
   }
 
+  @GateTest
   @Test
   void reportedConflictsOfAdviceMatchSimulation() {
     Map<String, Integer> seen = new HashMap<>();

@@ -2,6 +2,7 @@ package hotline.traffic.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Minima;
 import hotline.testkit.Chance;
 import hotline.traffic.Samples;
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a real conflict is reported no matter what other feeds send. */
+@GateTest
 class UntrustedTrafficTest {
   private static final long START_US = 1_700_000_000_000_000L;
   private static final long SECOND_US = 1_000_000L;

@@ -4,6 +4,7 @@ import static hotline.node.scenario.TwoNodes.NORTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.request.StatusRequest;
 import hotline.api.request.TermsRequest;
 import hotline.api.view.OfferState;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that a node automatically withdraws its own offers and proposals when they expire, and that
  * a scheduled change of status takes effect without any action by an officer.
  */
+@GateTest
 class ExpiryWithdrawerTest {
   @TempDir Path folder;
 

@@ -5,6 +5,7 @@ import static hotline.node.scenario.TwoNodes.SOUTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.BreachRequest;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests working group cases, claims of a breach of the terms, and the relaying of messages to third
  * parties, on two real nodes.
  */
+@GateTest
 class WorkingGroupTest {
   @TempDir Path folder;
 

@@ -4,6 +4,7 @@ import static hotline.node.scenario.TwoNodes.NORTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * as when the message is recorded. In particular, a STOP with an unknown addressee goes to all
  * parties.
  */
+@GateTest
 class AddresseesTest {
   @TempDir private Path folder;
 

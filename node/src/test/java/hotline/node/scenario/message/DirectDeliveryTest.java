@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that status changes, questions and answers are also delivered directly between nodes, so
  * that a host cannot suppress them by not recording them.
  */
+@GateTest
 class DirectDeliveryTest {
   private static final Request SUSPEND_REQUEST =
       new StatusRequest.State(PartyState.SUSPENDED, null, null, "after an incident");
@@ -95,7 +96,6 @@ class DirectDeliveryTest {
   }
 
   @Test
-  @GateTest
   void restorationHasNoEffectUntilItIsRecorded() {
     assertSucceeded(line.south().submit(SUSPEND_REQUEST));
     line.waitUntil(
@@ -113,7 +113,6 @@ class DirectDeliveryTest {
    * the answer has no effect, so it must take effect once the question is recorded.
    */
   @Test
-  @GateTest
   void answerRecordedBeforeItsQuestionIsShownAndTakesEffectLater() throws IOException {
     blockSouthSubmissions();
     String question = submitAndGetId(line.south(), QUERY_REQUEST);
@@ -150,7 +149,6 @@ class DirectDeliveryTest {
   }
 
   @Test
-  @GateTest
   void statementThatTheHostRefusesToAdmitIsDeliveredAcrossRestarts() throws IOException {
     Set<Call> allowedCalls = Set.of(Call.URGENT, Call.ADD_CHECKPOINT);
     stubNorthResponses(call ->
@@ -184,7 +182,6 @@ class DirectDeliveryTest {
   }
 
   @Test
-  @GateTest
   void senderIsWarnedIfHostPromisesButRejectsDirectDelivery() {
     // North records the statement and returns a promise, but South cannot download the new entry.
     // North also answers direct deliveries with HTTP 404, as a node of an older release does.

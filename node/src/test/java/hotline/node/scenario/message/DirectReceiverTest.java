@@ -4,6 +4,7 @@ import static hotline.node.scenario.TwoNodes.NORTH;
 import static hotline.node.scenario.TwoNodes.SOUTH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.query.UnrecordedStatementApi.Unrecorded;
 import hotline.api.request.StatusRequest;
 import hotline.api.view.PartyState;
@@ -51,6 +52,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how North handles directly delivered statements, which the test signs with South's key. */
+@GateTest
 class DirectReceiverTest {
   private static final Body QUERY_BODY = MessageBody.Message.withoutContent(Kind.QUERY);
 

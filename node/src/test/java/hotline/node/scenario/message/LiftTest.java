@@ -3,6 +3,7 @@ package hotline.node.scenario.message;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.RecordRequest;
@@ -41,6 +42,7 @@ class LiftTest {
     return node.messages().openMessages().stream().map(MessagingViews.Message::id).toList();
   }
 
+  @GateTest
   @Test
   void apiDefinesEveryMessageKind() {
     assertThat(Stream.of(Kind.values()).filter(Kind::isMessage).map(Kind::displayName))
@@ -52,6 +54,7 @@ class LiftTest {
                 == LiftText.staysInEffectUntilLifted(Kind.valueOf(kind.name())));
   }
 
+  @GateTest
   @Test
   void onlyTheSenderCanLiftAStopAndLiftingWorksWithoutTheRecord() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
@@ -88,6 +91,7 @@ class LiftTest {
     }
   }
 
+  @GateTest
   @Test
   void unacknowledgedStopCancellationIsNotDescribedAsWarningMessage() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
@@ -133,6 +137,7 @@ class LiftTest {
     }
   }
 
+  @GateTest
   @Test
   void stopToTwoPartiesIsAcknowledgedByBothAndLiftedForBoth() throws Exception {
     try (ThreeNodes line = new ThreeNodes(folder)) {

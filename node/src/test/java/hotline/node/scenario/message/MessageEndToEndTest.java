@@ -2,6 +2,7 @@ package hotline.node.scenario.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@GateTest
 class MessageEndToEndTest {
   @TempDir Path folder;
 

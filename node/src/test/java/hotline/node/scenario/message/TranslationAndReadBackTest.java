@@ -4,6 +4,7 @@ import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests translations, read-backs, and the warning about alarms that nobody acknowledges. */
+@GateTest
 class TranslationAndReadBackTest {
   @TempDir Path folder;
 

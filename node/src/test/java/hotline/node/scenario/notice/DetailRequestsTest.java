@@ -5,6 +5,7 @@ import static hotline.node.scenario.TwoNodes.SOUTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests how North responds to requests for its exact volumes that ask for too much, are too
  * frequent, or do not come from South.
  */
+@GateTest
 class DetailRequestsTest {
   private static final int MAX_ENQUIRIES_PER_MINUTE = 3;
 

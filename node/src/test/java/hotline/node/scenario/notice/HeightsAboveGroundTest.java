@@ -3,6 +3,7 @@ package hotline.node.scenario.notice;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Datum;
 import hotline.api.query.ImportApi;
 import hotline.api.query.LineApi;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the worked example of the manual's page on heights. The western half of the terrain is a
  * plain at 500 m. The eastern half rises by 10 m from post to post, to 1,100 m.
  */
+@GateTest
 class HeightsAboveGroundTest {
   private static final String PLAIN = "46.5 N 7.25 E";
   private static final String HILLS = "46.5 N 7.75 E";

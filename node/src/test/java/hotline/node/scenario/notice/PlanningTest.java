@@ -2,6 +2,7 @@ package hotline.node.scenario.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.NoticeRequest;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@GateTest
 class PlanningTest {
   @TempDir Path folder;
 

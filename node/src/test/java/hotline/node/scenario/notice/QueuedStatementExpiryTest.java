@@ -2,6 +2,7 @@ package hotline.node.scenario.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@GateTest
 class QueuedStatementExpiryTest {
   @TempDir Path folder;
 

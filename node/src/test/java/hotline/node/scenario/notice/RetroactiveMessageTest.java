@@ -3,6 +3,7 @@ package hotline.node.scenario.notice;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests messages that were passed by voice or on paper and are entered later with their original
  * time.
  */
+@GateTest
 class RetroactiveMessageTest {
   @TempDir Path folder;
 

@@ -44,6 +44,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests paging from a real node to a webhook, with the settings of the manual. */
+@GateTest
 class PagingTest {
   private static final String SECRET = "whsec_MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3";
   private static final String NEW_SECRET = "whsec_YWJjZGVmZ2hpamtsbW5vcHFyc3R1dnd4";
@@ -162,7 +163,6 @@ class PagingTest {
   }
 
   @Test
-  @GateTest
   void faultIsPagedWithTheNameIdAndTimeOfItsItem() throws IOException {
     configure("");
     line.start().agreeOnTerms();
@@ -192,7 +192,6 @@ class PagingTest {
   }
 
   @Test
-  @GateTest
   void failingReceiverFailsTheHealthCheckAndIsRetriedWithTheSameId() throws Exception {
     configure("");
     line.servesHttp = true;
@@ -230,7 +229,6 @@ class PagingTest {
   }
 
   @Test
-  @GateTest
   void restartPagesWhatStillSoundsAndReportsWhatTheReceiverMissed() throws IOException {
     configure("");
     line.useRatis().start().agreeOnTerms();
@@ -261,7 +259,6 @@ class PagingTest {
   }
 
   @Test
-  @GateTest
   void reloadAppliesANewSecretAndAHeartbeatButNotAnInvalidSetting() throws Exception {
     configure("");
     line.start().agreeOnTerms();
@@ -293,7 +290,6 @@ class PagingTest {
   }
 
   @Test
-  @GateTest
   void ringingCallIsPagedAsACallUntilItIsAnsweredOrGivenUp() throws IOException {
     configure("after = '0s'");
     line.start().agreeOnTerms();
@@ -316,7 +312,6 @@ class PagingTest {
   }
 
   @Test
-  @GateTest
   void floodOfStopsIsCollapsedAndEndsWithItsAcknowledgement() throws IOException {
     configure("");
     line.start().agreeOnTerms();
@@ -340,7 +335,6 @@ class PagingTest {
   }
 
   @Test
-  @GateTest
   void questionTrafficAlertAndProximityWarningArePagedWithDetailsIfChosen() throws IOException {
     StringBuilder rows =
         new StringBuilder(

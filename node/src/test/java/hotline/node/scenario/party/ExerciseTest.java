@@ -2,6 +2,7 @@ package hotline.node.scenario.party;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.RequestEnumParser;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Tests that the exercise statements of a trainee at North do not affect either party's live state.
  */
+@GateTest
 class ExerciseTest {
   @TempDir Path folder;
   private long nextUrgentSequence;

@@ -2,6 +2,7 @@ package hotline.node.scenario.party;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.AnswerWord;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the warning that is shown when no line check has been answered within the interval that the
  * terms require.
  */
+@GateTest
 class LineCheckTest {
   @TempDir private Path folder;
 

@@ -2,6 +2,7 @@ package hotline.node.scenario.party;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.KeyApi;
 import hotline.api.query.KeyApi.Purpose;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests, with real nodes, that the recipient sees which officer signed a STOP, and that the alarm
  * sounds whether or not that signature is valid.
  */
+@GateTest
 class OfficerSignedStopTest {
   @TempDir private Path folder;
 

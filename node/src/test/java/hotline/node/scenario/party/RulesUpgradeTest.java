@@ -5,6 +5,7 @@ import static hotline.node.scenario.TwoNodes.SOUTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.TermsRequest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the upgrade of a running line to a newer version of the rules. Each node announces that it
  * supports the new version, and the parties then sign the change.
  */
+@GateTest
 class RulesUpgradeTest {
   @TempDir Path folder;
 

@@ -2,6 +2,7 @@ package hotline.node.scenario.party;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.query.LineApi;
 import hotline.api.request.KeyRequest;
 import hotline.api.request.TermsRequest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Tests the procedure of docs/operations/keys.md for replacing a stolen root key, with real nodes.
  */
+@GateTest
 class StolenRootKeyTest {
   @TempDir Path folder;
 

@@ -4,6 +4,7 @@ import static hotline.node.scenario.TwoNodes.NORTH;
 import static hotline.node.scenario.TwoNodes.SOUTH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a line that moves to rules version 4, which this program does not support. The node stops
  * following the record, but urgent messages still work.
  */
+@GateTest
 class UnknownRulesTest {
   private static final String UPGRADE_ADVICE =
       "Install a newer version of Hotline that knows rules 4";

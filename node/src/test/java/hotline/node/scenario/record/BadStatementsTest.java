@@ -2,6 +2,7 @@ package hotline.node.scenario.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.request.RecordRequest;
 import hotline.line.body.Body;
 import hotline.line.body.ChainBody;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests invalid statements submitted to a real host. Each is rejected with a clear error, and
  * nothing is recorded.
  */
+@GateTest
 class BadStatementsTest {
   private static final Body BEGIN_BODY = new ChainBody.Begin(List.of(), Optional.empty());
   private static final Body TEXT_BODY = MessageBody.Message.withoutContent(Kind.TEXT);

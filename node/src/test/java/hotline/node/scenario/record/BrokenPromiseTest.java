@@ -2,6 +2,7 @@ package hotline.node.scenario.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
 import hotline.api.view.Views;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a host that promises each statement an index that belongs to another entry. */
+@GateTest
 class BrokenPromiseTest {
   @TempDir Path folder;
 

@@ -2,6 +2,7 @@ package hotline.node.scenario.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that notices declared in bulk, as by an import, are sent to the host without waiting for
  * each other, and that each still gets its own result.
  */
+@GateTest
 class BulkDeclarationTest {
   private static final int NOTICE_COUNT = 20;
 

@@ -6,6 +6,7 @@ import static hotline.node.scenario.ThreeNodes.SOUTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.request.NoticeRequest;
 import hotline.line.evidence.accusation.Accusation;
 import hotline.line.evidence.accusation.AccusationCheck;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * commitment. The proof against it needs a checkpoint that it has cosigned. That checkpoint is
  * fetched from the dishonest follower or, if it withholds its cosignature, from the host.
  */
+@GateTest
 class DishonestFollowerTest {
   @TempDir Path folder;
 

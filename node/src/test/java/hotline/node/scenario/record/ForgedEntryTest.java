@@ -2,6 +2,7 @@ package hotline.node.scenario.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.query.LineApi;
 import hotline.api.request.KeyRequest;
 import hotline.api.request.MessageRequest;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a host that signs a checkpoint covering a forged entry, which South never signed. South
  * must verify the entries and refuse to cosign that checkpoint.
  */
+@GateTest
 class ForgedEntryTest {
   @TempDir Path folder;
 

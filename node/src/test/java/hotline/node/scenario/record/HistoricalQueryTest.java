@@ -5,6 +5,7 @@ import static hotline.node.scenario.TwoNodes.SOUTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.query.LineView;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a query about a past instant returns what the node showed at that instant. */
+@GateTest
 class HistoricalQueryTest {
   @TempDir Path folder;
 

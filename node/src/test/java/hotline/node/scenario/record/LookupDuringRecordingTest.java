@@ -3,6 +3,7 @@ package hotline.node.scenario.record;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.RecordRequest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that a query for a node's own STOP always finds it, even at the moment when the directly
  * delivered STOP becomes an entry of the record.
  */
+@GateTest
 class LookupDuringRecordingTest {
   private static final int STOP_COUNT = 250;
 

@@ -3,6 +3,7 @@ package hotline.node.scenario.record;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.query.LineApi;
 import hotline.api.request.WatchRequest;
 import hotline.node.scenario.TwoNodes;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a watch can be taken or handed over only with a visible officer name. */
+@GateTest
 class OfficerNameTest {
   @Test
   void blankOrInvisibleNameIsRefused(@TempDir Path folder) throws IOException {

@@ -6,6 +6,7 @@ import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests offline transfer by removable medium between two nodes that have no network connection. */
+@GateTest
 class OfflineTransferTest {
   private static final MessageRequest.Send STOP_REQUEST =
       MessageRequest.Send.toAll(MessageKind.STOP, null, null);

@@ -1,5 +1,6 @@
 package hotline.node.scenario.recovery;
 
+import hotline.testkit.GateTest;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
 import hotline.node.Waiting;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that a STOP is signed, sent, verified and persisted while another thread holds the lock on
  * the host's record.
  */
+@GateTest
 class LockedRecordTest {
   private static final int HTTP_STATUS_PERSISTED = 204;
 

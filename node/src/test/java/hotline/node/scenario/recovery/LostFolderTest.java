@@ -2,6 +2,7 @@ package hotline.node.scenario.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.KeyRequest;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the procedures of docs/operations/restore.md for recovering from lost data, with real
  * nodes.
  */
+@GateTest
 class LostFolderTest {
   @TempDir Path folder;
 

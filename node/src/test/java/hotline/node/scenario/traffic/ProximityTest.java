@@ -5,6 +5,7 @@ import static hotline.node.scenario.TwoNodes.SOUTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.ProximityRequest;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the warning about aircraft in or near declared airspace, and the handling of geometric
  * (GNSS) heights. The data passes from a simulated surveillance receiver to North's API.
  */
+@GateTest
 class ProximityTest {
   @TempDir private Path folder;
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.airspace.Position;
 import hotline.airspace.typed.BandReader;
 import hotline.airspace.typed.InputReader;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * lines are the file, in which the {@link #ABBREVIATIONS} are expanded. A NOTAM gets default values
  * for the items that it omits.
  */
+@GateTest
 class ImportCasesTest {
   private static final InputReader INPUT =
       new InputReader(

@@ -2,6 +2,7 @@ package hotline.node.service.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.api.view.Views;
 import hotline.line.Entry;
 import hotline.line.LineState;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Test;
  * Tests that a party is warned once it has used three quarters of any of its quotas: the number of
  * node starts, the number of keys, or the bytes of text in the record.
  */
+@GateTest
 class QuotaWarningsTest {
   private static final int QUOTA_WARNING_THRESHOLD_COUNT = 768;
 

@@ -2,6 +2,7 @@ package hotline.node.web.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import hotline.node.Waiting;
 import hotline.node.tls.ConnectionLimiter;
 import java.io.IOException;
@@ -58,6 +59,7 @@ class ListenerTest {
     }
   }
 
+  @GateTest
   @Test
   void listenerReopensSamePortAfterAcceptFails() throws Exception {
     try (ConnectionLimiter connections = new ConnectionLimiter()) {

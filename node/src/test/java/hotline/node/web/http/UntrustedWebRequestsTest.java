@@ -3,6 +3,7 @@ package hotline.node.web.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import hotline.node.web.WebFixture;
 import java.io.IOException;
 import java.net.URI;
@@ -42,6 +43,7 @@ class UntrustedWebRequestsTest {
     assertThat(web.fakeNode.receivedCalls).isEmpty();
   }
 
+  @GateTest
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -110,6 +112,7 @@ class UntrustedWebRequestsTest {
     assertThat(response).startsWith("HTTP/1.1 413");
   }
 
+  @GateTest
   @Test
   void unreadBodyIsNotParsedAsAnotherRequest() throws Exception {
     String host = "Host: 127.0.0.1:" + web.server.port() + "\r\n";
@@ -127,6 +130,7 @@ class UntrustedWebRequestsTest {
     }
   }
 
+  @GateTest
   @Test
   void malformedHttpGetsAProblemResponse() throws Exception {
     for (String bytes :
@@ -141,6 +145,7 @@ class UntrustedWebRequestsTest {
     }
   }
 
+  @GateTest
   @Test
   void stalledRequestBodyTimesOut() throws Exception {
     String response =
