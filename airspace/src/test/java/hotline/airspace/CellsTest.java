@@ -5,10 +5,10 @@ import static hotline.airspace.TestShapes.offsetPosition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import com.google.common.geometry.S2CellId;
 import com.google.common.geometry.S2CellUnion;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -5,8 +5,8 @@ import static hotline.airspace.TestShapes.latLng;
 import static hotline.airspace.TestShapes.offsetPosition;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;

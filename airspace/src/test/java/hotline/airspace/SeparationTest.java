@@ -5,8 +5,8 @@ import static hotline.airspace.TestShapes.offsetPosition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import hotline.testkit.GateTest;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.stream.LongStream;
 import net.sf.geographiclib.GeodesicData;

@@ -3,7 +3,6 @@ package hotline.cli;
 import static hotline.cli.Cli.runSuccessfully;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.cli.command.ExitCode;
 import hotline.line.evidence.accusation.Accusation;
 import hotline.line.evidence.accusation.Violation;
@@ -13,6 +12,7 @@ import hotline.record.cbor.Decoded;
 import hotline.record.merkle.Merkle;
 import hotline.record.note.Checkpoint;
 import hotline.record.note.NoteSigner;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package hotline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
+import hotline.testkit.GateTest;
 import hotline.testkit.ProjectRoot;
 import java.io.IOException;
 import java.io.UncheckedIOException;

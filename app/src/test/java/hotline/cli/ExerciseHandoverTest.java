@@ -5,9 +5,9 @@ import static hotline.cli.TwoPartyLine.awaitJson;
 import static hotline.cli.TwoPartyLine.hasElementWithField;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.query.LineApi;
 import hotline.api.request.WatchRequest;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,10 +6,10 @@ import static hotline.cli.Cli.singleArgument;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.api.page.Pages;
 import hotline.console.Console;
 import hotline.node.config.NodeConfigFile;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -3,11 +3,11 @@ package hotline.cli;
 import static hotline.cli.Cli.runSuccessfully;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import com.sun.net.httpserver.HttpServer;
 import hotline.cli.command.ExitCode;
 import hotline.node.store.DataLock;
 import hotline.testkit.FreePort;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

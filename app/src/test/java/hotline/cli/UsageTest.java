@@ -2,8 +2,8 @@ package hotline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.cli.command.ExitCode;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,6 @@ package hotline.casebook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
 import hotline.casebook.play.CaseDescription;
@@ -12,8 +11,8 @@ import hotline.casebook.play.ScenarioListener;
 import hotline.casebook.play.ScenarioResult;
 import hotline.casebook.play.ScenarioRun;
 import hotline.casebook.play.Variation;
+import hotline.testkit.GateTest;
 import hotline.testkit.ProjectRoot;
-import hotline.testkit.RotatingTest;
 import hotline.testkit.Suite;
 import java.io.IOException;
 import java.nio.file.Files;

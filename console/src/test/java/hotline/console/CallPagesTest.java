@@ -2,7 +2,6 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.auth.Role;
 import hotline.api.auth.Visitor;
 import hotline.api.page.Pages;
@@ -14,6 +13,7 @@ import hotline.api.view.CallViews.CallState;
 import hotline.api.view.CallViews.Fallback;
 import hotline.api.view.LineMode;
 import hotline.api.view.MessagingViews;
+import hotline.testkit.GateTest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

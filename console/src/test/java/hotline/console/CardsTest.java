@@ -2,7 +2,6 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.CallViews.CallState;
 import hotline.api.view.CallViews.Fallback;
@@ -11,6 +10,7 @@ import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.TrafficWarning;
+import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -2,10 +2,10 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.casefile.DisclosureCheck;
+import hotline.testkit.GateTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,7 +2,6 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.access.Rights;
 import hotline.api.auth.Role;
 import hotline.api.auth.SignIn;
@@ -10,6 +9,7 @@ import hotline.api.auth.Visitor;
 import hotline.api.page.Pages;
 import hotline.api.page.SignInOptions;
 import hotline.api.view.MessagingViews;
+import hotline.testkit.GateTest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

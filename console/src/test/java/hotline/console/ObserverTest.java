@@ -2,8 +2,8 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.view.TermsViews;
+import hotline.testkit.GateTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,7 +2,6 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.access.Rights;
 import hotline.api.auth.Role;
 import hotline.api.auth.Visitor;
@@ -11,6 +10,7 @@ import hotline.api.query.CaseworkApi;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.PositionViews;
 import hotline.node.web.LineServer;
+import hotline.testkit.GateTest;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.net.URI;

@@ -2,8 +2,8 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.console.page.Format;
+import hotline.testkit.GateTest;
 import org.junit.jupiter.api.Test;
 
 /** Tests traffic alerts in the to-do list and on their pages. */

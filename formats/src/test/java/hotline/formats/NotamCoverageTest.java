@@ -3,11 +3,11 @@ package hotline.formats;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
 import hotline.airspace.typed.TypedDistance;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.typed.TypedDistance;
 import hotline.formats.schedule.Schedule;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -2,7 +2,6 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.base.RulesVersion;
 import hotline.line.body.KeyBody;
 import hotline.line.body.Kind;
@@ -15,7 +14,7 @@ import hotline.record.signature.PublicKey;
 import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;
 import hotline.testkit.Chance;
-import hotline.testkit.RotatingTest;
+import hotline.testkit.GateTest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,7 +2,6 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.body.Body;
 import hotline.line.body.FileBody;
 import hotline.line.body.Kind;
@@ -26,6 +25,7 @@ import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import hotline.testkit.RotatingTest;
 import hotline.testkit.Suite;
 import java.util.Arrays;

@@ -2,7 +2,6 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.base.EntityId;
 import hotline.line.body.ChannelState;
 import hotline.line.body.Condition;
@@ -19,7 +18,7 @@ import hotline.line.notice.ExcludedNotices.Item;
 import hotline.line.notice.Notice;
 import hotline.record.statement.Mode;
 import hotline.testkit.Chance;
-import hotline.testkit.RotatingTest;
+import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -2,7 +2,6 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.agreement.Proposal;
 import hotline.line.base.RulesVersion;
 import hotline.line.body.Body;
@@ -25,7 +24,7 @@ import hotline.record.cbor.Decoded;
 import hotline.record.statement.Header;
 import hotline.record.statement.Statement;
 import hotline.testkit.Chance;
-import hotline.testkit.RotatingTest;
+import hotline.testkit.GateTest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

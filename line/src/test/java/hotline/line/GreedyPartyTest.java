@@ -2,7 +2,6 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.StatementSamples.SampleStatement;
 import hotline.line.base.EntityId;
 import hotline.line.body.Body;
@@ -26,7 +25,7 @@ import hotline.record.merkle.Merkle;
 import hotline.record.statement.Lane;
 import hotline.record.statement.StatementId;
 import hotline.testkit.Chance;
-import hotline.testkit.RotatingTest;
+import hotline.testkit.GateTest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,6 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.base.RulesVersion;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
@@ -15,6 +14,7 @@ import hotline.record.statement.ChainHeads;
 import hotline.record.statement.Lane;
 import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;
+import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,6 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.agreement.EndedProposal;
 import hotline.line.agreement.Proposal;
 import hotline.line.agreement.ProposalEnd;
@@ -20,7 +19,7 @@ import hotline.line.status.Offer;
 import hotline.line.status.Offer.Ending;
 import hotline.line.status.StatusEffect.OfferDecided;
 import hotline.testkit.Chance;
-import hotline.testkit.RotatingTest;
+import hotline.testkit.GateTest;
 import hotline.testkit.Suite;
 import java.util.ArrayList;
 import java.util.EnumMap;

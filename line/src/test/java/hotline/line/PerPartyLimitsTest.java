@@ -2,7 +2,6 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.base.RulesVersion;
 import hotline.line.body.Body;
 import hotline.line.body.ChannelState;
@@ -28,6 +27,7 @@ import hotline.line.terms.RequiredSigners;
 import hotline.record.merkle.Merkle;
 import hotline.record.statement.Lane;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,6 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.Suite;
-import hotline.testkit.GateTest;
 import hotline.line.fixture.HistoryGenerator;
 import hotline.line.fixture.Seeds;
 import hotline.line.fixture.TestLine;
@@ -13,7 +11,9 @@ import hotline.record.merkle.Frontier;
 import hotline.record.merkle.Hash;
 import hotline.record.merkle.Merkle;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import hotline.testkit.RotatingTest;
+import hotline.testkit.Suite;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

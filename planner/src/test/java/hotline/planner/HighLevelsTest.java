@@ -2,7 +2,6 @@ package hotline.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.AgreedMinima;
 import hotline.airspace.Cells;
 import hotline.airspace.Circle;
@@ -14,6 +13,7 @@ import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;

@@ -3,11 +3,11 @@ package hotline.terrain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Circle;
 import hotline.airspace.Position;
 import hotline.airspace.typed.EarthSurface.SeaLevel;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

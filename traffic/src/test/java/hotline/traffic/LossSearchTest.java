@@ -3,8 +3,8 @@ package hotline.traffic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import hotline.testkit.GateTest;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.util.ArrayList;
 import java.util.List;
 import net.sf.geographiclib.Geodesic;

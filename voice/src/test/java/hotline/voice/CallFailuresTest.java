@@ -3,7 +3,6 @@ package hotline.voice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.api.RefusedException;
 import hotline.api.query.CallConnection;
 import hotline.api.view.CallViews.CallParticipant;
@@ -11,6 +10,7 @@ import hotline.api.view.CallViews.CallState;
 import hotline.api.view.CallViews.EndReason;
 import hotline.api.view.CallViews.Fallback;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import hotline.voice.recording.CallProofCheck;
 import hotline.voice.recording.RecordingStore;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package hotline.voice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.view.CallViews.CallArrival;
 import hotline.api.view.CallViews.CallPassage;
@@ -11,6 +10,7 @@ import hotline.line.message.CallText;
 import hotline.line.message.MessageMeaning;
 import hotline.record.merkle.Merkle;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import hotline.voice.recording.CallProofCheck;
 import hotline.voice.stream.StreamId;
 import hotline.voice.stream.StreamItem;

@@ -2,7 +2,6 @@ package hotline.voice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.view.CallViews.CallState;
 import hotline.api.view.CallViews.EndReason;
 import hotline.api.view.CallViews.Fallback;
@@ -11,6 +10,7 @@ import hotline.line.body.Word;
 import hotline.line.message.CallText;
 import hotline.line.message.MessageMeaning;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import hotline.voice.recording.CallSignals;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,7 +3,6 @@ package hotline.airspace.conformance;
 import static hotline.airspace.conformance.FitTest.TOLERANCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
@@ -12,6 +11,7 @@ import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.airspace.conformance.Conformance.Verdict;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;

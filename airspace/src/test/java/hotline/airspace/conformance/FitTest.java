@@ -3,7 +3,6 @@ package hotline.airspace.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.airspace.Footprint;
@@ -13,6 +12,7 @@ import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;

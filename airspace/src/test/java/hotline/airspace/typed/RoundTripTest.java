@@ -2,9 +2,9 @@ package hotline.airspace.typed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Position;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -5,10 +5,10 @@ import static hotline.cli.Cli.runSuccessfully;
 import static hotline.cli.Cli.singleArgument;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.cli.UpCommand;
 import hotline.node.account.Account;
 import hotline.node.account.Accounts;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package hotline.cli.keys;
 import static hotline.cli.Cli.runSuccessfully;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.cli.setup.PartyFolder;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

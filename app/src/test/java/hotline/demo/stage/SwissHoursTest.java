@@ -3,7 +3,6 @@ package hotline.demo.stage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Minima;
 import hotline.demo.ReferenceVolume;
 import hotline.demo.chapter.NoticesChapter;
@@ -14,6 +13,7 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.planning.NoticeConflicts;
 import hotline.line.planning.NoticeVolumes;
 import hotline.line.terms.TermsDefaults;
+import hotline.testkit.GateTest;
 import hotline.traffic.Loss;
 import hotline.traffic.LossSearch;
 import hotline.traffic.RecordedTrack;

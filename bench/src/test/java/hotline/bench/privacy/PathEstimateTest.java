@@ -2,11 +2,11 @@ package hotline.bench.privacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.planning.FlightPathConverter;
 import hotline.line.terms.TermsDefaults;
+import hotline.testkit.GateTest;
 import hotline.traffic.RecordedTrack;
 import hotline.traffic.TrackPoint;
 import java.util.ArrayList;

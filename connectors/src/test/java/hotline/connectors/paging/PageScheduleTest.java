@@ -2,11 +2,11 @@ package hotline.connectors.paging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.connectors.paging.DeliveryFailure.Reason;
 import hotline.connectors.paging.PagerMessage.EventType;
 import hotline.connectors.paging.PagerSimulation.Attempt;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import hotline.text.Sentence;
 import java.nio.file.Path;
 import java.time.Duration;

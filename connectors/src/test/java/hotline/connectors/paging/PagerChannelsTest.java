@@ -5,13 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.api.view.LineMode;
 import hotline.connectors.paging.DeliveryFailure.Reason;
 import hotline.connectors.paging.PagerMessage.EventType;
 import hotline.connectors.spi.Secret;
 import hotline.connectors.spi.SettingsTable;
 import hotline.testkit.FreePort;
+import hotline.testkit.GateTest;
 import hotline.testkit.RecordingHttpServer;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,11 +3,11 @@ package hotline.connectors.tak;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Position;
 import hotline.api.view.LineMode;
 import hotline.testkit.Chance;
 import hotline.testkit.FakeTakServer;
+import hotline.testkit.GateTest;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;

@@ -2,7 +2,6 @@ package hotline.console.help;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.page.Pages;
 import hotline.console.Console;
 import hotline.console.FakeLine;
@@ -10,6 +9,7 @@ import hotline.console.help.Markdown.Block;
 import hotline.console.help.Markdown.Passage;
 import hotline.console.help.Markdown.Span;
 import hotline.console.help.Markdown.SpanKind;
+import hotline.testkit.GateTest;
 import hotline.testkit.ProjectRoot;
 import hotline.text.Language;
 import hotline.text.Languages;

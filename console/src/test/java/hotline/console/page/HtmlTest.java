@@ -2,8 +2,8 @@ package hotline.console.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

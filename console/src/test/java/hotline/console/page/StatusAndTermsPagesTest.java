@@ -2,7 +2,6 @@ package hotline.console.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.view.Views;
 import hotline.console.ConsoleClient;
@@ -10,6 +9,7 @@ import hotline.console.FakeLine;
 import hotline.console.SampleChannel;
 import hotline.console.SampleMessages;
 import hotline.console.Samples;
+import hotline.testkit.GateTest;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,6 @@ package hotline.console.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.html.HtmlAttribute;
@@ -12,6 +11,7 @@ import gg.jte.html.HtmlTag;
 import gg.jte.html.OwaspHtmlPolicy;
 import gg.jte.resolve.DirectoryCodeResolver;
 import hotline.api.page.Pages;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

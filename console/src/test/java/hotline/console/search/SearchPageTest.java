@@ -2,9 +2,9 @@ package hotline.console.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.console.ConsoleClient;
 import hotline.console.FakeLine;
+import hotline.testkit.GateTest;
 import org.junit.jupiter.api.Test;
 
 class SearchPageTest {

@@ -2,7 +2,6 @@ package hotline.console.todo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.alarms.AcknowledgedItems;
 import hotline.alarms.TodoService;
 import hotline.api.alarm.PagingTopic;
@@ -16,6 +15,7 @@ import hotline.console.FakeLine;
 import hotline.console.SampleMessages;
 import hotline.console.Samples;
 import hotline.testkit.Await;
+import hotline.testkit.GateTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

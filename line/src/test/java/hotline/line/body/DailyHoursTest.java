@@ -3,8 +3,8 @@ package hotline.line.body;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.TimeInterval;
+import hotline.testkit.GateTest;
 import org.junit.jupiter.api.Test;
 
 /** Tests daily time ranges, including those that span midnight. */

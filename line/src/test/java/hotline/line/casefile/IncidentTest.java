@@ -3,7 +3,6 @@ package hotline.line.casefile;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.body.Body;
 import hotline.line.body.EventTime;
 import hotline.line.body.FileBody;
@@ -16,6 +15,7 @@ import hotline.line.fixture.TestLine;
 import hotline.line.fixture.TestSigner;
 import hotline.record.statement.Mode;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,6 @@ package hotline.line.disclosure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import hotline.testkit.GateTest;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.CommitmentSubject;
@@ -17,6 +16,7 @@ import hotline.record.cbor.Field;
 import hotline.record.merkle.Hash;
 import hotline.record.statement.LineId;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -2,7 +2,6 @@ package hotline.line.disclosure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.AgreedMinima;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
@@ -17,6 +16,7 @@ import hotline.line.terms.Granularity;
 import hotline.line.terms.Limits;
 import hotline.line.terms.TermsDefaults;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;

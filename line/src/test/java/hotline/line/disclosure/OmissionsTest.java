@@ -2,11 +2,11 @@ package hotline.line.disclosure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Granularity;
 import hotline.line.terms.TermsDefaults;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,6 @@ package hotline.line.disclosure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
@@ -20,6 +19,7 @@ import hotline.record.cbor.CborNull;
 import hotline.record.cbor.CborValue;
 import hotline.record.cbor.Decoded;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

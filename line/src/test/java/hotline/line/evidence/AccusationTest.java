@@ -2,7 +2,6 @@ package hotline.line.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.body.ChainBody;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
@@ -26,6 +25,7 @@ import hotline.record.proof.TlogProof;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;

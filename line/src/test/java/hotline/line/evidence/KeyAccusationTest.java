@@ -2,7 +2,6 @@ package hotline.line.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.airspace.Extent;
@@ -44,6 +43,7 @@ import hotline.record.note.Note;
 import hotline.record.note.NoteSigner;
 import hotline.record.proof.TlogProof;
 import hotline.record.statement.Statement;
+import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

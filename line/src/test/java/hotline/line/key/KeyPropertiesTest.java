@@ -2,7 +2,6 @@ package hotline.line.key;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.RecordCheck;
 import hotline.line.Verdict;
 import hotline.line.body.Body;
@@ -15,7 +14,7 @@ import hotline.line.fixture.TestLine;
 import hotline.line.fixture.TestSigner;
 import hotline.record.signature.PublicKey;
 import hotline.testkit.Chance;
-import hotline.testkit.RotatingTest;
+import hotline.testkit.GateTest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,7 +2,6 @@ package hotline.line.key;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.Outcome;
 import hotline.line.RecordCheck;
 import hotline.line.base.RulesVersion;
@@ -22,6 +21,7 @@ import hotline.record.statement.Officer;
 import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import hotline.testkit.RotatingTest;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,7 +2,6 @@ package hotline.line.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Cells;
 import hotline.airspace.Datum;
 import hotline.airspace.Extent;
@@ -21,7 +20,7 @@ import hotline.line.fixture.TestLine;
 import hotline.line.fixture.TestSigner;
 import hotline.record.statement.Basis;
 import hotline.testkit.Chance;
-import hotline.testkit.RotatingTest;
+import hotline.testkit.GateTest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,6 @@ package hotline.line.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Minima;
 import hotline.airspace.Volume;
@@ -22,6 +21,7 @@ import hotline.record.cbor.Decoded;
 import hotline.record.merkle.Hash;
 import hotline.record.merkle.Merkle;
 import hotline.record.statement.LineId;
+import hotline.testkit.GateTest;
 import hotline.testkit.Suite;
 import hotline.traffic.LossSearch;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package hotline.line.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
 import hotline.airspace.Minima;
@@ -18,6 +17,7 @@ import hotline.line.terms.Planning;
 import hotline.line.terms.SeparationTerms;
 import hotline.line.terms.TermsDefaults;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import hotline.traffic.LossSearch;
 import hotline.traffic.RecordedTrack;
 import hotline.traffic.TrackPoint;

@@ -2,7 +2,6 @@ package hotline.line.sheet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.terms.Area;
 import hotline.line.terms.SheetClause;
 import hotline.line.terms.SheetText;
@@ -13,6 +12,7 @@ import hotline.line.terms.TermsText;
 import hotline.line.terms.Zone;
 import hotline.line.terms.ZoneMinima;
 import hotline.record.cbor.Decoded;
+import hotline.testkit.GateTest;
 import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

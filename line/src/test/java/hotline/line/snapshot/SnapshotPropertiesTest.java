@@ -2,7 +2,6 @@ package hotline.line.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.DisputePropertiesTest;
 import hotline.line.LineState;
 import hotline.line.Outcome;
@@ -15,7 +14,7 @@ import hotline.line.terms.Terms;
 import hotline.record.merkle.Merkle;
 import hotline.record.signature.PublicKey;
 import hotline.testkit.Chance;
-import hotline.testkit.RotatingTest;
+import hotline.testkit.GateTest;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a snapshot plus the later entries gives the same state as a replay of all entries. */

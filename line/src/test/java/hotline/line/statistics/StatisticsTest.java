@@ -2,7 +2,6 @@ package hotline.line.statistics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.LineState;
 import hotline.line.agreement.AgreementTest;
 import hotline.line.body.BreachBody;
@@ -31,6 +30,7 @@ import hotline.record.statement.Lane;
 import hotline.record.statement.Mode;
 import hotline.record.statement.StatementId;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import hotline.testkit.RotatingTest;
 import java.util.List;
 import java.util.Optional;

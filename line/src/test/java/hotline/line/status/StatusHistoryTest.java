@@ -2,13 +2,13 @@ package hotline.line.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.base.RulesVersion;
 import hotline.line.body.ChannelState;
 import hotline.line.body.Scope;
 import hotline.record.merkle.Merkle;
 import hotline.record.statement.StatementId;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

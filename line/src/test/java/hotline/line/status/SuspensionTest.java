@@ -2,7 +2,6 @@ package hotline.line.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.Outcome;
 import hotline.line.StatementSamples;
 import hotline.line.StatementSamples.SampleStatement;
@@ -16,6 +15,7 @@ import hotline.line.rule.Refusals;
 import hotline.line.terms.Clauses;
 import hotline.line.terms.TermsDefaults;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import hotline.testkit.ProjectRoot;
 import java.io.IOException;
 import java.nio.file.Files;

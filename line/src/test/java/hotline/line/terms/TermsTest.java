@@ -3,7 +3,6 @@ package hotline.line.terms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Cells;
 import hotline.airspace.Circle;
 import hotline.airspace.Position;
@@ -18,6 +17,7 @@ import hotline.record.merkle.Merkle;
 import hotline.record.signature.PublicKey;
 import hotline.record.signature.SigningKey;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

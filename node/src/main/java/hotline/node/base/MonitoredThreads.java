@@ -1,6 +1,7 @@
 package hotline.node.base;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -52,6 +53,12 @@ final class MonitoredThreads implements Threads {
   private Loop createMonitoredLoop(
       String name, Loop.IterationTask task, Function<Loop.IterationTask, Loop> loopFactory) {
     return new MonitoredLoop(name, null, task, loopFactory, delegate::nanoTime, runningLoops);
+  }
+
+  @Override
+  public void runConcurrently(String name, List<? extends Runnable> calls)
+      throws InterruptedException {
+    delegate.runConcurrently(name, calls);
   }
 
   @Override

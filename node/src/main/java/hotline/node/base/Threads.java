@@ -1,6 +1,7 @@
 package hotline.node.base;
 
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Creates a node's background loops and measures elapsed time. The simulator replaces it with an
@@ -58,6 +59,22 @@ public interface Threads {
    *     blocking would delay other work
    */
   Duration allowedBlockingTime(Duration requestedTimeout);
+
+  /**
+   * Makes several calls to other nodes at once, and returns when all have ended. The simulator
+   * makes them in a random order instead.
+   *
+   * @param calls at least one task. Each must have a time limit, and must hold its own result or
+   *     failure
+   */
+  default void runConcurrently(String name, List<? extends Runnable> calls)
+      throws InterruptedException {
+    List<Thread> others = calls.stream().skip(1).map(Thread.ofVirtual().name(name)::start).toList();
+    calls.getFirst().run();
+    for (Thread each : others) {
+      each.join();
+    }
+  }
 
   /** Creates a loop that has no batching delay, without starting it. */
   default Loop newLoop(String name, Loop.IterationTask task) {

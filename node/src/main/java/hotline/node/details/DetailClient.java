@@ -22,7 +22,6 @@ import hotline.record.cbor.Decoded;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -74,8 +73,7 @@ public final class DetailClient {
 
   /** Returns how many requests it is worth collecting for a party before they are sent. */
   public int windowSize(String party) {
-    boolean mayBlock = setup.threads().allowedBlockingTime(Duration.ofSeconds(1)).isPositive();
-    return mayBlock ? windowOf(party).size(setup.threads().nanoTime()) : 1;
+    return windowOf(party).size(setup.threads().nanoTime());
   }
 
   private CallWindow windowOf(String party) {
@@ -117,16 +115,10 @@ public final class DetailClient {
       throws InterruptedIOException {
     List<Call> calls = requests.stream().map(each -> prepare(party, each)).toList();
     long startNs = setup.threads().nanoTime();
-    List<Thread> callers = new ArrayList<>();
-    for (Call call : calls.subList(1, calls.size())) {
-      callers.add(Thread.ofVirtual().name("details call to " + party).start(call.reply()));
-    }
-    calls.getFirst().reply().run();
     try {
-      // Every call has a time limit, so this wait is bounded.
-      for (Thread each : callers) {
-        each.join();
-      }
+      setup
+          .threads()
+          .runConcurrently("details call to " + party, calls.stream().map(Call::reply).toList());
     } catch (InterruptedException _) {
       throw interrupted();
     }

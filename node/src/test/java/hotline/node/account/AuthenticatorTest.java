@@ -3,8 +3,8 @@ package hotline.node.account;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.api.auth.Role;
+import hotline.testkit.GateTest;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,9 +2,9 @@ package hotline.node.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.view.Views;
 import hotline.node.Waiting;
+import hotline.testkit.GateTest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;

@@ -3,12 +3,12 @@ package hotline.node.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.record.disk.FileDisk;
 import hotline.record.merkle.Merkle;
 import hotline.record.signature.SigningKey;
 import hotline.record.statement.StatementId;
 import hotline.record.tiles.LogStore;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package hotline.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.api.view.traffic.FeedKind;
 import hotline.record.statement.Mode;
+import hotline.testkit.GateTest;
 import hotline.traffic.track.SilenceLimits;
 import java.io.IOException;
 import java.net.URI;

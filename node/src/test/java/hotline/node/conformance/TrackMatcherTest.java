@@ -3,7 +3,6 @@ package hotline.node.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Cells;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
@@ -19,6 +18,7 @@ import hotline.node.details.AircraftIdentifiers;
 import hotline.record.merkle.Hash;
 import hotline.record.statement.Mode;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import hotline.traffic.track.Track;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,6 @@ package hotline.node.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.FeedState;
@@ -13,6 +12,7 @@ import hotline.node.base.Warnings;
 import hotline.node.config.ConformanceConfig;
 import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;

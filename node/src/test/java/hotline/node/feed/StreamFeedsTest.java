@@ -2,10 +2,10 @@ package hotline.node.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.FeedState;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import hotline.traffic.report.TargetReport;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,7 +2,6 @@ package hotline.node.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Cells;
 import hotline.airspace.Minima;
 import hotline.airspace.Outline;
@@ -12,6 +11,7 @@ import hotline.line.terms.Zone;
 import hotline.line.terms.ZoneMinima;
 import hotline.node.config.TrafficConfig;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;

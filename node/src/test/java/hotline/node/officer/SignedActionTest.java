@@ -2,13 +2,13 @@ package hotline.node.officer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.record.signature.SigningKey;
 import hotline.record.statement.LineId;
 import hotline.record.statement.Mode;
 import hotline.record.statement.Officer;
+import hotline.testkit.GateTest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Optional;

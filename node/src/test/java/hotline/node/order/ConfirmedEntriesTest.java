@@ -2,9 +2,9 @@ package hotline.node.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.node.order.OrderedMachine.Position;
 import hotline.node.order.OrderedMachine.RestorePoint;
+import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

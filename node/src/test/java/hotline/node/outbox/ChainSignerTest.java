@@ -2,7 +2,6 @@ package hotline.node.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.body.ChainBody;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
@@ -15,6 +14,7 @@ import hotline.record.statement.Header;
 import hotline.record.statement.LineId;
 import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

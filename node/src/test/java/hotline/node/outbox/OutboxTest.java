@@ -2,7 +2,6 @@ package hotline.node.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.body.Body;
 import hotline.line.body.ChainBody;
 import hotline.line.body.Kind;
@@ -14,6 +13,7 @@ import hotline.record.statement.LineId;
 import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,6 @@ package hotline.node.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.body.Body;
 import hotline.line.body.ChainBody;
 import hotline.line.body.TermsBody;
@@ -14,7 +13,7 @@ import hotline.record.statement.LineId;
 import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.testkit.Chance;
-import hotline.testkit.RotatingTest;
+import hotline.testkit.GateTest;
 import hotline.testkit.Suite;
 import java.io.IOException;
 import java.nio.file.Path;

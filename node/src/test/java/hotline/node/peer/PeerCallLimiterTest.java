@@ -2,7 +2,6 @@ package hotline.node.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.disclosure.Document;
 import hotline.line.disclosure.DocumentType;
 import hotline.line.disclosure.Nonce;
@@ -13,6 +12,7 @@ import hotline.record.signature.KeyId;
 import hotline.record.signature.SigningKey;
 import hotline.record.statement.LineId;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import hotline.voice.stream.StreamSigner;
 import hotline.voice.stream.VoiceBatch;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package hotline.node.sso;
 import static hotline.node.sso.SsoFixture.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.node.sso.SsoFixture.Browser;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

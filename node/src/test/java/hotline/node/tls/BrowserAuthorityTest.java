@@ -3,10 +3,10 @@ package hotline.node.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.node.base.Warnings;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,9 +5,9 @@ import static hotline.node.tls.TlsNodePair.SOUTH;
 import static hotline.node.tls.TlsNodePair.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
+import hotline.testkit.GateTest;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;

@@ -4,13 +4,13 @@ import static hotline.node.tls.TlsNodePair.RANDOM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.api.alarm.WarningKind;
 import hotline.node.base.Warnings;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.keys.SecretFiles;
 import hotline.node.web.http.HttpListener;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -3,12 +3,12 @@ package hotline.node.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.node.config.ListenAddress;
 import hotline.node.order.GroupMember;
 import hotline.node.order.GroupSequencer;
 import hotline.node.order.OrderedMachine;
 import hotline.testkit.FreePort;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -4,7 +4,6 @@ import static hotline.node.tls.TlsNodePair.NORTH;
 import static hotline.node.tls.TlsNodePair.SOUTH;
 import static hotline.node.tls.TlsNodePair.assertSucceeded;
 
-import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.StatusRequest;
@@ -15,6 +14,7 @@ import hotline.line.party.WitnessParty;
 import hotline.line.terms.PartyClauses;
 import hotline.line.terms.Terms;
 import hotline.node.witness.WitnessNode;
+import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

@@ -2,13 +2,13 @@ package hotline.node.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.auth.Role;
 import hotline.node.account.Account;
 import hotline.node.account.Accounts;
 import hotline.node.account.AuditLog;
 import hotline.node.account.PasswordHash;
 import hotline.testkit.Await;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;

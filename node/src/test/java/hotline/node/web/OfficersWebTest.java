@@ -2,7 +2,6 @@ package hotline.node.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.auth.Role;
 import hotline.api.auth.Visitor;
 import hotline.api.request.Right;
@@ -10,6 +9,7 @@ import hotline.node.account.Account;
 import hotline.node.account.Accounts;
 import hotline.node.account.AuditLog;
 import hotline.node.account.PasswordHash;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -2,11 +2,11 @@ package hotline.node.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.auth.Role;
 import hotline.node.account.Account;
 import hotline.node.account.Accounts;
 import hotline.node.account.PasswordHash;
+import hotline.testkit.GateTest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

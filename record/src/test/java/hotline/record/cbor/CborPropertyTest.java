@@ -2,9 +2,9 @@ package hotline.record.cbor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import com.authlete.cbor.CBORDecoder;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package hotline.record.merkle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import hotline.testkit.Suite;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,12 +3,12 @@ package hotline.record.note;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.record.merkle.Merkle;
 import hotline.record.merkle.TlogVectors;
 import hotline.record.signature.Algorithm;
 import hotline.record.signature.PublicKey;
 import hotline.record.signature.SigningKey;
+import hotline.testkit.GateTest;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;

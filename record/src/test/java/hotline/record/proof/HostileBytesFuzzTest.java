@@ -2,7 +2,6 @@ package hotline.record.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import hotline.record.merkle.Frontier;
 import hotline.record.merkle.TlogVectors;
@@ -14,6 +13,7 @@ import hotline.record.tiles.TilePath;
 import hotline.record.witness.AddCheckpointRequest;
 import hotline.record.witness.WitnessAnswer;
 import hotline.record.witness.WitnessReply;
+import hotline.testkit.GateTest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

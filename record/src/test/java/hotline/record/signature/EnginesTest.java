@@ -3,9 +3,9 @@ package hotline.record.signature;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import hotline.testkit.GateTest;
 import hotline.record.signature.EngineReport.Standing;
 import hotline.record.signature.Engines.EngineCandidate;
+import hotline.testkit.GateTest;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.List;

@@ -2,9 +2,9 @@ package hotline.record.signature;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.record.signature.SignatureTestVectors.TestVector;
 import hotline.record.signature.SignatureTestVectors.Verdict;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

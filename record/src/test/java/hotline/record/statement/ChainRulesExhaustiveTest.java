@@ -5,9 +5,9 @@ import static hotline.record.statement.ChainRulesTest.withdrawalClaim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.record.statement.ChainVerdict.Admitted;
 import hotline.record.statement.ChainVerdict.Used;
+import hotline.testkit.GateTest;
 import hotline.testkit.Suite;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,7 +3,6 @@ package hotline.record.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.record.cbor.CborArray;
 import hotline.record.cbor.CborMap;
 import hotline.record.statement.ChainVerdict.Admitted;
@@ -20,6 +19,7 @@ import hotline.record.statement.ChainVerdict.Used;
 import hotline.record.statement.ChainVerdict.Withdrawn;
 import hotline.record.statement.ChainVerdict.WrongPrevious;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

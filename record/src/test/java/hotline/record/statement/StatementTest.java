@@ -3,7 +3,6 @@ package hotline.record.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.record.cbor.CborArray;
 import hotline.record.cbor.CborMap;
 import hotline.record.cbor.CborNull;
@@ -12,6 +11,7 @@ import hotline.record.merkle.Hash;
 import hotline.record.merkle.Merkle;
 import hotline.record.signature.PublicKey;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;

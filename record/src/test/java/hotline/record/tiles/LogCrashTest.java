@@ -8,7 +8,6 @@ import hotline.record.merkle.MemoryTree;
 import hotline.record.merkle.MerkleProofs;
 import hotline.record.merkle.TlogVectors;
 import hotline.testkit.GateTest;
-import hotline.testkit.RotatingTest;
 import hotline.testkit.Suite;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package hotline.record.tiles;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.record.merkle.TlogVectors;
 import hotline.record.note.VerifierKey;
+import hotline.testkit.GateTest;
 import hotline.testkit.Suite;
 import java.io.IOException;
 import java.nio.file.Files;

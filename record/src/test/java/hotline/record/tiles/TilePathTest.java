@@ -2,9 +2,9 @@ package hotline.record.tiles;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.record.merkle.TlogVectors;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.LongStream;

@@ -3,6 +3,8 @@ package hotline.simulator.world;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -53,6 +55,16 @@ final class SimThreads implements Threads {
   public Loop newDiskWriterLoop(
       String name, Duration batchDelay, Loop.IterationTask iterationTask) {
     return newLoop(name, batchDelay, iterationTask);
+  }
+
+  /** Makes the calls one after another, in a random order. */
+  @Override
+  public void runConcurrently(String name, List<? extends Runnable> calls) {
+    List<Runnable> waiting = new ArrayList<>(calls);
+    while (waiting.size() > 1) {
+      waiting.remove(delayRandom.nextIntBelow(waiting.size())).run();
+    }
+    waiting.getFirst().run();
   }
 
   @Override

@@ -2,9 +2,9 @@ package hotline.simulator.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.node.store.FramedFile;
 import hotline.simulator.world.Seed;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;

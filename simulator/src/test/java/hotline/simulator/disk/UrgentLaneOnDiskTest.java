@@ -2,7 +2,6 @@ package hotline.simulator.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.node.base.Threads;
@@ -23,6 +22,7 @@ import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
 import hotline.simulator.world.Seed;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;

@@ -2,7 +2,6 @@ package hotline.simulator.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.node.base.Threads;
@@ -20,6 +19,7 @@ import hotline.record.statement.LineId;
 import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;

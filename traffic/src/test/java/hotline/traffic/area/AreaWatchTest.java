@@ -3,7 +3,6 @@ package hotline.traffic.area;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Cells;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
@@ -15,6 +14,7 @@ import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import hotline.traffic.watch.AircraftState;
 import hotline.traffic.watch.Situation.State;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package hotline.traffic.modes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import hotline.testkit.GateTest;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import hotline.traffic.Samples;
 import hotline.traffic.report.Place;
 import hotline.traffic.report.TargetReport;

@@ -2,9 +2,9 @@ package hotline.traffic.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Minima;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import hotline.traffic.watch.Advice.Effect;
 import java.util.ArrayList;
 import java.util.HashMap;

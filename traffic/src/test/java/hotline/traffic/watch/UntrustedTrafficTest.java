@@ -2,9 +2,9 @@ package hotline.traffic.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Minima;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import hotline.traffic.Samples;
 import hotline.traffic.asterix.Asterix;
 import hotline.traffic.pcap.Capture;

@@ -4,7 +4,6 @@ import static hotline.node.scenario.TwoNodes.NORTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.request.StatusRequest;
 import hotline.api.request.TermsRequest;
 import hotline.api.view.OfferState;
@@ -14,6 +13,7 @@ import hotline.api.view.Views;
 import hotline.line.terms.Clauses;
 import hotline.line.terms.Terms;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

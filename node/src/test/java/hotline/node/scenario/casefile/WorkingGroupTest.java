@@ -5,7 +5,6 @@ import static hotline.node.scenario.TwoNodes.SOUTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.BreachRequest;
@@ -28,6 +27,7 @@ import hotline.api.view.casefile.RelayState;
 import hotline.api.view.casefile.StatisticViews;
 import hotline.api.view.casefile.WorkingGroupViews;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -4,7 +4,6 @@ import static hotline.node.scenario.TwoNodes.NORTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
@@ -17,6 +16,7 @@ import hotline.node.scenario.SouthStatements;
 import hotline.node.scenario.ThreeNodes;
 import hotline.node.scenario.TwoNodes;
 import hotline.record.statement.Statement;
+import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,6 @@ import static hotline.node.scenario.TwoNodes.NORTH;
 import static hotline.node.scenario.TwoNodes.SOUTH;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.query.UnrecordedStatementApi.Unrecorded;
 import hotline.api.request.StatusRequest;
 import hotline.api.view.PartyState;
@@ -38,6 +37,7 @@ import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,7 +3,6 @@ package hotline.node.scenario.message;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.RecordRequest;
@@ -19,6 +18,7 @@ import hotline.node.scenario.SouthStatements;
 import hotline.node.scenario.ThreeNodes;
 import hotline.node.scenario.TwoNodes;
 import hotline.record.statement.Statement;
+import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
 import java.nio.file.Path;
 import java.util.Collections;

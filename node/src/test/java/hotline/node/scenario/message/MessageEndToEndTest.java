@@ -2,12 +2,12 @@ package hotline.node.scenario.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
 import hotline.api.view.Views;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

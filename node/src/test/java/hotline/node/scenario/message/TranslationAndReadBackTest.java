@@ -4,7 +4,6 @@ import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
@@ -15,6 +14,7 @@ import hotline.api.view.MessagingViews;
 import hotline.api.view.Understood;
 import hotline.api.view.Views;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -5,7 +5,6 @@ import static hotline.node.scenario.TwoNodes.SOUTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
@@ -32,6 +31,7 @@ import hotline.node.scenario.DetailRequestClient;
 import hotline.node.scenario.TwoNodes;
 import hotline.record.cbor.CborMap;
 import hotline.record.signature.SigningKey;
+import hotline.testkit.GateTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,6 @@ package hotline.node.scenario.notice;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Datum;
 import hotline.api.query.ImportApi;
 import hotline.api.query.LineApi;
@@ -13,6 +12,7 @@ import hotline.line.terms.SeparationTerms;
 import hotline.node.config.TerrainConfig;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.DtedWriter;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,7 +2,6 @@ package hotline.node.scenario.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.NoticeRequest;
@@ -13,6 +12,7 @@ import hotline.api.view.DisclosureDirection;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,6 @@ package hotline.node.scenario.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
@@ -10,6 +9,7 @@ import hotline.api.request.StatusRequest;
 import hotline.api.view.MessageKind;
 import hotline.api.view.Views;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

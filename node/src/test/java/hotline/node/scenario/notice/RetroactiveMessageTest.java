@@ -3,7 +3,6 @@ package hotline.node.scenario.notice;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
@@ -12,6 +11,7 @@ import hotline.api.view.MessageAlarm;
 import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,6 @@ package hotline.node.scenario.party;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.RequestEnumParser;
@@ -28,6 +27,7 @@ import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;

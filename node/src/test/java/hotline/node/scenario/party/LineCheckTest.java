@@ -2,13 +2,13 @@ package hotline.node.scenario.party;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.MessageKind;
 import hotline.api.view.Views;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,6 @@ package hotline.node.scenario.party;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.KeyApi;
 import hotline.api.query.KeyApi.Purpose;
@@ -35,6 +34,7 @@ import hotline.record.statement.Mode;
 import hotline.record.statement.Officer;
 import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

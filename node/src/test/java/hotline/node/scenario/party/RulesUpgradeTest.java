@@ -5,7 +5,6 @@ import static hotline.node.scenario.TwoNodes.SOUTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.TermsRequest;
@@ -13,6 +12,7 @@ import hotline.api.view.TermsViews;
 import hotline.line.base.RulesVersion;
 import hotline.line.terms.Clauses;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,6 @@ package hotline.node.scenario.party;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.query.LineApi;
 import hotline.api.request.KeyRequest;
 import hotline.api.request.TermsRequest;
@@ -21,6 +20,7 @@ import hotline.record.signature.PublicKey;
 import hotline.record.signature.SigningKey;
 import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,6 @@ import static hotline.node.scenario.TwoNodes.NORTH;
 import static hotline.node.scenario.TwoNodes.SOUTH;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
@@ -30,6 +29,7 @@ import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
+import hotline.testkit.GateTest;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.nio.file.Files;

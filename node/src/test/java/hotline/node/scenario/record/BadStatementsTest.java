@@ -2,7 +2,6 @@ package hotline.node.scenario.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.request.RecordRequest;
 import hotline.line.body.Body;
 import hotline.line.body.ChainBody;
@@ -28,6 +27,7 @@ import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -2,7 +2,6 @@ package hotline.node.scenario.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
 import hotline.api.view.Views;
@@ -22,6 +21,7 @@ import hotline.record.note.NoteSigner;
 import hotline.record.note.Parsed;
 import hotline.record.note.SignedCheckpoint;
 import hotline.record.proof.TlogProof;
+import hotline.testkit.GateTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

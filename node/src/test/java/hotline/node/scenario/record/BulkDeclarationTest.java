@@ -2,13 +2,13 @@ package hotline.node.scenario.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
 import hotline.api.view.NoticeStatus;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,6 @@ import static hotline.node.scenario.ThreeNodes.SOUTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.request.NoticeRequest;
 import hotline.line.evidence.accusation.Accusation;
 import hotline.line.evidence.accusation.AccusationCheck;
@@ -16,6 +15,7 @@ import hotline.node.scenario.notice.FalseAnswersTest;
 import hotline.record.cbor.Decoded;
 import hotline.record.note.Note;
 import hotline.record.signature.Signer;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package hotline.node.scenario.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.query.LineApi;
 import hotline.api.request.KeyRequest;
 import hotline.api.request.MessageRequest;
@@ -29,6 +28,7 @@ import hotline.record.statement.Lane;
 import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,6 @@ import static hotline.node.scenario.TwoNodes.SOUTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.query.LineView;
@@ -28,6 +27,7 @@ import hotline.api.view.casefile.BreachStep;
 import hotline.api.view.casefile.BreachWord;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.scenario.notice.ConflictsTest;
+import hotline.testkit.GateTest;
 import hotline.text.Sentence;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -3,13 +3,13 @@ package hotline.node.scenario.record;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.RecordRequest;
 import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,10 +3,10 @@ package hotline.node.scenario.record;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.query.LineApi;
 import hotline.api.request.WatchRequest;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

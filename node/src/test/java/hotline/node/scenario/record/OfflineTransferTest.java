@@ -6,7 +6,6 @@ import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
@@ -22,6 +21,7 @@ import hotline.node.scenario.TwoNodes;
 import hotline.node.stick.OfflineTransferFile;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,7 +2,6 @@ package hotline.node.scenario.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.KeyRequest;
@@ -23,6 +22,7 @@ import hotline.record.statement.Lane;
 import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;
+import hotline.testkit.GateTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -5,7 +5,6 @@ import static hotline.node.scenario.TwoNodes.SOUTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.Reply;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.ProximityRequest;
@@ -24,6 +23,7 @@ import hotline.node.config.ConformanceConfig;
 import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.airspace.Position;
 import hotline.airspace.typed.BandReader;
 import hotline.airspace.typed.InputReader;
@@ -15,6 +14,7 @@ import hotline.formats.AirspaceFile;
 import hotline.line.terms.Terms;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.service.common.LineArea;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

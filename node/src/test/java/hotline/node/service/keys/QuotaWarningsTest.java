@@ -2,7 +2,6 @@ package hotline.node.service.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.api.view.Views;
 import hotline.line.Entry;
 import hotline.line.LineState;
@@ -31,6 +30,7 @@ import hotline.record.statement.Lane;
 import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;
+import hotline.testkit.GateTest;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;

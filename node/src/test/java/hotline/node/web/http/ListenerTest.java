@@ -2,9 +2,9 @@ package hotline.node.web.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
 import hotline.node.Waiting;
 import hotline.node.tls.ConnectionLimiter;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

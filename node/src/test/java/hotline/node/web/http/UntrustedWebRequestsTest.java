@@ -3,8 +3,8 @@ package hotline.node.web.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
 import hotline.node.web.WebFixture;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
