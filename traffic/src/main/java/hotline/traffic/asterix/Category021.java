@@ -9,6 +9,7 @@ import static hotline.traffic.asterix.Category.spareItem;
 
 import hotline.traffic.asterix.Layout.Compound;
 import hotline.traffic.report.Place;
+import hotline.traffic.report.Quality;
 import hotline.traffic.report.SixBit;
 import hotline.traffic.report.TargetReport;
 import java.util.function.Predicate;
@@ -29,6 +30,7 @@ record Category021() implements Category {
   private static final int VELOCITY_RECEPTION_TIME_ITEM = 13;
   private static final int GEOMETRIC_HEIGHT_ITEM = 15;
   private static final int QUALITY_ITEM = 16;
+  private static final int VERSION_ITEM = 17;
   private static final int SQUAWK_ITEM = 18;
   private static final int FLIGHT_LEVEL_ITEM = 20;
   private static final int BAROMETRIC_VERTICAL_RATE_ITEM = 23;
@@ -52,6 +54,9 @@ record Category021() implements Category {
 
   /** The reserved height code that means "greater than" the representable range. */
   private static final int HEIGHT_OUT_OF_RANGE_CODE = 0x7fff;
+
+  /** The navigation integrity category that corresponds to each NUCp of version 0. */
+  private static final int[] NIC_BY_NUCP = {0, 1, 1, 4, 5, 6, 7, 8, 10, 11};
 
   static final Compound WEATHER_LAYOUT =
       Compound.of(fixedItem(2), fixedItem(2), fixedItem(2), fixedItem(1));
@@ -195,6 +200,7 @@ record Category021() implements Category {
       report.onGround(true);
     }
     readHeights(bytes, offsets, report);
+    report.quality(readQuality(bytes, offsets));
     if (offsets[GROUND_VECTOR_ITEM] > 0) {
       long speed = DataItem.readUnsigned(bytes, offsets[GROUND_VECTOR_ITEM], 2);
       boolean rangeExceeded = (speed & 0x8000) != 0;
@@ -206,6 +212,19 @@ record Category021() implements Category {
               * TRACK_RESOLUTION_DEGREES);
     }
     return report.build();
+  }
+
+  /** Reads I021/090. Its first byte has the NIC or NUCp, and its first extension the NACp. */
+  private static Quality readQuality(byte[] bytes, int[] offsets) {
+    int item = offsets[QUALITY_ITEM];
+    if (item == 0) {
+      return Quality.UNKNOWN;
+    }
+    int category = bytes[item] >> 1 & 0xf;
+    if (offsets[VERSION_ITEM] > 0 && (bytes[offsets[VERSION_ITEM]] >> 3 & 7) == 0) {
+      return Quality.ofAdsB(NIC_BY_NUCP[Math.min(category, NIC_BY_NUCP.length - 1)], null);
+    }
+    return Quality.ofAdsB(category, (bytes[item] & 1) == 0 ? null : bytes[item + 1] >> 1 & 0xf);
   }
 
   private static void readHeights(byte[] bytes, int[] offsets, TargetReport.Builder report) {

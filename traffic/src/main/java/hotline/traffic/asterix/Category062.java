@@ -10,6 +10,8 @@ import static hotline.traffic.asterix.Category.spareItem;
 import hotline.traffic.asterix.Layout.Compound;
 import hotline.traffic.report.AircraftLimits;
 import hotline.traffic.report.Place;
+import hotline.traffic.report.Quality;
+import hotline.traffic.report.Sensor;
 import hotline.traffic.report.SixBit;
 import hotline.traffic.report.TargetReport;
 import java.nio.charset.StandardCharsets;
@@ -55,6 +57,10 @@ record Category062() implements Category {
   private static final int COASTED_TRACK_MASK = 0x80;
   private static final int FLIGHT_PLAN_TRACK_MASK = 0x02;
   private static final int SURFACE_TARGET_MASK = 0x10;
+
+  private static final int QNH_CORRECTION_MASK = 0x8000;
+  private static final Quality QNH_ALTITUDE =
+      new Quality(Sensor.UNKNOWN, null, null, false, true, 0);
 
   private static final double VELOCITY_RESOLUTION_MPS = 0.25;
 
@@ -268,26 +274,7 @@ record Category062() implements Category {
         subfieldOffsets(AIRCRAFT_DERIVED_DATA_LAYOUT, bytes, offsets[AIRCRAFT_DERIVED_DATA_ITEM]);
     readIdentity(bytes, offsets, plan, derived, report);
     readGroundStatus(bytes, offsets, derived, report);
-    if (offsets[FLIGHT_LEVEL_ITEM] > 0) {
-      report.pressureFt(
-          FLIGHT_LEVEL_RESOLUTION_FT
-              * (int) DataItem.readSigned(bytes, offsets[FLIGHT_LEVEL_ITEM], 2));
-    }
-    if (offsets[FLIGHT_LEVEL_ITEM] == 0 && offsets[BAROMETRIC_ALTITUDE_ITEM] > 0) {
-      // The first bit indicates a QNH correction, in which case this is not a pressure altitude.
-      long item = DataItem.readUnsigned(bytes, offsets[BAROMETRIC_ALTITUDE_ITEM], 2);
-      report.pressureFt(
-          (item & 0x8000) != 0
-              ? null
-              : FLIGHT_LEVEL_RESOLUTION_FT * (int) DataItem.signExtend(item, 15));
-    }
-    if (offsets[GEOMETRIC_ALTITUDE_ITEM] > 0) {
-      report.geometricFt(
-          (int)
-              Math.round(
-                  HEIGHT_AND_RATE_RESOLUTION
-                      * DataItem.readSigned(bytes, offsets[GEOMETRIC_ALTITUDE_ITEM], 2)));
-    }
+    readHeights(bytes, offsets, report);
     if (offsets[VERTICAL_RATE_ITEM] > 0) {
       report.climbFpm(
           (int)
@@ -304,6 +291,33 @@ record Category062() implements Category {
       report.clearedFt(FLIGHT_LEVEL_RESOLUTION_FT * (int) DataItem.signExtend(item, 13));
     }
     return report.build();
+  }
+
+  /**
+   * Reads the heights. An altitude that is corrected for QNH is not a pressure altitude, so it
+   * stands in for the geometric height if the record has no other height.
+   */
+  private static void readHeights(byte[] bytes, int[] offsets, TargetReport.Builder report) {
+    if (offsets[FLIGHT_LEVEL_ITEM] > 0) {
+      report.pressureFt(
+          FLIGHT_LEVEL_RESOLUTION_FT
+              * (int) DataItem.readSigned(bytes, offsets[FLIGHT_LEVEL_ITEM], 2));
+    } else if (offsets[BAROMETRIC_ALTITUDE_ITEM] > 0) {
+      long item = DataItem.readUnsigned(bytes, offsets[BAROMETRIC_ALTITUDE_ITEM], 2);
+      int feet = FLIGHT_LEVEL_RESOLUTION_FT * (int) DataItem.signExtend(item, 15);
+      if ((item & QNH_CORRECTION_MASK) == 0) {
+        report.pressureFt(feet);
+      } else if (offsets[GEOMETRIC_ALTITUDE_ITEM] == 0) {
+        report.geometricFt(feet).quality(QNH_ALTITUDE);
+      }
+    }
+    if (offsets[GEOMETRIC_ALTITUDE_ITEM] > 0) {
+      report.geometricFt(
+          (int)
+              Math.round(
+                  HEIGHT_AND_RATE_RESOLUTION
+                      * DataItem.readSigned(bytes, offsets[GEOMETRIC_ALTITUDE_ITEM], 2)));
+    }
   }
 
   /** Returns the offsets of an item's subfields, which are all 0 if the record lacks the item. */

@@ -34,6 +34,11 @@ public final class BeastStream {
     public long timeUs() {
       return counter / 12;
     }
+
+    /** Returns whether a multilateration server made the frame, and wrote "MLAT" as its time. */
+    public boolean isMultilaterated() {
+      return counter == 0xff004d4c4154L;
+    }
   }
 
   private final byte[] buffer = new byte[FRAME_MAX_BYTES];

@@ -18,13 +18,12 @@ import org.jspecify.annotations.Nullable;
 public final class CompactPosition {
   private static final int BINS_PER_ZONE = 1 << 17;
   private static final int LATITUDE_ZONES_PER_QUADRANT = 15;
-  private static final long EVEN_ODD_PAIR_MAX_GAP_US = 10_000_000;
-  private static final long REFERENCE_AGE_MAX_US = 180_000_000;
+  static final long EVEN_ODD_PAIR_MAX_GAP_US = 10_000_000;
+  static final long REFERENCE_AGE_MAX_US = 180_000_000;
 
-  /** The maximum plausible speed, 1,000 m/s, in degrees of latitude per microsecond. */
-  private static final double MAX_SPEED_DEGREES_PER_US = 1_000 / 111_195.0 / 1e6;
-
-  private static final double POSITION_TOLERANCE_DEGREES = 1_000 / 111_195.0;
+  private static final double MAX_SPEED_MPS = 1_000;
+  private static final double POSITION_TOLERANCE_M = 1_000;
+  private static final double METRES_PER_DEGREE = 111_195;
 
   /**
    * The encoded position in one message.
@@ -64,7 +63,8 @@ public final class CompactPosition {
     if (!Double.isNaN(lastLatDegrees)
         && Math.abs(timeUs - lastPositionTimeUs) <= REFERENCE_AGE_MAX_US) {
       found = decodeLocally(half, lastLatDegrees, lastLngDegrees, surface ? 90 : 360);
-      if (!isReachable(found, timeUs)) {
+      double[] last = {lastLatDegrees, lastLngDegrees};
+      if (!isReachable(last, found, timeUs - lastPositionTimeUs)) {
         discardReferencePosition(half.odd());
         found = null;
       }
@@ -81,13 +81,15 @@ public final class CompactPosition {
     return new Place(Math.round(found[0] * 1e9), Math.round(found[1] * 1e9));
   }
 
-  private boolean isReachable(double[] found, long timeUs) {
-    double reach =
-        POSITION_TOLERANCE_DEGREES
-            + MAX_SPEED_DEGREES_PER_US * Math.abs(timeUs - lastPositionTimeUs);
-    double east =
-        normaliseLongitude(found[1] - lastLngDegrees) * Math.cos(Math.toRadians(found[0]));
-    return Math.hypot(found[0] - lastLatDegrees, east) <= reach;
+  static boolean isReachable(double[] from, double[] to, long elapsedUs) {
+    return distanceM(from, to) <= POSITION_TOLERANCE_M + MAX_SPEED_MPS * Math.abs(elapsedUs) / 1e6;
+  }
+
+  /** Returns the distance between two nearby positions, each given as latitude and longitude. */
+  static double distanceM(double[] from, double[] to) {
+    double north = to[0] - from[0];
+    double east = normaliseLongitude(to[1] - from[1]) * Math.cos(Math.toRadians(to[0]));
+    return METRES_PER_DEGREE * Math.sqrt(north * north + east * east);
   }
 
   /** Discards the last position and the older report, retaining only the one just received. */
@@ -101,7 +103,7 @@ public final class CompactPosition {
   }
 
   /** Decodes a position locally, relative to a reference that is within half a zone of it. */
-  private static double[] decodeLocally(Half half, double lat, double lng, double span) {
+  static double[] decodeLocally(Half half, double lat, double lng, double span) {
     double zoneLat = span / (4 * LATITUDE_ZONES_PER_QUADRANT - (half.odd() ? 1 : 0));
     double partLat = (double) half.lat() / BINS_PER_ZONE;
     double j = Math.floor(lat / zoneLat) + Math.floor(0.5 + fractionOfZone(lat, zoneLat) - partLat);
@@ -130,8 +132,20 @@ public final class CompactPosition {
         || Math.abs(one.timeUs() - other.timeUs()) > EVEN_ODD_PAIR_MAX_GAP_US) {
       return null;
     }
-    double evenLat = (double) one.half().lat() / BINS_PER_ZONE;
-    double oddLat = (double) other.half().lat() / BINS_PER_ZONE;
+    return newerIsOdd
+        ? decodeGlobally(one.half(), other.half())
+        : decodeGlobally(other.half(), one.half());
+  }
+
+  /**
+   * Decodes the newer of two reports of different parity, or returns null if their zones differ.
+   */
+  static double @Nullable [] decodeGlobally(Half older, Half newer) {
+    boolean newerIsOdd = newer.odd();
+    Half even = newerIsOdd ? older : newer;
+    Half odd = newerIsOdd ? newer : older;
+    double evenLat = (double) even.lat() / BINS_PER_ZONE;
+    double oddLat = (double) odd.lat() / BINS_PER_ZONE;
     double j = Math.floor(59 * evenLat - 60 * oddLat + 0.5);
     double latOfEven = toSignedLatitude(360.0 / 60 * (Math.floorMod((long) j, 60L) + evenLat));
     double latOfOdd = toSignedLatitude(360.0 / 59 * (Math.floorMod((long) j, 59L) + oddLat));
@@ -139,8 +153,8 @@ public final class CompactPosition {
     if (longitudeZoneCount != longitudeZoneCount(latOfOdd)) {
       return null;
     }
-    double evenLng = (double) one.half().lng() / BINS_PER_ZONE;
-    double oddLng = (double) other.half().lng() / BINS_PER_ZONE;
+    double evenLng = (double) even.lng() / BINS_PER_ZONE;
+    double oddLng = (double) odd.lng() / BINS_PER_ZONE;
     double m = Math.floor(evenLng * (longitudeZoneCount - 1) - oddLng * longitudeZoneCount + 0.5);
     int count = Math.max(1, longitudeZoneCount - (newerIsOdd ? 1 : 0));
     double lng =

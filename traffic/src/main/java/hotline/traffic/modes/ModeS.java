@@ -17,15 +17,36 @@ import org.jspecify.annotations.Nullable;
  * @param answer the Comm-B data of formats 20 and 21: a call sign (register 2,0) or a track and
  *     turn report (5,0); null unless it is clearly one of these
  * @param status the three bits after the format: capability, control field or flight status
+ * @param nacp the navigation accuracy category of a status message; null for other frames
  */
 public record ModeS(
-    int format, int aircraft, int typeCode, Content content, @Nullable Content answer, int status) {
+    int format,
+    int aircraft,
+    int typeCode,
+    Content content,
+    @Nullable Content answer,
+    int status,
+    @Nullable Integer nacp) {
   private static final int SHORT_FRAME_BYTES = 7;
   private static final int LONG_FRAME_BYTES = 14;
   private static final int EXTENDED_SQUITTER_FORMAT = 17;
   private static final int SUPPLEMENTARY_SQUITTER_FORMAT = 18;
   private static final int MILITARY_SQUITTER_FORMAT = 19;
   private static final int ALL_CALL_REPLY_FORMAT = 11;
+
+  /** The lowest navigation integrity category that each of the type codes 9 to 22 can mean. */
+  private static final int[] NIC_BY_TYPE_CODE = {11, 10, 8, 7, 6, 5, 4, 2, 1, 0, 0, 11, 10, 0};
+
+  /** Creates a frame without an accuracy category. */
+  public ModeS(
+      int format,
+      int aircraft,
+      int typeCode,
+      Content content,
+      @Nullable Content answer,
+      int status) {
+    this(format, aircraft, typeCode, content, answer, status, null);
+  }
 
   /** Creates a frame with status 0. */
   public ModeS(int format, int aircraft, int typeCode, Content content, @Nullable Content answer) {
@@ -44,6 +65,18 @@ public record ModeS(
       case 4, 5, 20, 21 -> status < 4 ? status % 2 == 1 : null;
       default -> null;
     };
+  }
+
+  /** Returns the navigation integrity category of an airborne position, and otherwise null. */
+  @Nullable Integer nic() {
+    return content instanceof Airborne && typeCode >= 9 && typeCode <= 22
+        ? NIC_BY_TYPE_CODE[typeCode - 9]
+        : null;
+  }
+
+  /** Returns whether the frame is a ground station's TIS-B or ADS-R message. */
+  boolean isFromGroundStation() {
+    return format == SUPPLEMENTARY_SQUITTER_FORMAT && status > 1;
   }
 
   /** The content of a frame. */
@@ -222,7 +255,22 @@ public record ModeS(
             || control == 5
             || (control != 0 && hasNonIcaoAddressFlag(content, messageField));
     int aircraft = readUint24(frame, 1) | (notIcao ? TargetReport.NOT_ICAO : 0);
-    return new Read(new ModeS(format, aircraft, typeCode, content, null, status));
+    Integer nacp = control <= 1 ? decodeNacp(typeCode, messageField) : null;
+    return new Read(new ModeS(format, aircraft, typeCode, content, null, status, nacp));
+  }
+
+  /**
+   * Returns the NACp of a target state message (type code 29), or of an airborne operational status
+   * message (31) from version 1 on. The result is null for all other messages.
+   */
+  private static @Nullable Integer decodeNacp(int typeCode, long messageField) {
+    if (typeCode == 29 && (messageField >> 49 & 3) == 1) {
+      return (int) (messageField >> 13 & 0xf);
+    }
+    if (typeCode == 31 && (messageField >> 48 & 7) == 0 && (messageField >> 13 & 7) != 0) {
+      return (int) (messageField >> 8 & 0xf);
+    }
+    return null;
   }
 
   /** Returns the IMF bit, which a ground station sets if the address is not an ICAO address. */

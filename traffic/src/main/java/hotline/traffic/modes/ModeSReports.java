@@ -1,6 +1,8 @@
 package hotline.traffic.modes;
 
 import hotline.traffic.report.Place;
+import hotline.traffic.report.Quality;
+import hotline.traffic.report.Sensor;
 import hotline.traffic.report.TargetReport;
 import java.util.LinkedHashMap;
 import java.util.Optional;
@@ -21,13 +23,16 @@ public final class ModeSReports {
   public static final int AIRCRAFT_LIMIT = 10_000;
 
   private static final long ADDRESS_TRUST_DURATION_US = 60_000_000;
+  private static final long NACP_VALIDITY_US = 30_000_000;
   private static final long GROUND_STATUS_VALIDITY_US = 10_000_000;
 
   private final LinkedHashMap<Integer, AircraftState> stateByAddress =
       new LinkedHashMap<>(64, 0.75f, true);
 
   private static final class AircraftState {
-    private final CompactPosition positionDecoder = new CompactPosition();
+    private final PositionStreams positionDecoder = new PositionStreams();
+    private @Nullable Integer nacp;
+    private long nacpTimeUs;
     private long lastExplicitAddressTimeUs;
 
     /**
@@ -43,6 +48,16 @@ public final class ModeSReports {
    * @param timeUs when the message was received
    */
   public Optional<TargetReport> report(ModeS message, long timeUs) {
+    return report(message, timeUs, false);
+  }
+
+  /**
+   * Returns the report for a message like {@link #report(ModeS, long)}.
+   *
+   * @param multilaterated whether a multilateration server made the message; see {@link
+   *     BeastStream.Frame#isMultilaterated}
+   */
+  public Optional<TargetReport> report(ModeS message, long timeUs, boolean multilaterated) {
     boolean hasExplicitAddress =
         message.format() == 11 || (message.format() >= 17 && message.format() <= 19);
     int address = resolveAddress(message);
@@ -63,6 +78,8 @@ public final class ModeSReports {
       state.lastExplicitAddressTimeUs = timeUs;
     }
     TargetReport.Builder report = new TargetReport.Builder(timeUs).aircraft(address);
+    report.quality(
+        multilaterated ? Quality.of(Sensor.INDEPENDENT) : quality(message, state, timeUs));
     Boolean onGround = message.onGround();
     if (onGround != null) {
       state.groundUntilUs = onGround ? timeUs + GROUND_STATUS_VALIDITY_US : Long.MIN_VALUE;
@@ -77,6 +94,22 @@ public final class ModeSReports {
     return addContentToReport(report, message.content(), state, timeUs) || hasCommBData
         ? Optional.of(report.build())
         : Optional.empty();
+  }
+
+  /** Returns the quality of a message. A position has the NACp of the latest status message. */
+  private static Quality quality(ModeS message, AircraftState state, long timeUs) {
+    if (message.nacp() != null) {
+      state.nacp = message.nacp();
+      state.nacpTimeUs = timeUs;
+    }
+    if (message.isFromGroundStation()) {
+      return Quality.of(Sensor.REBROADCAST);
+    }
+    if (message.nic() == null) {
+      return Quality.UNKNOWN;
+    }
+    boolean isNacpValid = Math.abs(timeUs - state.nacpTimeUs) <= NACP_VALIDITY_US;
+    return Quality.ofAdsB(message.nic(), isNacpValid ? state.nacp : null);
   }
 
   /**
@@ -115,7 +148,7 @@ public final class ModeSReports {
         yield true;
       }
       case ModeS.Airborne air -> {
-        Place place = state.positionDecoder.airborne(air.position(), timeUs);
+        Place place = state.positionDecoder.airborne(air, timeUs);
         report.place(place).onGround(timeUs < state.groundUntilUs);
         if (air.geometric()) {
           report.geometricFt(air.heightFt());

@@ -32,6 +32,7 @@ final class JsonAircraft {
   private double lngDegrees = Double.NaN;
   private double messageAgeS = Double.NaN;
   private double positionAgeS = Double.NaN;
+  private final JsonQuality quality = new JsonQuality();
   private boolean hasInvalidField;
 
   private JsonAircraft() {}
@@ -89,7 +90,7 @@ final class JsonAircraft {
       case "lon" -> lngDegrees = readNumber(value, json, 180);
       case "seen" -> messageAgeS = readNumber(value, json, AGE_MAX_S);
       case "seen_pos" -> positionAgeS = readNumber(value, json, AGE_MAX_S);
-      default -> {}
+      default -> quality.readField(name, value, json);
     }
   }
 
@@ -150,6 +151,7 @@ final class JsonAircraft {
       report.clearedFt((int) Math.round(selectedAltitudeFt));
     }
     return report
+        .quality(quality.toQuality())
         .pressureFt(roundOrNull(pressureFt))
         .geometricFt(roundOrNull(geometricFt))
         .climbFpm(

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param onGround whether the aircraft is on the ground
  * @param tracker the system that assigned the track number (ASTERIX SAC and SIC); 0 if not reported
  * @param endsTrack whether the tracker releases this track number; such a report has no other data
+ * @param quality what is known about the reliability of the report
  */
 public record TargetReport(
     long timeUs,
@@ -40,12 +41,49 @@ public record TargetReport(
     @Nullable Integer climbFpm,
     @Nullable Boolean onGround,
     int tracker,
-    boolean endsTrack) {
+    boolean endsTrack,
+    Quality quality) {
   /**
    * A flag above the 24 address bits, set if the address is anonymous or was assigned by a ground
    * station.
    */
   public static final int NOT_ICAO = 1 << 24;
+
+  /** Creates a report of unknown quality. */
+  public TargetReport(
+      long timeUs,
+      @Nullable Integer trackNumber,
+      @Nullable String aircraft,
+      @Nullable String callsign,
+      @Nullable String squawk,
+      @Nullable Place place,
+      @Nullable Integer pressureFt,
+      @Nullable Integer geometricFt,
+      @Nullable Integer clearedFt,
+      @Nullable Integer speedMilliknots,
+      @Nullable Integer trackMillidegrees,
+      @Nullable Integer climbFpm,
+      @Nullable Boolean onGround,
+      int tracker,
+      boolean endsTrack) {
+    this(
+        timeUs,
+        trackNumber,
+        aircraft,
+        callsign,
+        squawk,
+        place,
+        pressureFt,
+        geometricFt,
+        clearedFt,
+        speedMilliknots,
+        trackMillidegrees,
+        climbFpm,
+        onGround,
+        tracker,
+        endsTrack,
+        Quality.UNKNOWN);
+  }
 
   /** Creates a report that does not identify a tracker. */
   public TargetReport(
@@ -100,6 +138,7 @@ public record TargetReport(
     private @Nullable Boolean onGround;
     private int tracker;
     private boolean endsTrack;
+    private Quality quality = Quality.UNKNOWN;
 
     /** Creates a builder for a report with the given time. */
     public Builder(long timeUs) {
@@ -207,6 +246,12 @@ public record TargetReport(
       return this;
     }
 
+    /** Sets what is known about the reliability of the report. */
+    public Builder quality(Quality known) {
+      quality = known;
+      return this;
+    }
+
     public TargetReport build() {
       return new TargetReport(
           timeUs,
@@ -223,12 +268,22 @@ public record TargetReport(
           climbFpm,
           onGround,
           tracker,
-          endsTrack);
+          endsTrack,
+          quality);
     }
   }
 
   /** Returns a copy of this report with a different time. */
   public TargetReport at(long newTimeUs) {
+    return copy(newTimeUs, quality);
+  }
+
+  /** Returns a copy of this report with a different quality. */
+  public TargetReport withQuality(Quality newQuality) {
+    return copy(timeUs, newQuality);
+  }
+
+  private TargetReport copy(long newTimeUs, Quality newQuality) {
     return new TargetReport(
         newTimeUs,
         trackNumber,
@@ -244,7 +299,8 @@ public record TargetReport(
         climbFpm,
         onGround,
         tracker,
-        endsTrack);
+        endsTrack,
+        newQuality);
   }
 
   /**

@@ -1,7 +1,9 @@
 package hotline.traffic.sbs;
 
 import hotline.traffic.report.Place;
+import hotline.traffic.report.Quality;
 import hotline.traffic.report.Reason;
+import hotline.traffic.report.Sensor;
 import hotline.traffic.report.TargetReport;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -140,6 +142,9 @@ public sealed interface SbsLine {
     }
     if (columns.group(16) != null) {
       report.squawk(Integer.parseInt(columns.group(16), 8));
+    }
+    if (line.startsWith("MLAT,")) {
+      report.quality(Quality.of(Sensor.INDEPENDENT));
     }
     String ground = columns.group(20);
     if (line.startsWith("MSG,2,")) {

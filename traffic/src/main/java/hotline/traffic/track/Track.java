@@ -1,6 +1,7 @@
 package hotline.traffic.track;
 
 import hotline.traffic.report.Place;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * if they have not been reported within {@link Tracks#HELD_US}, or within the longer limit for
  * coasting that the feed may have.
  *
- * @param id the transponder address, or {@code feed/number} if the feed's tracker reports none
+ * @param id the transponder address, or {@code feed/number} if the feed's tracker reports none. A
+ *     further place of the same address has a suffix, as in {@code 4b1805/b}
  * @param source the feed that supplied the position
  * @param lastUs the time of the last report of any kind, in µs since 1970 UTC
  * @param place the last accepted position; null if there has been none
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param leftOut the number of positions and heights that were discarded as implausible
  * @param repeated the number of positions that merely repeated the previous one while the aircraft
  *     was moving
+ * @param assessment what the comparison of the sources has shown
  */
 public record Track(
     String id,
@@ -37,7 +40,48 @@ public record Track(
     @Nullable Integer climbFpm,
     boolean onGround,
     int leftOut,
-    int repeated) {
+    int repeated,
+    Assessment assessment) {
+  /** Creates a trusted track. */
+  public Track(
+      String id,
+      @Nullable String callsign,
+      @Nullable String squawk,
+      String source,
+      State state,
+      long lastUs,
+      @Nullable Place place,
+      long placeUs,
+      @Nullable Integer pressureFt,
+      @Nullable Integer geometricFt,
+      @Nullable Integer clearedFt,
+      @Nullable Integer speedMilliknots,
+      @Nullable Integer trackMillidegrees,
+      @Nullable Integer climbFpm,
+      boolean onGround,
+      int leftOut,
+      int repeated) {
+    this(
+        id,
+        callsign,
+        squawk,
+        source,
+        state,
+        lastUs,
+        place,
+        placeUs,
+        pressureFt,
+        geometricFt,
+        clearedFt,
+        speedMilliknots,
+        trackMillidegrees,
+        climbFpm,
+        onGround,
+        leftOut,
+        repeated,
+        Assessment.TRUSTED);
+  }
+
   /** How recently the aircraft was reported. */
   public enum State {
     /** Reported within {@link SilenceLimits#coastingUs}. */
@@ -62,5 +106,48 @@ public record Track(
   public boolean isTooOldToPredict(long nowUs) {
     return state == State.COASTING
         || (state == State.LIVE && place != null && nowUs - placeUs > Tracks.HELD_US);
+  }
+
+  /** Returns why the position may be false, or null if it is trusted. */
+  public @Nullable Doubt doubt() {
+    return assessment.doubt();
+  }
+
+  /** Returns whether the position may be false. */
+  public boolean isDoubtful() {
+    return assessment.doubt() != null;
+  }
+
+  /** Returns the transponder address, which several tracks may share, or null if there is none. */
+  public @Nullable String address() {
+    return assessment.address() != null || id.contains("/") ? assessment.address() : id;
+  }
+
+  /** Returns the ID of the aircraft's main track, which is this one unless it is an alias. */
+  public String mainId() {
+    return Objects.requireNonNullElse(assessment.aliasOf(), id);
+  }
+
+  /** Returns a copy with another assessment. */
+  public Track withAssessment(Assessment newAssessment) {
+    return new Track(
+        id,
+        callsign,
+        squawk,
+        source,
+        state,
+        lastUs,
+        place,
+        placeUs,
+        pressureFt,
+        geometricFt,
+        clearedFt,
+        speedMilliknots,
+        trackMillidegrees,
+        climbFpm,
+        onGround,
+        leftOut,
+        repeated,
+        newAssessment);
   }
 }

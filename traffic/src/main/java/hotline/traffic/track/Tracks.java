@@ -235,6 +235,11 @@ public final class Tracks {
     return all;
   }
 
+  /** Returns what the old timestamps of a feed mean, as far as other feeds have shown it. */
+  public FeedTiming timingOf(String feed, long nowUs) {
+    return FeedTiming.UNKNOWN;
+  }
+
   /** Returns the number of silent tracks that were evicted. */
   public long forgotten() {
     return evictedTrackCount;

@@ -1,5 +1,7 @@
 package hotline.traffic.watch;
 
+import hotline.traffic.track.Motion;
+
 /**
  * The estimated position and motion of an airborne aircraft. At least one height is known.
  *
@@ -18,4 +20,10 @@ public record AircraftState(
     double geometricFt,
     double eastMps,
     double northMps,
-    double climbFps) {}
+    double climbFps) {
+  /** Returns this state in the form in which tracks are compared for identity. */
+  public Motion toMotion() {
+    return new Motion(
+        latDegrees, lngDegrees, pressureFt, geometricFt, eastMps, northMps, climbFps, 0);
+  }
+}

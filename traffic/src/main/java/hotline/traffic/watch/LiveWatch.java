@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -247,7 +248,11 @@ public final class LiveWatch {
     }
     watchedTrackCount = flying.size();
     List<String> ids = flying.stream().map(Track::id).toList();
-    scene = new Scene(nowUs, ids, now, largestMinima, minimaLookup, lookAheadS, datumMarginFt);
+    Set<String> doubtful =
+        flying.stream().filter(Track::isDoubtful).map(Track::id).collect(Collectors.toSet());
+    scene =
+        new Scene(
+            nowUs, ids, now, largestMinima, minimaLookup, lookAheadS, datumMarginFt, doubtful);
     CandidatePairFinder.CandidatePairs pairs = candidateFinder.findPairs(now, datumMarginFt);
     lastUpdateComplete = pairs.isComplete();
     reviewSituations(tracks, ids, silent, nowUs);

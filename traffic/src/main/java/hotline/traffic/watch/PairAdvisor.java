@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *       reduce the effect of the other's, provided that the aircraft still pass clear.
  *   <li>Advice is kept until it becomes unsafe. An aircraft in several alerts receives at most one
  *       track and one level.
+ *   <li>An aircraft whose position is doubtful gets no action.
  * </ul>
  *
  * <p>This class is not thread-safe.
@@ -99,7 +100,9 @@ public final class PairAdvisor {
     AvoidingAction withdrawn = earlier == null ? null : earlier.withdrawn();
     long sinceUs = earlier == null ? scene.nowUs() : earlier.sinceUs();
     AvoidingAction action = held;
-    if (held == null) {
+    if (scene.isDoubtful(self.id)) {
+      action = null;
+    } else if (held == null) {
       action = selector.select(ours, theirs);
     } else {
       SampledPath remaining = selector.remainingPath(held, (scene.nowUs() - sinceUs) / 1e6);

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,7 @@ public final class Scene {
   private final LiveWatch.MinimaByPlace minimaLookup;
   private final int lookAheadS;
   private final long datumMarginFt;
+  private final Set<String> doubtfulIds;
   private final PathGenerator possiblePaths;
 
   /**
@@ -79,7 +81,8 @@ public final class Scene {
         largestMinima,
         minimaLookup,
         lookAheadS,
-        LiveWatch.DEFAULT_DATUM_MARGIN_FT);
+        LiveWatch.DEFAULT_DATUM_MARGIN_FT,
+        Set.of());
   }
 
   Scene(
@@ -89,7 +92,9 @@ public final class Scene {
       Minima largestMinima,
       LiveWatch.MinimaByPlace minimaLookup,
       int lookAheadS,
-      long datumMarginFt) {
+      long datumMarginFt,
+      Set<String> doubtfulIds) {
+    this.doubtfulIds = doubtfulIds;
     this.datumMarginFt = datumMarginFt;
     this.nowUs = nowUs;
     this.trackIds = trackIds;
@@ -117,6 +122,11 @@ public final class Scene {
   public boolean isGeometricOnly(String id) {
     AircraftSnapshot found = findAircraft(id);
     return found != null && found.geometricOnly();
+  }
+
+  /** Returns whether an aircraft's position is doubtful, in which case it gets no manoeuvre. */
+  public boolean isDoubtful(String id) {
+    return doubtfulIds.contains(id);
   }
 
   synchronized @Nullable AircraftSnapshot findAircraft(String id) {
@@ -154,7 +164,8 @@ public final class Scene {
 
   /**
    * Returns whether two aircraft keep the minima for the given time if both fly straight on. The
-   * result is false if either is no longer watched, or reports no pressure altitude.
+   * result is false if either is no longer watched, reports no pressure altitude, or has a doubtful
+   * position.
    */
   public boolean staySeparated(String first, String second, int seconds) {
     AircraftSnapshot one = findAircraft(first);
@@ -163,16 +174,18 @@ public final class Scene {
       return false;
     }
     Minima minima = minimaAt(one, 0).larger(minimaAt(other, 0));
-    return one.relativeTo(other)
-        .lost(minima)
-        .flatMap(lost -> Interval.of(0, seconds).flatMap(lost::meet))
-        .isEmpty();
+    return !isDoubtful(first)
+        && !isDoubtful(second)
+        && one.relativeTo(other)
+            .lost(minima)
+            .flatMap(lost -> Interval.of(0, seconds).flatMap(lost::meet))
+            .isEmpty();
   }
 
   /**
    * Returns the manoeuvres of both aircraft, best first: sorted by their effect on the loss, and
    * then by the number of other aircraft that they conflict with. The list is empty if either
-   * aircraft is no longer watched.
+   * aircraft is no longer watched. An aircraft with a doubtful position has no manoeuvres.
    *
    * <p>Each manoeuvre assumes that the other aircraft does nothing, so two of them may cancel each
    * other. {@link PairAdvisor} gives advice that both aircraft can follow.
@@ -195,6 +208,9 @@ public final class Scene {
 
   private void evaluateManoeuvres(
       String id, AircraftSnapshot self, String otherId, AircraftSnapshot other, List<Advice> into) {
+    if (isDoubtful(id)) {
+      return;
+    }
     List<NearbyAircraft> near = findNearbyAircraft(id, self, otherId);
     NearbyAircraft counterpart = toNearbyAircraft(otherId, other, self);
     for (Manoeuvre manoeuvre : Manoeuvre.values()) {

@@ -1,0 +1,83 @@
+package hotline.traffic.readsb;
+
+import hotline.traffic.report.Quality;
+import hotline.traffic.report.Sensor;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+
+/**
+ * Collects the fields of one aircraft in {@code aircraft.json} that describe the reliability of its
+ * position. An invalid value counts as not reported, so that it does not hide the aircraft.
+ */
+final class JsonQuality {
+  private static final int CATEGORY_MAX = 11;
+
+  /** The largest containment radius of each navigation integrity category from 1 on, in metres. */
+  private static final int[] RADIUS_BY_NIC_M = {
+    37_040, 14_816, 7_408, 3_704, 1_852, 1_112, 371, 186, 75, 25, 8
+  };
+
+  private Sensor sensorByType = Sensor.UNKNOWN;
+  private @Nullable Sensor sensorOfPosition;
+  private @Nullable Integer nic;
+  private @Nullable Integer nicByRadius;
+  private @Nullable Integer nacp;
+  private boolean integrityLost;
+
+  void readField(String name, JsonToken value, JsonParser json) {
+    switch (name) {
+      case "nic" -> nic = readCategory(value, json);
+      case "nac_p" -> nacp = readCategory(value, json);
+      case "rc" -> nicByRadius = value.isNumeric() ? nicOfRadius(json.getDoubleValue()) : null;
+      case "gpsOkBefore" -> integrityLost = value.isNumeric();
+      case "type" -> sensorByType = sensorOfType(json.getString());
+      case "mlat" -> readListOfFields(value, json, Sensor.INDEPENDENT);
+      case "tisb" -> readListOfFields(value, json, Sensor.REBROADCAST);
+      default -> {}
+    }
+  }
+
+  private static @Nullable Integer readCategory(JsonToken value, JsonParser json) {
+    double number = value.isNumeric() ? json.getDoubleValue() : -1;
+    return number >= 0 && number <= CATEGORY_MAX ? (int) number : null;
+  }
+
+  /** Returns the category of a containment radius. A radius of 0 means that it is unknown. */
+  private static int nicOfRadius(double metres) {
+    int category = 0;
+    while (metres > 0 && category < CATEGORY_MAX && metres <= RADIUS_BY_NIC_M[category]) {
+      category++;
+    }
+    return category;
+  }
+
+  private static Sensor sensorOfType(String type) {
+    if (type.startsWith("tisb_") || type.startsWith("adsr_")) {
+      return Sensor.REBROADCAST;
+    }
+    return "mlat".equals(type) ? Sensor.INDEPENDENT : Sensor.UNKNOWN;
+  }
+
+  /** Reads the names of the fields that the given sensor has supplied. */
+  private void readListOfFields(JsonToken value, JsonParser json, Sensor sensor) {
+    while (value == JsonToken.START_ARRAY && json.nextToken() != JsonToken.END_ARRAY) {
+      if (json.currentToken() == JsonToken.VALUE_STRING && "lat".equals(json.getString())) {
+        sensorOfPosition = sensor;
+      }
+      json.skipChildren();
+    }
+  }
+
+  /** Returns the quality. The categories apply only to a position from satellite navigation. */
+  Quality toQuality() {
+    Sensor sensor = sensorOfPosition == null ? sensorByType : sensorOfPosition;
+    if (sensor != Sensor.UNKNOWN) {
+      return Quality.of(sensor);
+    }
+    Integer category = nic == null ? nicByRadius : nic;
+    return category == null && nacp == null && !integrityLost
+        ? Quality.UNKNOWN
+        : new Quality(Sensor.ADS_B, category, nacp, integrityLost, false, 0);
+  }
+}

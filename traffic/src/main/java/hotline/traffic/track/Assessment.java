@@ -1,0 +1,48 @@
+package hotline.traffic.track;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the comparison of its sources has shown about a track.
+ *
+ * @param doubt why the position may be false; null if it is trusted
+ * @param delayUs how much older than {@link Track#placeUs} the measurement is or may be, because
+ *     its feed has old timestamps; 0 if the feed is timely or is known to have a wrong clock
+ * @param address the transponder address, if it is not the track's ID because another track has it
+ *     too; otherwise null
+ * @param aliasOf the ID of the track that shows the same aircraft at another place; null if this is
+ *     the aircraft's main track
+ * @param mergedIds the other IDs under which this aircraft has been shown, or would be shown if its
+ *     tracks had not been merged
+ * @param alternatives other states that the aircraft may have at the time of the snapshot: that of
+ *     a source which differs, that which follows if the feed is late, and that which follows from
+ *     the last trusted position
+ * @param qnhAltitude whether {@link Track#geometricFt} is an altitude corrected for QNH
+ */
+public record Assessment(
+    @Nullable Doubt doubt,
+    long delayUs,
+    @Nullable String address,
+    @Nullable String aliasOf,
+    List<String> mergedIds,
+    List<Motion> alternatives,
+    boolean qnhAltitude) {
+  /** The assessment of a trusted and timely track about which nothing else is known. */
+  public static final Assessment TRUSTED = of(null);
+
+  /** Makes unmodifiable copies of the lists. */
+  public Assessment {
+    mergedIds = List.copyOf(mergedIds);
+    alternatives = List.copyOf(alternatives);
+  }
+
+  /** Returns an assessment that consists only of the given doubt. */
+  public static Assessment of(@Nullable Doubt doubt) {
+    return new Assessment(doubt, 0, null, null, List.of(), List.of(), false);
+  }
+
+  Assessment withDoubt(Doubt reason) {
+    return new Assessment(reason, delayUs, address, aliasOf, mergedIds, alternatives, qnhAltitude);
+  }
+}

@@ -1,0 +1,17 @@
+package hotline.traffic.track;
+
+/** The reason why the position of a track may be false. */
+public enum Doubt {
+  /** The aircraft's satellite navigation reported integrity earlier, and no longer does. */
+  INTEGRITY_LOST,
+  /** The position has jumped by more than the ordinary scatter of its source. */
+  JUMP,
+  /** The positions do not match the reported velocity, or the aircraft is too slow to be flying. */
+  IMPOSSIBLE_MOTION,
+  /** A source that is at least as reliable shows the same address elsewhere. */
+  CONTRADICTED,
+  /** Three or more aircraft have jumped to one point, which is typical of spoofing. */
+  COMMON_POINT,
+  /** The only source is a feed that another feed has shown to be late. */
+  LATE
+}
