@@ -95,6 +95,10 @@ interface MapAircraft {
   climb?: number | null;
   knots?: number | null;
   ageMs?: number;
+  /** Whether the position may be false. */
+  doubtful?: boolean;
+  /** How much older than ageMs the position may be. */
+  delayMs?: number;
   /** Replaces the level that would be derived from feet. */
   levelText?: string;
   own?: boolean;

@@ -10,6 +10,9 @@
         "M0-9Q1.5-8.5 1.5-6v3L9 2v1.8L1.5 1.6v4l2.1 1.8v1.4L0 7.8l-3.6 1v-1.4l2.1-1.8v-4L-9 3.8V2l7.5-5v-3Q-1.5-8.5 0-9z", page.text("map.sign.ours"))
   @endif
   @if(traffic)@template.map.sign("solid traffic", "M0-6.5L4.8 5.5L0 3L-4.8 5.5z", page.text("map.sign.traffic"))@endif
+  @if(traffic && !page.isReplay() && page.api().traffic().unreliableTraffic().doubtful() > 0)
+    @template.map.sign("dashed conflict", "M-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0", page.text("script.map.track.doubtful"))
+  @endif
   @if(shared)@template.map.sign("solid traffic", "M0-8L5.5 0L0 8L-5.5 0z", page.text("map.sign.reported"))@endif
   @for(var party : page.otherParties())
     @template.map.sign("dashed side-" + page.partyStyleCode(party.party()), "M-7-6H7V6H-7z", page.text("map.sign.declared", Format.party(party.party())))

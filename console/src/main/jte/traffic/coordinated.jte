@@ -5,6 +5,10 @@
 @param hotline.console.page.PageContext page
 @param hotline.api.view.traffic.AlertViews.Detail detail
 !{var alert = detail.alert();}
+!{var doubtful = AlertAdvice.doubtfulAircraft(alert);}
+@for(var aircraft : doubtful)
+  <span class="advice"><b>${page.localise(aircraft.doubt().adviceFor(TrafficText.displayName(aircraft)))}</b></span>
+@endfor
 @for(var each : AlertAdvice.coordinated(detail))
   !{var aircraft = AlertAdvice.aircraftOf(alert, each.aircraft());}
   !{String name = TrafficText.displayName(aircraft);}
@@ -30,6 +34,6 @@
     </span>
   @endif
 @else
-  <span class="advice">${page.text("traffic.advice.none")}</span>
+  @if(doubtful.isEmpty())<span class="advice">${page.text("traffic.advice.none")}</span>@endif
 @endfor
-@if(!detail.coordinated().isEmpty())<span class="expected">${page.text("traffic.advice.cockpit")}</span>@endif
+@if(!AlertAdvice.coordinated(detail).isEmpty())<span class="expected">${page.text("traffic.advice.cockpit")}</span>@endif

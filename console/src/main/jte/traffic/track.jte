@@ -10,8 +10,12 @@
   <td>
     ${page.word("traffic.track-state", track.state())}
     @if(track.tooOldToPredict())<p><b>${page.text("traffic.track.too-old")}</b></p>@endif
+    @if(track.doubt() != null)<p><b>${page.localise(track.doubt().describe())}</b></p>@endif
   </td>
-  <td>${TrafficText.formatAge(track.placeAgeMs())}</td>
+  <td>
+    ${TrafficText.formatAge(track.placeAgeMs())}
+    @if(track.delayMs() != null)<p><b>${page.text("traffic.track.delay", Math.round(track.delayMs() / 1000.0))}</b></p>@endif
+  </td>
   <td class="full">${place}</td>
   <td>${TrafficText.formatWithUnit(track.pressureFt(), " ft")}</td>
   <td>${TrafficText.formatWithUnit(track.geometricFt(), " ft")}</td>

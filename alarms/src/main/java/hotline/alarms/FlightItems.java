@@ -1,5 +1,6 @@
 package hotline.alarms;
 
+import hotline.api.alarm.Severity;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.query.TodoItem.State;
@@ -84,6 +85,10 @@ final class FlightItems {
                 title)
             .withRaised(alert.raised())
             .withTime(past ? null : alert.begins().plus(timeOffset));
+    // Two false positions at one place are typical of spoofing, and must not sound like a STOP.
+    if (current && alert.first().doubt() != null && alert.second().doubt() != null) {
+      item = item.withSeverity(Severity.MAJOR);
+    }
     return alert.life().alarm() == AlertAlarm.ACCEPTED ? item.withState(State.ACCEPTED) : item;
   }
 

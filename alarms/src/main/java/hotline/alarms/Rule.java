@@ -19,6 +19,7 @@ enum Rule {
   OWN_CONFLICTS(PagingTopic.CONFLICT),
   UNDECLARED(PagingTopic.OTHER),
   UNSEEN(PagingTopic.OTHER),
+  UNRELIABLE(PagingTopic.FAULT),
   TRAFFIC(PagingTopic.TRAFFIC),
   PROXIMITY(PagingTopic.PROXIMITY),
   POSITIONS(PagingTopic.TRAFFIC, PagingTopic.PROXIMITY, PagingTopic.OTHER),
@@ -52,6 +53,7 @@ enum Rule {
       case OWN_CONFLICTS -> UncheckedFlightItems.ownConflictItems(context);
       case UNDECLARED -> UncheckedFlightItems.undeclaredItems(context);
       case UNSEEN -> FlightItems.unseenItems(context);
+      case UNRELIABLE -> UnreliableTrafficItems.of(context);
       case TRAFFIC -> FlightItems.alertItems(context);
       case PROXIMITY -> ProximityItems.of(context);
       case POSITIONS -> PositionItems.of(context);

@@ -80,7 +80,7 @@ class AirPictureBrowserTest extends BrowserTest {
                 0,
                 false,
                 0,
-                0))
+                0, null, null))
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package hotline.console;
 
+import hotline.api.view.traffic.UnreliableTraffic;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.alarm.CheckName;
@@ -151,6 +152,7 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   final List<TrafficViews.Feed> feeds = new CopyOnWriteArrayList<>(SampleTraffic.feeds());
   final List<ProgressApi.RunningTask> runningTasks = new CopyOnWriteArrayList<>();
   public volatile FlightCoverage flightCoverage = FlightCoverage.NONE;
+  public volatile UnreliableTraffic unreliableTraffic = UnreliableTraffic.NONE;
   volatile List<TrafficViews.Track> tracks = SampleTraffic.tracks();
   final List<TrafficViews.Alert> alerts = new CopyOnWriteArrayList<>(SampleTraffic.alerts());
 
@@ -254,6 +256,11 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   @Override
   public List<TrafficViews.Feed> feeds() {
     return feeds;
+  }
+
+  @Override
+  public UnreliableTraffic unreliableTraffic() {
+    return unreliableTraffic;
   }
 
   @Override

@@ -41,7 +41,7 @@ final class SampleTraffic {
             -64,
             false,
             0,
-            0),
+            0, null, null),
         new TrafficViews.Track(
             "3c6445",
             null,
@@ -60,7 +60,7 @@ final class SampleTraffic {
             null,
             false,
             0,
-            0),
+            0, null, null),
         new TrafficViews.Track(
             "3c6444",
             null,
@@ -79,7 +79,7 @@ final class SampleTraffic {
             null,
             false,
             2,
-            14));
+            14, null, null));
   }
 
   static List<TrafficViews.Alert> alerts() {
@@ -198,7 +198,7 @@ final class SampleTraffic {
             0,
             0,
             null,
-            60_000L),
+            60_000L, null),
         new TrafficViews.Feed(
             "radar",
             FeedKind.CAT062,
@@ -212,6 +212,6 @@ final class SampleTraffic {
             0,
             0,
             Sentence.verbatim("This machine has no network interface eth7."),
-            360_000L));
+            360_000L, null));
   }
 }

@@ -2,6 +2,8 @@ package hotline.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.view.traffic.TrackDoubt;
+import hotline.traffic.track.Doubt;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.DisputeGround;
 import hotline.api.view.EntryVerdict;
@@ -67,6 +69,7 @@ class ApiEnumsTest {
     assertApiEnumContainsAllInternalNames(MotionState.values(), Motion.State.values());
     assertApiEnumContainsAllInternalNames(RelayState.values(), ThirdPartyBody.Step.values());
     assertApiEnumContainsAllInternalNames(TrackState.values(), Track.State.values());
+    assertApiEnumContainsAllInternalNames(TrackDoubt.values(), Doubt.values());
     assertApiEnumContainsAllInternalNames(AlertState.values(), Situation.State.values());
     assertApiEnumContainsAllInternalNames(AlertHeights.values(), HeightBasis.values());
     assertApiEnumContainsAllInternalNames(AdviceEffect.values(), Advice.Effect.values());

@@ -46,7 +46,8 @@ public final class PositionSelector {
   private PositionSelector() {}
 
   /**
-   * Selects the airborne aircraft that are within the agreed scope.
+   * Selects the airborne aircraft that are within the agreed scope. A doubtful position is omitted,
+   * and makes the selection incomplete wherever it is, because the aircraft may be elsewhere.
    *
    * @param tracks the track of each of the sender's flights, from its own feeds
    * @param nowUs the present time on the clock of those tracks
@@ -56,10 +57,13 @@ public final class PositionSelector {
       SharingPlan plan, Map<EntityId, Track> tracks, long nowUs, int limit) {
     Optional<PositionSharing.Near> scope = plan.agreement().near();
     List<Selected> selected = new ArrayList<>();
+ boolean hasDoubtful = false;
     for (EntityId flight : plan.flights()) {
       Track track = tracks.get(flight);
       Report report = track == null ? null : toReport(flight, track, nowUs);
-      if (report != null) {
+      if (track != null && report != null && track.isDoubtful()) {
+ hasDoubtful = true;
+ } else if (report != null) {
         Optional<EntityId> nearFlight = findNearFlight(report, scope.orElse(PRIORITY_SCOPE), plan);
         if (scope.isEmpty() || nearFlight.isPresent()) {
           selected.add(new Selected(report, nearFlight));
@@ -68,7 +72,7 @@ public final class PositionSelector {
     }
     selected.sort(Comparator.comparing(each -> each.nearFlight().isEmpty()));
     int room = Math.min(limit, PositionBatch.REPORTS_MAX);
-    return new Selection(selected.stream().limit(room).toList(), selected.size() > room);
+    return new Selection(selected.stream().limit(room).toList(), hasDoubtful || selected.size() > room);
   }
 
   private static @Nullable Report toReport(EntityId flight, Track track, long nowUs) {

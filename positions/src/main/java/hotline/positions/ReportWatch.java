@@ -1,5 +1,6 @@
 package hotline.positions;
 
+import hotline.traffic.track.IdentityMatcher;
 import hotline.airspace.Minima;
 import hotline.traffic.area.AreaWarning;
 import hotline.traffic.area.AreaWatch;
@@ -89,7 +90,7 @@ public final class ReportWatch {
   private final LiveWatch watch;
   private final AreaWatch areaWatch = new AreaWatch();
   private final PairAdvisor advisor;
-  private final TwinFinder twins = new TwinFinder();
+  private final IdentityMatcher twins = new IdentityMatcher();
   private final Map<Long, Shown> shownByNumber = new HashMap<>();
   private long largestMinimumMm;
 
@@ -141,7 +142,7 @@ public final class ReportWatch {
             .collect(Collectors.toSet());
     // The receiver's own area proximity warning covers an aircraft that a feed shows.
     List<AircraftState> unseen =
-        checked.stream().filter(each -> twins.twinsOf(each.id()).isEmpty()).toList();
+        checked.stream().filter(each -> twins.matchesOf(each.id()).isEmpty()).toList();
     areaWatch.update(
         new AreaWatch.Observation(own.nowUs(), unseen, Set.of(), silent, List.copyOf(reported)),
         own.areas(),
@@ -159,7 +160,7 @@ public final class ReportWatch {
 
   private boolean areDistinct(AircraftState reported, AircraftState seen, OwnPicture own) {
     return own.ownTrackIds().contains(seen.id())
-        || !twins.match(reported, seen, own.datumMarginFt());
+        || !twins.isSameAircraft(reported.id(), reported.toMotion(), seen.id(), seen.toMotion(), own.datumMarginFt());
   }
 
   /** Excludes distant feed tracks by their latitude alone, which is cheap and never too strict. */
@@ -192,7 +193,7 @@ public final class ReportWatch {
       String seenId = isReported(situation.first()) ? situation.second() : situation.first();
       boolean isPast = situation.state() == Situation.State.PAST;
       boolean isRepetition =
-          twins.twinsOf(reportedId).stream()
+          twins.matchesOf(reportedId).stream()
               .anyMatch(twin ->
                   twin.equals(seenId)
                       || ownAlertEndsUs.getOrDefault(Set.of(twin, seenId), Long.MIN_VALUE)

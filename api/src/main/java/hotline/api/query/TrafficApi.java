@@ -1,5 +1,6 @@
 package hotline.api.query;
 
+import hotline.api.view.traffic.UnreliableTraffic;
 import hotline.api.view.traffic.TrafficViews;
 import java.util.List;
 
@@ -14,6 +15,10 @@ public interface TrafficApi {
 
   @Query(value = "/traffic", summary = "Summary counts of the live traffic")
   TrafficViews.Sky trafficSummary();
+
+  /** Returns the aircraft whose positions are doubtful, and this party's that have none. */
+  @Query(value = "/unreliable-traffic", summary = "The aircraft that are not reliably checked")
+  UnreliableTraffic unreliableTraffic();
 
   /**
    * Returns at most {@code limit} aircraft tracks: live ones first, then coasting and lost ones. If

@@ -13,6 +13,8 @@ public enum ConformanceState {
   SEVERAL_TRACKS,
   /** The aircraft's track is no longer being updated. */
   SILENT,
+  /** The aircraft's position is doubtful, so it is not compared with the notice. */
+  DOUBTFUL,
   /** The aircraft is on the ground. */
   ON_GROUND,
   /** The aircraft's height is unknown or cannot be compared with the notice. */

@@ -277,7 +277,12 @@ final class AlarmReader {
         "/todo",
         1,
         details,
-        item.topic() == PagingTopic.FAULT ? item.title() : null);
+        item.topic() == PagingTopic.FAULT ? summaryOf(item) : null);
+  }
+
+  /** Returns a fault's title without call signs, which only the details of a page may contain. */
+  private static Sentence summaryOf(TodoItem item) {
+    return item.kind() == ItemKind.UNRELIABLE_TRAFFIC ? Sentence.of("todo.unreliable.paged") : item.title();
   }
 
   private static String callsignOrId(TrafficViews.Aircraft aircraft) {

@@ -43,6 +43,8 @@ public record TrackData(
    * @param track its direction over the ground in degrees
    * @param geometricFeet its geometric height, if it has no pressure altitude
    * @param tooOld whether the track is live, but its position is too old for a prediction
+   * @param doubtful whether the position may be false
+   * @param delayMs how much older than {@code ageMs} the position may be; null if its feed is timely
    * @param lostForMs how long the track has been lost, by the limit of its feed; 0 if it is not
    * @param report who has reported the aircraft; null if it is a track of this node's feeds
    */
@@ -59,6 +61,8 @@ public record TrackData(
       @Nullable Integer knots,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer geometricFeet,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean tooOld,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean doubtful,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long delayMs,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) long lostForMs,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ReportSource report) {}
 
@@ -155,6 +159,8 @@ public record TrackData(
         track.speedKnots(),
         track.pressureFt() == null ? track.geometricFt() : null,
         track.state() == TrackState.LIVE && track.tooOldToPredict(),
+ track.doubt() != null,
+ track.delayMs(),
         track.state() == TrackState.LOST ? Math.max(0, ageMs - lostAfterMs(track, feeds)) : 0,
         report);
   }

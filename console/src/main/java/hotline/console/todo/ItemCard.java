@@ -141,6 +141,7 @@ public final class ItemCard {
                       : "positions.from.why"),
               "/traffic#ps");
       case UNSEEN_FLIGHTS -> ofSubject(page, item, "todo/coverage", "coverage");
+      case UNRELIABLE_TRAFFIC -> ofSubject(page, item, "todo/unreliable", "traffic");
       case UNDECLARED_FLIGHT -> ofSubject(page, item, "todo/undeclared", "flight");
       case SUSPENSION, RESTORATION -> ofSubject(page, item, "todo/status", "party");
       case OFFER -> ofSubject(page, item, "todo/offer", "offer");

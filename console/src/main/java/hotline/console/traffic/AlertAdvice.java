@@ -1,5 +1,6 @@
 package hotline.console.traffic;
 
+import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.AdviceEffect;
 import hotline.api.view.traffic.AlertViews.Advice;
 import hotline.api.view.traffic.AlertViews.Coordinated;
@@ -42,9 +43,17 @@ public final class AlertAdvice {
         .toList();
   }
 
-  /** Returns the coordinated advice, with that for this party's aircraft first. */
+  /** Returns the aircraft of an open alert that get no manoeuvre, because they are doubtful. */
+  public static List<Aircraft> doubtfulAircraft(Alert alert) {
+    return ownAircraftFirst(alert).stream()
+        .filter(each -> each.doubt() != null && alert.state() != AlertState.PAST)
+        .toList();
+  }
+
+  /** Returns the coordinated advice for the trusted aircraft, with this party's first. */
   public static List<Coordinated> coordinated(Detail detail) {
     return detail.coordinated().stream()
+ .filter(each -> aircraftOf(detail.alert(), each.aircraft()).doubt() == null)
         .sorted(Comparator.comparing(each -> !aircraftOf(detail.alert(), each.aircraft()).own()))
         .toList();
   }

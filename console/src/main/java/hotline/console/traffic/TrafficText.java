@@ -97,6 +97,7 @@ public final class TrafficText {
     Html word = page.word("traffic.flight-state", flight.state());
     String priority = flight.state() == ConformanceState.OUTSIDE ? "p1" : "p2";
     return needsAttention(flight) || flight.state() == ConformanceState.SILENT
+ || flight.state() == ConformanceState.DOUBTFUL
         ? AlarmShapes.renderLabelledShape(priority, word)
         : word;
   }

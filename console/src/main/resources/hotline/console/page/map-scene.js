@@ -60,6 +60,7 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
       velocity: speed ? [speed * Math.sin(radians(track.track)), speed * Math.cos(radians(track.track))] : null,
       own: !track.report && (Boolean(flight) || ownTracks.has(track.id)),
       report: track.report,
+      doubtful: track.doubtful, delayMs: track.delayMs,
       alert: alert?.state,
       prominent: selected || Boolean(alert) || track.id === pinned,
     };

@@ -128,7 +128,7 @@ class MapTest {
         null,
         false,
         0,
-        0);
+        0, null, null);
   }
 
   @Test

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  *     #REPLAY_SPEED_MAX}
  * @param start whether the feed starts with the node
  * @param limits when the feed's tracks are coasting and lost
+ * @param independent whether the feed's positions are measured from the ground, and so do not
+ *     depend on the aircraft's satellite navigation
  */
 public record FeedConfig(
     String name,
@@ -27,7 +29,8 @@ public record FeedConfig(
     @Nullable String network,
     int speed,
     boolean start,
-    SilenceLimits limits) {
+    SilenceLimits limits,
+    boolean independent) {
   /** The highest replay speed. Traffic monitoring could not keep up with a faster replay. */
   public static final int REPLAY_SPEED_MAX = 20;
 
@@ -39,7 +42,7 @@ public record FeedConfig(
   /** Creates the settings of a feed that reports every few seconds. */
   public FeedConfig(
       String name, FeedKind kind, String at, @Nullable String network, int speed, boolean start) {
-    this(name, kind, at, network, speed, start, SilenceLimits.DEFAULT);
+    this(name, kind, at, network, speed, start, SilenceLimits.DEFAULT, false);
   }
 
   public FeedConfig {

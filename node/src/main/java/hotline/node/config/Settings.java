@@ -216,7 +216,8 @@ record Settings(
       @Nullable Integer speed,
       @Nullable Boolean start,
       @Nullable String coasting,
-      @Nullable String lost) {
+      @Nullable String lost,
+      @Nullable Boolean independent) {
     FeedConfig toFeedConfig(String name, Path dataDirectory) {
       if (kind == null || at == null) {
         throw new IllegalArgumentException("feeds: " + name + ": both kind and at must be set");
@@ -229,7 +230,8 @@ record Settings(
           network,
           Objects.requireNonNullElse(speed, 1),
           !Boolean.FALSE.equals(start),
-          silenceLimits("feeds: " + name + ": "));
+          silenceLimits("feeds: " + name + ": "),
+ Boolean.TRUE.equals(independent));
     }
 
     private SilenceLimits silenceLimits(String key) {

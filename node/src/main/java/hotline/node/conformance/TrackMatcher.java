@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Identifiers are tried in this order: an officer's manual assignment, transponder address,
  *       call sign, squawk. The first that matches any track decides. A track with a different
  *       address from the one given is never matched by call sign or squawk.
+ *   <li>The false position of an aircraft that another source shows is never matched. If several
+ *       aircraft send one address, the call sign decides between them.
  *   <li>Among several candidates, a live track is preferred. If several are live, none is chosen
  *       and the match is reported as ambiguous.
  *   <li>A track is matched to at most one notice. Manual assignment has priority, then the notice
@@ -90,7 +92,8 @@ final class TrackMatcher {
 
   private static @Nullable String identifierOf(Track track, MatchedBy identifierKind) {
     return switch (identifierKind) {
-      case HAND, ADDRESS -> track.id();
+      case HAND -> track.mainId();
+      case ADDRESS -> track.address();
       case CALLSIGN ->
           track.callsign() == null ? null : track.callsign().strip().toUpperCase(Locale.ROOT);
       case SQUAWK -> track.squawk();
@@ -99,14 +102,21 @@ final class TrackMatcher {
 
   private void addToIndex(Track track) {
     for (MatchedBy identifierKind : MatchedBy.values()) {
-      String identifier = identifierOf(track, identifierKind);
-      List<Track> candidates =
-          identifier == null ? null : tracksByIdentifierValue(identifierKind).get(identifier);
-      if (candidates != null) {
-        candidates.add(track);
-        if (identifierKind != MatchedBy.SQUAWK) {
-          ownTrackIds.add(track.id());
-        }
+      addToIndex(track, identifierKind, identifierOf(track, identifierKind));
+    }
+    // An officer may have chosen a track that has since been merged into this one.
+    for (String mergedId : track.assessment().mergedIds()) {
+      addToIndex(track, MatchedBy.HAND, mergedId);
+    }
+  }
+
+  private void addToIndex(Track track, MatchedBy identifierKind, @Nullable String identifier) {
+    List<Track> candidates =
+        identifier == null ? null : tracksByIdentifierValue(identifierKind).get(identifier);
+    if (candidates != null) {
+      candidates.add(track);
+      if (identifierKind != MatchedBy.SQUAWK) {
+        ownTrackIds.add(track.id());
       }
     }
   }
@@ -149,16 +159,21 @@ final class TrackMatcher {
                   .filter(each ->
                       identifierKind == MatchedBy.HAND
                           || !hasDifferentTransponderAddress(aircraftIdentifiers.address(), each))
+                  .filter(each -> each.id().equals(each.mainId()))
                   .toList();
       if (!candidates.isEmpty()) {
-        return chooseBestCandidate(candidates, identifierKind);
+        List<Track> named =
+            candidates.stream()
+                .filter(each -> aircraftIdentifiers.callsign() != null && aircraftIdentifiers.callsign().equals(identifierOf(each, MatchedBy.CALLSIGN)))
+                .toList();
+        return chooseBestCandidate(named.isEmpty() || identifierKind != MatchedBy.ADDRESS ? candidates : named, identifierKind);
       }
     }
     return Match.NONE;
   }
 
   private static boolean hasDifferentTransponderAddress(@Nullable String address, Track track) {
-    return address != null && !track.id().contains("/") && !track.id().equals(address);
+    return address != null && track.address() != null && !address.equals(track.address());
   }
 
   private static Match chooseBestCandidate(List<Track> candidates, MatchedBy identifierKind) {

@@ -53,7 +53,9 @@ final class WatchedNotice {
    */
   ConformanceStatus updateConformance(
       OwnNotice notice, Match match, long datumMarginFt, long nowUs) {
-    if (noticeVersion != notice.notice().version() || !isSameAircraft(match.track())) {
+    if (noticeVersion != notice.notice().version()
+        || !isSameAircraft(match.track())
+        || state == ConformanceState.DOUBTFUL) {
       noticeVersion = notice.notice().version();
       trackId = match.track() == null ? trackId : match.track().id();
       conformanceChecker = new Conformance();
@@ -132,6 +134,9 @@ final class WatchedNotice {
     }
     if (matchedTrack.onGround()) {
       return Observation.ofState(ConformanceState.ON_GROUND);
+    }
+    if (matchedTrack.isDoubtful()) {
+      return Observation.ofState(ConformanceState.DOUBTFUL);
     }
     Conformance.Verdict latestVerdict = lastVerdict;
     if (latestVerdict == null || matchedTrack.placeUs() > lastPositionTimeUs) {

@@ -41,7 +41,8 @@ final class AircraftJsonReader {
     AircraftJson decoded = AircraftJson.decode(fileBytes, fileFirstReceivedUs);
     queue.countRejected(decoded.rejects());
     if (nowUs - fileFirstReceivedUs <= Tracks.HELD_US) {
-      decoded.reports().forEach(queue::addWithTrustedTime);
+      long fileAgeUs = fileFirstReceivedUs - written.orElse(fileFirstReceivedUs);
+      decoded.reports().forEach(each -> queue.addWithTrustedTime(FeedQueue.withPossibleDelay(each, fileAgeUs)));
     } else {
       queue.countRejected(
           AircraftJson.Reject.STALE, isFirstTimestamp ? 1 : Math.max(1, decoded.reports().size()));

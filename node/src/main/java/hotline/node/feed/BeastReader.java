@@ -21,7 +21,7 @@ final class BeastReader implements FeedStreamDecoder {
       switch (ModeS.read(frame.bytes())) {
         case ModeS.Read(ModeS message) ->
             modeSReportBuilder
-                .report(message, queue.nowUs())
+                .report(message, queue.nowUs(), frame.isMultilaterated())
                 .ifPresentOrElse(queue::add, () -> queue.countRejected(ModeS.Reject.NO_TRACK_DATA));
         case ModeS.Rejected(ModeS.Reject reason) -> queue.countRejected(reason);
       }

@@ -1,5 +1,7 @@
 package hotline.node.feed;
 
+import hotline.traffic.report.Sensor;
+import hotline.traffic.track.FeedTiming;
 import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.FeedState;
 import hotline.api.view.traffic.TrafficViews;
@@ -48,6 +50,9 @@ public final class Feed implements Closeable {
 
   private Instant stateChangedAt = Instant.EPOCH;
 
+  /** What the comparison with other feeds has shown about old timestamps. */
+  private volatile FeedTiming timing = FeedTiming.UNKNOWN;
+
   public Feed(FeedConfig config, Supplier<FeedSource> sourceFactory, FeedQueue queue) {
     this(config, sourceFactory, queue, FeedDriver.OWN_THREAD);
   }
@@ -74,6 +79,14 @@ public final class Feed implements Closeable {
     private final FeedStatus status =
         new FeedStatus(queue, config.kind().isRecorded(), config.limits().lostUs());
 
+    /** Decodes the bytes of a driver that supplies the input itself. */
+    private @Nullable FeedStreamDecoder drivenDecoder;
+
+    @Override
+    public String feedName() {
+      return config.name();
+    }
+
     @Override
     public void readOnThread() {
       thread.start();
@@ -90,8 +103,11 @@ public final class Feed implements Closeable {
     }
 
     @Override
-    public void onLineReceived(String line) {
-      SbsReader.acceptLine(line, queue);
+    public void onBytesReceived(byte[] bytes) {
+      if (drivenDecoder == null) {
+        drivenDecoder = FeedStreamDecoder.create(config.kind());
+      }
+      drivenDecoder.decodeChunk(bytes, bytes.length, queue);
     }
 
     @Override
@@ -215,7 +231,28 @@ public final class Feed implements Closeable {
   }
 
   List<TargetReport> drainReports() {
-    return queue.drain();
+    List<TargetReport> reports = queue.drain();
+    return config.independent()
+        ? reports.stream()
+            .map(each -> each.withQuality(each.quality().withSensor(Sensor.INDEPENDENT)))
+            .toList()
+        : reports;
+  }
+
+  void setTiming(FeedTiming latest) {
+    timing = latest;
+  }
+
+  /** Returns the feed's fault or, if it has no other, its delay. */
+  private @Nullable Sentence describeFault(FeedStatus status, long lastReportUs, long delayUs, long nowUs) {
+    Sentence fault = status.currentFault(lastReportUs, nowUs);
+    if (fault != null || delayUs == 0) {
+      return fault;
+    }
+    long seconds = Math.round(delayUs / 1e6);
+    return timing == FeedTiming.LATE
+        ? Sentence.of("feed.trouble.late", seconds)
+        : Sentence.of("feed.trouble.old-timestamps", seconds);
   }
 
   /**
@@ -231,6 +268,7 @@ public final class Feed implements Closeable {
       changedAt = stateChangedAt;
     }
     FeedQueue.Statistics counts = queue.statistics();
+ long delayUs = current == null || timing == FeedTiming.WRONG_CLOCK ? 0 : queue.delayUs();
     return new TrafficViews.Feed(
         config.name(),
         config.kind(),
@@ -246,8 +284,9 @@ public final class Feed implements Closeable {
             .toList(),
         counts.dropped(),
         counts.implausibleTimestamps(),
-        current == null ? null : current.status.currentFault(counts.lastReportUs(), nowUs),
-        config.limits().lostUs() / 1_000);
+        current == null ? null : describeFault(current.status, counts.lastReportUs(), delayUs, nowUs),
+        config.limits().lostUs() / 1_000,
+ delayUs == 0 ? null : delayUs / 1_000);
   }
 
   @Override

@@ -19,6 +19,9 @@ public interface FeedDriver {
    * stopped.
    */
   interface Session {
+    /** Returns the name of the feed in the settings. */
+    String feedName();
+
     /**
      * Starts a new thread that reads the feed's configured source. That thread reports connections
      * and failures itself, so the driver need not call the other methods.
@@ -31,8 +34,8 @@ public interface FeedDriver {
     /** Reports that the source is open. */
     void onOpened();
 
-    /** Passes one line of input in the BaseStation (SBS) format to the feed. */
-    void onLineReceived(String line);
+    /** Passes a part of a stream, a datagram or a downloaded file to the feed's decoder. */
+    void onBytesReceived(byte[] bytes);
 
     /** Reports that the source could not be opened, or was lost. */
     void onFailure(Sentence reason);

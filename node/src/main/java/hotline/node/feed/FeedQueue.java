@@ -77,6 +77,7 @@ public final class FeedQueue {
   private final Map<String, Long> rejectCountsByReason = new TreeMap<>();
   private final long[] reportCountsPerSecond = new long[RATE_WINDOW_S];
   private final RejectionRate rejectionRate = new RejectionRate();
+  private final FeedDelay delay = new FeedDelay();
   private long currentWindowSecond;
   private long reportCount;
   private long droppedReportCount;
@@ -130,10 +131,23 @@ public final class FeedQueue {
   }
 
   /**
-   * Adds a report. An implausible timestamp is replaced by the arrival time, so a wrong clock at
-   * the source does no harm.
+   * Adds a report of a live feed. An implausible timestamp is replaced by the arrival time, so a
+   * wrong clock at the source does no harm. The report may be late instead, so it retains the age
+   * of its timestamp as its possible delay.
    */
   public void add(TargetReport report) {
+    addWithoutDelay(withPossibleDelay(report, nowUs() - report.timeUs()));
+  }
+
+  /** Notes in a report that its source's timestamp has the given age, if that may be a delay. */
+  static TargetReport withPossibleDelay(TargetReport report, long ageUs) {
+    return ageUs > MAX_TIMESTAMP_LAG_US && ageUs <= FeedDelay.DELAY_MAX_US
+        ? report.withQuality(report.quality().withDelayUs(ageUs))
+        : report;
+  }
+
+  /** Works like {@link #add}, for a recording, which is never late. */
+  void addWithoutDelay(TargetReport report) {
     long nowMonotonicUs = monotonicUs();
     long timeUs = report.timeUs() - trafficClockOffsetUs.getAsLong();
     boolean isTimestampImplausible =
@@ -181,6 +195,7 @@ public final class FeedQueue {
     AircraftLimits.excess(report)
         .ifPresentOrElse(this::countRejected, () -> rejectionRate.countRecords(1, nowMonotonicUs));
     reportCount++;
+    delay.observe(report.quality().delayUs());
     implausibleTimestampCount += isTimestampImplausible ? 1 : 0;
     lastReportUs = Math.max(lastReportUs, Math.min(report.timeUs(), nowMonotonicUs));
     lastPositionUs = report.place() == null ? lastPositionUs : lastReportUs;
@@ -257,6 +272,11 @@ public final class FeedQueue {
    */
   synchronized @Nullable Sentence rejectionWarning() {
     return rejectionRate.warningIfRateTooHigh();
+  }
+
+  /** Returns how old the reports are on arrival, or 0 if they are timely. */
+  synchronized long delayUs() {
+    return delay.delayUs();
   }
 
   /** Removes and returns all queued reports, oldest first. */

@@ -136,6 +136,11 @@ public final class Feeds implements Closeable {
         feed.drainReports().forEach(report -> consumer.accept(feedName, report)));
   }
 
+  /** Tells each feed whether the tracks have shown it to be late, or to have a wrong clock. */
+  void updateTimings(Tracks tracks, long nowUs) {
+    feedsByName.forEach((name, feed) -> feed.setTiming(tracks.timingOf(name, nowUs)));
+  }
+
   /** Returns the status of each feed, in configuration order. */
   public List<TrafficViews.Feed> feedStatusViews() {
     long now = trafficClock.monotonicUs();

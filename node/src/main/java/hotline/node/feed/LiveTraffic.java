@@ -1,5 +1,7 @@
 package hotline.node.feed;
 
+import hotline.traffic.watch.AircraftState;
+import java.util.Set;
 import hotline.api.alarm.CheckName;
 import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
@@ -84,6 +86,7 @@ public final class LiveTraffic implements Closeable {
   private long clockStepWarningEndUs = Long.MIN_VALUE;
 
   private final LiveWatch separationWatch;
+  private final UnreliableTracks unreliableTracks = new UnreliableTracks();
   private Optional<Hash> appliedTermsHash = Optional.empty();
   private long nextUpdateUs = Long.MIN_VALUE;
   private String lastSituationSummary = "";
@@ -326,6 +329,8 @@ public final class LiveTraffic implements Closeable {
             tracks.forgotten(),
             tracks.refused(),
             separationWatch.isWhole());
+    unreliableTracks.update(nowUs, allTracks, snapshot.situations(), ownTrackPredicate);
+    feeds.updateTimings(tracks, nowUs);
     publishState(feedStates);
     warnings.heartbeats().recordSuccess(CheckName.TRAFFIC, "");
     updateListener.run();
@@ -376,10 +381,12 @@ public final class LiveTraffic implements Closeable {
         warnings.clear(warning);
       }
     }
+    UnreliableTracks.Result unreliable = unreliableTracks.latest();
     String summary =
         snapshot.situations().stream()
             .map(each -> each.number() + " " + each.state() + " " + each.lostContact())
-            .collect(Collectors.joining(","));
+            .collect(Collectors.joining(","))
+        + List.of(unreliable.doubtful().size(), unreliable.affected().size(), unreliable.lastAffectedUs());
     if (!summary.equals(lastSituationSummary)) {
       lastSituationSummary = summary;
       changeListener.run();
@@ -388,6 +395,24 @@ public final class LiveTraffic implements Closeable {
 
   public Feeds feeds() {
     return feeds;
+  }
+
+  public UnreliableTracks unreliableTracks() {
+    return unreliableTracks;
+  }
+
+  /** Returns the ids of the tracks that were doubtful at the latest update. */
+  public Set<String> doubtfulTrackIds() {
+    return unreliableTracks.latest().doubtful().stream().map(Track::id).collect(Collectors.toSet());
+  }
+
+  /**
+   * Returns the aircraft that were checked at the latest update, and whose positions are trusted.
+   * Only these count as seen.
+   */
+  public List<AircraftState> reliablyCheckedAircraft() {
+    Scene latest = scene;
+    return latest.states().stream().filter(each -> !latest.isDoubtful(each.id())).toList();
   }
 
   /** Returns the latest snapshot of the traffic. */

@@ -127,7 +127,7 @@ final class RecordingSource implements FeedSource {
       return false;
     }
     reports.forEach(report ->
-        queue.add(report.at(report.timeUs() + playbackOffsetUs + clock.offsetFromMonotonicUs())));
+        queue.addWithoutDelay(report.at(report.timeUs() + playbackOffsetUs + clock.offsetFromMonotonicUs())));
     return true;
   }
 

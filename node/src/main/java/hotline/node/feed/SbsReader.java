@@ -15,7 +15,7 @@ final class SbsReader implements FeedStreamDecoder {
     }
   }
 
-  static void acceptLine(String line, FeedQueue queue) {
+  private static void acceptLine(String line, FeedQueue queue) {
     switch (SbsLine.parse(line)) {
       case SbsLine.Message(TargetReport report) -> queue.add(report);
       case SbsLine.Rejected(SbsLine.Reject reason) -> queue.countRejected(reason);

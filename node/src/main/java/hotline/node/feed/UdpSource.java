@@ -24,7 +24,7 @@ public final class UdpSource implements FeedSource {
 
   private final FeedConfig.Endpoint endpoint;
   private final @Nullable String networkInterfaceName;
-  private final int asterixCategory;
+  private final AsterixReader reader;
 
   /** The open socket, or null until reading begins. Guarded by {@code this}. */
   private @Nullable MulticastSocket socket;
@@ -35,7 +35,7 @@ public final class UdpSource implements FeedSource {
       FeedConfig.Endpoint endpoint, @Nullable String networkInterfaceName, int asterixCategory) {
     this.endpoint = endpoint;
     this.networkInterfaceName = networkInterfaceName;
-    this.asterixCategory = asterixCategory;
+    reader = new AsterixReader(asterixCategory);
   }
 
   @Override
@@ -47,10 +47,7 @@ public final class UdpSource implements FeedSource {
       while (!openedSocket.isClosed()) {
         packet.setLength(buffer.length);
         openedSocket.receive(packet);
-        byte[] datagram = Arrays.copyOf(buffer, packet.getLength());
-        Asterix decoded = Asterix.decode(datagram, queue.nowUs(), asterixCategory);
-        decoded.reports().forEach(queue::add);
-        queue.countRejected(decoded.rejects());
+        reader.decodeChunk(buffer, packet.getLength(), queue);
       }
     }
   }

@@ -73,7 +73,8 @@ final class CorridorWatch {
     loadedDisclosureCount = store.disclosureCount();
     corridors = new HashMap<>();
     Map<String, AircraftState> byId = new HashMap<>();
-    List<AircraftState> all = scene.states();
+    // A doubtful position must not silence a conflict or a warning.
+    List<AircraftState> all = scene.states().stream().filter(each -> !newScene.isDoubtful(each.id())).toList();
     all.forEach(each -> byId.put(each.id(), each));
     foreignAircraft = all.stream().filter(each -> !ownTracks.contains(each.id())).toList();
     aircraftByOwnFlight.clear();
@@ -150,6 +151,7 @@ final class CorridorWatch {
   private boolean staySeparated(String first, String second) {
     return !silentTracks.contains(first)
         && !silentTracks.contains(second)
+        && !scene.isDoubtful(second)
         && scene.staySeparated(first, second, SEPARATED_FOR_S);
   }
 

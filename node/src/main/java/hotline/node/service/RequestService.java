@@ -135,7 +135,7 @@ public final class RequestService implements Closeable {
     runningTasks = noticeFollowUp.runningTasks();
     this.trafficRecorder = trafficRecorder;
     this.positions = positions;
-    this.traffic = new TrafficService(traffic);
+    this.traffic = new TrafficService(traffic, context::terms);
     this.conformance =
         new ConformanceService(
             context, context.changes(), detailExchange, services.notices, conformance);

@@ -25,6 +25,8 @@ public final class TrafficViews {
    * @param trouble its current problem, if any
    * @param lostAfterMs how long a track of this feed may be silent before it is lost; nodes of
    *     earlier releases omit it
+   * @param delayMs how old its reports are on arrival, if they are late or may be; null if they are
+   *     timely, or if the source's clock is known to be wrong
    */
   public record Feed(
       String name,
@@ -39,7 +41,8 @@ public final class TrafficViews {
       long dropped,
       long offClock,
       @Nullable Sentence trouble,
-      @Nullable Long lostAfterMs) {}
+      @Nullable Long lostAfterMs,
+ @Nullable Long delayMs) {}
 
   /**
    * Summary counts of the live traffic.
@@ -75,6 +78,9 @@ public final class TrafficViews {
    * @param leftOut the number of implausible positions and heights that were discarded
    * @param repeated the number of positions that repeated the previous one while the aircraft was
    *     flying
+   * @param doubt why the position is doubtful; null if it is trusted
+   * @param delayMs how much older than {@code placeAgeMs} the position is, unless the clock of its
+   *     feed is wrong; null if the feed is timely
    */
   public record Track(
       String id,
@@ -94,7 +100,9 @@ public final class TrafficViews {
       @Nullable Integer climbFpm,
       boolean onGround,
       int leftOut,
-      int repeated) {
+      int repeated,
+      @Nullable TrackDoubt doubt,
+ @Nullable Long delayMs) {
     /** The age of a position above which the node no longer predicts from it. */
     public static final long PREDICTION_AGE_MAX_MS = 15_000;
 
@@ -191,9 +199,15 @@ public final class TrafficViews {
    * One of the two aircraft in an alert.
    *
    * @param own whether it flies one of this party's notices
+   * @param doubt why its position is doubtful; null if it is trusted
    */
   public record Aircraft(
-      String id, @Nullable String callsign, @Nullable Integer pressureFt, boolean own) {}
+      String id, @Nullable String callsign, @Nullable Integer pressureFt, boolean own, @Nullable TrackDoubt doubt) {
+    /** Creates an aircraft whose position is trusted. */
+    public Aircraft(String id, @Nullable String callsign, @Nullable Integer pressureFt, boolean own) {
+      this(id, callsign, pressureFt, own, null);
+    }
+  }
 
   /** The number of a feed's records that were rejected for one reason. */
   public record Count(String reason, long count) {}

@@ -39,6 +39,12 @@ const fullLevel = (aircraft) => level(aircraft, hotlineText("script.map.height-u
 /** @param {MapAircraft} aircraft */
 const reportedBy = ({ report }) => report && hotlineText("script.map.reported-by", report.party);
 
+/** @param {MapAircraft} aircraft */
+const reliability = ({ doubtful, delayMs }) => [
+  doubtful && hotlineText("script.map.track.doubtful"),
+  delayMs !== undefined && hotlineText("script.map.track.delay", Math.round(delayMs / 1000)),
+];
+
 /**
  * Returns a line for each text that is not empty.
  *
@@ -55,7 +61,7 @@ export const fullBlock = (aircraft) => [
     reportedBy(aircraft),
     STATE_TEXTS[aircraft.state],
   ),
-  ...linesOf("alert", ALERT_TEXTS[aircraft.alert ?? ""]),
+  ...linesOf("alert", ...reliability(aircraft), ALERT_TEXTS[aircraft.alert ?? ""]),
 ];
 
 /** @param {MapAircraft} aircraft */
@@ -67,6 +73,7 @@ export function briefBlock(aircraft) {
       "plain",
       isCurrent ? level(aircraft, "") : STATE_TEXTS[aircraft.state],
       reportedBy(aircraft),
+      ...reliability(aircraft),
     ),
   ];
 }
@@ -84,6 +91,7 @@ export function describe(aircraft) {
     reportedBy(aircraft),
     STATE_TEXTS[state],
     age,
+    ...reliability(aircraft),
     ALERT_TEXTS[alert],
   ];
   return {

@@ -2,7 +2,7 @@
 //
 // Our aircraft are airplanes and all others are arrowheads, but a position that another party
 // reports is a diamond. A live track is filled and has a vector for the next minute; any other
-// position is hollow.
+// position is hollow. A doubtful position has a dashed ring with a question mark.
 import { paintLine, textWidth } from "./map-canvas.js";
 import { font, ink, sideColour } from "./map-ink.js";
 import { radians } from "./map-units.js";
@@ -75,6 +75,24 @@ const paintHalo = (pen, [x, y], radius) => {
   pen.stroke();
 };
 
+/** @type {(pen: Pen, pixel: Pixel) => void} */
+const paintDoubtMark = (pen, [x, y]) => {
+  Object.assign(pen, {
+    fillStyle: ink()["p2-text"],
+    strokeStyle: ink()["p2-edge"],
+    lineWidth: 1.5,
+    font: font(true),
+    textAlign: "center",
+    textBaseline: "middle",
+  });
+  pen.setLineDash([3, 3]);
+  pen.beginPath();
+  pen.arc(x, y, 11, 0, 2 * Math.PI);
+  pen.stroke();
+  pen.setLineDash([]);
+  pen.fillText("?", x - 17, y - 12);
+};
+
 /**
  * @param {Pen} pen
  * @param {MapScreen} screen
@@ -87,7 +105,7 @@ export function paintAircraft(pen, screen, placed, { dimmed, crowded }) {
   const [x, y] = pixel;
   const lost = state === "LOST" || state === "STALE";
   pen.globalAlpha = prominent ? 1 : (dimmed ? DIMMED : 1) * (lost ? 0.7 : 1);
-  if (crowded && !prominent) {
+  if (crowded && !prominent && !aircraft.doubtful) {
     const size = own ? 6 : 3;
     Object.assign(pen, { fillStyle: colour, strokeStyle: colour, lineWidth: 1 });
     if (state === "LIVE") pen.fillRect(x - size / 2, y - size / 2, size, size);
@@ -95,6 +113,7 @@ export function paintAircraft(pen, screen, placed, { dimmed, crowded }) {
     return;
   }
   if (isInAlert(aircraft)) paintHalo(pen, pixel, 15);
+  if (aircraft.doubtful && !lost) paintDoubtMark(pen, pixel);
   if (velocity) {
     pen.setLineDash(state === "DECLARED" ? [3, 3] : []);
     paintLine(pen, pixel, vectorEnd(placed, screen), colour, prominent ? 1.75 : 1);

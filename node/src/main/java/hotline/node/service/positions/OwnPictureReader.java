@@ -109,7 +109,7 @@ final class OwnPictureReader {
 
   private Set<EntityId> findSeenFlights() {
     Set<String> checked =
-        context.traffic().scene().states().stream()
+        context.traffic().reliablyCheckedAircraft().stream()
             .map(AircraftState::id)
             .collect(Collectors.toSet());
     Set<EntityId> seen = new HashSet<>();

@@ -1,5 +1,7 @@
 package hotline.node.service.positions;
 
+import hotline.traffic.watch.Situation;
+import java.util.stream.Collectors;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.PositionViews.ReportedTrack;
 import hotline.api.view.traffic.PositionViews.SharingState;
@@ -107,6 +109,12 @@ final class ReportMonitor {
       }
     }
     watchesByParty.keySet().retainAll(checks.keySet());
+    context.traffic().unreliableTracks().setIdsInReportedAlerts(
+        checks.values().stream()
+            .flatMap(each -> each.alerts().stream())
+            .filter(each -> each.situation().state() != Situation.State.PAST)
+            .map(ReportWatch.PairAlert::seenId)
+            .collect(Collectors.toSet()));
     ReportViews views = new ReportViews(context, surroundings, own, checks.values());
     Map<String, PartyResult> results = new TreeMap<>();
     checks.forEach((party, check) ->

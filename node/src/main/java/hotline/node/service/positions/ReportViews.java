@@ -1,5 +1,6 @@
 package hotline.node.service.positions;
 
+import hotline.api.view.traffic.TrackDoubt;
 import hotline.api.input.Distances;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
@@ -108,6 +109,8 @@ final class ReportViews {
     Situation situation = alert.situation();
     EntityId flight = ReportedTracks.flightOf(alert.reportedId());
     Track seen = seenById.get(alert.seenId());
+    TrackDoubt doubt = TrafficService.doubtOf(seen);
+    String name = seen == null || seen.callsign() == null ? alert.seenId() : seen.callsign();
     Sentence details =
         situation.state() == Situation.State.PREDICTED
             ? null
@@ -131,18 +134,13 @@ final class ReportViews {
             alert.seenId(),
             seen == null ? null : seen.callsign(),
             seen == null ? null : seen.pressureFt(),
-            own.ownTrackIds().contains(alert.seenId())),
+            own.ownTrackIds().contains(alert.seenId()),
+ doubt),
         null,
         Micros.toInstant(situation.firstUs()),
         Micros.toInstant(situation.beginsUs()),
         details,
-        alert
-            .advice()
-            .map(advice ->
-                describe(
-                    advice,
-                    seen == null || seen.callsign() == null ? alert.seenId() : seen.callsign()))
-            .orElse(null),
+        doubt != null ? doubt.adviceFor(name) : alert.advice().map(advice -> describe(advice, name)).orElse(null),
         AlertEndings.closestApproach(situation),
         AlertEndings.toView(
             situation.lostContact(),

@@ -1,5 +1,6 @@
 package hotline.node.service.traffic;
 
+import java.util.Set;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.query.AlertApi;
@@ -229,6 +230,7 @@ public final class AlertService implements AlertApi {
     List<AircraftAdvice> forOwnAircraft =
         coordinated.stream()
             .filter(each -> trafficService.isOwnAircraft(each.aircraft(), tracks))
+ .filter(each -> !scene.isDoubtful(each.aircraft()))
             .toList();
     return Optional.of(
         new AlertViews.Detail(
@@ -400,11 +402,15 @@ public final class AlertService implements AlertApi {
 
   /**
    * Sends a WARNING message for each open alert for which none has been sent yet, unless both
-   * aircraft belong to this party.
+   * aircraft belong to this party or a position is doubtful.
    */
   private void sendAutomaticWarnings(List<TrackedAlert> openAlerts) {
+    Set<String> doubtful = traffic.doubtfulTrackIds();
     for (TrackedAlert each : openAlerts) {
-      if (each.warned() == null && !traffic.involvesOnlyOwnAircraft(each.situation())) {
+      if (each.warned() == null
+          && !doubtful.contains(each.situation().first())
+          && !doubtful.contains(each.situation().second())
+          && !traffic.involvesOnlyOwnAircraft(each.situation())) {
         Reply _ = sendWarning(each.number(), AUTOMATIC_SENDER_NAME, true);
       }
     }

@@ -246,6 +246,7 @@ public final class AlertText {
             track.speedMilliknots())
         + (track.pressureFt() == null && track.geometricFt() != null
             ? ", geometric height " + track.geometricFt() + " ft"
-            : "");
+            : "")
+        + (track.isDoubtful() ? " (position doubtful)" : "");
   }
 }

@@ -94,7 +94,7 @@ public final class FlightCoverageService {
             .filter(this::isOwn)
             .flatMap(each -> presentExtents(each, nowUs).stream())
             .toList();
-    List<AircraftState> checked = traffic.scene().states();
+    List<AircraftState> checked = traffic.reliablyCheckedAircraft();
     Set<EntityId> seen = findOwnFlightsSeen(checked);
     List<AircraftState> unidentified = withoutOwnAircraft(checked);
     List<ExpectedFlight> flights = new ArrayList<>();

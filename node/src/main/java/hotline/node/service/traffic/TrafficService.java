@@ -1,5 +1,12 @@
 package hotline.node.service.traffic;
 
+import hotline.node.feed.UnreliableTracks;
+import hotline.api.view.traffic.UnreliableTraffic;
+import hotline.api.view.traffic.TrackDoubt;
+import hotline.traffic.track.Doubt;
+import hotline.line.terms.Terms;
+import java.util.function.Supplier;
+import java.util.Optional;
 import hotline.api.Reply;
 import hotline.api.query.TrafficApi;
 import hotline.api.request.TrafficRequest;
@@ -20,8 +27,10 @@ import org.jspecify.annotations.Nullable;
 /** Builds the views of live traffic, and starts or stops feeds. */
 public final class TrafficService implements TrafficApi {
   private final LiveTraffic traffic;
+  private final Supplier<Optional<Terms>> terms;
 
-  public TrafficService(LiveTraffic traffic) {
+  public TrafficService(LiveTraffic traffic, Supplier<Optional<Terms>> terms) {
+    this.terms = terms;
     this.traffic = traffic;
   }
 
@@ -53,6 +62,14 @@ public final class TrafficService implements TrafficApi {
         snapshot.evictedCount(),
         snapshot.droppedReportCount(),
         snapshot.isComplete());
+  }
+
+  @Override
+  public UnreliableTraffic unreliableTraffic() {
+    UnreliableTracks.Result result = traffic.unreliableTracks().latest();
+    return result.doubtful().isEmpty() && result.affected().isEmpty()
+        ? UnreliableTraffic.NONE
+        : UnreliableTrafficViews.of(result, terms.get());
   }
 
   @Override
@@ -91,7 +108,15 @@ public final class TrafficService implements TrafficApi {
         track.climbFpm(),
         track.onGround(),
         track.leftOut(),
-        track.repeated());
+        track.repeated(),
+        doubtOf(track),
+        track.assessment().delayUs() == 0 ? null : track.assessment().delayUs() / 1_000);
+  }
+
+  /** Returns why a track is doubtful, or null if it is trusted or unknown. */
+  public static @Nullable TrackDoubt doubtOf(@Nullable Track track) {
+    Doubt doubt = track == null ? null : track.doubt();
+    return doubt == null ? null : TrackDoubt.valueOf(doubt.name());
   }
 
   boolean isOwnAircraft(String trackId, Map<String, Track> tracksById) {
@@ -105,7 +130,8 @@ public final class TrafficService implements TrafficApi {
         trackId,
         track == null ? null : track.callsign(),
         track == null ? null : track.pressureFt(),
-        isOwnAircraft(trackId, tracksById));
+        isOwnAircraft(trackId, tracksById),
+ doubtOf(track));
   }
 
   private static @Nullable Integer roundThousandthsToWhole(@Nullable Integer value) {

@@ -45,7 +45,7 @@ class TakTest {
     TwoNodes line = new TwoNodes(folder);
     line.northConnectors = new ConnectorsConfig(Map.of("tak", server.settings()));
     SilenceLimits limits = new SilenceLimits(150_000_000, 360_000_000);
-    FeedConfig feed = new FeedConfig("tak", FeedKind.TAK, "tak", null, 1, true, limits);
+    FeedConfig feed = new FeedConfig("tak", FeedKind.TAK, "tak", null, 1, true, limits, false);
     line.northTrafficConfig =
         new TrafficConfig(List.of(feed), null, 200, 120, ConformanceConfig.DEFAULT);
     return line.start().agreeOnTerms();

@@ -61,7 +61,7 @@ class TrafficHistoryTest {
         0,
         false,
         0,
-        0);
+        0, null, null);
   }
 
   private static Optional<List<TrafficViews.Track>> tracksAt(
