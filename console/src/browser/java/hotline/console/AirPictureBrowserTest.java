@@ -80,7 +80,9 @@ class AirPictureBrowserTest extends BrowserTest {
                 0,
                 false,
                 0,
-                0, null, null))
+                0,
+                null,
+                null))
         .toList();
   }
 

@@ -8,6 +8,7 @@ import hotline.api.view.traffic.TrafficViews;
 import hotline.api.view.traffic.UnreliableTraffic;
 import hotline.text.Sentence;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the pages show a doubtful position. */
@@ -15,7 +16,7 @@ class DoubtPagesTest {
   private final FakeLine line = new FakeLine();
   private final ConsoleClient screen = new ConsoleClient(line);
 
-  private void showLoss(TrackDoubt doubtOfOther) {
+  private void showLoss(@Nullable TrackDoubt doubtOfOther) {
     TrafficViews.Alert alert = SampleTraffic.alert(8, "CURRENT", "UNACCEPTED");
     line.alerts.set(
         0,
@@ -57,17 +58,45 @@ class DoubtPagesTest {
   void itemNamesOurAircraftAndTheMapMarksItsTrack() {
     line.tracks =
         List.of(
-            new TrafficViews.Track("4b1805", "SWR12AB", null, "tower", TrackState.LIVE, 400, 46_912_000_000L, 7_120_000_000L, 400L, 38_000, null, null, 441, 92, 0, false, 0, 0, TrackDoubt.LATE, 90_000L));
+            new TrafficViews.Track(
+                "4b1805",
+                "SWR12AB",
+                null,
+                "tower",
+                TrackState.LIVE,
+                400,
+                46_912_000_000L,
+                7_120_000_000L,
+                400L,
+                38_000,
+                null,
+                null,
+                441,
+                92,
+                0,
+                false,
+                0,
+                0,
+                TrackDoubt.LATE,
+                90_000L));
     line.unreliableTraffic =
         new UnreliableTraffic(
             1,
             List.of(new UnreliableTraffic.DoubtfulArea(Sentence.of("menu.traffic"), 1)),
-            List.of(new UnreliableTraffic.AffectedAircraft("4b1805", "SWR12AB", true, TrackDoubt.LATE.describe())),
+            List.of(
+                new UnreliableTraffic.AffectedAircraft(
+                    "4b1805", "SWR12AB", true, TrackDoubt.LATE.describe())),
             Samples.todayAt("08:00:00"));
 
     assertThat(screen.fetchHtml("/"))
-        .containsSubsequence("Not reliably checked", "SWR12AB", "its feed is late", "Call the pilots", "Tracks with a doubtful position");
-    assertThat(screen.fetchHtml("/traffic")).containsSubsequence("position doubtful", "may be", "90");
+        .containsSubsequence(
+            "Not reliably checked",
+            "SWR12AB",
+            "its feed is late",
+            "Call the pilots",
+            "Tracks with a doubtful position");
+    assertThat(screen.fetchHtml("/traffic"))
+        .containsSubsequence("position doubtful", "may be", "90");
     assertThat(screen.fetchHtml("/tracks.json")).contains("\"doubtful\":true", "\"delayMs\":90000");
   }
 }

@@ -1,6 +1,5 @@
 package hotline.console;
 
-import hotline.api.view.traffic.UnreliableTraffic;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.alarm.CheckName;
@@ -27,6 +26,7 @@ import hotline.api.view.traffic.FlightCoverage;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews;
+import hotline.api.view.traffic.UnreliableTraffic;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.time.Instant;

@@ -41,7 +41,9 @@ final class SampleTraffic {
             -64,
             false,
             0,
-            0, null, null),
+            0,
+            null,
+            null),
         new TrafficViews.Track(
             "3c6445",
             null,
@@ -60,7 +62,9 @@ final class SampleTraffic {
             null,
             false,
             0,
-            0, null, null),
+            0,
+            null,
+            null),
         new TrafficViews.Track(
             "3c6444",
             null,
@@ -79,7 +83,9 @@ final class SampleTraffic {
             null,
             false,
             2,
-            14, null, null));
+            14,
+            null,
+            null));
   }
 
   static List<TrafficViews.Alert> alerts() {
@@ -198,7 +204,8 @@ final class SampleTraffic {
             0,
             0,
             null,
-            60_000L, null),
+            60_000L,
+            null),
         new TrafficViews.Feed(
             "radar",
             FeedKind.CAT062,
@@ -212,6 +219,7 @@ final class SampleTraffic {
             0,
             0,
             Sentence.verbatim("This machine has no network interface eth7."),
-            360_000L, null));
+            360_000L,
+            null));
   }
 }

@@ -2,8 +2,6 @@ package hotline.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.api.view.traffic.TrackDoubt;
-import hotline.traffic.track.Doubt;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.DisputeGround;
 import hotline.api.view.EntryVerdict;
@@ -23,6 +21,7 @@ import hotline.api.view.casefile.SealedSort;
 import hotline.api.view.traffic.AdviceEffect;
 import hotline.api.view.traffic.AlertHeights;
 import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.TrackDoubt;
 import hotline.api.view.traffic.TrackState;
 import hotline.line.Verdict;
 import hotline.line.agreement.ProposalEnd;
@@ -38,6 +37,7 @@ import hotline.line.casefile.Motion;
 import hotline.line.status.Offer;
 import hotline.line.terms.AgreedLine;
 import hotline.record.statement.Mode;
+import hotline.traffic.track.Doubt;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.Advice;
 import hotline.traffic.watch.HeightBasis;

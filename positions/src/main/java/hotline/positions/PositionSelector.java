@@ -57,13 +57,13 @@ public final class PositionSelector {
       SharingPlan plan, Map<EntityId, Track> tracks, long nowUs, int limit) {
     Optional<PositionSharing.Near> scope = plan.agreement().near();
     List<Selected> selected = new ArrayList<>();
- boolean hasDoubtful = false;
+    boolean hasDoubtful = false;
     for (EntityId flight : plan.flights()) {
       Track track = tracks.get(flight);
       Report report = track == null ? null : toReport(flight, track, nowUs);
       if (track != null && report != null && track.isDoubtful()) {
- hasDoubtful = true;
- } else if (report != null) {
+        hasDoubtful = true;
+      } else if (report != null) {
         Optional<EntityId> nearFlight = findNearFlight(report, scope.orElse(PRIORITY_SCOPE), plan);
         if (scope.isEmpty() || nearFlight.isPresent()) {
           selected.add(new Selected(report, nearFlight));
@@ -72,7 +72,8 @@ public final class PositionSelector {
     }
     selected.sort(Comparator.comparing(each -> each.nearFlight().isEmpty()));
     int room = Math.min(limit, PositionBatch.REPORTS_MAX);
-    return new Selection(selected.stream().limit(room).toList(), hasDoubtful || selected.size() > room);
+    return new Selection(
+        selected.stream().limit(room).toList(), hasDoubtful || selected.size() > room);
   }
 
   private static @Nullable Report toReport(EntityId flight, Track track, long nowUs) {

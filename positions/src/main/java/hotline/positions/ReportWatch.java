@@ -1,11 +1,11 @@
 package hotline.positions;
 
-import hotline.traffic.track.IdentityMatcher;
 import hotline.airspace.Minima;
 import hotline.traffic.area.AreaWarning;
 import hotline.traffic.area.AreaWatch;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.FeedOutages;
+import hotline.traffic.track.IdentityMatcher;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.AircraftAdvice;
 import hotline.traffic.watch.AircraftState;
@@ -160,7 +160,8 @@ public final class ReportWatch {
 
   private boolean areDistinct(AircraftState reported, AircraftState seen, OwnPicture own) {
     return own.ownTrackIds().contains(seen.id())
-        || !twins.isSameAircraft(reported.id(), reported.toMotion(), seen.id(), seen.toMotion(), own.datumMarginFt());
+        || !twins.isSameAircraft(
+            reported.id(), reported.toMotion(), seen.id(), seen.toMotion(), own.datumMarginFt());
   }
 
   /** Excludes distant feed tracks by their latitude alone, which is cheap and never too strict. */

@@ -14,7 +14,6 @@ import static hotline.api.query.TodoItem.State.QUIET;
 import static hotline.api.query.TodoItem.State.UNACCEPTED;
 import static hotline.api.query.TodoItem.State.UNSEEN;
 
-import hotline.api.view.traffic.UnreliableTraffic;
 import hotline.api.alarm.Ending;
 import hotline.api.alarm.PagingTopic;
 import hotline.api.alarm.Severity;
@@ -39,6 +38,7 @@ import hotline.api.view.traffic.FlightCoverage;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews.Warning;
 import hotline.api.view.traffic.TrafficViews.Alert;
+import hotline.api.view.traffic.UnreliableTraffic;
 
 /**
  * The kinds of item on the to-do list. Each states the type of its subject, its paging topic, what
@@ -123,7 +123,8 @@ public enum ItemKind {
   /** The active flights whose aircraft no feed shows, so that no alert can be raised for them. */
   UNSEEN_FLIGHTS(FlightCoverage.class, PagingTopic.OTHER, STANDING, MINOR, QUIET, CAUSE_GONE),
   /** Doubtful or missing positions. They sound for an own aircraft, and for an open alert. */
-  UNRELIABLE_TRAFFIC(UnreliableTraffic.class, PagingTopic.FAULT, STANDING, MAJOR, UNACCEPTED, CAUSE_GONE),
+  UNRELIABLE_TRAFFIC(
+      UnreliableTraffic.class, PagingTopic.FAULT, STANDING, MAJOR, UNACCEPTED, CAUSE_GONE),
   UNDECLARED_FLIGHT(
       UndeclaredFlight.class, PagingTopic.OTHER, DUE, MAJOR, UNACCEPTED, ACKNOWLEDGEMENT),
   /** A suspension of the line or of a part of it. This party's own suspension is silent. */

@@ -1,7 +1,7 @@
 package hotline.api.query;
 
-import hotline.api.view.traffic.UnreliableTraffic;
 import hotline.api.view.traffic.TrafficViews;
+import hotline.api.view.traffic.UnreliableTraffic;
 import java.util.List;
 
 /**

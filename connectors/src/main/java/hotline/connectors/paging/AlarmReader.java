@@ -282,7 +282,9 @@ final class AlarmReader {
 
   /** Returns a fault's title without call signs, which only the details of a page may contain. */
   private static Sentence summaryOf(TodoItem item) {
-    return item.kind() == ItemKind.UNRELIABLE_TRAFFIC ? Sentence.of("todo.unreliable.paged") : item.title();
+    return item.kind() == ItemKind.UNRELIABLE_TRAFFIC
+        ? Sentence.of("todo.unreliable.paged")
+        : item.title();
   }
 
   private static String callsignOrId(TrafficViews.Aircraft aircraft) {

@@ -44,7 +44,8 @@ public record TrackData(
    * @param geometricFeet its geometric height, if it has no pressure altitude
    * @param tooOld whether the track is live, but its position is too old for a prediction
    * @param doubtful whether the position may be false
-   * @param delayMs how much older than {@code ageMs} the position may be; null if its feed is timely
+   * @param delayMs how much older than {@code ageMs} the position may be; null if its feed is
+   *     timely
    * @param lostForMs how long the track has been lost, by the limit of its feed; 0 if it is not
    * @param report who has reported the aircraft; null if it is a track of this node's feeds
    */
@@ -159,8 +160,8 @@ public record TrackData(
         track.speedKnots(),
         track.pressureFt() == null ? track.geometricFt() : null,
         track.state() == TrackState.LIVE && track.tooOldToPredict(),
- track.doubt() != null,
- track.delayMs(),
+        track.doubt() != null,
+        track.delayMs(),
         track.state() == TrackState.LOST ? Math.max(0, ageMs - lostAfterMs(track, feeds)) : 0,
         report);
   }

@@ -1,7 +1,7 @@
 package hotline.console.traffic;
 
-import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.AdviceEffect;
+import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.AlertViews.Advice;
 import hotline.api.view.traffic.AlertViews.Coordinated;
 import hotline.api.view.traffic.AlertViews.Detail;
@@ -53,7 +53,7 @@ public final class AlertAdvice {
   /** Returns the coordinated advice for the trusted aircraft, with this party's first. */
   public static List<Coordinated> coordinated(Detail detail) {
     return detail.coordinated().stream()
- .filter(each -> aircraftOf(detail.alert(), each.aircraft()).doubt() == null)
+        .filter(each -> aircraftOf(detail.alert(), each.aircraft()).doubt() == null)
         .sorted(Comparator.comparing(each -> !aircraftOf(detail.alert(), each.aircraft()).own()))
         .toList();
   }

@@ -96,8 +96,9 @@ public final class TrafficText {
   public static Html stateLabel(PageContext page, ConformanceViews.Flight flight) {
     Html word = page.word("traffic.flight-state", flight.state());
     String priority = flight.state() == ConformanceState.OUTSIDE ? "p1" : "p2";
-    return needsAttention(flight) || flight.state() == ConformanceState.SILENT
- || flight.state() == ConformanceState.DOUBTFUL
+    return needsAttention(flight)
+            || flight.state() == ConformanceState.SILENT
+            || flight.state() == ConformanceState.DOUBTFUL
         ? AlarmShapes.renderLabelledShape(priority, word)
         : word;
   }

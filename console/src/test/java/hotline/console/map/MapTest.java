@@ -128,7 +128,9 @@ class MapTest {
         null,
         false,
         0,
-        0, null, null);
+        0,
+        null,
+        null);
   }
 
   @Test

@@ -231,7 +231,7 @@ record Settings(
           Objects.requireNonNullElse(speed, 1),
           !Boolean.FALSE.equals(start),
           silenceLimits("feeds: " + name + ": "),
- Boolean.TRUE.equals(independent));
+          Boolean.TRUE.equals(independent));
     }
 
     private SilenceLimits silenceLimits(String key) {

@@ -77,7 +77,7 @@ final class TelemetrySender implements Closeable {
     if (track == null
         || place == null
         || track.state() != Track.State.LIVE
- || track.isDoubtful()
+        || track.isDoubtful()
         || !status.notice().state().isDeviating()) {
       return Stream.empty();
     }

@@ -164,9 +164,15 @@ final class TrackMatcher {
       if (!candidates.isEmpty()) {
         List<Track> named =
             candidates.stream()
-                .filter(each -> aircraftIdentifiers.callsign() != null && aircraftIdentifiers.callsign().equals(identifierOf(each, MatchedBy.CALLSIGN)))
+                .filter(each ->
+                    aircraftIdentifiers.callsign() != null
+                        && aircraftIdentifiers
+                            .callsign()
+                            .equals(identifierOf(each, MatchedBy.CALLSIGN)))
                 .toList();
-        return chooseBestCandidate(named.isEmpty() || identifierKind != MatchedBy.ADDRESS ? candidates : named, identifierKind);
+        return chooseBestCandidate(
+            named.isEmpty() || identifierKind != MatchedBy.ADDRESS ? candidates : named,
+            identifierKind);
       }
     }
     return Match.NONE;

@@ -42,7 +42,9 @@ final class AircraftJsonReader {
     queue.countRejected(decoded.rejects());
     if (nowUs - fileFirstReceivedUs <= Tracks.HELD_US) {
       long fileAgeUs = fileFirstReceivedUs - written.orElse(fileFirstReceivedUs);
-      decoded.reports().forEach(each -> queue.addWithTrustedTime(FeedQueue.withPossibleDelay(each, fileAgeUs)));
+      decoded
+          .reports()
+          .forEach(each -> queue.addWithTrustedTime(FeedQueue.withPossibleDelay(each, fileAgeUs)));
     } else {
       queue.countRejected(
           AircraftJson.Reject.STALE, isFirstTimestamp ? 1 : Math.max(1, decoded.reports().size()));

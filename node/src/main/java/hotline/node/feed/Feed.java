@@ -1,14 +1,14 @@
 package hotline.node.feed;
 
-import hotline.traffic.report.Sensor;
-import hotline.traffic.track.FeedTiming;
 import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.FeedState;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.node.base.Backoff;
 import hotline.node.config.FeedConfig;
 import hotline.text.Sentence;
+import hotline.traffic.report.Sensor;
 import hotline.traffic.report.TargetReport;
+import hotline.traffic.track.FeedTiming;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -244,7 +244,8 @@ public final class Feed implements Closeable {
   }
 
   /** Returns the feed's fault or, if it has no other, its delay. */
-  private @Nullable Sentence describeFault(FeedStatus status, long lastReportUs, long delayUs, long nowUs) {
+  private @Nullable Sentence describeFault(
+      FeedStatus status, long lastReportUs, long delayUs, long nowUs) {
     Sentence fault = status.currentFault(lastReportUs, nowUs);
     if (fault != null || delayUs == 0) {
       return fault;
@@ -268,7 +269,7 @@ public final class Feed implements Closeable {
       changedAt = stateChangedAt;
     }
     FeedQueue.Statistics counts = queue.statistics();
- long delayUs = current == null || timing == FeedTiming.WRONG_CLOCK ? 0 : queue.delayUs();
+    long delayUs = current == null || timing == FeedTiming.WRONG_CLOCK ? 0 : queue.delayUs();
     return new TrafficViews.Feed(
         config.name(),
         config.kind(),
@@ -284,9 +285,11 @@ public final class Feed implements Closeable {
             .toList(),
         counts.dropped(),
         counts.implausibleTimestamps(),
-        current == null ? null : describeFault(current.status, counts.lastReportUs(), delayUs, nowUs),
+        current == null
+            ? null
+            : describeFault(current.status, counts.lastReportUs(), delayUs, nowUs),
         config.limits().lostUs() / 1_000,
- delayUs == 0 ? null : delayUs / 1_000);
+        delayUs == 0 ? null : delayUs / 1_000);
   }
 
   @Override

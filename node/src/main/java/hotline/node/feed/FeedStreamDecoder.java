@@ -1,7 +1,7 @@
 package hotline.node.feed;
 
-import java.util.Arrays;
 import hotline.api.view.traffic.FeedKind;
+import java.util.Arrays;
 
 /**
  * Decodes the byte stream of one connection, which may arrive in chunks of any size.

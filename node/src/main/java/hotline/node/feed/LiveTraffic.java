@@ -1,7 +1,5 @@
 package hotline.node.feed;
 
-import hotline.traffic.watch.AircraftState;
-import java.util.Set;
 import hotline.api.alarm.CheckName;
 import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
@@ -20,6 +18,7 @@ import hotline.text.Sentence;
 import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.Track;
 import hotline.traffic.track.Tracks;
+import hotline.traffic.watch.AircraftState;
 import hotline.traffic.watch.Declarations;
 import hotline.traffic.watch.LiveWatch;
 import hotline.traffic.watch.Scene;
@@ -384,9 +383,12 @@ public final class LiveTraffic implements Closeable {
     UnreliableTracks.Result unreliable = unreliableTracks.latest();
     String summary =
         snapshot.situations().stream()
-            .map(each -> each.number() + " " + each.state() + " " + each.lostContact())
-            .collect(Collectors.joining(","))
-        + List.of(unreliable.doubtful().size(), unreliable.affected().size(), unreliable.lastAffectedUs());
+                .map(each -> each.number() + " " + each.state() + " " + each.lostContact())
+                .collect(Collectors.joining(","))
+            + List.of(
+                unreliable.doubtful().size(),
+                unreliable.affected().size(),
+                unreliable.lastAffectedUs());
     if (!summary.equals(lastSituationSummary)) {
       lastSituationSummary = summary;
       changeListener.run();

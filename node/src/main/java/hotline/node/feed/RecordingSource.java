@@ -127,7 +127,8 @@ final class RecordingSource implements FeedSource {
       return false;
     }
     reports.forEach(report ->
-        queue.addWithoutDelay(report.at(report.timeUs() + playbackOffsetUs + clock.offsetFromMonotonicUs())));
+        queue.addWithoutDelay(
+            report.at(report.timeUs() + playbackOffsetUs + clock.offsetFromMonotonicUs())));
     return true;
   }
 

@@ -1,14 +1,12 @@
 package hotline.node.feed;
 
 import hotline.node.config.FeedConfig;
-import hotline.traffic.asterix.Asterix;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.MulticastSocket;
 import java.net.NetworkInterface;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Receives ASTERIX datagrams of one category on a local address or a multicast group. */

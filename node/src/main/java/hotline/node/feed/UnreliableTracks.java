@@ -83,7 +83,11 @@ public final class UnreliableTracks {
     }
     List<Affected> ordered = new ArrayList<>(affected.values());
     ordered.sort(Comparator.comparing(each -> !each.own()));
-    result = new Result(List.copyOf(doubtful.values()), List.copyOf(ordered), noteAffected(affected.keySet(), nowUs));
+    result =
+        new Result(
+            List.copyOf(doubtful.values()),
+            List.copyOf(ordered),
+            noteAffected(affected.keySet(), nowUs));
   }
 
   /** A feed that reports rarely is not meant, because its positions and heights age together. */

@@ -74,7 +74,8 @@ final class CorridorWatch {
     corridors = new HashMap<>();
     Map<String, AircraftState> byId = new HashMap<>();
     // A doubtful position must not silence a conflict or a warning.
-    List<AircraftState> all = scene.states().stream().filter(each -> !newScene.isDoubtful(each.id())).toList();
+    List<AircraftState> all =
+        scene.states().stream().filter(each -> !newScene.isDoubtful(each.id())).toList();
     all.forEach(each -> byId.put(each.id(), each));
     foreignAircraft = all.stream().filter(each -> !ownTracks.contains(each.id())).toList();
     aircraftByOwnFlight.clear();

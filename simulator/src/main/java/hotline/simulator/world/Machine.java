@@ -64,6 +64,7 @@ public final class Machine implements AutoCloseable {
   private boolean slowSyncs;
   private Optional<MaintenanceTask> pendingMaintenance = Optional.empty();
   private Optional<SimReceiver> receiver = Optional.empty();
+  private FeedDriver feedDriver = FeedDriver.OWN_THREAD;
   private NodeConfigFile settings = NodeConfigFile.EMPTY;
 
   /** An operator's action on a machine while its node is not running. */
@@ -166,9 +167,16 @@ public final class Machine implements AutoCloseable {
   public SimReceiver installReceiver() {
     SimReceiver installed = new SimReceiver(world, this);
     receiver = Optional.of(installed);
-    setConfigValue(
-        "feeds", Map.of(SimReceiver.FEED_NAME, Map.of("kind", "sbs", "at", "127.0.0.1:9")));
+    installFeeds(
+        Map.of(SimReceiver.FEED_NAME, Map.of("kind", "sbs", "at", "127.0.0.1:9")),
+        installed::start);
     return installed;
+  }
+
+  /** Sets the node's feeds and the driver of their input, with effect from its next start. */
+  public void installFeeds(Map<String, ?> settingsByName, FeedDriver driver) {
+    setConfigValue("feeds", settingsByName);
+    feedDriver = driver;
   }
 
   /** Returns the machine's simulated ADS-B receiver, if it has one. */
@@ -288,7 +296,7 @@ public final class Machine implements AutoCloseable {
                   SimSequencer::new,
                   _ -> openDatabaseConnection(),
                   SNAPSHOT_INTERVAL_ENTRIES,
-                  receiver.<FeedDriver>map(each -> each::start).orElse(FeedDriver.OWN_THREAD)));
+                  feedDriver));
       upSinceNs = world.eventQueue().nowNs();
       Optional<Sentence> recordClosedReason = node.api().urgentOnly();
       if (recordClosedReason.isPresent()) {

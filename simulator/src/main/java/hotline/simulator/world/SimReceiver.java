@@ -2,6 +2,7 @@ package hotline.simulator.world;
 
 import hotline.node.feed.FeedDriver;
 import hotline.text.Sentence;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -100,7 +101,10 @@ public final class SimReceiver {
         open = true;
         idleSeconds = 0;
       } else if (!silent) {
-        messages.get().forEach(session::onLineReceived);
+        messages
+            .get()
+            .forEach(
+                line -> session.onBytesReceived((line + "\n").getBytes(StandardCharsets.UTF_8)));
         bootCountAtLastReport = bootCount;
         idleSeconds = 0;
       } else if (++idleSeconds == READ_TIMEOUT_S) {

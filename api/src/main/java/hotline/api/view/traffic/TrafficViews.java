@@ -42,7 +42,7 @@ public final class TrafficViews {
       long offClock,
       @Nullable Sentence trouble,
       @Nullable Long lostAfterMs,
- @Nullable Long delayMs) {}
+      @Nullable Long delayMs) {}
 
   /**
    * Summary counts of the live traffic.
@@ -102,7 +102,7 @@ public final class TrafficViews {
       int leftOut,
       int repeated,
       @Nullable TrackDoubt doubt,
- @Nullable Long delayMs) {
+      @Nullable Long delayMs) {
     /** The age of a position above which the node no longer predicts from it. */
     public static final long PREDICTION_AGE_MAX_MS = 15_000;
 
@@ -202,9 +202,14 @@ public final class TrafficViews {
    * @param doubt why its position is doubtful; null if it is trusted
    */
   public record Aircraft(
-      String id, @Nullable String callsign, @Nullable Integer pressureFt, boolean own, @Nullable TrackDoubt doubt) {
+      String id,
+      @Nullable String callsign,
+      @Nullable Integer pressureFt,
+      boolean own,
+      @Nullable TrackDoubt doubt) {
     /** Creates an aircraft whose position is trusted. */
-    public Aircraft(String id, @Nullable String callsign, @Nullable Integer pressureFt, boolean own) {
+    public Aircraft(
+        String id, @Nullable String callsign, @Nullable Integer pressureFt, boolean own) {
       this(id, callsign, pressureFt, own, null);
     }
   }

@@ -1,7 +1,5 @@
 package hotline.node.service.positions;
 
-import hotline.traffic.watch.Situation;
-import java.util.stream.Collectors;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.PositionViews.ReportedTrack;
 import hotline.api.view.traffic.PositionViews.SharingState;
@@ -17,6 +15,7 @@ import hotline.positions.ReportedTracks;
 import hotline.positions.SharingPlan;
 import hotline.traffic.track.Track;
 import hotline.traffic.track.Tracks;
+import hotline.traffic.watch.Situation;
 import hotline.traffic.watch.Surroundings;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Checks the received positions on a thread of its own, so that they never delay the alerts of this
@@ -109,12 +109,15 @@ final class ReportMonitor {
       }
     }
     watchesByParty.keySet().retainAll(checks.keySet());
-    context.traffic().unreliableTracks().setIdsInReportedAlerts(
-        checks.values().stream()
-            .flatMap(each -> each.alerts().stream())
-            .filter(each -> each.situation().state() != Situation.State.PAST)
-            .map(ReportWatch.PairAlert::seenId)
-            .collect(Collectors.toSet()));
+    context
+        .traffic()
+        .unreliableTracks()
+        .setIdsInReportedAlerts(
+            checks.values().stream()
+                .flatMap(each -> each.alerts().stream())
+                .filter(each -> each.situation().state() != Situation.State.PAST)
+                .map(ReportWatch.PairAlert::seenId)
+                .collect(Collectors.toSet()));
     ReportViews views = new ReportViews(context, surroundings, own, checks.values());
     Map<String, PartyResult> results = new TreeMap<>();
     checks.forEach((party, check) ->

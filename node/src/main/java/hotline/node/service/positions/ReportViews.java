@@ -1,10 +1,10 @@
 package hotline.node.service.positions;
 
-import hotline.api.view.traffic.TrackDoubt;
 import hotline.api.input.Distances;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.PositionViews.ReportedTrack;
+import hotline.api.view.traffic.TrackDoubt;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.line.base.EntityId;
 import hotline.node.base.Micros;
@@ -135,12 +135,14 @@ final class ReportViews {
             seen == null ? null : seen.callsign(),
             seen == null ? null : seen.pressureFt(),
             own.ownTrackIds().contains(alert.seenId()),
- doubt),
+            doubt),
         null,
         Micros.toInstant(situation.firstUs()),
         Micros.toInstant(situation.beginsUs()),
         details,
-        doubt != null ? doubt.adviceFor(name) : alert.advice().map(advice -> describe(advice, name)).orElse(null),
+        doubt != null
+            ? doubt.adviceFor(name)
+            : alert.advice().map(advice -> describe(advice, name)).orElse(null),
         AlertEndings.closestApproach(situation),
         AlertEndings.toView(
             situation.lostContact(),

@@ -1,6 +1,5 @@
 package hotline.node.service.traffic;
 
-import java.util.Set;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.query.AlertApi;
@@ -45,6 +44,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -230,7 +230,7 @@ public final class AlertService implements AlertApi {
     List<AircraftAdvice> forOwnAircraft =
         coordinated.stream()
             .filter(each -> trafficService.isOwnAircraft(each.aircraft(), tracks))
- .filter(each -> !scene.isDoubtful(each.aircraft()))
+            .filter(each -> !scene.isDoubtful(each.aircraft()))
             .toList();
     return Optional.of(
         new AlertViews.Detail(

@@ -99,7 +99,12 @@ public final class ConformanceService implements ConformanceApi {
         toView(identifiers),
         track == null
             ? null
-            : new TrafficViews.Aircraft(track.id(), track.callsign(), track.pressureFt(), true, TrafficService.doubtOf(track)),
+            : new TrafficViews.Aircraft(
+                track.id(),
+                track.callsign(),
+                track.pressureFt(),
+                true,
+                TrafficService.doubtOf(track)),
         track == null ? null : status.by(),
         status.state(),
         Micros.toInstant(status.sinceUs()).truncatedTo(ChronoUnit.MILLIS),
@@ -120,7 +125,7 @@ public final class ConformanceService implements ConformanceApi {
           case NO_TRACK -> Sentence.of("conformance.says.no-track");
           case SEVERAL_TRACKS -> Sentence.of("conformance.says.several", status.several());
           case SILENT -> Sentence.of("conformance.says.silent");
- case DOUBTFUL -> Sentence.of("conformance.says.doubtful");
+          case DOUBTFUL -> Sentence.of("conformance.says.doubtful");
           case ON_GROUND -> Sentence.of("conformance.says.on-ground");
           case NO_HEIGHT ->
               status.datumsDiffer()

@@ -1,26 +1,26 @@
 package hotline.node.service.traffic;
 
-import hotline.node.feed.UnreliableTracks;
-import hotline.api.view.traffic.UnreliableTraffic;
-import hotline.api.view.traffic.TrackDoubt;
-import hotline.traffic.track.Doubt;
-import hotline.line.terms.Terms;
-import java.util.function.Supplier;
-import java.util.Optional;
 import hotline.api.Reply;
 import hotline.api.query.TrafficApi;
 import hotline.api.request.TrafficRequest;
+import hotline.api.view.traffic.TrackDoubt;
 import hotline.api.view.traffic.TrackState;
 import hotline.api.view.traffic.TrafficViews;
+import hotline.api.view.traffic.UnreliableTraffic;
+import hotline.line.terms.Terms;
 import hotline.node.feed.LiveTraffic;
+import hotline.node.feed.UnreliableTracks;
 import hotline.node.service.common.AircraftText;
 import hotline.traffic.report.Place;
+import hotline.traffic.track.Doubt;
 import hotline.traffic.track.Track;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -131,7 +131,7 @@ public final class TrafficService implements TrafficApi {
         track == null ? null : track.callsign(),
         track == null ? null : track.pressureFt(),
         isOwnAircraft(trackId, tracksById),
- doubtOf(track));
+        doubtOf(track));
   }
 
   private static @Nullable Integer roundThousandthsToWhole(@Nullable Integer value) {

@@ -1,6 +1,5 @@
 package hotline.node.service.traffic;
 
-import hotline.node.service.common.AircraftText;
 import hotline.airspace.Position;
 import hotline.api.view.traffic.TrackDoubt;
 import hotline.api.view.traffic.UnreliableTraffic;
@@ -8,6 +7,7 @@ import hotline.api.view.traffic.UnreliableTraffic.AffectedAircraft;
 import hotline.api.view.traffic.UnreliableTraffic.DoubtfulArea;
 import hotline.line.terms.Terms;
 import hotline.node.feed.UnreliableTracks;
+import hotline.node.service.common.AircraftText;
 import hotline.node.service.common.PlaceText;
 import hotline.text.Sentence;
 import hotline.traffic.report.Place;
@@ -58,7 +58,9 @@ final class UnreliableTrafficViews {
     groups.sort(Map.Entry.comparingByValue(Comparator.reverseOrder()));
     return groups.stream()
         .limit(LISTED_AREAS_MAX)
-        .map(each -> new DoubtfulArea(PlaceText.describePosition(each.getKey(), terms).text(), each.getValue()))
+        .map(each ->
+            new DoubtfulArea(
+                PlaceText.describePosition(each.getKey(), terms).text(), each.getValue()))
         .toList();
   }
 

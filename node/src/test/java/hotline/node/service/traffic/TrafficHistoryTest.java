@@ -61,7 +61,9 @@ class TrafficHistoryTest {
         0,
         false,
         0,
-        0, null, null);
+        0,
+        null,
+        null);
   }
 
   private static Optional<List<TrafficViews.Track>> tracksAt(

@@ -1,0 +1,202 @@
+package hotline.simulator.sky;
+
+import hotline.api.query.LineApi;
+import hotline.api.query.TodoApi;
+import hotline.api.query.TodoItem;
+import hotline.api.request.NoticeRequest;
+import hotline.api.request.Request;
+import hotline.api.request.TrafficRequest;
+import hotline.api.view.NoticeStatus;
+import hotline.line.terms.PositionSharing;
+import hotline.node.feed.FeedDriver;
+import hotline.simulator.world.LineSetup;
+import hotline.simulator.world.Machine;
+import hotline.simulator.world.Seed;
+import hotline.simulator.world.World;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/**
+ * Two real nodes on a simulated clock, whose feeds report a set of aircraft. South shares the
+ * positions of its flights with North.
+ */
+final class SimulatedSky implements AutoCloseable {
+  private static final Duration TICK = Duration.ofMillis(500);
+
+  /** A flight in a cylinder of 8,000 ft about a point. */
+  record Flight(String party, SkyAircraft aircraft, Fix centre, int radiusNm, boolean hasAddress) {}
+
+  private final World world;
+  private final List<SkyFeed> feeds;
+  private final List<SkyAircraft> aircraft;
+  private final SplittableRandom noise;
+  private final Map<String, FeedDriver.Session> sessions = new HashMap<>();
+  private final Map<String, SkyAircraft> aircraftByFlightId = new HashMap<>();
+  private long startNs;
+  private int tick;
+
+  /** Starts the line, on which North has the given settings. */
+  SimulatedSky(
+      long seed, List<SkyFeed> feeds, List<SkyAircraft> aircraft, Map<String, Object> settings) {
+    world = new World(new Seed(seed), 2);
+    noise = new SplittableRandom(~seed);
+    this.feeds = feeds;
+    this.aircraft = aircraft;
+    settings.forEach(world.machine("north")::setConfigValue);
+    for (Machine machine : world.machinesByParty()) {
+      Map<String, Object> feedSettings = new LinkedHashMap<>();
+      feeds.stream()
+          .filter(each -> each.party().equals(machine.party()))
+          .forEach(each -> feedSettings.put(each.name(), each.settings()));
+      machine.installFeeds(
+          feedSettings, session -> sessions.put(machine.party() + session.feedName(), session));
+    }
+    var clause =
+        new PositionSharing(
+            "south", "north", List.of("transit"), 4_000_000, Optional.empty(), false);
+    new LineSetup(world)
+        .createLine(terms -> terms.toDraft().set(PositionSharing.CLAUSE, List.of(clause)).build());
+    awaitRecorded();
+  }
+
+  /** Declares and activates the flights, and then opens the feeds. */
+  void begin(List<Flight> flights) {
+    flights.forEach(this::declare);
+    awaitRecorded();
+    for (Machine machine : world.machinesByParty()) {
+      for (var notice : machine.api().notices().notices(false)) {
+        flights.stream()
+            .filter(each ->
+                each.party().equals(machine.party())
+                    && each.aircraft().callsign.equals(notice.label()))
+            .forEach(each -> activate(each, notice.entity()));
+      }
+    }
+    awaitRecorded();
+    if (aircraftByFlightId.size() != flights.size()) {
+      throw new IllegalStateException(
+          "only " + aircraftByFlightId.size() + " flights were recorded");
+    }
+    sessions.values().forEach(FeedDriver.Session::onOpened);
+    startNs = world.eventQueue().nowNs();
+  }
+
+  private void declare(Flight flight) {
+    Instant start = world.machine(flight.party()).clock().instant().truncatedTo(ChronoUnit.SECONDS);
+    Fix centre = flight.centre();
+    long feet = Math.round(centre.feet());
+    String place =
+        String.format(
+            Locale.ROOT,
+            "%.3f%s %.3f%s",
+            Math.abs(centre.lat()),
+            centre.lat() < 0 ? "S" : "N",
+            Math.abs(centre.lng()),
+            centre.lng() < 0 ? "W" : "E");
+    var volume =
+        new NoticeRequest.Volume(
+            List.of(place),
+            flight.radiusNm() + " NM",
+            Math.max(0, feet - 4_000) + " ft STD",
+            feet + 4_000 + " ft STD",
+            start.toString(),
+            start.plusSeconds(900).toString(),
+            null);
+    submit(
+        flight.party(),
+        new NoticeRequest.Declare(
+            null, "transit", flight.aircraft().callsign, List.of(volume), null));
+  }
+
+  private void activate(Flight flight, String id) {
+    SkyAircraft flown = flight.aircraft();
+    aircraftByFlightId.put(id, flown);
+    submit(flight.party(), new NoticeRequest.ChangeState(id, NoticeStatus.ACTIVATED));
+    if (flight.hasAddress()) {
+      String address = HexFormat.of().toHexDigits(flown.address, 6);
+      submit(flight.party(), new TrafficRequest.FlownBy(id, flown.callsign, address, null, null));
+    }
+  }
+
+  private void submit(String party, Request request) {
+    var reply = world.machine(party).api().submit(request);
+    if (!reply.done()) {
+      throw new IllegalStateException(request + " was refused: " + reply);
+    }
+  }
+
+  private void awaitRecorded() {
+    for (int i = 0;
+        i < 60 && world.machinesByParty().stream().anyMatch(SimulatedSky::isWaiting);
+        i++) {
+      pause(TICK);
+    }
+    pause(Duration.ofSeconds(2));
+  }
+
+  private static boolean isWaiting(Machine machine) {
+    return machine.api().line().outbox().waiting() > 0;
+  }
+
+  private void pause(Duration duration) {
+    boolean _ = world.runUntil(duration, () -> false, _ -> {});
+    if (!world.violations().isEmpty()) {
+      throw new IllegalStateException(world.violations().toString());
+    }
+  }
+
+  /** Runs the feeds and the nodes until the given number of seconds after the feeds began. */
+  void playUntil(int second) {
+    for (; tick < 2 * second; tick++) {
+      feeds.forEach(this::send);
+      pause(TICK);
+    }
+  }
+
+  private void send(SkyFeed feed) {
+    double measuredS = (world.eventQueue().nowNs() - startNs) / 1e9 - feed.delayS();
+    List<Plot> plots = new ArrayList<>();
+    for (SkyAircraft each : aircraft) {
+      for (SkyAircraft.Source source : each.sources) {
+        if (source.feed().equals(feed)
+            && (tick + 2 * each.address) % feed.periodTicks(source.sensor()) == 0) {
+          Optional.ofNullable(each.plot(source, measuredS, noise)).ifPresent(plots::add);
+        }
+      }
+    }
+    if (!plots.isEmpty()) {
+      Instant now = world.machine(feed.party()).clock().instant();
+      Instant stamp = now.plusMillis(Math.round(1_000 * (feed.clockErrorS() - feed.delayS())));
+      Objects.requireNonNull(sessions.get(feed.party() + feed.name()))
+          .onBytesReceived(feed.format().encode(plots, stamp, tick % 2 == 1));
+    }
+  }
+
+  LineApi north() {
+    return world.machine("north").api();
+  }
+
+  List<TodoItem> northsList() {
+    return north().todo().readList(TodoApi.Patience.LONG).items();
+  }
+
+  SkyAircraft aircraftOf(String flightId) {
+    return Objects.requireNonNull(aircraftByFlightId.get(flightId));
+  }
+
+  @Override
+  public void close() {
+    world.close();
+  }
+}
