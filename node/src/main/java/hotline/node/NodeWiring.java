@@ -257,6 +257,7 @@ final class NodeWiring implements Closeable {
                   warnings,
                   environment.clock(),
                   environment.threads()));
+      urgentWiring.setPromptReceiptListener(peerMonitor::onPromptReceipt);
     } catch (IOException | RuntimeException failure) {
       resources.close();
       throw failure;

@@ -32,6 +32,7 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
   private final MessageLedger ledger;
   private volatile RecordAccess recordAccess;
   private volatile Consumer<Statement> statementListener = _ -> {};
+  private volatile Consumer<String> promptReceiptListener = _ -> {};
 
   /**
    * The record and keys that the urgent lane uses.
@@ -73,6 +74,11 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
     statementListener = listener;
   }
 
+  /** Sets the listener for the parties whose receipts show that they are reachable. */
+  void setPromptReceiptListener(Consumer<String> listener) {
+    promptReceiptListener = listener;
+  }
+
   /** Returns the role at the peer port of an organisation whose certificate has been verified. */
   PeerRole roleOf(String name) {
     return recordAccess.keyring().roleOf(name);
@@ -99,6 +105,16 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
   @Override
   public boolean areAllKeysKnown() {
     return recordAccess.recordOpen();
+  }
+
+  @Override
+  public boolean hasTerms() {
+    return recordAccess.keyring().epoch() > 0;
+  }
+
+  @Override
+  public void onPromptReceipt(String party) {
+    promptReceiptListener.accept(party);
   }
 
   @Override

@@ -155,6 +155,26 @@ public final class Views {
           tested,
           milliseconds);
     }
+
+    /** Returns a copy with the time of the party's last answered line check. */
+    public PartyStatus withTested(Instant at) {
+      return new PartyStatus(
+          party,
+          own,
+          state,
+          effective,
+          said,
+          condition,
+          words,
+          statementId,
+          confirmed,
+          heard,
+          parts,
+          restored,
+          telephone,
+          at,
+          slowRoundTripMs);
+    }
   }
 
   /**

@@ -6,6 +6,8 @@ import static hotline.cli.health.HealthFinding.Result.WARN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.auth.Role;
+import hotline.api.query.ConnectorApi.ConnectorState;
+import hotline.api.query.ConnectorApi.ConnectorStatus;
 import hotline.cli.Cli;
 import hotline.node.account.Account;
 import hotline.node.account.Accounts;
@@ -19,6 +21,8 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +89,20 @@ class ServiceChecksTest {
     Instant limit = then.plus(Duration.ofDays(7));
     assertThat(ServiceChecks.checkBackup(data, limit).result()).isEqualTo(FINE);
     assertThat(ServiceChecks.checkBackup(data, limit.plusSeconds(1)).result()).isEqualTo(FAIL);
+  }
+
+  @Test
+  void pagerPassesOnlyIfTheRunningNodeReportsItAsWorking() {
+    var config = config("connectors.phones.kind = 'ntfy'");
+    Function<ConnectorState, List<ConnectorStatus>> reporting =
+        state ->
+            List.of(
+                new ConnectorStatus("phones", "ntfy", "", state, null, null, null, 0, 0, 0, null));
+    assertThat(ServiceChecks.checkPager(config, reporting.apply(ConnectorState.WORKING)).result())
+        .isEqualTo(FINE);
+    assertThat(ServiceChecks.checkPager(config, reporting.apply(ConnectorState.FAILING)).result())
+        .isEqualTo(FAIL);
+    assertThat(ServiceChecks.checkPager(config, List.of()).result()).isEqualTo(FAIL);
   }
 
   @Test

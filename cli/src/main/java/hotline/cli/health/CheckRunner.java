@@ -106,7 +106,17 @@ public final class CheckRunner {
     findings.add(ServiceChecks.checkHttps(config));
     findings.add(ServiceChecks.checkRootKey(data));
     findings.add(ServiceChecks.checkBackup(data, Instant.now()));
-    findings.add(ServiceChecks.checkPager(config));
+    if (isRunning && !config.connectors().pagerNames().isEmpty()) {
+      runCheck(
+          "pager",
+          "Read the node's log.",
+          () ->
+              node.query(api ->
+                  findings.add(
+                      ServiceChecks.checkPager(config, api.connectors().connectorStatuses()))));
+    } else {
+      findings.add(ServiceChecks.checkPager(config));
+    }
     findings.add(ServiceChecks.checkMode(config));
   }
 

@@ -1,6 +1,8 @@
 package hotline.cli.health;
 
 import hotline.api.auth.Role;
+import hotline.api.query.ConnectorApi.ConnectorState;
+import hotline.api.query.ConnectorApi.ConnectorStatus;
 import hotline.node.account.Account;
 import hotline.node.account.Accounts;
 import hotline.node.config.NodeConfig;
@@ -96,6 +98,34 @@ final class ServiceChecks {
             "An alarm that nobody acknowledges is reported to nobody.",
             "Configure a pager: docs/operations/paging.md.")
         : HealthFinding.passed("pager", "Pagers: " + String.join(", ", pagers) + ".");
+  }
+
+  /** Checks the configured pagers against the state that the running node reports for them. */
+  static HealthFinding checkPager(NodeConfig config, List<ConnectorStatus> connectors) {
+    HealthFinding result = checkPager(config);
+    for (String name : config.connectors().pagerNames()) {
+      ConnectorStatus status =
+          connectors.stream().filter(each -> each.name().equals(name)).findAny().orElse(null);
+      String test = "hotline connector test " + name;
+      if (status == null) {
+        return HealthFinding.fail(
+            "pager", "The node is not running the pager " + name + ".", "Reload the node.");
+      }
+      if (status.state() == ConnectorState.FAILING) {
+        return HealthFinding.fail(
+            "pager",
+            "The pager " + name + " is failing: " + status.problem(),
+            "Correct this, and run: " + test);
+      }
+      if (status.state() != ConnectorState.WORKING) {
+        result =
+            HealthFinding.warn(
+                "pager",
+                "The pager " + name + " has not reached its receiver yet.",
+                "Run: " + test);
+      }
+    }
+    return result;
   }
 
   static HealthFinding checkMode(NodeConfig config) {

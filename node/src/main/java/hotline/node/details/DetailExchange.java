@@ -53,6 +53,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -73,6 +74,10 @@ public final class DetailExchange implements Closeable {
   private static final Duration MAX_REQUEST_AGE = Duration.ofMinutes(5);
 
   private final DetailsSetup setup;
+
+  /** The latest end of a notice that has been treated as expired. */
+  private final AtomicLong latestExpiredEndUs = new AtomicLong(Long.MIN_VALUE);
+
   private final PrivateStore store;
   private final DisclosureSecret disclosureSecret;
   private final CommitmentCache commitments = new CommitmentCache();
@@ -179,7 +184,22 @@ public final class DetailExchange implements Closeable {
         .record()
         .read(state -> state.notices().findLive(notice.entity()))
         .filter(live -> live.version() == notice.version())
-        .map(live -> toRecordedNotice(live, nowUs));
+        .map(live -> {
+          if (live.endUs() < nowUs) {
+            latestExpiredEndUs.accumulateAndGet(live.endUs(), Math::max);
+          }
+          return toRecordedNotice(live, nowUs);
+        });
+  }
+
+  /**
+   * Returns whether the clock has stepped back into the time span of a notice that was treated as
+   * expired since this method last returned true. Its pairs must then be compared again.
+   */
+  public boolean pollExpiryUndone() {
+    long endUs = latestExpiredEndUs.get();
+    return endUs >= Micros.fromInstant(setup.clock().instant())
+        && latestExpiredEndUs.compareAndSet(endUs, Long.MIN_VALUE);
   }
 
   /**

@@ -128,7 +128,11 @@ public final class DirectExchange implements Closeable {
     this.addressees = new DirectAddressees(dependencies);
     this.recorder = new ReceivedStatementRecorder(dependencies, this::receivedStatements);
     this.receiverWarnings = new DirectWarnings(dependencies.warnings(), recorder::isHeldByHost);
-    this.orderingMonitor = new OrderingMonitor(dependencies.warnings());
+    this.orderingMonitor =
+        new OrderingMonitor(
+            dependencies.warnings(),
+            id -> dependencies.record().indexOf(id).isPresent(),
+            party -> dependencies.transport().linkStatus(party).roundTrip());
     // The batching delay of 50 ms limits how often the loop runs while many entries are being
     // recorded.
     this.loop =
@@ -261,11 +265,13 @@ public final class DirectExchange implements Closeable {
     List<ReceivedStatement> received = receivedStatements();
     recorder.wakeIfDue(received);
     receiverWarnings.updateWarnings(received);
+    // The record admits no urgent statement before the first terms, which is not the host's fault.
+    List<Statement> urgentWaiting =
+        dependencies.keyring().epoch() == 0 ? List.of() : dependencies.urgentWaiting().get();
     orderingWarningRaised =
         orderingMonitor.update(
             Stream.concat(
-                    dependencies.outbox().waitingStatements().stream(),
-                    dependencies.urgentWaiting().get().stream())
+                    dependencies.outbox().waitingStatements().stream(), urgentWaiting.stream())
                 .toList(),
             dependencies.keyring().host(),
             dependencies.clock().instant(),

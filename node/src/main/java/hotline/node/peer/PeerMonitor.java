@@ -35,6 +35,11 @@ import org.jspecify.annotations.Nullable;
  * <p>The heartbeat is an urgent call with an empty body, which nodes of every version answer at
  * once (with HTTP status 422). It takes the same route as a STOP. A party therefore counts as
  * unreachable if only its additional host machines answer, because they cannot alert an officer.
+ * Any other status may come from a gateway whose node is dead, and does not count as an answer.
+ *
+ * <p>The only other evidence is a signed receipt for a message that was just sent, which can arrive
+ * on a lossy link while the heartbeats time out. Other statements show only that the party can
+ * reach this node.
  */
 public final class PeerMonitor implements Closeable {
   /**
@@ -66,8 +71,7 @@ public final class PeerMonitor implements Closeable {
   private static final Duration MAX_SILENCE_ADDED_PER_CHECK =
       SILENCE_CHECK_INTERVAL.multipliedBy(2);
 
-  private static final int HTTP_STATUS_CERTIFICATE_REFUSED = 401;
-  private static final int HTTP_STATUS_NO_URGENT_ENDPOINT = 404;
+  private static final int HTTP_STATUS_OF_HEARTBEAT = 422;
   private static final byte[] EMPTY_BODY = {};
 
   private static final DateTimeFormatter HOUR_MINUTE_FORMAT =
@@ -134,7 +138,7 @@ public final class PeerMonitor implements Closeable {
       long startNs = threads.nanoTime();
       try {
         int status = transport.post(party, Call.URGENT, EMPTY_BODY).status();
-        if (status == HTTP_STATUS_NO_URGENT_ENDPOINT || status == HTTP_STATUS_CERTIFICATE_REFUSED) {
+        if (status != HTTP_STATUS_OF_HEARTBEAT) {
           return RETRY_DELAY_IF_REFUSED;
         }
       } catch (IOException e) {
@@ -251,6 +255,11 @@ public final class PeerMonitor implements Closeable {
     MonitoredPeer peer = new MonitoredPeer(party);
     peers.add(peer);
     peer.start();
+  }
+
+  /** Counts a party's receipt for a message that was just sent as an answer. */
+  public void onPromptReceipt(String party) {
+    peers.stream().filter(peer -> peer.party.equals(party)).forEach(MonitoredPeer::onAnswered);
   }
 
   /** Returns when each monitored party last answered, or the epoch if it has not since startup. */

@@ -21,6 +21,7 @@ import hotline.node.service.message.WatchService;
 import hotline.node.service.notice.ExcludedNoticeViews;
 import hotline.node.service.record.RecordService;
 import hotline.node.service.status.StatusService;
+import hotline.node.urgent.UrgentLane;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
 
   private final ViewContext context;
   private final Warnings warnings;
-  private final Function<String, Duration> roundTripByParty;
+  private final UrgentLane urgent;
   private final Instant startedAt;
   private final PeerClocks peerClocks;
   private final StatusService statuses;
@@ -52,7 +52,7 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
   LineSummaryService(
       ViewContext context,
       Warnings warnings,
-      Function<String, Duration> roundTripByParty,
+      UrgentLane urgent,
       PeerClocks peerClocks,
       StatusService statuses,
       RecordService recordService,
@@ -62,7 +62,7 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
       WatchService watches) {
     this.context = context;
     this.warnings = warnings;
-    this.roundTripByParty = roundTripByParty;
+    this.urgent = urgent;
     this.startedAt = context.clock().instant();
     this.peerClocks = peerClocks;
     this.statuses = statuses;
@@ -100,6 +100,7 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
             .partyStatuses(party -> Optional.ofNullable(peerClocks.lastContactTime(party)))
             .stream()
             .map(this::withRoundTrip)
+            .map(this::withDirectLineCheck)
             .toList(),
         recordService.recordStateView(),
         recordService.outboxView(),
@@ -109,20 +110,31 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
         collectActiveWarnings());
   }
 
-  /** Closes a warning about past misconduct. Closing one that is not active has no effect. */
+  /** Closes a warning about a past event. Closing one that is not active has no effect. */
   Reply closeWarning(String code) {
+    WarningKind kind = WarningId.parse(code).kind();
+    if (kind == WarningKind.UNREADABLE_STOP || kind == WarningKind.UNREADABLE_DISTRESS) {
+      urgent.unreadableAlarms().dismiss(code);
+      return Reply.ok(Sentence.of("record.warning.dismissed"));
+    }
     List<String> closable = RecordRequest.CloseWarning.CODES;
     if (!closable.contains(code)) {
       return Reply.refused(
           RefusalCodes.NOT_UNDERSTOOD,
-          Sentence.of("record.warning.not-closable", String.join(", ", closable)));
+          Sentence.of(
+              "record.warning.not-closable", String.join(", ", closable) + ", unreadable-…"));
     }
     warnings.clear(WarningId.parse(code), "warning closed on request; the evidence remains stored");
     return Reply.ok(Sentence.of("record.warning.closed"));
   }
 
+  /** Counts an answered line check that is not recorded, as on a line that has no terms yet. */
+  private Views.PartyStatus withDirectLineCheck(Views.PartyStatus status) {
+    return lastAnsweredLineCheckTime(status.party()).map(status::withTested).orElse(status);
+  }
+
   private Views.PartyStatus withRoundTrip(Views.PartyStatus status) {
-    Duration roundTrip = status.own() ? Duration.ZERO : roundTripByParty.apply(status.party());
+    Duration roundTrip = status.own() ? Duration.ZERO : urgent.roundTripTime(status.party());
     return roundTrip.compareTo(SLOW_ROUND_TRIP_THRESHOLD) < 0
         ? status
         : status.withSlowRoundTrip(roundTrip.toMillis());
@@ -188,7 +200,8 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
   private Optional<Instant> lastAnsweredLineCheckTime(String party) {
     return context
         .read(state -> state.messages().latestAnsweredLineCheck(party, context.config().mode()))
-        .map(each -> Micros.toInstant(each.timeUs()));
+        .map(each -> Micros.toInstant(each.timeUs()))
+        .or(() -> urgent.lastAnsweredLineCheckTime(party));
   }
 
   /**

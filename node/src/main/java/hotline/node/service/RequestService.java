@@ -204,7 +204,7 @@ public final class RequestService implements Closeable {
         new LineSummaryService(
             context,
             context.warnings(),
-            context.urgent()::roundTripTime,
+            context.urgent(),
             peerClocks,
             services.statuses,
             services.recordService,

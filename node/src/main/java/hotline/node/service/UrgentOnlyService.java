@@ -67,7 +67,7 @@ public final class UrgentOnlyService implements LineQueries.WatchQueries {
         new LineSummaryService(
             context,
             context.warnings(),
-            context.urgent()::roundTripTime,
+            context.urgent(),
             peerClocks,
             new StatusService(context),
             new RecordService(context),

@@ -1,13 +1,17 @@
 package hotline.node.urgent;
 
+import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
+import hotline.node.base.Micros;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -23,6 +27,9 @@ final class ReplyIndex {
 
   /** The messages for which this node has sent a DELIVERED receipt. */
   private final Set<StatementId> messagesWithDeliveredReceipt = new HashSet<>();
+
+  /** The signing time of this node's last line check that each party has answered. */
+  private final Map<String, Long> answeredLineCheckUsByParty = new HashMap<>();
 
   /**
    * Records that a DELIVERED receipt is being sent for a message. Returns false if one has been
@@ -43,6 +50,22 @@ final class ReplyIndex {
           .computeIfAbsent(reply.message(), _ -> new ArrayList<>())
           .add(new UrgentLane.ReceivedReply(statement, reply));
     }
+  }
+
+  /** Remembers a reply if it is another party's answer to one of this node's line checks. */
+  synchronized void noteIfLineCheckIsAnswered(
+      Statement own, Statement statement, MessageBody.Reply reply) {
+    String party = statement.header().chain().party();
+    if (own.header().kind() == Kind.LINE_CHECK.code()
+        && reply instanceof MessageBody.Answer
+        && statement.header().mode() == own.header().mode()
+        && !party.equals(own.header().chain().party())) {
+      answeredLineCheckUsByParty.merge(party, own.header().timeUs(), Math::max);
+    }
+  }
+
+  synchronized Optional<Instant> lastAnsweredLineCheckTime(String party) {
+    return Optional.ofNullable(answeredLineCheckUsByParty.get(party)).map(Micros::toInstant);
   }
 
   synchronized List<UrgentLane.ReceivedReply> repliesTo(StatementId message) {

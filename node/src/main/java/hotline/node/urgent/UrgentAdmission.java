@@ -34,6 +34,7 @@ final class UrgentAdmission {
   private final RateLimit officerStatementRateLimit;
   private final RateLimit receiptRateLimit;
   private final RateLimit keyStatementRateLimit;
+  private final RateLimit unreadableRateLimit;
 
   UrgentAdmission(UrgentLane.Identity identity, UrgentLane.LaneContext context) {
     this.identity = identity;
@@ -43,6 +44,7 @@ final class UrgentAdmission {
     this.officerStatementRateLimit = newRateLimit(context);
     this.receiptRateLimit = newRateLimit(context);
     this.keyStatementRateLimit = newRateLimit(context);
+    this.unreadableRateLimit = newRateLimit(context);
   }
 
   private static RateLimit newRateLimit(UrgentLane.LaneContext context) {
@@ -57,9 +59,16 @@ final class UrgentAdmission {
       return rejectionReply(
           422, Refusals.WRONG_LINE.code(), "This statement belongs to a different line.");
     }
-    if (header.chain().lane() != Lane.URGENT || UrgentLane.decodeUrgentBody(statement).isEmpty()) {
+    Kind kind = Kind.ofCode(header.kind()).orElse(null);
+    if (header.chain().lane() != Lane.URGENT
+        || kind == null
+        || kind.allowedLanes() == Kind.Lanes.ROUTINE) {
       return rejectionReply(
           422, RefusalCodes.MALFORMED, "This is not a statement of the urgent lane.");
+    }
+    if (UrgentLane.decodeUrgentBody(statement).isEmpty()) {
+      return rejectionReply(
+          422, RefusalCodes.MALFORMED, UnreadableContent.describe(kind, statement));
     }
     if (header.chain().party().equals(identity.party())) {
       return rejectionReply(
@@ -98,6 +107,26 @@ final class UrgentAdmission {
           "This statement is not signed with a key that is currently valid.");
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns whether a statement is a STOP or DISTRESS that another party has signed for this line
+   * and mode, but whose content cannot be read.
+   */
+  boolean isUnreadableAlarm(Statement statement) {
+    Header header = statement.header();
+    return (header.kind() == Kind.STOP.code() || header.kind() == Kind.DISTRESS.code())
+        && header.line().equals(identity.line())
+        && header.mode() == identity.mode()
+        && !header.chain().party().equals(identity.party())
+        && UrgentLane.decodeUrgentBody(statement).isEmpty()
+        && !context.isRevoked(statement)
+        && context.signingKeyOf(statement).filter(statement::signedBy).isPresent();
+  }
+
+  /** Counts a new unreadable alarm against its party's limit, and returns whether it is within. */
+  boolean tryCountUnreadableAlarm(Statement statement) {
+    return unreadableRateLimit.tryAcquire(statement.header().chain().party());
   }
 
   private static boolean isMessage(Statement statement) {

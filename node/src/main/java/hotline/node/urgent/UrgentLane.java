@@ -84,6 +84,14 @@ public final class UrgentLane implements Closeable {
      */
     boolean areAllKeysKnown();
 
+    /** Returns whether terms are in force. Until then, the record admits no urgent statement. */
+    default boolean hasTerms() {
+      return true;
+    }
+
+    /** Reports that a party has signed a receipt for a message that was just sent to it. */
+    default void onPromptReceipt(String party) {}
+
     /**
      * Passes on a statement that the lane has sent or admitted, so that the node can index it and,
      * if it enrols or revokes a key, apply it.
@@ -161,6 +169,7 @@ public final class UrgentLane implements Closeable {
 
   private final ReplyIndex replyIndex;
   private final OpenAlarms openAlarms;
+  private final UnreadableAlarms unreadableAlarms;
 
   private UrgentLane(
       Identity identity,
@@ -168,12 +177,14 @@ public final class UrgentLane implements Closeable {
       InstantSource clock,
       SecureRandom random,
       UrgentStore store,
+      UnreadableAlarms unreadableAlarms,
       PeerTransport transport,
       Submitter submitter) {
     this.identity = identity;
     this.context = context;
     this.clock = clock;
     this.store = store;
+    this.unreadableAlarms = unreadableAlarms;
     this.transport = transport;
     this.openAlarms = store.openAlarms;
     this.replyIndex = store.replyIndex;
@@ -205,11 +216,24 @@ public final class UrgentLane implements Closeable {
     return openAlarms;
   }
 
+  /** Returns the warnings about STOP and DISTRESS messages that cannot be read. */
+  public UnreadableAlarms unreadableAlarms() {
+    return unreadableAlarms;
+  }
+
+  /** Returns when this node sent the last line check that a party has answered, recorded or not. */
+  public Optional<Instant> lastAnsweredLineCheckTime(String party) {
+    return replyIndex.lastAnsweredLineCheckTime(party);
+  }
+
   private void indexStatement(Statement statement) {
     replyIndex.addIfReply(statement);
     if (decodeUrgentBody(statement).orElse(null) instanceof MessageBody.Reply reply) {
       deliveredToParties(reply.message())
           .forEach(party -> store.markSentTo(reply.message(), party));
+      store
+          .findOwnStatement(reply.message())
+          .ifPresent(own -> replyIndex.noteIfLineCheckIsAnswered(own, statement, reply));
     }
     context.indexAndApplyStatement(statement);
   }
@@ -230,7 +254,10 @@ public final class UrgentLane implements Closeable {
       Submitter submitter)
       throws IOException {
     UrgentStore store = UrgentStore.open(path, clock.instant(), context.warnings());
-    return new UrgentLane(identity, context, clock, random, store, transport, submitter);
+    UnreadableAlarms unreadable =
+        new UnreadableAlarms(path.resolveSibling("unreadable.json"), context.warnings());
+    return new UrgentLane(
+        identity, context, clock, random, store, unreadable, transport, submitter);
   }
 
   /**
@@ -359,6 +386,7 @@ public final class UrgentLane implements Closeable {
       refusal = admission.findRateLimitRejection(statement);
     }
     if (refusal.isPresent()) {
+      reportIfUnreadableAlarm(statement);
       return refusal.get();
     }
     return acceptIncoming(statement, false)
@@ -374,7 +402,21 @@ public final class UrgentLane implements Closeable {
     if (statement.header().chain().party().equals(identity.party())) {
       store.markRecordedOrAbandoned(statement.id());
     } else {
+      if (!LateRule.isTooOldForAlarm(
+          statement.header().timeUs(),
+          clock.instant(),
+          context.clockOffset(statement.header().chain().party()))) {
+        reportIfUnreadableAlarm(statement);
+      }
       boolean _ = acceptIncoming(statement, true);
+    }
+  }
+
+  private void reportIfUnreadableAlarm(Statement statement) {
+    if (admission.isUnreadableAlarm(statement)
+        && !unreadableAlarms.isKnown(statement)
+        && admission.tryCountUnreadableAlarm(statement)) {
+      unreadableAlarms.report(statement, clock.instant());
     }
   }
 
@@ -400,6 +442,7 @@ public final class UrgentLane implements Closeable {
           .log("an urgent statement arrived");
       indexStatement(statement);
       context.onStatementArrived(statement);
+      senders.forEach(sender -> sender.onStatementArrived(statement));
     }
     boolean durable = store.awaitDurable(statement.id());
     if (durable) {

@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
  * done by one background loop.
  *
  * <p>A statement of this node is resubmitted until it is in the record. The recorder gives up only
- * if the host has refused the statement and its key can never become valid again.
+ * if the host has refused the statement and its key can never become valid again. Nothing is
+ * submitted until the line has terms.
  */
 final class UrgentRecorder implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(UrgentRecorder.class);
@@ -73,6 +74,9 @@ final class UrgentRecorder implements Closeable {
 
   private Duration submitUnrecorded() {
     maintenanceTask.run();
+    if (!context.hasTerms()) {
+      return IDLE_POLL_INTERVAL;
+    }
     markAlreadyRecordedStatements();
     List<Statement> missing = statementsMissingFromRecord();
     long nowNs = context.threads().nanoTime();
@@ -86,13 +90,13 @@ final class UrgentRecorder implements Closeable {
       try {
         if (submitter.submit(each.bytes())
             instanceof Submitter.SubmissionResult.Rejected rejection) {
-          LOG.atWarn()
+          (previousSubmitNs == null ? LOG.atWarn() : LOG.atDebug())
               .addKeyValue("id", each.id())
               .addKeyValue("code", rejection.code())
               .log("the record refused an urgent statement: {}", rejection.sentence());
           if (store.findOwnStatement(each.id()).isPresent()
               && isKeyPermanentlyInvalid(each, rejection)) {
-            abandonStatement(each, rejection);
+            abandonStatement(each);
           }
         }
         lastSubmittedNsByStatement.put(each.id(), context.threads().nanoTime());
@@ -137,7 +141,7 @@ final class UrgentRecorder implements Closeable {
   }
 
   /** Stops submitting a statement, and warns the officers unless it is an automatic receipt. */
-  private void abandonStatement(Statement statement, Submitter.SubmissionResult.Rejected refusal) {
+  private void abandonStatement(Statement statement) {
     if (SendPriority.of(statement) != SendPriority.RECEIPT) {
       String kind = Kind.ofCode(statement.header().kind()).orElseThrow().displayName();
       Instant signedAt = UtcText.toInstant(statement.header().timeUs());
@@ -145,7 +149,8 @@ final class UrgentRecorder implements Closeable {
           .warnings()
           .raise(
               WarningKind.STATEMENT_REFUSED.about(kind.toLowerCase(Locale.ROOT)),
-              Sentence.of("warning.refused-later", kind, signedAt, refusal.sentence()));
+              Sentence.of(
+                  "warning.refused-later", kind, signedAt, Sentence.of("warning.refused-key")));
     }
     store.markRecordedOrAbandoned(statement.id());
     context.onLaneStateChanged();

@@ -1,9 +1,12 @@
 package hotline.node.urgent;
 
+import hotline.api.RefusalCodes;
 import hotline.api.alarm.WarningKind;
+import hotline.api.view.Views;
 import hotline.line.body.MessageBody;
 import hotline.line.rule.Refusals;
 import hotline.node.base.Backoff;
+import hotline.node.base.BoundedMap;
 import hotline.node.base.Loop;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerProblems;
@@ -13,8 +16,10 @@ import hotline.record.statement.StatementId;
 import hotline.text.Sentence;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -42,6 +47,22 @@ final class UrgentSender implements Closeable {
   private static final Duration IDLE_POLL_INTERVAL = Duration.ofMinutes(1);
   private static final Duration ALARM_LOOP_IDLE_INTERVAL = Duration.ofDays(1);
   private static final Duration DIRECT_DELIVERY_AGE_MAX = Duration.ofHours(24);
+
+  /** How soon after a message was first sent its receipt shows that the peer is reachable. */
+  private static final Duration PROMPT_RECEIPT_DELAY_MAX = Duration.ofSeconds(15);
+
+  private static final int REMEMBERED_ATTEMPTS_MAX = 1_000;
+
+  /**
+   * The attempts to send one message.
+   *
+   * @param mayHaveArrived false if the last attempt has failed in another way than by a timeout. A
+   *     receipt then shows only that the message has arrived through the record.
+   */
+  private record Attempts(long firstNs, boolean mayHaveArrived) {}
+
+  private final Map<StatementId, Attempts> attemptsByMessage =
+      Collections.synchronizedMap(BoundedMap.evictingOldest(REMEMBERED_ATTEMPTS_MAX));
 
   private final String peer;
   private final UrgentStore store;
@@ -236,11 +257,59 @@ final class UrgentSender implements Closeable {
         && context.isAddressedTo(peer, sender, message);
   }
 
+  private void noteAttempt(Statement statement, boolean mayHaveArrived) {
+    if (expectsReceipt(statement)) {
+      attemptsByMessage.merge(
+          statement.id(),
+          new Attempts(context.threads().nanoTime(), mayHaveArrived),
+          (first, _) -> new Attempts(first.firstNs(), mayHaveArrived));
+    }
+  }
+
+  /** Reports the peer as reachable if a new statement is its reply to a message just sent. */
+  void onStatementArrived(Statement statement) {
+    if (statement.header().chain().party().equals(peer)
+        && UrgentLane.decodeUrgentBody(statement).orElse(null) instanceof MessageBody.Reply reply) {
+      Attempts attempts = attemptsByMessage.remove(reply.message());
+      if (attempts != null
+          && attempts.mayHaveArrived()
+          && context.threads().nanoTime() - attempts.firstNs()
+              < PROMPT_RECEIPT_DELAY_MAX.toNanos()) {
+        context.onPromptReceipt(peer);
+      }
+    }
+  }
+
+  /**
+   * Warns that the peer refuses a statement. The peer's own text is only logged. The alarm is
+   * delayed if the two nodes may merely disagree for a moment about the keys or the line.
+   */
+  private void warnOfRefusal(String code) {
+    boolean wrongLine = code.equals(Refusals.WRONG_LINE.code());
+    boolean unknownKey = code.equals(RefusalCodes.SIGNATURE);
+    Sentence reason =
+        wrongLine
+            ? Sentence.of("warning.urgent-refused.line")
+            : unknownKey || code.equals(Refusals.KEY_REVOKED.code())
+                ? Sentence.of("warning.urgent-refused.key")
+                : Sentence.of("warning.urgent-refused.other");
+    context
+        .warnings()
+        .raise(
+            new Views.Trouble(
+                clock.instant(),
+                WarningKind.URGENT_REFUSED_BY_PEER.about(peer),
+                Sentence.of("warning.urgent-refused", peer, reason),
+                !wrongLine && !unknownKey));
+  }
+
   private AttemptResult send(Statement statement) {
     PeerEndpoints.PeerReply reply;
+    noteAttempt(statement, true);
     try {
       reply = transport.post(peer, PeerEndpoints.Call.URGENT, statement.bytes());
     } catch (IOException e) {
+      noteAttempt(statement, e instanceof SocketTimeoutException);
       return AttemptResult.NO_WAY;
     }
     String code = PeerProblems.code(reply);
@@ -264,11 +333,7 @@ final class UrgentSender implements Closeable {
             .addKeyValue("code", code)
             .log("an urgent statement was refused: {}", PeerProblems.detail(reply));
         if (SendPriority.of(statement) != SendPriority.RECEIPT) {
-          context
-              .warnings()
-              .raise(
-                  WarningKind.URGENT_REFUSED_BY_PEER.about(peer),
-                  Sentence.of("warning.urgent-refused", peer, PeerProblems.detail(reply)));
+          warnOfRefusal(code);
         }
         // The nodes may briefly disagree about keys, so retry in case the peer does not know this
         // key yet. After a change of host, the peer may not have switched to this line yet.

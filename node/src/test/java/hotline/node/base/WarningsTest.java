@@ -2,9 +2,12 @@ package hotline.node.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.alarm.Consequence;
 import hotline.api.alarm.WarningKind;
+import hotline.api.view.Views;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class WarningsTest {
@@ -12,6 +15,27 @@ class WarningsTest {
    * Checks that no warning is dropped when many are active. Unreachable parties alone can cause a
    * hundred warnings, which must not displace a more serious one.
    */
+  @Test
+  void delayBecomesAnAlarmWhenItLastsButAThreatDoesNot() {
+    AtomicLong nowNs = new AtomicLong();
+    Warnings timed = new Warnings(() -> Instant.EPOCH, () -> {}, new Heartbeats(nowNs::get));
+    timed.raise(WarningKind.DISK_LOW, "Low.");
+    timed.raise(WarningKind.CATCHING_UP, "1 of 9.");
+    nowNs.set(Consequence.DELAY_MAX.toNanos() - 1);
+    timed.raise(WarningKind.CATCHING_UP, "2 of 9.");
+    assertThat(timed.activeWarnings()).noneMatch(Views.Trouble::alarm);
+
+    nowNs.incrementAndGet();
+    assertThat(timed.activeWarnings())
+        .filteredOn(Views.Trouble::alarm)
+        .extracting(Views.Trouble::code)
+        .containsExactly("catching-up");
+
+    timed.clear(WarningKind.CATCHING_UP);
+    timed.raise(WarningKind.CATCHING_UP, "9 of 12.");
+    assertThat(timed.activeWarnings()).noneMatch(Views.Trouble::alarm);
+  }
+
   @Test
   void manyWarningsAreAllRetainedAndEveryChangeIsNotified() {
     AtomicInteger notifications = new AtomicInteger();

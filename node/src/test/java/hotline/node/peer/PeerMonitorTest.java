@@ -19,6 +19,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the monitoring of peers' reachability in simulated time. */
 class PeerMonitorTest {
@@ -93,18 +95,34 @@ class PeerMonitorTest {
     assertThat(warnings.activeWarnings()).isEmpty();
   }
 
-  @Test
-  void statuses404And401CountAsUnreachableBut429And503DoNot() {
-    httpStatusByParty.put("east", 404);
-    httpStatusByParty.put("south", 401);
+  @ParameterizedTest
+  @ValueSource(ints = {200, 204, 302, 401, 404, 429, 500, 502, 503, 504})
+  void anyOtherStatusThanThatOfANodeCountsAsUnreachable(int status) {
+    httpStatusByParty.put("south", status);
     threads.advance(ONE_SECOND.multipliedBy(15));
     assertThat(warnings.activeWarnings())
         .extracting(Views.Trouble::code)
-        .containsExactly("not-reachable-east", "not-reachable-south");
-    httpStatusByParty.put("east", 429);
-    httpStatusByParty.put("south", 503);
+        .containsExactly("not-reachable-south");
+
+    httpStatusByParty.put("south", HTTP_STATUS_MALFORMED);
     threads.advance(ONE_SECOND.multipliedBy(2));
     assertThat(warnings.activeWarnings()).isEmpty();
+  }
+
+  @Test
+  void promptReceiptsShowThatAPartyIsReachableWhileHeartbeatsFail() {
+    httpStatusByParty.clear();
+    for (int i = 0; i < 6; i++) {
+      threads.advance(ONE_SECOND.multipliedBy(8));
+      monitor.onPromptReceipt("south");
+    }
+    threads.advance(ONE_SECOND.multipliedBy(8));
+    assertThat(warnings.activeWarnings())
+        .extracting(Views.Trouble::code)
+        .containsExactly("not-reachable-east");
+
+    threads.advance(ONE_SECOND.multipliedBy(7));
+    assertThat(warnings.activeWarnings()).hasSize(2);
   }
 
   /**

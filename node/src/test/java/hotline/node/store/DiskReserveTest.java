@@ -45,6 +45,13 @@ class DiskReserveTest {
         assertThat(warnings.activeWarnings()).hasSize(1);
       }
 
+      freeBytes.set(0);
+      reserve.checkFreeSpace(true);
+      assertThat(warnings.activeWarnings())
+          .filteredOn(Views.Trouble::alarm)
+          .extracting(Views.Trouble::code)
+          .containsExactly("disk-full");
+
       freeBytes.set(DiskReserve.LOW_SPACE_THRESHOLD_BYTES);
       reserve.checkFreeSpace(true);
       assertThat(file).as("recreating it would raise the warning again").doesNotExist();

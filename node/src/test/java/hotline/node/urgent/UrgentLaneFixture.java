@@ -12,6 +12,7 @@ import hotline.node.peer.PeerEndpoints.Call;
 import hotline.node.peer.PeerEndpoints.Log;
 import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.peer.PeerTransport;
+import hotline.record.cbor.CborMap;
 import hotline.record.merkle.Merkle;
 import hotline.record.signature.PublicKey;
 import hotline.record.signature.SigningKey;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
 /**
@@ -50,6 +52,7 @@ final class UrgentLaneFixture implements UrgentLane.LaneContext, AutoCloseable {
   private final Map<String, Long> lastSequenceByParty = new ConcurrentHashMap<>();
   private final Warnings warnings = new Warnings(InstantSource.system(), () -> {});
   final UrgentLane lane;
+  final List<String> promptReceipts = new CopyOnWriteArrayList<>();
 
   /**
    * Opens North's urgent lane with its file in {@code folder}. The function {@code southResponder}
@@ -112,6 +115,11 @@ final class UrgentLaneFixture implements UrgentLane.LaneContext, AutoCloseable {
    * party's root key.
    */
   Statement sign(String party, long sequence, Body body) {
+    return sign(party, sequence, body, body.content());
+  }
+
+  /** Signs a statement of the body's kind that has other content. */
+  Statement sign(String party, long sequence, Body body, CborMap content) {
     String node = body instanceof KeyBody ? PartyTerms.ROOT_NODE : "a";
     Header header =
         new Header(
@@ -124,7 +132,7 @@ final class UrgentLaneFixture implements UrgentLane.LaneContext, AutoCloseable {
             Mode.LIVE,
             body.kind().code(),
             ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
-    return Statements.sign(signingKeyOf(party), header, body.content());
+    return Statements.sign(signingKeyOf(party), header, content);
   }
 
   static MessageBody.Message stopBody() {
@@ -185,6 +193,11 @@ final class UrgentLaneFixture implements UrgentLane.LaneContext, AutoCloseable {
 
   @Override
   public void onLaneStateChanged() {}
+
+  @Override
+  public void onPromptReceipt(String party) {
+    promptReceipts.add(party);
+  }
 
   @Override
   public Warnings warnings() {

@@ -11,6 +11,7 @@ import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.peer.PeerProblems;
 import hotline.record.signature.SigningKey;
 import hotline.record.statement.Statement;
+import hotline.record.statement.StatementId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -18,6 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
@@ -110,6 +113,35 @@ class UrgentLaneTest {
   }
 
   @Test
+  void onlyTheFirstReceiptForAMessageJustSentShowsThatThePeerIsReachable() throws IOException {
+    Set<StatementId> sent = ConcurrentHashMap.newKeySet();
+    try (UrgentLaneFixture north =
+        new UrgentLaneFixture(
+            folder,
+            statement -> {
+              sent.add(statement.id());
+              return Optional.of(PeerReply.empty(204));
+            })) {
+      north.lane.start();
+      StatementId stop = north.lane.submit(UrgentLaneFixture.stopBody()).statement().id();
+      waitUntil(() -> sent.contains(stop), "the STOP is sent");
+      for (Statement other :
+          List.of(
+              north.signNextStatement("south", UrgentLaneFixture.stopBody()),
+              north.signNextStatement("south", UrgentLaneFixture.deliveryReceiptBody(1)),
+              north.signNextStatement("east", new MessageBody.Delivered(stop)))) {
+        assertThat(north.deliverAndGetStatus(other)).isEqualTo(204);
+      }
+      assertThat(north.promptReceipts).isEmpty();
+
+      Statement receipt = north.signNextStatement("south", new MessageBody.Delivered(stop));
+      assertThat(north.deliverAndGetStatus(receipt)).isEqualTo(204);
+      assertThat(north.deliverAndGetStatus(receipt)).isEqualTo(204);
+      assertThat(north.promptReceipts).containsExactly("south");
+    }
+  }
+
+  @Test
   void refusalByTheRecipientRaisesAWarning() throws IOException {
     Optional<PeerReply> refusal =
         Optional.of(PeerProblems.problem(422, "wrong-line", "Another line."));
@@ -120,6 +152,8 @@ class UrgentLaneTest {
       assertThat(north.warnings().activeWarnings())
           .extracting(Views.Trouble::code)
           .containsExactly("urgent-refused-by-south");
+      assertThat(north.warnings().activeWarnings().getFirst().sentence())
+          .doesNotContain("Another line.");
     }
   }
 

@@ -37,6 +37,7 @@ public final class DutyRoomCheck {
   private final FlightModel flightModel;
   private final EquipmentModel equipmentModel;
   private final StalledHostModel stalledHostModel;
+  private final MissedFlightModel missedFlightModel;
   private final FloodMessageReader floodReader = new FloodMessageReader();
   private final Set<String> dishonestParties = new HashSet<>();
 
@@ -50,6 +51,7 @@ public final class DutyRoomCheck {
     flightModel = new FlightModel(world, tickHistory, propagation);
     equipmentModel = new EquipmentModel(world, tickHistory, propagation);
     stalledHostModel = new StalledHostModel(world, tickHistory, propagation);
+    missedFlightModel = new MissedFlightModel(world, tickHistory, propagation);
     messageModel = new MessageModel(world, propagation, stalledHostModel);
   }
 
@@ -135,6 +137,10 @@ public final class DutyRoomCheck {
   private void checkAllTodoListsAndReschedule() {
     tickHistory.recordTick(world.eventQueue().nowNs());
     for (Machine each : world.machinesByParty()) {
+      if (each.isUp() && each.api().urgentOnly().isEmpty()) {
+        each.runAndHandleFailures(
+            "the flights of " + each.party(), () -> missedFlightModel.readNewFlights(each));
+      }
       if (each.isUp() && isHonest(each)) {
         each.runAndHandleFailures(
             "the list of " + each.party(), () -> compareTodoListWithModel(each));
@@ -150,6 +156,7 @@ public final class DutyRoomCheck {
     messageModel.checkTodoList(todoList);
     flightModel.checkTodoList(todoList);
     stalledHostModel.checkTodoList(todoList);
+    missedFlightModel.checkTodoList(todoList);
     equipmentModel.checkTodoList(todoList, this::isHonest);
   }
 }

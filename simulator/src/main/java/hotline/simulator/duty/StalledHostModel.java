@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Models what each party's to-do list must show while the host's officer has stopped the sequencer.
@@ -25,7 +26,8 @@ final class StalledHostModel {
 
   /**
    * The number of simulated seconds (ticks) within which a node must warn that its statement has
-   * not been recorded. The warning is due after 10 s, and is raised by a check that runs every 2 s.
+   * not been recorded. The warning is due 10 s after the node has last seen progress in the record,
+   * and is raised by a check that runs every 2 s.
    */
   private static final int STALL_WARNING_GRACE_TICKS = 15;
 
@@ -48,6 +50,11 @@ final class StalledHostModel {
   private int hostBootCountAtStall = -1;
 
   private long sequencerToggledAtNs;
+
+  /** The size of a node's copy of the record, and when that size was first observed. */
+  private record RecordSize(long entries, long sinceNs) {}
+
+  private final Map<Machine, RecordSize> recordSizeByMachine = new HashMap<>();
 
   StalledHostModel(World world, TickHistory tickHistory, PropagationModel propagation) {
     this.world = world;
@@ -99,6 +106,10 @@ final class StalledHostModel {
     if (!isSequencerStopped()) {
       return;
     }
+    recordSizeByMachine.merge(
+        todoList.machine(),
+        new RecordSize(todoList.machine().api().line().record().size(), world.eventQueue().nowNs()),
+        (before, now) -> before.entries() == now.entries() ? before : now);
     questionsSentDuringStall.forEach(each -> checkUnrecordedAction(todoList, each, "question"));
     for (Machine machine : world.machinesByParty()) {
       OfficerAction suspension = suspensionDuringStallByMachine.get(machine);
@@ -123,7 +134,10 @@ final class StalledHostModel {
       }
     } else if (!world.faultTally().hasOccurred(Fault.CLOCK_JUMP)
         && tickHistory.haveTicksElapsedSince(
-            STALL_WARNING_GRACE_TICKS, action.submittedAtNs, machine.upWithHealthyDiskSinceNs())) {
+            STALL_WARNING_GRACE_TICKS,
+            action.submittedAtNs,
+            machine.upWithHealthyDiskSinceNs(),
+            Objects.requireNonNull(recordSizeByMachine.get(machine)).sinceNs())) {
       todoList.assertShown(
           todoList.hasStalledHostWarning(),
           "the warning that its " + actionDescription + " is not recorded");

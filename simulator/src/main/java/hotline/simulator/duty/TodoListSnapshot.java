@@ -1,5 +1,6 @@
 package hotline.simulator.duty;
 
+import hotline.api.alarm.PagingTopic;
 import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
 import hotline.api.query.ItemKind;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The actual to-do list of one node at one instant, as its pages and pagers read it. This is the
@@ -148,6 +150,26 @@ final class TodoListSnapshot {
 
   private Optional<TodoItem> findFeedWarning(String feedName) {
     return findWarning(WarningKind.FEED_FAULT.about(feedName));
+  }
+
+  /** Returns whether an item sounds whose title tells the officer that flights may be missed. */
+  boolean hasAlarmForUncheckedFlights() {
+    return items.stream()
+        .filter(item -> item.sounds() && item.topic() == PagingTopic.FAULT)
+        .map(item -> item.title().toString())
+        .anyMatch(title ->
+            title.contains("are not being checked")
+                || title.contains("flights do not get through"));
+  }
+
+  /** Returns whether the node has caught the host cheating, and no longer copies its record. */
+  boolean hasStoppedFollowing() {
+    return Stream.of(
+            WarningKind.TWO_HISTORIES,
+            WarningKind.FORGED_ENTRY,
+            WarningKind.WRONG_OUTCOMES,
+            WarningKind.EVIDENCE_STANDS)
+        .anyMatch(kind -> findWarning(kind).isPresent());
   }
 
   boolean hasStalledHostWarning() {

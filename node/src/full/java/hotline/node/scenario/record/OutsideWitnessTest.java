@@ -105,7 +105,8 @@ class OutsideWitnessTest {
     return line.north().line().troubles().stream()
         .filter(each -> each.code().equals("cosigning-" + WITNESS_NAME))
         .map(trouble -> trouble.sentence().toString())
-        .anyMatch(each -> each.contains("is not cosigning our record: bad consistency proof"));
+        .anyMatch(each ->
+            each.contains("is not cosigning our record: its node answers with HTTP status 422"));
   }
 
   private static long sendTextAndGetIndex(TwoNodes line, String text) {

@@ -28,12 +28,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Asks one party or witness to cosign the host's checkpoints, first of the record and then of the
  * outcome log. All requests are made by one background loop.
  */
 final class CosignatureRequester implements Closeable {
+  private static final Logger LOG = LoggerFactory.getLogger(CosignatureRequester.class);
   private static final Duration IDLE_POLL_INTERVAL = Duration.ofSeconds(30);
 
   /**
@@ -309,15 +312,26 @@ final class CosignatureRequester implements Closeable {
       case WitnessAnswer.Refused(int status, String sentence) -> {
         boolean explained = status == 403 && listener.onCosignerRefusedToFollow(party);
         if (!explained && status != 429 && status != 503) {
-          warnings.raise(warning, Sentence.of("warning.no-cosignature", party, sentence));
+          logAnswerOnce(warning, sentence);
+          Sentence reason = Sentence.of("warning.peer-status", Integer.toString(status));
+          warnings.raise(warning, Sentence.of("warning.no-cosignature", party, reason));
         }
         yield false;
       }
       case WitnessAnswer.Malformed(String sentence) -> {
-        warnings.raise(warning, Sentence.of("warning.bad-cosignature", party, sentence));
+        logAnswerOnce(warning, sentence);
+        Sentence reason = Sentence.of("warning.peer-malformed");
+        warnings.raise(warning, Sentence.of("warning.bad-cosignature", party, reason));
         yield false;
       }
     };
+  }
+
+  /** Logs the text of an answer, which is not shown to officers because its sender chose it. */
+  private void logAnswerOnce(WarningId warning, String answer) {
+    if (!warnings.isActive(warning)) {
+      LOG.atWarn().addKeyValue("peer", party).log("a checkpoint was not cosigned: {}", answer);
+    }
   }
 
   @Override

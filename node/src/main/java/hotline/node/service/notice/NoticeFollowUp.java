@@ -63,7 +63,7 @@ public final class NoticeFollowUp implements Closeable {
   /** The outbox size at which further DELIVERED receipts are deferred. */
   private static final int OUTBOX_SIZE_MAX_FOR_RECEIPTS = 1_000;
 
-  private static final Duration IDLE_POLL_DELAY = Duration.ofSeconds(30);
+  private static final Duration IDLE_POLL_DELAY = Duration.ofSeconds(10);
 
   /** The number of notices waiting for comparison above which the backlog warning is raised. */
   private static final int CONFLICT_BACKLOG_WARNING_NOTICE_COUNT = 500;
@@ -75,6 +75,7 @@ public final class NoticeFollowUp implements Closeable {
   private final ConflictTracker conflictTracker;
   private final SurroundingsIndex surroundingsIndex;
   private final DetailLoop detailLoop;
+  private final DetailExchange detailExchange;
   private final ConflictMessageSender conflictSender;
   private final RunningTasks runningTasks;
   private final Loop loop;
@@ -109,6 +110,7 @@ public final class NoticeFollowUp implements Closeable {
     this.warnings = warnings;
     this.loop = threads.newLoop("effects", this::processEffectsAndGetNextDelay);
     this.termsChangedListener = termsChangedListener;
+    this.detailExchange = detailExchange;
     conflictJournal = detailExchange.createConflictJournal();
     conflictTracker = new ConflictTracker(conflictJournal::append);
     surroundingsIndex = new SurroundingsIndex(detailExchange.store());
@@ -198,7 +200,7 @@ public final class NoticeFollowUp implements Closeable {
   }
 
   private Duration processEffectsAndGetNextDelay() {
-    if (getAndClearQueueOverflow()) {
+    if (getAndClearQueueOverflow() || detailExchange.pollExpiryUndone()) {
       rescanLineState();
     } else if (hasDeferredReceipts && context.outbox().size() < OUTBOX_SIZE_MAX_FOR_RECEIPTS / 2) {
       rescanMessages();
@@ -262,8 +264,8 @@ public final class NoticeFollowUp implements Closeable {
   }
 
   /**
-   * Scans the whole state for outstanding work. This runs at startup, after a queue overflow and
-   * after the terms change.
+   * Scans the whole state for outstanding work. This runs at startup, after a queue overflow, after
+   * the terms change, and after the clock has stepped back.
    */
   private void rescanLineState() {
     rescanMessages();

@@ -12,13 +12,26 @@ import hotline.api.request.AlertRequest;
 import hotline.api.request.CallRequest;
 import hotline.api.request.ConnectorRequest;
 import hotline.api.request.MessageRequest;
+import hotline.api.request.RecordRequest;
 import hotline.api.request.TrafficRequest;
 import hotline.api.view.CheckState;
 import hotline.api.view.MessageKind;
 import hotline.api.view.OpenItems;
 import hotline.api.view.Views;
+import hotline.line.body.Kind;
+import hotline.node.base.Micros;
 import hotline.node.config.NodeConfigFile;
+import hotline.node.keys.PartyKeys;
+import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.TwoNodes;
+import hotline.record.cbor.CborMap;
+import hotline.record.statement.Chain;
+import hotline.record.statement.Header;
+import hotline.record.statement.Incarnation;
+import hotline.record.statement.Lane;
+import hotline.record.statement.LineId;
+import hotline.record.statement.Mode;
+import hotline.record.statement.Statements;
 import hotline.testkit.Await;
 import hotline.testkit.GateTest;
 import hotline.testkit.RecordingHttpServer;
@@ -32,6 +45,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -172,6 +186,46 @@ class PagingTest {
         .filteredOn(item -> item.id().equals(page.get("alarm").asString()))
         .extracting(item -> item.raised().getEpochSecond())
         .containsExactly(Instant.parse(page.get("time").asString()).getEpochSecond());
+  }
+
+  @Test
+  @GateTest
+  void faultThatIsSilentInTheDutyRoomPagesAReceiverThatAsksForMaintenance() throws IOException {
+    configure("alarms = ['maintenance']\nafter = '0s'");
+    Files.writeString(line.dataFolder(NORTH).resolve("undeclared.json"), "{");
+    line.start();
+    JsonNode page = awaitEvent("alarm.raised", "The list of undeclared flights cannot be read");
+    assertThat(page.get("kind").asString()).isEqualTo("maintenance");
+    assertThat(line.north().todo().todoItems()).noneMatch(item -> item.sounding());
+  }
+
+  @Test
+  @GateTest
+  void unreadableStopIsPagedAsAStopUntilItIsDismissed() throws IOException {
+    configure("alarms = ['stop']");
+    line.start().agreeOnTerms();
+    Header header =
+        new Header(
+            LineId.of(HexFormat.of().parseHex(line.north().line().lineId())),
+            new Chain(
+                TwoNodes.SOUTH, line.south().line().node(), new Incarnation(7, 7), Lane.URGENT),
+            0,
+            null,
+            null,
+            null,
+            Mode.LIVE,
+            Kind.STOP.code(),
+            Micros.fromInstant(line.clock.instant()));
+    PartyKeys keys =
+        PartyKeys.openOrGenerate(line.dataFolder(TwoNodes.SOUTH).resolve("keys"), line.random);
+    byte[] stop = Statements.sign(keys.node(), header, CborMap.empty()).bytes();
+    assertThat(line.peerEndpoints(NORTH).post(PeerEndpoints.Call.URGENT, stop).status())
+        .isEqualTo(422);
+
+    JsonNode page = awaitEvent("alarm.raised", "South sent a STOP that cannot be read: call South");
+    assertThat(page.get("kind").asString()).isEqualTo("stop");
+    assertSucceeded(line.north().submit(new RecordRequest.CloseWarning("unreadable-stop-south")));
+    awaitEvent("alarm.ended", page.get("alarm").asString());
   }
 
   @Test

@@ -56,6 +56,22 @@ class PeerClocksTest {
   }
 
   @Test
+  void offsetSoundsOnlyAboveAMinuteAndStaysOneAlarm() {
+    for (int i = 0; i < 4; i++) {
+      receiveCallWithClockOffset(Duration.ofSeconds(60));
+    }
+    Views.Trouble silent = warnings.activeWarnings().getFirst();
+    assertThat(silent.alarm()).isFalse();
+    for (int seconds : new int[] {61, 58, 62, 3_600}) {
+      receiveCallWithClockOffset(Duration.ofSeconds(seconds));
+      assertThat(warnings.activeWarnings().getFirst().alarm()).isTrue();
+      assertThat(warnings.activeWarnings().getFirst().since()).isEqualTo(silent.since());
+    }
+    receiveCallWithClockOffset(Duration.ofSeconds(30));
+    assertThat(warnings.activeWarnings().getFirst().alarm()).isFalse();
+  }
+
+  @Test
   void singleDelayedCallRaisesNoWarning() {
     receiveCallWithClockOffset(Duration.ofMinutes(-2));
     receiveCallWithClockOffset(Duration.ZERO);

@@ -1,0 +1,163 @@
+package hotline.node.urgent;
+
+import hotline.api.alarm.WarningId;
+import hotline.api.alarm.WarningKind;
+import hotline.api.view.Views;
+import hotline.line.body.Kind;
+import hotline.node.base.Warnings;
+import hotline.node.keys.OwnerOnlyJsonFile;
+import hotline.record.statement.Statement;
+import hotline.text.Sentence;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Raises an alarm for a STOP or DISTRESS that is correctly signed, but whose content cannot be
+ * read. Such a message cannot be answered or lifted, so its warning remains until it is dismissed,
+ * even across a restart.
+ *
+ * <p>There is one warning for each party and kind. A statement that is received again has no
+ * effect, even after its dismissal. A new one sounds again, but in a flood only once a minute.
+ *
+ * <p>This class is thread-safe.
+ */
+public final class UnreadableAlarms {
+  private static final Logger LOG = LoggerFactory.getLogger(UnreadableAlarms.class);
+  private static final int REMEMBERED_IDS_MAX = 1_000;
+
+  /** The length of a remembered id, which keeps the file small for any number of parties. */
+  private static final int ID_DIGITS = 16;
+
+  private static final int COUNT_BEFORE_FLOOD = 4;
+  private static final Duration FLOOD_ALARM_INTERVAL = Duration.ofMinutes(1);
+
+  /**
+   * The unreadable statements of one party and kind.
+   *
+   * @param soundedAtMs when the warning last began to sound, in milliseconds since the epoch
+   * @param openCount the number of statements since the last dismissal
+   * @param field the field that is at fault in the newest statement
+   */
+  record Group(String code, long soundedAtMs, long openCount, String field, List<String> ids) {
+    Group {
+      Objects.requireNonNull(code);
+      Objects.requireNonNull(field);
+      ids = List.copyOf(ids);
+    }
+  }
+
+  /** The contents of the file. */
+  record Stored(List<Group> groups) {
+    Stored {
+      groups = List.copyOf(groups);
+    }
+  }
+
+  private final OwnerOnlyJsonFile<Stored> file;
+  private final Warnings warnings;
+
+  /** Guarded by this object's lock. */
+  private final Map<String, Group> groupsByCode = new TreeMap<>();
+
+  /** Reads the file, and raises the warnings that have not been dismissed. */
+  UnreadableAlarms(Path path, Warnings warnings) {
+    this.warnings = warnings;
+    file = new OwnerOnlyJsonFile<>(path, Stored.class, "It is replaced when it is next needed.");
+    try {
+      for (Group each : file.read().map(Stored::groups).orElse(List.of())) {
+        groupsByCode.put(each.code(), each);
+        if (each.openCount() > 0) {
+          raise(each);
+        }
+      }
+    } catch (IOException e) {
+      LOG.atError().setCause(e).log("the list of unreadable urgent messages cannot be read");
+    }
+  }
+
+  /** Returns whether a statement has been reported before. */
+  synchronized boolean isKnown(Statement statement) {
+    Group group = groupsByCode.get(codeOf(statement));
+    return group != null && group.ids().contains(shortIdOf(statement));
+  }
+
+  /** Raises the alarm for a verified STOP or DISTRESS, and then persists it. */
+  synchronized void report(Statement statement, Instant now) {
+    if (isKnown(statement)) {
+      return;
+    }
+    String code = codeOf(statement);
+    Group before = groupsByCode.getOrDefault(code, new Group(code, 0, 0, "", List.of()));
+    List<String> ids = new ArrayList<>(before.ids());
+    ids.add(shortIdOf(statement));
+    if (ids.size() > REMEMBERED_IDS_MAX) {
+      ids.removeFirst();
+    }
+    long nowMs = now.toEpochMilli();
+    boolean sounds =
+        before.openCount() < COUNT_BEFORE_FLOOD
+            || Math.abs(nowMs - before.soundedAtMs()) >= FLOOD_ALARM_INTERVAL.toMillis();
+    // The list identifies an alarm by the second in which it began, so that second must be a later
+    // one.
+    long alarmAtMs = Math.max(nowMs, before.soundedAtMs() + 1_000);
+    Kind kind = Kind.ofCode(statement.header().kind()).orElseThrow();
+    Group group =
+        new Group(
+            code,
+            sounds ? alarmAtMs : before.soundedAtMs(),
+            before.openCount() + 1,
+            UnreadableContent.findField(kind, statement),
+            ids);
+    groupsByCode.put(code, group);
+    raise(group);
+    save();
+  }
+
+  /** Ends the warning with the given code. This has no effect if it is not active. */
+  public synchronized void dismiss(String code) {
+    Group group = groupsByCode.get(code);
+    if (group != null && group.openCount() > 0) {
+      groupsByCode.put(code, new Group(code, group.soundedAtMs(), 0, "", group.ids()));
+      warnings.clear(WarningId.parse(code), "warning dismissed");
+      save();
+    }
+  }
+
+  private void raise(Group group) {
+    WarningId id = WarningId.parse(group.code());
+    warnings.raise(
+        new Views.Trouble(
+            Instant.ofEpochMilli(group.soundedAtMs()),
+            id,
+            Sentence.of("warning.unreadable", id.subject(), group.field(), group.openCount())));
+  }
+
+  private void save() {
+    try {
+      file.write(new Stored(List.copyOf(groupsByCode.values())));
+    } catch (IOException e) {
+      LOG.atError().setCause(e).log("the list of unreadable urgent messages cannot be saved");
+    }
+  }
+
+  private static String codeOf(Statement statement) {
+    WarningKind kind =
+        statement.header().kind() == Kind.STOP.code()
+            ? WarningKind.UNREADABLE_STOP
+            : WarningKind.UNREADABLE_DISTRESS;
+    return kind.about(statement.header().chain().party()).code();
+  }
+
+  private static String shortIdOf(Statement statement) {
+    return statement.id().toString().substring(0, ID_DIGITS);
+  }
+}
