@@ -8,7 +8,7 @@
 @param String css
 @param Content list
 @param Content alarm
-@param java.util.List<hotline.api.alarm.Loss> losses
+@param java.util.List<hotline.api.alarm.LostFunction> losses
 @param Content replay
 !{var tab = Navigation.findTab(page, found.menuPath()).orElse(null);}
 !{var result = page.result();}

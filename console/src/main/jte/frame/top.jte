@@ -8,7 +8,7 @@
 @import hotline.api.request.Right
 @import hotline.api.view.MessagingViews
 @param hotline.console.page.PageContext page
-@param java.util.List<hotline.api.alarm.Loss> losses
+@param java.util.List<hotline.api.alarm.LostFunction> losses
 !{var watches = page.api().watches().watch().stream().filter(post -> post.officer() != null).toList();}
 <header class="masthead">
   <div class="facts-now" id="top" data-live>

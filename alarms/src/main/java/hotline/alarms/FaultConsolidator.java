@@ -1,7 +1,7 @@
 package hotline.alarms;
 
 import hotline.api.alarm.Consequence;
-import hotline.api.alarm.Loss;
+import hotline.api.alarm.LostFunction;
 import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
 import hotline.api.query.ItemConsequences;
@@ -90,7 +90,7 @@ final class FaultConsolidator {
   }
 
   private static boolean isLoss(TodoItem item) {
-    return ItemConsequences.lossOf(item) != Loss.NOTHING;
+    return ItemConsequences.lossOf(item) != LostFunction.NOTHING;
   }
 
   /** Makes the delays sound that have lasted too long. The node does this for its own warnings. */

@@ -1,6 +1,6 @@
 package hotline.alarms;
 
-import hotline.api.alarm.Loss;
+import hotline.api.alarm.LostFunction;
 import hotline.api.view.Views;
 import hotline.text.Sentence;
 
@@ -100,7 +100,7 @@ final class WarningTitles {
   }
 
   /** Extends a title by what is lost and what to do, which is usually to telephone {@code whom}. */
-  static Sentence withLoss(Sentence title, Loss loss, Object whom) {
+  static Sentence withLoss(Sentence title, LostFunction loss, Object whom) {
     return switch (loss) {
       case STOP -> Sentence.of("todo.loss.stop", title, whom);
       case ALARM_SOUND -> Sentence.of("todo.loss.sound", title);

@@ -6,7 +6,7 @@ import java.time.Duration;
  * What a fault means for the duty room. It decides whether the fault sounds, who is paged, what its
  * title advises, and what the top bar shows.
  *
- * <p>The suffix of a constant states when its {@link Loss} occurs:
+ * <p>The suffix of a constant states when its {@link LostFunction} occurs:
  *
  * <ul>
  *   <li>{@code LOST}: at once.
@@ -19,27 +19,27 @@ import java.time.Duration;
  * administrator.
  */
 public enum Consequence {
-  STOP_LOST(Loss.STOP, Onset.AT_ONCE),
-  STOP_DELAYED(Loss.STOP, Onset.IF_LASTING),
-  STOP_AT_RISK(Loss.STOP, Onset.IF_ESCALATED),
-  SOUND_LOST(Loss.ALARM_SOUND, Onset.AT_ONCE),
-  LINK_LOST(Loss.STOP_AND_CONFLICT_CHECK, Onset.AT_ONCE),
-  CHECK_LOST(Loss.CONFLICT_CHECK, Onset.AT_ONCE),
-  CHECK_DELAYED(Loss.CONFLICT_CHECK, Onset.IF_LASTING),
-  CHECK_AT_RISK(Loss.CONFLICT_CHECK, Onset.IF_ESCALATED),
-  ALERTS_LOST(Loss.TRAFFIC_ALERTS, Onset.AT_ONCE),
-  ALERTS_DELAYED(Loss.TRAFFIC_ALERTS, Onset.IF_LASTING),
-  ALERTS_AT_RISK(Loss.TRAFFIC_ALERTS, Onset.IF_ESCALATED),
-  CHECK_AND_ALERTS_LOST(Loss.CONFLICT_CHECK_AND_TRAFFIC_ALERTS, Onset.AT_ONCE),
-  TASK_LOST(Loss.ANY_ALARM, Onset.AT_ONCE),
+  STOP_LOST(LostFunction.STOP, Onset.AT_ONCE),
+  STOP_DELAYED(LostFunction.STOP, Onset.IF_LASTING),
+  STOP_AT_RISK(LostFunction.STOP, Onset.IF_ESCALATED),
+  SOUND_LOST(LostFunction.ALARM_SOUND, Onset.AT_ONCE),
+  LINK_LOST(LostFunction.STOP_AND_CONFLICT_CHECK, Onset.AT_ONCE),
+  CHECK_LOST(LostFunction.CONFLICT_CHECK, Onset.AT_ONCE),
+  CHECK_DELAYED(LostFunction.CONFLICT_CHECK, Onset.IF_LASTING),
+  CHECK_AT_RISK(LostFunction.CONFLICT_CHECK, Onset.IF_ESCALATED),
+  ALERTS_LOST(LostFunction.TRAFFIC_ALERTS, Onset.AT_ONCE),
+  ALERTS_DELAYED(LostFunction.TRAFFIC_ALERTS, Onset.IF_LASTING),
+  ALERTS_AT_RISK(LostFunction.TRAFFIC_ALERTS, Onset.IF_ESCALATED),
+  CHECK_AND_ALERTS_LOST(LostFunction.CONFLICT_CHECK_AND_TRAFFIC_ALERTS, Onset.AT_ONCE),
+  TASK_LOST(LostFunction.ANY_ALARM, Onset.AT_ONCE),
   /** Nothing is lost, but an officer must act, so the warning sounds. */
-  ACTION(Loss.NOTHING, Onset.AT_ONCE),
+  ACTION(LostFunction.NOTHING, Onset.AT_ONCE),
   /** Nothing is lost. The warning sounds if its component escalates it. */
-  ACTION_IF_ESCALATED(Loss.NOTHING, Onset.IF_ESCALATED),
+  ACTION_IF_ESCALATED(LostFunction.NOTHING, Onset.IF_ESCALATED),
   /** Nothing is lost, but the administrator must repair something. */
-  MAINTENANCE(Loss.NOTHING, Onset.NEVER),
+  MAINTENANCE(LostFunction.NOTHING, Onset.NEVER),
   /** Nothing is lost, and the warning is only displayed. */
-  INFORMATION(Loss.NOTHING, Onset.NEVER);
+  INFORMATION(LostFunction.NOTHING, Onset.NEVER);
 
   /**
    * How long a delay lasts before it counts as a loss. Together with the time to detect the delay,
@@ -54,16 +54,16 @@ public enum Consequence {
     NEVER
   }
 
-  private final Loss loss;
+  private final LostFunction loss;
   private final Onset onset;
 
-  Consequence(Loss loss, Onset onset) {
+  Consequence(LostFunction loss, Onset onset) {
     this.loss = loss;
     this.onset = onset;
   }
 
   /** Returns what is lost while a fault with this consequence sounds or is acknowledged. */
-  public Loss loss() {
+  public LostFunction loss() {
     return loss;
   }
 
@@ -79,6 +79,6 @@ public enum Consequence {
 
   /** Returns whether the fault is one for which the administrator can ask to be paged. */
   public boolean concernsAdministrator() {
-    return loss != Loss.NOTHING || this == MAINTENANCE;
+    return loss != LostFunction.NOTHING || this == MAINTENANCE;
   }
 }

@@ -1,7 +1,7 @@
 package hotline.api.query;
 
 import hotline.api.alarm.Consequence;
-import hotline.api.alarm.Loss;
+import hotline.api.alarm.LostFunction;
 import hotline.api.query.HealthApi.HealthCheck;
 import hotline.api.view.Views;
 
@@ -37,7 +37,7 @@ public final class ItemConsequences {
   }
 
   /** Returns what an item reports as lost now. Acknowledging the item does not change this. */
-  public static Loss lossOf(TodoItem item) {
-    return item.state() == TodoItem.State.QUIET ? Loss.NOTHING : of(item).loss();
+  public static LostFunction lossOf(TodoItem item) {
+    return item.state() == TodoItem.State.QUIET ? LostFunction.NOTHING : of(item).loss();
   }
 }

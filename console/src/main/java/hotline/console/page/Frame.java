@@ -1,6 +1,6 @@
 package hotline.console.page;
 
-import hotline.api.alarm.Loss;
+import hotline.api.alarm.LostFunction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ public final class Frame {
   private Html replayBanner = Html.empty();
   private Html alarmBanner = Html.empty();
   private String alarmTitle = "";
-  private List<Loss> losses = List.of();
+  private List<LostFunction> losses = List.of();
 
   public Frame(PageContext page, Assets assets) {
     this.page = page;
@@ -62,7 +62,7 @@ public final class Frame {
   }
 
   /** Adds to the top bar what the officer cannot rely on at present. */
-  public Frame withLosses(List<Loss> current) {
+  public Frame withLosses(List<LostFunction> current) {
     losses = current;
     return this;
   }

@@ -1,6 +1,6 @@
 package hotline.console.page;
 
-import hotline.api.alarm.Loss;
+import hotline.api.alarm.LostFunction;
 import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
 import hotline.api.query.ItemConsequences;
@@ -29,11 +29,11 @@ public final class LineWarnings {
    * Returns what the given items report as lost. An unreachable party is left out, because the top
    * bar shows that in the place of its status.
    */
-  public static List<Loss> lossesOf(List<TodoItem> items) {
+  public static List<LostFunction> lossesOf(List<TodoItem> items) {
     return items.stream()
         .filter(item -> !(item.subject() instanceof Views.Trouble each && isUnreachable(each)))
         .map(ItemConsequences::lossOf)
-        .filter(loss -> loss != Loss.NOTHING)
+        .filter(loss -> loss != LostFunction.NOTHING)
         .distinct()
         .sorted()
         .toList();

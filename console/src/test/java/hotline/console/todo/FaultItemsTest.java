@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.alarms.AcknowledgedItems;
 import hotline.alarms.TodoService;
 import hotline.api.alarm.Consequence;
-import hotline.api.alarm.Loss;
+import hotline.api.alarm.LostFunction;
 import hotline.api.alarm.PagingTopic;
 import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
@@ -67,7 +67,7 @@ class FaultItemsTest {
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "URGENT_ONLY")
   void faultThatDisablesAFunctionSoundsAndSaysWhatToDo(WarningKind kind) {
     raise(kind.subjectType() == WarningKind.Subject.NONE ? kind : kind.about("south"));
-    if (kind.consequence().loss() != Loss.NOTHING) {
+    if (kind.consequence().loss() != LostFunction.NOTHING) {
       assertThat(soundingTitles()).singleElement().asString().containsPattern("\\. .+: .+");
     } else if (!kind.sounds(true)) {
       assertThat(faults()).isNotEmpty().noneMatch(TodoItem::sounds);

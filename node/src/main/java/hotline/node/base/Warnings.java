@@ -1,7 +1,7 @@
 package hotline.node.base;
 
 import hotline.api.alarm.Consequence;
-import hotline.api.alarm.Loss;
+import hotline.api.alarm.LostFunction;
 import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
 import hotline.api.view.Views;
@@ -82,7 +82,7 @@ public final class Warnings {
               && (existing.alarm() || !warning.alarm())) {
         return;
       }
-      boolean continues = warning.id().kind().consequence().loss() != Loss.NOTHING;
+      boolean continues = warning.id().kind().consequence().loss() != LostFunction.NOTHING;
       activeWarningsByCode.put(
           warning.code(),
           existing != null && continues

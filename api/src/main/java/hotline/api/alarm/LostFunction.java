@@ -1,7 +1,7 @@
 package hotline.api.alarm;
 
 /** What an officer can no longer rely on while a fault lasts. */
-public enum Loss {
+public enum LostFunction {
   /** A STOP may not reach its addressee, or may not be preserved. */
   STOP,
   /** A STOP may arrive without being heard. */
