@@ -19,11 +19,17 @@
 @param FlightViews.Notice amended = null
 @param Boolean merged = false
 @param FlightText kept = null
+@param List<hotline.api.view.FlightObstacle> obstacles
+@param hotline.api.view.FlightObstacle.Choice choice = null
 !{var form = page.form(NoticeRequest.Declare.class).withFields("do");}
 <main class="watch2 flight" id="main">
   @template.part.form(form, css = "say", id = "flight", body = @`
     @if(!typed.formField("repeats").isEmpty())<input type="hidden" name="repeats" value="${typed.formField("repeats")}">@endif
     @if(amended != null)
+      @if(choice != null)
+        <p>${page.text("obstacle.filled", choice.words())} ${page.text("obstacle.unchecked")}</p>
+        @if(choice.refused())<p>${AlarmShapes.renderLabelledShape("p2", page.text("obstacle.refused", choice.words()))}</p>@endif
+      @endif
       @if(merged)
         <p>${AlarmShapes.renderLabelledShape("p2", page.text("notice.form.merged"))}</p>
         <dl class="kv">
@@ -100,7 +106,7 @@
     @template.map.places(page)
   `)
   <div class="overview">
-    <section class="pane" id="draw-pane" aria-labelledby="hm">
+    <section class="pane" id="draw-pane" aria-labelledby="hm" data-obstacles="${hotline.console.notice.ObstacleForm.outlinesOf(obstacles)}">
       @template.map.tools(page, List.of("circle", "outline"))
       @template.map.chart(page, assets)
     </section>

@@ -76,6 +76,8 @@
       `)
     `)
     @template.part.pane("nm", page.text("notice.conflicts"), live = "meets", body = @`
+      !{var obstacles = hotline.console.notice.ObstacleForm.obstaclesOf(page, notice.entity());}
+      @template.notice.obstacles(page, obstacles, entity = notice.entity())
       @if(conflicts.isEmpty())
         <p class="soft">${page.text("notice.no-conflict")}</p>
       @else

@@ -15,7 +15,11 @@
 @param Boolean isRoute = false
 @param hotline.api.query.FlightCheck result = null
 @param hotline.api.page.Pages.Request typed = null
-<section class="pane verdict${checked == null && refused == null ? " unchecked" : ""}" id="check" data-outline="${outline}" data-route="${isRoute ? "true" : null}">
+@param java.util.List<hotline.api.view.FlightObstacle> obstacles = java.util.List.of()
+!{var crossed = checked == null ? obstacles : checked.obstacles();}
+!{long keepOuts = crossed.stream().filter(each -> each.keepOut()).count();}
+<section class="pane verdict${checked == null && refused == null ? " unchecked" : ""}" id="check" data-outline="${outline}" data-route="${isRoute ? "true" : null}"
+         data-obstacles="${crossed.isEmpty() ? null : hotline.console.notice.ObstacleForm.outlinesOf(crossed)}">
   @if(checked != null || refused != null)<p class="old">${page.text("notice.check.old")}</p>@endif
   @if(checked != null)
     !{var seen = checked.seen();}
@@ -24,7 +28,8 @@
     <h2 id="check-said">
       @if(exact > 0)${AlarmShapes.renderLabelledShape("p2", page.text("notice.check.exact", exact))}@endif
       @if(possible > 0)${AlarmShapes.renderLabelledShape("p2", page.text("notice.check.possible", possible))}@endif
-      @if(exact + possible == 0)${page.text("notice.check.clear", Format.clockTime(page.now()))}@endif
+      @if(keepOuts > 0)${AlarmShapes.renderLabelledShape("p2", page.text("obstacle.keep-outs", keepOuts))}@endif
+      @if(exact + possible + keepOuts == 0)${page.text("notice.check.clear", Format.clockTime(page.now()))}@endif
     </h2>
     @for(var conflict : checked.conflicts().stream().limit(10).toList())
       <p>
@@ -36,10 +41,11 @@
       </p>
     @endfor
     @if(result != null)
-      <p id="advice">${page.localise(result.summary())}</p>
+      <p id="advice">${page.localise(hotline.console.notice.ObstacleForm.summaryWithoutObstacles(result))}</p>
       @if(result.alternative() != null)@template.notice.alternative(page, typed, result.alternative())@endif
       <p class="soft">${page.text("notice.check.enquired")}</p>
     @endif
+    @template.notice.obstacles(page, crossed, typed = typed)
     @if(possible > 0 && result == null)<p class="soft">${page.text("notice.check.possible-means")}</p>@endif
     @if(checked.route() != null && !isRoute)<p id="corridor">${page.localise(checked.route())}</p>@endif
     @if(seen.late())
@@ -60,6 +66,7 @@
     @endif
   @elseif(refused != null)
     <h2 id="check-said">${AlarmShapes.renderLabelledShape("p2", page.localise(refused.sentence()))}</h2>
+    @template.notice.obstacles(page, crossed, typed = typed)
   @else
     <h2 id="check-said">${page.text("notice.check.none")}</h2>
   @endif

@@ -41,6 +41,11 @@
         @template.sideview.search(page, conflict, ConflictText.selectionKey(conflict), "btn", page.text("side.search"))
       </li>
     @endif
+    @if(found != null && best == null)
+      !{var blocks = hotline.console.notice.ObstacleForm.obstaclesOf(page, conflict.ownEntity()).stream()
+          .filter(each -> each.id().equals(conflict.otherEntity())).toList();}
+      @if(!blocks.isEmpty())<li data-key="obstacle">@template.notice.obstacles(page, blocks, entity = conflict.ownEntity())</li>@endif
+    @endif
     <li data-key="${"other:" + conflict.reference() + ":" + conflict.state()}">
       @if(conflict.toBeAnsweredHere() && page.offers(Right.SPEAK))
         <p><b>${page.text("side.ask", other)}</b> <small>${page.text("side.ask.why")}</small></p>

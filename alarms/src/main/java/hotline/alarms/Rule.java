@@ -17,6 +17,7 @@ enum Rule {
   OWN_AIRCRAFT(PagingTopic.OFF_PLAN),
   OUT_OF_TIME(PagingTopic.OFF_PLAN),
   OWN_CONFLICTS(PagingTopic.CONFLICT),
+  PILOTS(PagingTopic.OTHER),
   UNDECLARED(PagingTopic.OTHER),
   UNSEEN(PagingTopic.OTHER),
   UNRELIABLE(PagingTopic.FAULT),
@@ -51,6 +52,7 @@ enum Rule {
       case OWN_AIRCRAFT -> UncheckedFlightItems.ownAircraftItems(context);
       case OUT_OF_TIME -> UncheckedFlightItems.outOfTimeItems(context);
       case OWN_CONFLICTS -> UncheckedFlightItems.ownConflictItems(context);
+      case PILOTS -> PilotItems.of(context);
       case UNDECLARED -> UncheckedFlightItems.undeclaredItems(context);
       case UNSEEN -> FlightItems.unseenItems(context);
       case UNRELIABLE -> UnreliableTrafficItems.of(context);

@@ -10,6 +10,7 @@ import hotline.api.query.FlightAttentionApi;
 import hotline.api.query.FlightAttentionApi.OffPlanFlight;
 import hotline.api.query.FlightAttentionApi.OutOfTimeFlight;
 import hotline.api.query.FlightAttentionApi.UndeclaredFlight;
+import hotline.api.query.GuidanceApi;
 import hotline.api.query.HealthApi;
 import hotline.api.query.HealthApi.HealthCheck;
 import hotline.api.query.ImportApi;
@@ -19,6 +20,7 @@ import hotline.api.query.ProgressApi;
 import hotline.api.view.CheckState;
 import hotline.api.view.ConformanceViews;
 import hotline.api.view.FlightMoves;
+import hotline.api.view.FlightObstacle;
 import hotline.api.view.PlanViews;
 import hotline.api.view.TermsViews;
 import hotline.api.view.traffic.AlertViews;
@@ -122,6 +124,24 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   @Override
   public ProgressApi progress() {
     return () -> List.copyOf(runningTasks);
+  }
+
+  public final List<FlightObstacle> obstacles = new CopyOnWriteArrayList<>();
+  public final List<GuidanceApi.PilotInstruction> pilotInstructions = new CopyOnWriteArrayList<>();
+
+  @Override
+  public GuidanceApi guidance() {
+    return new GuidanceApi() {
+      @Override
+      public List<FlightObstacle> obstacles(String id) {
+        return List.copyOf(obstacles);
+      }
+
+      @Override
+      public List<PilotInstruction> pilotInstructions() {
+        return List.copyOf(pilotInstructions);
+      }
+    };
   }
 
   @Override

@@ -208,6 +208,25 @@ public final class FieldReader {
         : TypedHeight.write(datum, height);
   }
 
+  /**
+   * Returns a typed height after a change of level, in the reference in which it was typed.
+   *
+   * @throws BadInput if the text is not a height
+   */
+  public static String raiseLevel(String level, long feet) {
+    return TypedHeight.read(level)
+        .asOptional()
+        .filter(_ -> BandReader.isExact(level))
+        .map(height -> {
+          long change =
+              height.datum().isInFeet()
+                  ? feet
+                  : Math.floorDiv(feet * Datum.TENTHS_OF_MM_PER_FOOT + 5, 10L);
+          return formatLevel(height.datum(), height.value() + change);
+        })
+        .orElseGet(() -> BandReader.raise(level, feet));
+  }
+
   public Instant parseTime(InForm.Quantity meaning, String text) {
     return toInstant(
         switch (meaning) {

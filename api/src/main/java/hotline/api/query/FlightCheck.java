@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of checking a flight against the other parties' exact volumes before it is declared.
  *
- * @param free whether the flight, as entered, has no conflict
+ * @param free whether the flight, as entered, has no conflict and crosses no keep-out
  * @param summary a message that gives the result and the next step
  * @param preview the notice as it would be declared; its conflicts are complete, and are exact
  *     except for those with a flight that is activated outside its time

@@ -22,6 +22,7 @@ import hotline.api.query.CaseworkApi.WaitingItem;
 import hotline.api.query.FlightAttentionApi.OffPlanFlight;
 import hotline.api.query.FlightAttentionApi.OutOfTimeFlight;
 import hotline.api.query.FlightAttentionApi.UndeclaredFlight;
+import hotline.api.query.GuidanceApi.InstructionGroup;
 import hotline.api.query.HealthApi.HealthCheck;
 import hotline.api.query.UnrecordedStatementApi.Unrecorded;
 import hotline.api.view.CallViews.VoiceCall;
@@ -119,6 +120,9 @@ public enum ItemKind {
       OutOfTimeFlight.class, PagingTopic.OFF_PLAN, STANDING, MAJOR, UNACCEPTED, CAUSE_GONE),
   /** Two of this party's flights that a partly applied plan has left in conflict. */
   OWN_CONFLICT(OwnConflict.class, PagingTopic.CONFLICT, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),
+
+  /** What one or more pilots have to be told. It ends when an officer confirms that they were. */
+  PILOT_INSTRUCTION(InstructionGroup.class, PagingTopic.OTHER, DUE, MAJOR, QUIET, CAUSE_GONE),
 
   /** The active flights whose aircraft no feed shows, so that no alert can be raised for them. */
   UNSEEN_FLIGHTS(FlightCoverage.class, PagingTopic.OTHER, STANDING, MINOR, QUIET, CAUSE_GONE),

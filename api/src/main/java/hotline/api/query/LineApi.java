@@ -40,6 +40,8 @@ public interface LineApi
 
   FlightAttentionApi flightAttention();
 
+  GuidanceApi guidance();
+
   PlanApi planner();
 
   ProgressApi progress();

@@ -204,6 +204,18 @@ public sealed interface NoticeRequest extends Request {
       right = Right.SPEAK)
   record DeclareImported(String file, List<String> keys) implements NoticeRequest {}
 
+  /**
+   * Confirms that pilots have been told, which removes their instructions from the to-do list.
+   * Nothing is sent to other parties.
+   *
+   * @param ids the ids of the instructions; those that are no longer listed are ignored
+   */
+  @Operation(
+      path = "/pilot-instructions/confirm",
+      summary = "Confirm that pilots have been told; nothing is sent",
+      right = Right.RESPOND)
+  record ConfirmInstructions(List<String> ids) implements NoticeRequest {}
+
   /** Disputes another party's notice. */
   @Operation(path = "/disputes", summary = "Dispute another party's notice", right = Right.SPEAK)
   record Dispute(String entity, DisputeGround ground, String reason, @Nullable Integer version)

@@ -2,6 +2,7 @@ package hotline.api.view;
 
 import hotline.text.Sentence;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param leadSeconds the advance notice that the terms require; 0 if none
  * @param route a description of the route as the node understood it; null for a flight that was
  *     given as volumes
+ * @param obstacles the keep-outs and the known blocks that the flight would cross
  */
 public record NoticePreview(
     List<Crossing> crossings,
@@ -27,7 +29,13 @@ public record NoticePreview(
     FlightViews.Notice seen,
     List<Opens> opens,
     long leadSeconds,
-    @Nullable Sentence route) {
+    @Nullable Sentence route,
+    List<FlightObstacle> obstacles) {
+  /** Treats missing obstacles as none, because nodes of earlier releases omit them. */
+  public NoticePreview {
+    obstacles = Objects.requireNonNullElse(obstacles, List.of());
+  }
+
   /** Creates the preview of a flight that was given as volumes. */
   public NoticePreview(
       List<Crossing> crossings,
@@ -36,7 +44,7 @@ public record NoticePreview(
       FlightViews.Notice seen,
       List<Opens> opens,
       long leadSeconds) {
-    this(crossings, conflicts, more, seen, opens, leadSeconds, null);
+    this(crossings, conflicts, more, seen, opens, leadSeconds, null, List.of());
   }
 
   /**
@@ -45,7 +53,19 @@ public record NoticePreview(
    */
   public NoticePreview withRoute(Sentence readBack) {
     return new NoticePreview(
-        crossings, conflicts, more, seen, opens, leadSeconds, readBack.isEmpty() ? null : readBack);
+        crossings,
+        conflicts,
+        more,
+        seen,
+        opens,
+        leadSeconds,
+        readBack.isEmpty() ? null : readBack,
+        obstacles);
+  }
+
+  /** Returns a copy of this preview with the given obstacles. */
+  public NoticePreview withObstacles(List<FlightObstacle> found) {
+    return new NoticePreview(crossings, conflicts, more, seen, opens, leadSeconds, route, found);
   }
 
   /**

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "notice",
     description = "Manages notices, which declare what will fly, where, how high and when.")
-public final class NoticeCommand extends UndeclaredFlightCommands {
+public final class NoticeCommand extends GuidanceCommands {
   @Command(
       footer = "hotline notice list --data north",
       description = "Lists the notices of all parties, soonest first.")

@@ -5,6 +5,7 @@ import hotline.api.view.Certainty;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
 import hotline.cli.print.Output;
+import java.util.List;
 
 /** Prints the preview and the conflict check of a flight that has not been declared yet. */
 final class PreviewPrinter {
@@ -12,7 +13,8 @@ final class PreviewPrinter {
 
   static void printCheckResult(Output output, FlightCheck result) {
     output.printLine("Checked by an enquiry to every party that has a flight nearby.");
-    printPreview(output, result.preview());
+    // The summary describes the obstacles.
+    printPreview(output, result.preview().withObstacles(List.of()));
     output.printLine(result.summary().toString());
   }
 
@@ -35,6 +37,7 @@ final class PreviewPrinter {
                 + " to "
                 + each.overlapEnd())
         .forEach(output::printLine);
+    draft.obstacles().forEach(each -> output.printLine(each.describe().toString()));
     FlightViews.Notice publicView = draft.seen();
     output.printLine(
         "The others see: %s, %s, %s to %s, %d coarse cells%s"

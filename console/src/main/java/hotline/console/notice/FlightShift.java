@@ -8,6 +8,7 @@ import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightMoves;
+import hotline.api.view.FlightObstacle;
 import hotline.api.view.FlightViews;
 import hotline.api.view.PlanViews;
 import hotline.console.page.FieldFeedback;
@@ -46,6 +47,11 @@ public record FlightShift(long feet, long seconds) {
           found.moves().isEmpty()
               ? Sentence.of("notice.move.none")
               : Sentence.of("notice.move.found", of(found.moves().getFirst()).describe());
+      if (found.moves().isEmpty()) {
+        for (FlightObstacle each : api.guidance().obstacles(entity)) {
+          outcome = outcome.followedBy(each.describe());
+        }
+      }
       if (fromSideView) {
         return new FormResponse(FormResult.searched(outcome), "/?view=map&select=" + selection);
       }

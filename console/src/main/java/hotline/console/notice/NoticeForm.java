@@ -9,6 +9,7 @@ import hotline.api.query.FlightCheck;
 import hotline.api.query.LineApi;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Right;
+import hotline.api.view.FlightObstacle;
 import hotline.api.view.FlightViews;
 import hotline.console.map.Outlines;
 import hotline.console.page.Assets;
@@ -42,7 +43,7 @@ public final class NoticeForm {
       List.of("label", "where", "levels", "when", "speed", "category", "release");
 
   private static final List<String> HIDDEN_FIELDS =
-      List.of("entity", "version", "answers", "enteredLater");
+      List.of("entity", "version", "answers", "enteredLater", "repeats");
 
   private final LineApi api;
   private final @Nullable BaseFlight base;
@@ -113,8 +114,17 @@ public final class NoticeForm {
     if (!suggested.isEmpty()) {
       fields.put("where", List.of(suggested));
     }
+    List<FlightObstacle> obstacles =
+        amended == null ? List.of() : ObstacleForm.obstaclesOf(context, amended.entity());
+    Optional<FlightObstacle.Choice> choice =
+        ObstacleForm.requestedChoice(submitted, obstacles).filter(_ -> !redisplayed);
     if (amended != null) {
       mergeNewestVersion(fields, amended, new BaseFlight(context.api(), amended));
+      choice
+          .flatMap(each ->
+              ObstacleForm.changedFields(
+                  context.api(), submitted.forPage(submitted.path(), fields, null), each))
+          .ifPresent(fields::putAll);
     }
     if (repeated != null && !redisplayed) {
       BaseFlight original = new BaseFlight(context.api(), repeated);
@@ -134,6 +144,8 @@ public final class NoticeForm {
       notes.notesByField().keySet().removeIf(name -> suggested.isEmpty() || !name.equals("where"));
     }
     parameters.put("notes", notes);
+    parameters.put("obstacles", obstacles);
+    choice.ifPresent(each -> parameters.put("choice", each));
     if (shown.base != null && shown.base.consistsOfParts()) {
       parameters.put("kept", FlightText.of(context, shown.base.notice()));
     }
@@ -336,18 +348,24 @@ public final class NoticeForm {
   /** Returns the fields of this form with the levels and times of the alternative. */
   public static Map<String, List<String>> fieldsForAlternative(
       FlightCheck.FreeAlternative alternative, Pages.Request typed) {
-    Map<String, List<String>> fields = new TreeMap<>(typed.form());
-    fields
-        .keySet()
-        .removeIf(name ->
-            !EDITABLE_FIELDS.contains(name.replaceFirst("^was-", ""))
-                && !HIDDEN_FIELDS.contains(name));
+    Map<String, List<String>> fields = ownFieldsOf(typed);
     if (alternative.verticalFeet() != 0) {
       fields.put("levels", List.of(levelRangeOf(alternative.notice()).format()));
     }
     TypedRange times = new TypedRange(alternative.start().toString(), alternative.end().toString());
     fields.put("when", List.of(times.format()));
     fields.remove("speed");
+    return fields;
+  }
+
+  /** Returns the fields that describe the flight, without those that every form has. */
+  static Map<String, List<String>> ownFieldsOf(Pages.Request typed) {
+    Map<String, List<String>> fields = new TreeMap<>(typed.form());
+    fields
+        .keySet()
+        .removeIf(name ->
+            !EDITABLE_FIELDS.contains(name.replaceFirst("^was-", ""))
+                && !HIDDEN_FIELDS.contains(name));
     return fields;
   }
 
@@ -373,9 +391,9 @@ public final class NoticeForm {
         .parseOrRecordError("where", this::mapShapeLatLng)
         .ifPresent(shape -> parameters.put("outline", shape.toString()));
     if (!notes.hasErrors() && page.visitor().hasRight(Right.SPEAK) && api.urgentOnly().isEmpty()) {
+      parameters.put("typed", typedForm);
       try {
         if (enquire) {
-          parameters.put("typed", typedForm);
           FlightCheck result = api.flightChecks().checkFlight(readDeclareRequest());
           parameters.put("result", result);
           parameters.put("checked", result.preview());
@@ -384,6 +402,11 @@ public final class NoticeForm {
         }
       } catch (RefusedException refused) {
         parameters.put("refused", refused.reply());
+        if (refused.reply().code().equals(RefusalCodes.NOT_KNOWN)) {
+          // The check needs the other parties, but the obstacles are known without them.
+          parameters.put(
+              "obstacles", api.noticePreviews().preview(readDeclareRequest()).obstacles());
+        }
       }
     }
     return new Template("notice/verdict", parameters);

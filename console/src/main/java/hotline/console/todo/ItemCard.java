@@ -129,6 +129,7 @@ public final class ItemCard {
       case OFF_PLAN_FLIGHT -> ofSubject(page, item, "todo/offPlan", "flight");
       case OWN_AIRCRAFT_OFF_PLAN -> ofSubject(page, item, "todo/ownAircraft", "flight");
       case OUT_OF_TIME_FLIGHT -> ofSubject(page, item, "todo/outOfTime", "flight");
+      case PILOT_INSTRUCTION -> ofSubject(page, item, "todo/pilots", "group");
       case OWN_CONFLICT -> ofSubject(page, item, "todo/ownConflict", "conflict");
       case REPORTED_ALERT, PAST_REPORTED_ALERT, REPORTED_CONTACT_LOST ->
           ofSubject(page, item, "todo/reported", "alert");

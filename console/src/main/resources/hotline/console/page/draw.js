@@ -12,7 +12,14 @@
   const drafted = new ol.source.Vector();
   map.addLayer(new ol.layer.Vector({ source: drafted, style: () => new ol.style.Style({ stroke: stroke(ink().text, 3) }) }));
 
+  const obstacles = new ol.source.Vector();
+  const obstacleStyle = () => new ol.style.Style({ stroke: new ol.style.Stroke({ color: ink().text, width: 2, lineDash: [8, 5] }) });
+  map.addLayer(new ol.layer.Vector({ source: obstacles, style: obstacleStyle }));
+
   function show() {
+    const outlines = [...document.querySelectorAll("[data-obstacles]")].flatMap(({ dataset }) => JSON.parse(dataset.obstacles));
+    obstacles.clear();
+    obstacles.addFeatures(outlines.map((each) => new ol.Feature(new ol.geom.Polygon(ring(each)))));
     const { outline = "", route } = document.getElementById("check").dataset;
     if (outline === chart.dataset.drafted) return;
     chart.dataset.drafted = outline;

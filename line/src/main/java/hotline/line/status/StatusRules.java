@@ -209,10 +209,8 @@ public final class StatusRules implements Statuses {
         Refusals.SUSPENDED.refuse(Sentence.of("refused.suspended-others", suspensions)));
   }
 
-  /**
-   * Returns the index from which the present suspensions have blocked a party's flight, or empty if
-   * they do not block it. The test is that of {@link #checkNotSuspended}.
-   */
+  /** Applies the test of {@link #checkNotSuspended}. */
+  @Override
   public OptionalLong blockedSinceIndex(String signer, long timeUs, Activity flight, Terms terms) {
     long own = Long.MAX_VALUE;
     long lastOfOthers = -1;

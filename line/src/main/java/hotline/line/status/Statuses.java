@@ -5,6 +5,7 @@ import hotline.line.terms.Terms;
 import hotline.record.statement.StatementId;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Read-only view of each party's statuses and of the offers. */
 public interface Statuses {
@@ -76,6 +77,12 @@ public interface Statuses {
    * party's own statuses, in the order in which they were found.
    */
   List<Contradiction> contradictoryStatusesOf(String party);
+
+  /**
+   * Returns the index from which the present suspensions have blocked a party's flight, or empty if
+   * they do not block it.
+   */
+  OptionalLong blockedSinceIndex(String signer, long timeUs, Activity flight, Terms terms);
 
   /** Returns the offer with the given id. */
   Optional<Offer> offer(StatementId id);

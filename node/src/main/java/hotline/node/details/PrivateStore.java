@@ -60,6 +60,8 @@ public final class PrivateStore implements Closeable {
           AppliedPlanStore.CREATE_PAIR_TABLE_SQL,
           DeclarationKeyStore.CREATE_TABLE_SQL,
           HandoverNoteStore.CREATE_TABLE_SQL,
+          PilotInstructionStore.CREATE_AMENDMENT_TABLE_SQL,
+          PilotInstructionStore.CREATE_KEEP_OUT_TABLE_SQL,
           ImportedRowStore.CREATE_TABLE_SQL,
           ConflictJournal.CREATE_TABLE_SQL,
           ConflictJournal.CREATE_MINIMA_TABLE_SQL,
@@ -86,6 +88,7 @@ public final class PrivateStore implements Closeable {
   private final MoveRestrictionStore moveRestrictions;
   private final EnteredFlightStore enteredFlights;
   private final HandoverNoteStore handoverNotes;
+  private final PilotInstructionStore pilotInstructions;
 
   private PrivateStore(NodeDatabase database) throws IOException {
     this.database = database;
@@ -94,6 +97,7 @@ public final class PrivateStore implements Closeable {
     moveRestrictions = new MoveRestrictionStore(database);
     enteredFlights = new EnteredFlightStore(database);
     handoverNotes = new HandoverNoteStore(database);
+    pilotInstructions = new PilotInstructionStore(database);
     record Label(EntityId entity, String text) {}
     for (Label each :
         database.read(
@@ -168,6 +172,10 @@ public final class PrivateStore implements Closeable {
   /** Returns the store of the idempotency keys of declarations. */
   public DeclarationKeyStore declarationKeys() {
     return new DeclarationKeyStore(database);
+  }
+
+  public PilotInstructionStore pilotInstructions() {
+    return pilotInstructions;
   }
 
   public HandoverNoteStore handoverNotes() {

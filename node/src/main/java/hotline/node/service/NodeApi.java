@@ -9,6 +9,7 @@ import hotline.api.query.CaseworkApi;
 import hotline.api.query.ConformanceApi;
 import hotline.api.query.ConnectorApi;
 import hotline.api.query.FlightAttentionApi;
+import hotline.api.query.GuidanceApi;
 import hotline.api.query.HealthApi;
 import hotline.api.query.ImportApi;
 import hotline.api.query.KeepOutApi;
@@ -252,7 +253,12 @@ public final class NodeApi implements LineApi {
 
   @Override
   public NodeQueries.NoticePreviewQueries noticePreviews() {
-    return requireRequestService().planning;
+    return requireRequestService().guidance;
+  }
+
+  @Override
+  public GuidanceApi guidance() {
+    return requireRequestService().guidance;
   }
 
   @Override

@@ -38,6 +38,7 @@ import hotline.node.record.snapshot.PastStates;
 import hotline.node.service.check.FlightCheckService;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.SigningKeyCheck;
+import hotline.node.service.guidance.GuidanceService;
 import hotline.node.service.health.HealthService;
 import hotline.node.service.imports.ImportService;
 import hotline.node.service.imports.SpreadsheetFlights;
@@ -96,6 +97,7 @@ public final class RequestService implements Closeable {
   final PlanService planner;
   final RunningTasks runningTasks;
   final FlightCheckService flightChecks;
+  final GuidanceService guidance;
   final TermsSheetService termsSheets;
   final HealthService health;
   final FlightAttentionService flightAttention;
@@ -212,7 +214,12 @@ public final class RequestService implements Closeable {
             services.excludedNoticeViews,
             keys,
             services.watches);
-    flightChecks = new FlightCheckService(context, lineSummary, planning, planner.advisor());
+    guidance =
+        new GuidanceService(
+            context, context.changes(), detailExchange.store(), services.notices, planning);
+    flightChecks =
+        new FlightCheckService(
+            context, lineSummary, planning, planner.advisor(), guidance.obstacleFinder());
     termsSheets = new TermsSheetService(context);
     this.undeclaredFlights = undeclaredFlights;
     flightAttention =
@@ -299,6 +306,7 @@ public final class RequestService implements Closeable {
       case NoticeRequest.DeclareImported rows -> imports.declare(rows);
       case NoticeRequest.Shift shift -> planner.shift(shift);
       case NoticeRequest.ChangeState change -> services.notices.changeState(change);
+      case NoticeRequest.ConfirmInstructions told -> guidance.confirm(told);
       case NoticeRequest.Dispute dispute -> services.notices.dispute(dispute);
       case NoticeRequest.AcknowledgeUndeclared(String id) -> undeclaredFlights.acknowledge(id);
       case PlanRequest plan -> planner.submit(plan);

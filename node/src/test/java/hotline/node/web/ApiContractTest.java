@@ -72,6 +72,7 @@ class ApiContractTest {
           Map.entry("post-plan-apply", "{\"notices\": [\"N-23456\"]}"),
           Map.entry("post-plan-unable", ""),
           Map.entry("post-undeclared-flights-accept", ""),
+          Map.entry("post-pilot-instructions-confirm", "{\"ids\": [\"00.2\"]}"),
           Map.entry("post-notices-state", "{\"state\": \"ENDED\"}"),
           Map.entry(
               "post-disputes", "{\"entity\": \"00\", \"ground\": \"OTHER\", \"reason\": \"x\"}"),

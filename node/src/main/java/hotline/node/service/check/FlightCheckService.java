@@ -6,6 +6,7 @@ import hotline.api.query.FlightCheck;
 import hotline.api.query.NodeQueries;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.Certainty;
+import hotline.api.view.FlightObstacle;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
 import hotline.api.view.SequencerState;
@@ -17,6 +18,7 @@ import hotline.line.terms.Terms;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningKeyCheck;
 import hotline.node.service.common.ViewContext;
+import hotline.node.service.guidance.ObstacleFinder;
 import hotline.node.service.notice.DraftedFlight;
 import hotline.node.service.notice.PlanningService;
 import hotline.node.service.plan.FlightAdvisor;
@@ -35,16 +37,19 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
   private final NodeQueries.LineSummaryQueries lineSummary;
   private final PlanningService planning;
   private final FlightAdvisor advisor;
+  private final ObstacleFinder obstacles;
 
   public FlightCheckService(
       ViewContext context,
       NodeQueries.LineSummaryQueries lineSummary,
       PlanningService planning,
-      FlightAdvisor advisor) {
+      FlightAdvisor advisor,
+      ObstacleFinder obstacles) {
     this.context = context;
     this.lineSummary = lineSummary;
     this.planning = planning;
     this.advisor = advisor;
+    this.obstacles = obstacles;
   }
 
   @Override
@@ -81,7 +86,13 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
             : alternative
                 .map(each -> Sentence.of("notice.check.alternative", each.words()))
                 .orElseGet(() -> Sentence.of("notice.check.no-alternative"));
-    NoticePreview preview = planning.preview(flight, conflicts);
+    NoticePreview preview =
+        planning.preview(flight, conflicts).withObstacles(obstacles.obstaclesOf(flight, request));
+    for (FlightObstacle each : preview.obstacles()) {
+      if (each.keepOut() || alternative.isEmpty()) {
+        summary = withCaution(summary, each.describe());
+      }
+    }
     List<String> untimely =
         preview.conflicts().stream()
             .filter(each -> each.certainty() == Certainty.POSSIBLE)
@@ -98,7 +109,10 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
       summary = summary.followedBy(Sentence.of("notice.check.silent", unreachable));
     }
     return new FlightCheck(
-        preview.conflicts().isEmpty(), summary, preview, alternative.orElse(null));
+        preview.conflicts().isEmpty() && preview.obstacles().isEmpty(),
+        summary,
+        preview,
+        alternative.orElse(null));
   }
 
   /** Adds a caution to a summary, and drops the statement that the flight is clear. */

@@ -86,7 +86,7 @@ public final class SpreadsheetFlights {
           terms.categories(),
           flights(all, queuedVersions),
           conflicts.conflicts(false),
-          planning::preview,
+          request -> planning.preview(planning.parseDraftFlight(request)),
           area::warningIfFarFromArea);
     } catch (IOException e) {
       throw diskFailure(e);

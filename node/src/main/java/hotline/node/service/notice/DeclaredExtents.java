@@ -3,17 +3,20 @@ package hotline.node.service.notice;
 import hotline.airspace.Extent;
 import hotline.line.LineState;
 import hotline.line.base.EntityId;
+import hotline.line.body.Activity;
 import hotline.line.body.ChannelState;
+import hotline.line.body.Kind;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.move.SuspendedMoves;
+import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.service.common.ViewContext;
 import java.util.List;
 
 /** Chooses the public extents with which a version of a flight is declared. */
-final class DeclaredExtents {
+public final class DeclaredExtents {
   private DeclaredExtents() {}
 
   /**
@@ -45,5 +48,30 @@ final class DeclaredExtents {
     return state.agreement().parties().stream()
         .flatMap(party -> state.statuses().statusesInEffectNow(party, nowUs).stream())
         .anyMatch(status -> status.state() == ChannelState.SUSPENDED);
+  }
+
+  /** Returns whether a suspension would refuse a flight, or its amendment, with these volumes. */
+  public static boolean isRefusedBySuspension(
+      ViewContext context, Notice flight, List<ExactVolume> volumes, Terms terms) {
+    if (terms.isAllowedWhileSuspended(Kind.NOTICE)) {
+      return false;
+    }
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    List<Extent> extents = of(context, flight.entity(), volumes, terms);
+    Activity activity = new Activity(flight.category(), extents);
+    return context.read(state ->
+        state.agreement().mode().filter(flight.mode()::equals).isPresent()
+            && state
+                .statuses()
+                .blockedSinceIndex(flight.party(), nowUs, activity, terms)
+                .isPresent()
+            && state
+                .notices()
+                .findLive(flight.entity())
+                .filter(current -> state.suspendedMoves().isMovable(current, nowUs))
+                .filter(current ->
+                    SuspendedMoves.areWithin(
+                        extents, state.suspendedMoves().allowedExtents(current, terms)))
+                .isEmpty());
   }
 }

@@ -10,7 +10,6 @@ import hotline.airspace.Volume;
 import hotline.airspace.typed.BandReader;
 import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.Typed;
-import hotline.airspace.typed.TypedHeight;
 import hotline.airspace.typed.TypedRoute;
 import hotline.api.input.FieldReader;
 import hotline.api.input.RouteReader;
@@ -256,16 +255,9 @@ final class EnteredFlightViews {
   }
 
   private static String movedLevel(String level, long feet) {
-    if (!BandReader.isExact(level)) {
-      return feet == 0 ? level.strip() : BandReader.raise(level, feet);
-    }
-    return TypedHeight.read(level)
-        .asOptional()
-        .map(height ->
-            FieldReader.formatLevel(
-                height.datum(),
-                height.value() + new Displacement(feet, 0).heightChangeIn(height.datum())))
-        .orElse(level.strip());
+    return feet == 0 && !BandReader.isExact(level)
+        ? level.strip()
+        : FieldReader.raiseLevel(level, feet);
   }
 
   private static boolean denotes(List<String> levels, Volume volume, BandReader bands) {

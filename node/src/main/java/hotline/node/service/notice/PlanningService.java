@@ -3,7 +3,6 @@ package hotline.node.service.notice;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
-import hotline.api.query.NodeQueries;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.AnswerWord;
@@ -26,6 +25,7 @@ import hotline.node.base.Micros;
 import hotline.node.base.RuleRefusals;
 import hotline.node.base.RunningTasks;
 import hotline.node.details.DetailExchange;
+import hotline.node.service.common.FlightTimes;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.StatementService;
@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Previews, declares and amends this party's notices. */
-public final class PlanningService implements NodeQueries.NoticePreviewQueries {
+public final class PlanningService {
   private static final JsonMapper JSON_MAPPER = JsonMapper.shared();
 
   private final ServiceContext context;
@@ -120,10 +120,34 @@ public final class PlanningService implements NodeQueries.NoticePreviewQueries {
       NoticeRequest.Declare request,
       Terms terms,
       Function<NoticeBody, Reply> submitter) {
-    Reply reply = declare(nextVersionRef(current), request, terms, submitter);
+    Reply reply =
+        declare(
+            nextVersionRef(current), request, terms, remindingOfPilot(current, false, submitter));
     return request.version() == null && current.version() > 1
         ? withNoteIfSuccessful(reply, Sentence.of("notice.replaced", current.version()))
         : reply;
+  }
+
+  /**
+   * Wraps the submitter of an amendment so that it first stores the reminder to tell the pilot, if
+   * the flight is airborne or about to start in either version.
+   */
+  private Function<NoticeBody, Reply> remindingOfPilot(
+      Notice current, boolean planned, Function<NoticeBody, Reply> submitter) {
+    return body -> {
+      long nowUs = draftService.nowUs();
+      if (FlightTimes.isUnderWayOrImminent(current, nowUs)
+          || (body instanceof NoticeBody.Declare next
+              && next.extents().stream()
+                  .anyMatch(each -> FlightTimes.isImminent(each.times().startUs(), nowUs)))) {
+        try {
+          detailExchange.store().pilotInstructions().addAmendment(current.versionRef(), planned);
+        } catch (IOException e) {
+          return Reply.refused(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
+        }
+      }
+      return submitter.apply(body);
+    };
   }
 
   private static NoticeRef nextVersionRef(Notice current) {
@@ -209,9 +233,8 @@ public final class PlanningService implements NodeQueries.NoticePreviewQueries {
     }
   }
 
-  @Override
-  public NoticePreview preview(NoticeRequest.Declare request) {
-    DraftedFlight flight = parseDraftFlight(request);
+  /** Previews a flight from what this node already knows. */
+  public NoticePreview preview(DraftedFlight flight) {
     return draftService
         .preview(flight.notice(), flight.volumes(), flight.terms())
         .withRoute(flight.readBack());
@@ -414,12 +437,15 @@ public final class PlanningService implements NodeQueries.NoticePreviewQueries {
    * Declares the next version of a notice with moved volumes. This method must be called from
    * within {@link #amendNotice}. If the statement is refused as stale, it is not resubmitted, so
    * that the caller can first check the move for conflicts again.
+   *
+   * @param planned whether the move belongs to a plan
    */
   public Reply declareMovedNotice(
       Notice current,
       NoticeRequest.Shift request,
       List<ExactVolume> movedVolumes,
       Terms terms,
+      boolean planned,
       Function<NoticeBody, Reply> submitter) {
     return declare(
         nextVersionRef(current),
@@ -430,6 +456,6 @@ public final class PlanningService implements NodeQueries.NoticePreviewQueries {
         request.answers(),
         current.release(),
         terms,
-        submitter);
+        remindingOfPilot(current, planned, submitter));
   }
 }

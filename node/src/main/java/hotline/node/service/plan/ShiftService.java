@@ -6,7 +6,6 @@ import hotline.api.Reply;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.PlanViews;
 import hotline.line.base.NoticeRef;
-import hotline.line.body.NoticeBody;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
 /**
  * Changes the level or time of one flight, within the limits set in the terms and subject to the
@@ -83,7 +81,7 @@ final class ShiftService {
                 if (Boolean.TRUE.equals(request.onlyIfClear())) {
                   requireFreeOfConflicts(flight, displacement);
                 }
-                return submitMove(notice, flight, displacement, request, terms, statements::submit);
+                return submitMove(notice, flight, displacement, request, terms, false);
               });
       if (!isRefusedAsStale(reply) || attempt == STALE_SUBMIT_ATTEMPTS_MAX) {
         return reply;
@@ -92,15 +90,15 @@ final class ShiftService {
   }
 
   /**
-   * Signs a move that the caller has already checked for conflicts, and does not wait for its
-   * outcome.
+   * Signs a move of a plan that the caller has already checked for conflicts, and does not wait for
+   * its outcome.
    */
   Reply enqueueCheckedMove(
       MovableFlight flight, Displacement displacement, NoticeRequest.Shift request, Terms terms) {
     return planningService.amendNotice(
         request.entity(),
         request.version(),
-        notice -> submitMove(notice, flight, displacement, request, terms, statements::enqueue));
+        notice -> submitMove(notice, flight, displacement, request, terms, true));
   }
 
   private Reply submitMove(
@@ -109,7 +107,7 @@ final class ShiftService {
       Displacement displacement,
       NoticeRequest.Shift request,
       Terms terms,
-      Function<NoticeBody, Reply> submitter) {
+      boolean planned) {
     List<ExactVolume> moved =
         flight
             .volumesAfterMove(displacement)
@@ -122,7 +120,13 @@ final class ShiftService {
       long nowUs = Micros.fromInstant(surveyFactory.context().clock().instant());
       volumes.addAll(flight.levelChangeBlocks(displacement, nowUs));
     }
-    return planningService.declareMovedNotice(notice, request, volumes, terms, submitter);
+    return planningService.declareMovedNotice(
+        notice,
+        request,
+        volumes,
+        terms,
+        planned,
+        planned ? statements::enqueue : statements::submit);
   }
 
   static boolean isRefusedAsStale(Reply reply) {

@@ -22,6 +22,7 @@ import hotline.node.details.RateLimitedException;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.ViewContext;
+import hotline.node.service.guidance.TerrainConstraints;
 import hotline.node.service.notice.UntimelyFlight;
 import hotline.planner.Displacement;
 import hotline.planner.FlightVolume;

@@ -27,7 +27,8 @@ final class ScopeTable {
       /status/words /status/contradictions /status/outside /offers /watch /reviews
       /terms /terms/ended /terms/sheet /terms/* /terms/*/diff
       /notices /notices/* /notices/*/moves /notices/*/flown-by /conflicts /disclosures /plan /locks
-      /out-of-time-flights /flight-coverage /own-conflicts /progress
+      /out-of-time-flights /flight-coverage /own-conflicts /progress /notices/*/obstacles
+      /pilot-instructions
       /off-plan-flights /undeclared-flights /spreadsheet/template /spreadsheet/days/*
       /messages /messages/* /messages/*/incident /messages/*/acknowledgements
       /keep-outs /todo /alarms /open-messages /open-items /floods/*
@@ -45,7 +46,7 @@ final class ScopeTable {
       """
       /notices /notices/draft /notices/check /notices/*/shift /notices/*/state /notices/*/lock
       /notices/batch /notices/*/flown-by /notices/*/find-shift /notices/*/find-moves
-      /import /import/review /import/declare
+      /import /import/review /import/declare /pilot-instructions/confirm
       """;
 
   private static final String URGENT_ROUTES = "/stop /messages /messages/*/details /keep-out";

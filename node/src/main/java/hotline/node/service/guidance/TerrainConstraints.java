@@ -1,4 +1,4 @@
-package hotline.node.service.plan;
+package hotline.node.service.guidance;
 
 import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * which it was entered. A flight that begins at the ground keeps its level. A flight descends only
  * if it was entered in flight levels, and stays well above the terrain.
  */
-record TerrainConstraints(long descentMaxFeet, long climbMaxFeet) {
+public record TerrainConstraints(long descentMaxFeet, long climbMaxFeet) {
   private static final TerrainConstraints LEVEL_FIXED = new TerrainConstraints(0, 0);
 
   /** The height that a descent leaves above the terrain, beyond the margin between datums. */
@@ -35,7 +35,7 @@ record TerrainConstraints(long descentMaxFeet, long climbMaxFeet) {
    * @param entered the flight as it was entered; if that is unknown, its level is fixed
    * @param volumes the flight as it is declared now
    */
-  static TerrainConstraints of(
+  public static TerrainConstraints of(
       NoticeRequest.@Nullable Declare entered,
       List<ExactVolume> volumes,
       @Nullable EarthSurface earth,

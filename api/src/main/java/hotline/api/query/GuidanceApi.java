@@ -1,0 +1,45 @@
+package hotline.api.query;
+
+import hotline.api.view.FlightObstacle;
+import hotline.text.Sentence;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Queries for what this party's flights must avoid, and for what their pilots must be told. They
+ * send nothing to other parties, so they also work during a suspension and without the host.
+ */
+public interface GuidanceApi {
+  /**
+   * Returns the keep-outs and known blocks that one of this party's flights has yet to cross. The
+   * list is empty for any other notice.
+   */
+  @Query(
+      value = "/notices/{id}/obstacles",
+      summary = "The keep-outs and blocks that a flight crosses, and what clears each")
+  List<FlightObstacle> obstacles(String id);
+
+  /** Returns the instructions that no officer has confirmed yet, those for keep-outs first. */
+  @Query(value = "/pilot-instructions", summary = "What the pilots have yet to be told")
+  List<PilotInstruction> pilotInstructions();
+
+  /**
+   * What the pilot of a flight that is airborne or about to start has to be told.
+   *
+   * @param id identifies the instruction; it changes when the instruction does
+   * @param name the flight's label if it has one, and otherwise its reference
+   * @param words the instruction, such as "climb to FL320"
+   * @param keepOut the id of the keep-out that the flight crosses; null after an amendment
+   * @param planned whether the amendment is a move of a plan
+   */
+  record PilotInstruction(
+      String id,
+      String entity,
+      String name,
+      Sentence words,
+      @Nullable String keepOut,
+      boolean planned) {}
+
+  /** The instructions that share an item of the to-do list. */
+  record InstructionGroup(List<PilotInstruction> instructions) {}
+}

@@ -1,0 +1,60 @@
+package hotline.cli.notice;
+
+import hotline.api.request.NoticeRequest;
+import hotline.cli.command.IdLookup;
+import hotline.cli.command.NodeOptions;
+import hotline.cli.print.Table;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The {@code hotline notice} commands that show what a flight must avoid, or its pilot be told. */
+abstract class GuidanceCommands extends UndeclaredFlightCommands {
+  @Command(
+      footer = "hotline notice obstacles --data north N-M3FKK",
+      description = "Lists the keep-outs and blocks that a flight crosses, and what clears each.")
+  int obstacles(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "NOTICE", description = "The notice's id or reference.") String id) {
+    return node.queryAndPrint(
+        line -> line.guidance().obstacles(id),
+        (output, obstacles) ->
+            Table.of(obstacles)
+                .column("OBSTACLE", each -> each.describe().toString())
+                .print(output, "No obstacle is known for a flight of this party with that id."));
+  }
+
+  @Command(
+      footer = "hotline notice instructions --data north",
+      description = "Lists what the pilots have yet to be told.")
+  int instructions(@Mixin NodeOptions node) {
+    return node.queryAndPrint(
+        line -> line.guidance().pilotInstructions(),
+        (output, instructions) ->
+            Table.of(instructions)
+                .column("FLIGHT", each -> each.name())
+                .column("INSTRUCTION", each -> each.words().toString())
+                .column("ID", each -> each.id())
+                .print(output, "No pilot has to be told anything."));
+  }
+
+  @Command(
+      footer = "hotline notice told --data north 3f9a1c",
+      description = "Confirms that a pilot has been told. Nothing is sent to other parties.")
+  int told(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "ID", description = "The instruction's id, or a prefix of it.")
+          String id) {
+    return node.submit(line ->
+        new NoticeRequest.ConfirmInstructions(
+            List.of(
+                IdLookup.find(
+                        line.guidance().pilotInstructions(),
+                        each -> Map.entry(each.id(), each.id()),
+                        id,
+                        "instruction")
+                    .id())));
+  }
+}

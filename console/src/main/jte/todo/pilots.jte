@@ -1,0 +1,33 @@
+<%-- What pilots have to be told. A button confirms only the instructions that are displayed. --%>
+@import hotline.api.query.GuidanceApi
+@import hotline.api.request.NoticeRequest
+@import hotline.console.page.Format
+@param hotline.console.page.PageContext page
+@param GuidanceApi.InstructionGroup group
+!{var all = group.instructions();}
+!{var shown = all.stream().limit(6).toList();}
+!{var form = page.form(NoticeRequest.ConfirmInstructions.class);}
+@if(all.size() == 1 && all.getFirst().keepOut() == null)
+  <p>${page.text("pilot.why")}</p>
+  <a href="${page.noticeUrl(all.getFirst().entity())}">${page.text("todo.details")}</a>
+@else
+  <ul class="whole pilots">
+    @for(var each : shown)
+      <li data-key="${each.id()}">
+        <span><a href="${page.noticeUrl(each.entity())}">${Format.isolateValue(each.name())}</a>: ${page.localise(each.words())}</span>
+        @if(all.size() > 1)
+          @template.part.form(form, css = "commits", explain = false, body = @`
+            @template.part.button(form, "ids", each.id(), page.text("pilot.told"), css = "btn")
+          `)
+        @endif
+      </li>
+    @endfor
+  </ul>
+  @if(all.size() > shown.size())<p class="note">${page.text("pilot.more", all.size() - shown.size())}</p>@endif
+@endif
+!{String ids = String.join(" ", shown.stream().map(GuidanceApi.PilotInstruction::id).toList());}
+<div data-key="${ids}">
+  @template.part.form(form, css = "commits", body = @`
+    @template.part.button(form, "ids", ids, label = page.text(all.size() == 1 ? "pilot.told" : "pilot.told.all"))
+  `)
+</div>

@@ -1,0 +1,119 @@
+package hotline.node.details;
+
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.node.store.NodeDatabase;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Stores what the pilots of this party's flights have not been told yet, and the keep-outs of which
+ * they have been told. Releases up to 0.4.0 ignore both tables.
+ *
+ * <p>This class is thread-safe. Reading never waits for the disk.
+ */
+public final class PilotInstructionStore {
+  static final String CREATE_AMENDMENT_TABLE_SQL =
+      "CREATE TABLE IF NOT EXISTS untold_amendment (entity BLOB NOT NULL PRIMARY KEY,"
+          + " known_version INTEGER NOT NULL, planned INTEGER NOT NULL) STRICT";
+
+  static final String CREATE_KEEP_OUT_TABLE_SQL =
+      "CREATE TABLE IF NOT EXISTS told_keep_out (entity BLOB NOT NULL, keep_out TEXT NOT NULL,"
+          + " PRIMARY KEY (entity, keep_out)) STRICT, WITHOUT ROWID";
+
+  /**
+   * The amendments of a flight that its pilot does not know.
+   *
+   * @param knownVersion the last version of the notice that the pilot knows
+   * @param planned whether the latest amendment is a move of a plan
+   */
+  public record Untold(long knownVersion, boolean planned) {}
+
+  private record ToldKeepOut(EntityId flight, String keepOut) {}
+
+  private final NodeDatabase database;
+  private final Map<EntityId, Untold> untoldByFlight = new ConcurrentHashMap<>();
+  private final Set<ToldKeepOut> toldKeepOuts = ConcurrentHashMap.newKeySet();
+
+  PilotInstructionStore(NodeDatabase database) throws IOException {
+    this.database = database;
+    database
+        .read(
+            "SELECT entity, known_version, planned FROM untold_amendment",
+            row ->
+                Map.entry(
+                    new EntityId(row.getBytes(1)), new Untold(row.getLong(2), row.getBoolean(3))))
+        .forEach(each -> untoldByFlight.put(each.getKey(), each.getValue()));
+    toldKeepOuts.addAll(
+        database.read(
+            "SELECT entity, keep_out FROM told_keep_out",
+            row -> new ToldKeepOut(new EntityId(row.getBytes(1)), row.getString(2))));
+  }
+
+  /** Returns the flights whose pilots may not know the latest version. */
+  public Map<EntityId, Untold> untoldAmendments() {
+    return Map.copyOf(untoldByFlight);
+  }
+
+  /** Notes that a version is about to be replaced. An earlier untold amendment remains untold. */
+  public synchronized void addAmendment(NoticeRef replaced, boolean planned) throws IOException {
+    Untold before = untoldByFlight.get(replaced.entity());
+    save(
+        replaced.entity(),
+        new Untold(before == null ? replaced.version() : before.knownVersion(), planned));
+  }
+
+  /** Notes that the pilot knows a version of the notice. */
+  public synchronized void confirmVersion(NoticeRef told) throws IOException {
+    Untold before = untoldByFlight.get(told.entity());
+    if (before != null && before.knownVersion() < told.version()) {
+      // The row stays, because a further amendment may already be waiting for the host.
+      save(told.entity(), new Untold(told.version(), before.planned()));
+    }
+  }
+
+  private void save(EntityId flight, Untold untold) throws IOException {
+    int _ =
+        database.executeUpdate(
+            "INSERT OR REPLACE INTO untold_amendment VALUES (?, ?, ?)",
+            flight.bytes(),
+            untold.knownVersion(),
+            untold.planned() ? 1L : 0L);
+    untoldByFlight.put(flight, untold);
+  }
+
+  public boolean knowsKeepOut(EntityId flight, String keepOut) {
+    return toldKeepOuts.contains(new ToldKeepOut(flight, keepOut));
+  }
+
+  /** Notes that the pilot has been told to stay out of a keep-out. */
+  public synchronized void confirmKeepOut(EntityId flight, String keepOut) throws IOException {
+    int _ =
+        database.executeUpdate(
+            "INSERT OR IGNORE INTO told_keep_out VALUES (?, ?)", flight.bytes(), keepOut);
+    toldKeepOuts.add(new ToldKeepOut(flight, keepOut));
+  }
+
+  /** Returns the flights of which anything is stored. */
+  public Set<EntityId> flights() {
+    Set<EntityId> flights = new HashSet<>(untoldByFlight.keySet());
+    toldKeepOuts.forEach(each -> flights.add(each.flight()));
+    return flights;
+  }
+
+  /** Removes everything about flights that have ended. */
+  public synchronized void remove(Set<EntityId> ended) throws IOException {
+    database.inTransaction(() -> {
+      for (EntityId each : ended) {
+        int _ =
+            database.executeUpdate("DELETE FROM untold_amendment WHERE entity = ?", each.bytes());
+        int _ = database.executeUpdate("DELETE FROM told_keep_out WHERE entity = ?", each.bytes());
+      }
+    });
+    untoldByFlight.keySet().removeIf(ended::contains);
+    toldKeepOuts.removeIf(each -> ended.contains(each.flight()));
+  }
+}

@@ -1,0 +1,195 @@
+package hotline.node.service.guidance;
+
+import hotline.api.RefusalCodes;
+import hotline.api.Reply;
+import hotline.api.query.GuidanceApi;
+import hotline.api.query.NodeQueries;
+import hotline.api.request.NoticeRequest;
+import hotline.api.view.FlightObstacle;
+import hotline.api.view.NoticePreview;
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.line.body.NoticeState;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.notice.Notice;
+import hotline.line.terms.Terms;
+import hotline.node.base.BoundedMap;
+import hotline.node.base.ChangeCounter;
+import hotline.node.base.Micros;
+import hotline.node.details.PilotInstructionStore;
+import hotline.node.details.PrivateStore;
+import hotline.node.service.common.NoticeText;
+import hotline.node.service.common.ViewContext;
+import hotline.node.service.notice.DraftedFlight;
+import hotline.node.service.notice.NoticeService;
+import hotline.node.service.notice.PlanningService;
+import hotline.text.Sentence;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers the queries of {@link GuidanceApi}, adds a flight's obstacles to its preview, and stores
+ * the confirmations that pilots have been told. This class is thread-safe.
+ */
+public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePreviewQueries {
+  private static final int COMPARED_VERSIONS_MAX = 20;
+  private static final int CACHED_RESULTS_MAX = 20_000;
+
+  private record Amendments(NoticeRef current, long knownVersion) {}
+
+  private final ViewContext context;
+  private final ChangeCounter changes;
+  private final PrivateStore store;
+  private final NoticeService notices;
+  private final PlanningService planning;
+  private final ObstacleFinder finder;
+
+  /** The to-do list asks for the instructions several times a second. */
+  private final Map<Amendments, Sentence> wordsByAmendments =
+      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_RESULTS_MAX));
+
+  public GuidanceService(
+      ViewContext context,
+      ChangeCounter changes,
+      PrivateStore store,
+      NoticeService notices,
+      PlanningService planning) {
+    this.context = context;
+    this.changes = changes;
+    this.store = store;
+    this.notices = notices;
+    this.planning = planning;
+    finder = new ObstacleFinder(context, store);
+  }
+
+  public ObstacleFinder obstacleFinder() {
+    return finder;
+  }
+
+  @Override
+  public NoticePreview preview(NoticeRequest.Declare request) {
+    DraftedFlight flight = planning.parseDraftFlight(request);
+    return planning.preview(flight).withObstacles(finder.obstaclesOf(flight, request));
+  }
+
+  @Override
+  public List<FlightObstacle> obstacles(String id) {
+    Notice flight = notices.findLiveNotice(id).filter(this::isOwn).orElse(null);
+    Terms terms = context.terms().orElse(null);
+    try {
+      return flight == null || terms == null ? List.of() : finder.obstaclesOf(flight, terms);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the volumes of a flight", e);
+    }
+  }
+
+  private boolean isOwn(Notice notice) {
+    return notice.party().equals(context.party()) && notice.mode() == context.config().mode();
+  }
+
+  @Override
+  public List<PilotInstruction> pilotInstructions() {
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    List<PilotInstruction> instructions = new ArrayList<>();
+    store
+        .pilotInstructions()
+        .untoldAmendments()
+        .forEach((entity, untold) ->
+            findLive(entity)
+                .filter(flight -> flight.version() > untold.knownVersion())
+                .filter(flight -> flight.state() != NoticeState.ACCEPTED || nowUs < flight.endUs())
+                .ifPresent(flight -> {
+                  Sentence words =
+                      wordsByAmendments.computeIfAbsent(
+                          new Amendments(flight.versionRef(), untold.knownVersion()),
+                          this::describe);
+                  if (!words.isEmpty()) {
+                    instructions.add(toInstruction(flight, words, null, untold.planned()));
+                  }
+                }));
+    instructions.sort(
+        Comparator.comparing((PilotInstruction each) -> each.keepOut() == null)
+            .thenComparing(PilotInstruction::name)
+            .thenComparing(PilotInstruction::id));
+    return instructions;
+  }
+
+  private Optional<Notice> findLive(EntityId entity) {
+    return context.read(state -> state.notices().findLive(entity));
+  }
+
+  private PilotInstruction toInstruction(
+      Notice flight, Sentence words, @Nullable String keepOut, boolean planned) {
+    String entity = flight.entity().hex();
+    return new PilotInstruction(
+        entity + "." + (keepOut == null ? Long.toString(flight.version()) : keepOut),
+        entity,
+        store.label(flight.entity()).orElseGet(() -> NoticeText.shortReference(flight.entity())),
+        words,
+        keepOut,
+        planned);
+  }
+
+  private Sentence describe(Amendments amendments) {
+    NoticeRef current = amendments.current();
+    long oldest = Math.max(amendments.knownVersion(), current.version() - COMPARED_VERSIONS_MAX);
+    List<AmendmentWording.Version> versions = new ArrayList<>();
+    for (long version = current.version(); version >= oldest; version--) {
+      List<ExactVolume> volumes = notices.ownVolumes(new NoticeRef(current.entity(), version));
+      if (volumes.isEmpty()) {
+        return Sentence.of("pilot.amended");
+      }
+      versions.add(
+          AmendmentWording.Version.of(
+              volumes,
+              notices
+                  .enteredFlight(current.entity().hex(), Math.toIntExact(version))
+                  .orElse(null)));
+    }
+    return AmendmentWording.describe(versions.getFirst(), versions.subList(1, versions.size()));
+  }
+
+  /** Confirms instructions. One that has changed since the officer read it remains listed. */
+  public Reply confirm(NoticeRequest.ConfirmInstructions request) {
+    Set<String> ids = new HashSet<>(request.ids());
+    PilotInstructionStore stored = store.pilotInstructions();
+    int count = 0;
+    try {
+      for (PilotInstruction each : pilotInstructions()) {
+        if (ids.contains(each.id())) {
+          EntityId flight = new EntityId(HexFormat.of().parseHex(each.entity()));
+          String keepOut = each.keepOut();
+          if (keepOut == null) {
+            long version = Long.parseLong(each.id().substring(each.entity().length() + 1));
+            stored.confirmVersion(new NoticeRef(flight, version));
+          } else {
+            stored.confirmKeepOut(flight, keepOut);
+          }
+          count++;
+        }
+      }
+      stored.remove(
+          stored.flights().stream()
+              .filter(each -> findLive(each).isEmpty())
+              .collect(Collectors.toSet()));
+    } catch (IOException e) {
+      return Reply.refused(RefusalCodes.DISK, Sentence.of("pilot.not-saved", Sentence.from(e)));
+    } finally {
+      changes.increment();
+    }
+    return count == 0
+        ? Reply.refused(RefusalCodes.VERSION_OUTDATED, Sentence.of("pilot.outdated"))
+        : Reply.ok(Sentence.of("pilot.confirmed"));
+  }
+}

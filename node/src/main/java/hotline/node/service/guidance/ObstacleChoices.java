@@ -1,0 +1,182 @@
+package hotline.node.service.guidance;
+
+import hotline.airspace.AgreedMinima;
+import hotline.airspace.Datum;
+import hotline.airspace.DeclaredVolume;
+import hotline.airspace.FlightPath;
+import hotline.airspace.HeightBand;
+import hotline.airspace.PathPoint;
+import hotline.airspace.TimeInterval;
+import hotline.airspace.Volume;
+import hotline.api.input.FieldReader;
+import hotline.line.commitment.ExactVolume;
+import hotline.node.base.Micros;
+import hotline.planner.Displacement;
+import hotline.text.Sentence;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the nearest levels above and below an obstacle, and the earliest start after it, at which a
+ * flight keeps the minima from that obstacle. Each result is estimated from the obstacle's limits,
+ * and then verified by the same comparison that finds conflicts.
+ */
+final class ObstacleChoices {
+  private static final long LEVEL_FEET = 1_000;
+  private static final long HIGHEST_LEVEL_FEET = 60_000;
+  private static final long MINUTE_US = 60_000_000;
+  private static final long DELAY_MAX_US = 24 * 60 * MINUTE_US;
+
+  /** The number of levels that are tried beyond the estimate, which ignores minima and margins. */
+  private static final int LEVELS_TRIED_MAX = 12;
+
+  /** A change that clears the obstacle, and the volumes that the flight then has. */
+  record Clearance(Displacement move, Sentence words, List<ExactVolume> volumes) {}
+
+  private final List<ExactVolume> flight;
+  private final List<ExactVolume> obstacle;
+  private final AgreedMinima minima;
+  private final List<DeclaredVolume> protectedObstacle;
+
+  ObstacleChoices(List<ExactVolume> flight, List<ExactVolume> obstacle, AgreedMinima minima) {
+    this.flight = flight;
+    this.obstacle = obstacle;
+    this.minima = minima;
+    protectedObstacle = obstacle.stream().map(each -> each.under(minima)).toList();
+  }
+
+  /** Returns whether the flight, as it is, comes closer to the obstacle than the minima. */
+  boolean isCrossed() {
+    return flight.stream().anyMatch(this::crosses);
+  }
+
+  private boolean crosses(ExactVolume volume) {
+    return protectedObstacle.stream()
+        .filter(each -> each.times().overlaps(volume.occupiedTimes()))
+        .anyMatch(each -> each.conflictsWith(volume.under(minima)));
+  }
+
+  Optional<Clearance> above(TerrainConstraints terrain) {
+    long lowest = heightsInFeet(flight).getMin();
+    // The flight's highest part may be the one that crosses, so the estimate starts from it.
+    long estimate = Math.max(0, lowestCeilingFeet() - heightsInFeet(flight).getMax());
+    long first = Math.floorDiv(lowest + estimate, LEVEL_FEET) * LEVEL_FEET + LEVEL_FEET;
+    long last =
+        Math.min(
+            HIGHEST_LEVEL_FEET, heightsInFeet(obstacle).getMax() + LEVELS_TRIED_MAX * LEVEL_FEET);
+    for (long level = first;
+        level <= last && level - lowest <= terrain.climbMaxFeet();
+        level += LEVEL_FEET) {
+      Optional<Clearance> found = tryLevel(level, level - lowest);
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private long lowestCeilingFeet() {
+    return obstacle.stream()
+        .mapToLong(each -> heightsInFeet(List.of(each)).getMax())
+        .min()
+        .orElseThrow();
+  }
+
+  /** Returns a level below the obstacle only if the terrain is known to allow the descent. */
+  Optional<Clearance> below(TerrainConstraints terrain) {
+    long highest = heightsInFeet(flight).getMax();
+    long first = Math.ceilDiv(highest, LEVEL_FEET) * LEVEL_FEET - LEVEL_FEET;
+    for (long level = first;
+        level > 0 && highest - level <= terrain.descentMaxFeet();
+        level -= LEVEL_FEET) {
+      Optional<Clearance> found = tryLevel(level, level - highest);
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Clearance> tryLevel(long levelFeet, long changeFeet) {
+    long aboveFl410 = levelFeet - AgreedMinima.HIGH_LEVELS_ABOVE_FEET;
+    if (aboveFl410 > 0 && aboveFl410 % (2 * LEVEL_FEET) != 0) {
+      return Optional.empty();
+    }
+    if (flight.stream()
+        .allMatch(each -> each.volume().heights().datum() == Datum.STANDARD_PRESSURE)) {
+      String level = FieldReader.formatLevel(Datum.STANDARD_PRESSURE, levelFeet);
+      return tryMove(
+          new Displacement(changeFeet, 0),
+          Sentence.of(changeFeet > 0 ? "obstacle.above" : "obstacle.below", level));
+    }
+    // Such a flight was entered in altitudes, which the converted heights do not reveal.
+    long climbFeet = Math.ceilDiv(changeFeet, LEVEL_FEET) * LEVEL_FEET;
+    return climbFeet <= 0
+        ? Optional.empty()
+        : tryMove(new Displacement(climbFeet, 0), Sentence.of("obstacle.higher", climbFeet));
+  }
+
+  /**
+   * Returns the first whole minute from which on every start is clear, if it is within a day.
+   *
+   * @param start the flight's departure, or the start of its activity
+   */
+  Optional<Clearance> after(Instant start) {
+    long delayUs = 0;
+    for (ExactVolume part : flight) {
+      TimeInterval times = part.volume().times();
+      for (ExactVolume each : obstacle) {
+        Volume area = each.volume();
+        long neededUs = area.times().endUs() - times.startUs();
+        if (neededUs > delayUs
+            && new DeclaredVolume(new Volume(area.footprint(), area.heights(), times), null, minima)
+                .conflictsWith(part.under(minima))) {
+          delayUs = neededUs;
+        }
+      }
+    }
+    if (delayUs == 0 || delayUs > DELAY_MAX_US) {
+      return Optional.empty();
+    }
+    long startUs = Micros.fromInstant(start);
+    long newStartUs = Math.ceilDiv(startUs + delayUs, MINUTE_US) * MINUTE_US;
+    return tryMove(
+        new Displacement(0, newStartUs - startUs),
+        Sentence.of("obstacle.after", Micros.toInstant(newStartUs)));
+  }
+
+  private Optional<Clearance> tryMove(Displacement move, Sentence words) {
+    List<ExactVolume> moved = new ArrayList<>();
+    for (ExactVolume each : flight) {
+      ExactVolume shifted =
+          each.shifted(move.us(), move.heightChangeIn(each.volume().heights().datum()))
+              .orElse(null);
+      if (shifted == null || crosses(shifted)) {
+        return Optional.empty();
+      }
+      moved.add(shifted);
+    }
+    return Optional.of(new Clearance(move, words, moved));
+  }
+
+  /** Returns the heights at which an aircraft may be, without the buffers around a path. */
+  private static LongSummaryStatistics heightsInFeet(List<ExactVolume> volumes) {
+    LongSummaryStatistics feet = new LongSummaryStatistics();
+    for (ExactVolume each : volumes) {
+      HeightBand band = each.volume().heights();
+      FlightPath path = each.path();
+      Stream<Long> heights =
+          path == null
+              ? Stream.of(band.floor(), band.ceiling())
+              : path.points().stream().map(PathPoint::height);
+      heights.forEach(height ->
+          feet.accept(
+              band.datum().isInFeet() ? height : 10 * height / Datum.TENTHS_OF_MM_PER_FOOT));
+    }
+    return feet;
+  }
+}

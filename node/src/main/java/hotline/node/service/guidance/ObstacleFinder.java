@@ -1,0 +1,175 @@
+package hotline.node.service.guidance;
+
+import hotline.alarms.TitleNames;
+import hotline.api.input.FlightParts;
+import hotline.api.request.NoticeRequest;
+import hotline.api.view.FlightObstacle;
+import hotline.api.view.FlightViews;
+import hotline.line.body.NoticeState;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.disclosure.Extents;
+import hotline.line.notice.Notice;
+import hotline.line.terms.Terms;
+import hotline.node.base.Micros;
+import hotline.node.details.PrivateStore;
+import hotline.node.service.common.NoticeText;
+import hotline.node.service.common.ViewContext;
+import hotline.node.service.notice.DeclaredExtents;
+import hotline.node.service.notice.DraftedFlight;
+import hotline.node.service.notice.NoticeService;
+import hotline.text.Sentence;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the keep-outs and the other parties' blocks that a flight crosses. A block is known only as
+ * far as it has been disclosed to this node. This class is thread-safe.
+ */
+public final class ObstacleFinder {
+  private static final int BLOCKS_MAX = 10;
+  private static final int COMPARED_NOTICES_MAX = 200;
+
+  private final ViewContext context;
+  private final PrivateStore store;
+
+  /**
+   * A flight, declared or not.
+   *
+   * @param entered the flight as an officer entered it; null if that is unknown
+   */
+  private record Flight(
+      Notice notice,
+      List<ExactVolume> volumes,
+      NoticeRequest.@Nullable Declare entered,
+      Terms terms) {}
+
+  public ObstacleFinder(ViewContext context, PrivateStore store) {
+    this.context = context;
+    this.store = store;
+  }
+
+  /** Returns the obstacles of a flight that is about to be declared or amended. */
+  public List<FlightObstacle> obstaclesOf(DraftedFlight draft, NoticeRequest.Declare request) {
+    return find(new Flight(draft.notice(), draft.volumes(), request, draft.terms()));
+  }
+
+  /** Returns the obstacles of one of this party's declared flights. */
+  List<FlightObstacle> obstaclesOf(Notice notice, Terms terms) throws IOException {
+    return find(
+        new Flight(
+            notice,
+            store.ownVolumes(notice.versionRef()).orElse(List.of()),
+            store.enteredFlights().findRequest(notice.versionRef()).orElse(null),
+            terms));
+  }
+
+  private List<FlightObstacle> find(Flight flight) {
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    List<ExactVolume> remaining =
+        flight.volumes().stream().filter(each -> each.occupiedTimes().endUs() > nowUs).toList();
+    if (remaining.isEmpty()) {
+      return List.of();
+    }
+    List<FlightObstacle> found = new ArrayList<>();
+
+    int keepOutCount = found.size();
+    for (Notice other : noticesNear(flight, remaining)) {
+      List<ExactVolume> volumes = disclosedVolumes(other);
+      if (found.size() - keepOutCount < BLOCKS_MAX
+          && volumes.stream().allMatch(each -> each.path() == null)) {
+        ObstacleChoices search = new ObstacleChoices(remaining, volumes, flight.terms().minima());
+        if (search.isCrossed()) {
+          Sentence name =
+              Sentence.of(
+                  "obstacle.block",
+                  TitleNames.party(other.party()),
+                  NoticeText.shortReference(other.entity()));
+          found.add(
+              new FlightObstacle(
+                  other.entity().hex(), false, name, toViews(volumes), choices(flight, search)));
+        }
+      }
+    }
+    return found;
+  }
+
+  private List<Notice> noticesNear(Flight flight, List<ExactVolume> volumes) {
+    Terms terms = flight.terms();
+    Extents around = Extents.enclosingWithMinima(volumes, terms.minima(), terms.granularity());
+    return context
+        .read(state ->
+            state
+                .notices()
+                .findOverlapping(
+                    context.party(),
+                    flight.notice().mode(),
+                    around.list(),
+                    terms.separation().datumMarginFt()))
+        .stream()
+        .sorted(Comparator.comparingLong(Notice::startUs).thenComparing(Notice::entity))
+        .limit(COMPARED_NOTICES_MAX)
+        .toList();
+  }
+
+  private List<ExactVolume> disclosedVolumes(Notice other) {
+    try {
+      return List.copyOf(store.disclosedVolumes(other.versionRef()).values());
+    } catch (IOException e) {
+      // The conflict check reports the failure, and the flight's conflict remains listed.
+      return List.of();
+    }
+  }
+
+  private List<FlightObstacle.Choice> choices(Flight flight, ObstacleChoices search) {
+    Terms terms = flight.terms();
+    TerrainConstraints terrain =
+        TerrainConstraints.of(
+            flight.entered(),
+            flight.volumes(),
+            context.bandReader().surface(),
+            terms.separation().datumMarginFt());
+    boolean isAirborne =
+        context
+            .read(state -> state.notices().findLive(flight.notice().entity()))
+            .filter(current -> current.state() != NoticeState.ACCEPTED)
+            .isPresent();
+    return Stream.of(
+            search.above(terrain),
+            search.below(terrain),
+            isAirborne
+                ? Optional.<ObstacleChoices.Clearance>empty()
+                : search.after(startOf(flight)))
+        .flatMap(Optional::stream)
+        .map(each ->
+            new FlightObstacle.Choice(
+                each.move().feet(),
+                Math.ceilDiv(each.move().us(), 1_000_000),
+                each.words(),
+                DeclaredExtents.isRefusedBySuspension(
+                    context, flight.notice(), each.volumes(), terms)))
+        .toList();
+  }
+
+  /** Returns the start as an officer enters it. A route's volumes begin before its departure. */
+  private static Instant startOf(Flight flight) {
+    Instant start = new FlightParts(toViews(flight.volumes())).start();
+    NoticeRequest.Declare entered = flight.entered();
+    return entered != null && entered.route() != null && flight.volumes().getFirst().path() == null
+        ? start.plus(flight.terms().separation().bufferTimeUs(), ChronoUnit.MICROS)
+        : start;
+  }
+
+  static List<FlightViews.Volume> toViews(List<ExactVolume> volumes) {
+    return IntStream.range(0, volumes.size())
+        .mapToObj(i -> NoticeService.toVolumeView(i, volumes.get(i)))
+        .toList();
+  }
+}
