@@ -72,12 +72,12 @@ interface MarkerSource {
 }
 
 interface MapShape {
-  style: "selected" | "planned" | "route" | "active" | "soon" | "cells";
+  style: "selected" | "planned" | "route" | "active" | "soon" | "cells" | "keep-out" | "keep-out-faint";
   flight: MapFlight;
   ring: MapPoint[];
   /** The centre line of a corridor. */
   line?: MapPoint[];
-  /** Whether cells belong to the selection. */
+  /** Whether cells belong to the selection, or a keep-out gets a full data block. */
   selected?: boolean;
 }
 

@@ -25,7 +25,9 @@
           @if(message.late())<b>${page.text("message.late")}</b> ·@endif
           ${page.text("frame.banner.sent", message.signed())}
           <%-- The end of a text can reverse its beginning, so it is shown in full or not at all. --%>
-          @if(!text.fitsBanner())
+          @if(message.understood().keepOut() != null)
+            · ${page.localise(message.understood().keepOut().words())}
+          @elseif(!text.fitsBanner())
             · <b>${page.text("frame.banner.long")}</b>
           @elseif(!text.cardText().isEmpty())
             · <span lang="${message.language()}">${Format.userText(text.cardText())}</span>

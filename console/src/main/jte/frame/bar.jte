@@ -14,6 +14,7 @@
       @endfor
     </nav>
     @template.frame.search(page)
+    @if(page.may(Right.URGENT))<a class="btn" href="/keep-out">${page.text("keep-out.form.open")}</a>@endif
     @if(page.offers(Right.SPEAK))<a class="btn" href="/notices/new">${page.text("flights.new")}</a>@endif
   </div>
   <nav class="tab-bar" aria-label="${page.text("frame.pages")}">
@@ -33,6 +34,12 @@
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M4 5h16v11H10l-4 4v-4H4z"/></svg>
       ${page.text("menu.messages")}
     </a>
+    @if(page.may(Right.URGENT))
+      <a href="/keep-out">
+        <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18zM6 6l12 12"/></svg>
+        ${page.text("keep-out.form.open")}
+      </a>
+    @endif
     <a href="/menu" aria-current="${home || here.equals("/flights") || here.equals("/messages") ? null : "true"}">
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M4 4h6v6H4zM14 4h6v6h-6zM4 14h6v6H4zM14 14h6v6h-6z"/></svg>
       ${page.text("frame.more")}

@@ -17,5 +17,6 @@
   @for(var party : page.otherParties())
     @template.map.sign("dashed side-" + page.partyStyleCode(party.party()), "M-7-6H7V6H-7z", page.text("map.sign.declared", Format.party(party.party())))
   @endfor
+  @if(!page.keepOuts().isEmpty())@template.map.sign("keep-out", "M-7-6H7V6H-7zM-7 6L7-6", page.text("keep-out.name"))@endif
   @template.map.sign("conflict", "M0-7L8 7H-8z", page.text("map.sign.conflict"))
 </ul>

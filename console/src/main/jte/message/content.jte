@@ -10,7 +10,11 @@
 @param hotline.console.page.PageContext page
 @param MessagingViews.Message message
 @param String words
-@if(!words.isEmpty())<span lang="${message.language()}">${Format.userText(words)}</span>@endif
+@if(message.understood().keepOut() != null)
+  ${page.localise(message.understood().keepOut().words())}
+@elseif(!words.isEmpty())
+  <span lang="${message.language()}">${Format.userText(words)}</span>
+@endif
 <%-- On one line, the numbers of the words and of the place run together, most of all right to left. --%>
 @if(!words.isEmpty() && message.place() != null)<br>@endif
 @if(message.place() != null)${page.text("message.place", PlaceName.withCoordinates(page, message.place()))}@endif

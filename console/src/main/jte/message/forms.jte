@@ -43,7 +43,7 @@
   `)
 @endif
 @if(!message.own() && !message.urgent() && page.isInCurrentMode(message) && page.api().urgentOnly().isEmpty())@template.incident.handOff(page, message.id())@endif
-@if(!text.freeText().isEmpty() && message.understood().translates() == null && message.alarm() != MessageAlarm.UNACCEPTED
+@if(!text.freeText().isEmpty() && message.understood().keepOut() == null && message.understood().translates() == null && message.alarm() != MessageAlarm.UNACCEPTED
     && page.offers(Right.INTERPRET))
   !{var form = Form.forAction(page, "/act/translations/" + message.id()).withFields("words", "into");}
   @template.part.pane("mi", page.text("message.interpreter"), aside = page.text("message.original-counts"), body = @`

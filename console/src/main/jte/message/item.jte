@@ -41,7 +41,10 @@
       @endif
     </p>
     @if(text.claimsAdvice())<p>${page.text("traffic.advice.claim", Format.party(message.from()))}</p>@endif
-    @if(!text.isLifting() && !text.isCallSignal())@template.language.message(page, message)@endif
+    @if(message.understood().replacedBy() != null)
+      <p><a href="${page.messageUrl(message.understood().replacedBy())}">${page.text("keep-out.card.replaced")}</a></p>
+    @endif
+    @if(!text.isLifting() && !text.isCallSignal() && message.understood().keepOut() == null)@template.language.message(page, message)@endif
     @template.message.translations(page, message)
     @for(var answer : message.answers())
       <p class="answer">
@@ -62,6 +65,7 @@
     @if(alone)${track}@endif
     @template.part.details(page, body = @`
       @if(!alone)${track}@endif
+      @if(message.understood().keepOut() != null)<p lang="en" dir="ltr">${Format.userText(text.freeText())}</p>@endif
       <p>${page.text("message.to", message.to())} ${page.word("message.way", message.way())}</p>
       <p>${Format.isolateValue(message.kind() + " " + Format.abbreviateDigest(message.id()))}</p>
     `)

@@ -10,7 +10,8 @@
 !{var text = new MessageText(page, message);}
 !{String priority = text.isInEffect() || text.isAwaitingAcknowledgement() ? AlarmShapes.priorityOf(text.kind()) : "p4";}
 !{var named = message.notices().stream().flatMap(id -> page.findNotice(id).stream()).toList();}
-!{var flights = named.isEmpty() ? IfRecordOpen.queryOrEmptyList(() -> page.upcomingNotices().filter(FlightViews.Notice::own).limit(12).toList()) : named;}
+!{boolean keepOut = message.understood().keepOut() != null;}
+!{var flights = named.isEmpty() && !keepOut ? IfRecordOpen.queryOrEmptyList(() -> page.upcomingNotices().filter(FlightViews.Notice::own).limit(12).toList()) : named;}
 <main class="page two message" id="main">
   <section class="stopbox wide ${priority}" id="stopbox" data-live aria-labelledby="sh">
     <span class="oct">${AlarmShapes.renderShape(priority)}</span>
@@ -28,6 +29,7 @@
       @if(!page.isReplay())<a class="btn big" href="/paper/${message.id()}">${page.text("message.print")}</a>@endif
     </div>
   </section>
+  @if(keepOut)@template.keepout.affected(page, message.id())@endif
   <div class="stack gap1">
     @template.part.pane("mw", page.text(message.own() ? "message.ours" : "message.theirs"), live = "said", flush = true,
         body = @`<ol>@template.message.item(page, message, true)</ol>`)
@@ -35,8 +37,10 @@
     @template.incident.openFrom(page, "message:" + message.id())
   </div>
   @template.part.pane("mm", page.text("message.map"), MapDrawing.ofMessage(page, message, flights).pane(), flush = true)
-  <div class="wide">
-    @template.notice.briefTable(page,
-        page.text(named.isEmpty() ? "message.own-flights" : "message.named-flights"), flights)
-  </div>
+  @if(!keepOut)
+    <div class="wide">
+      @template.notice.briefTable(page,
+          page.text(named.isEmpty() ? "message.own-flights" : "message.named-flights"), flights)
+    </div>
+  @endif
 </main>

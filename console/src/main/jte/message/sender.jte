@@ -7,11 +7,14 @@
 @if(!page.isReplay())
   @for(String party : text.partiesToCall())@template.message.call(page, party, ring = text.hasArrived())@endfor
 @endif
+@if(hotline.console.keepout.KeepOutDisplay.canChange(page, text.message()) && page.offers(Right.RESPOND))
+  <a class="btn big" href="${hotline.console.keepout.KeepOutDisplay.changeUrl(text.message().id())}">${page.text("keep-out.card.change")}</a>
+@endif
 @if(text.message().own() && text.isInEffect() && page.isInCurrentMode(text.message()) && page.offers(Right.RESPOND))
   <details class="confirm">
     <summary class="btn big">${page.text("message.lift", text.kindName())}</summary>
     @template.part.form(page.form(MessageRequest.Lift.class, text.message().id()), body = @`
-      <p>${page.text("message.lift.effect", text.kindName(), text.firstPassedAt())}</p>
+      <p>${page.text("message.lift.effect", text.kindName(), text.firstPassedAt())} ${page.text("message.lift.effect.all")}</p>
       <button class="btn big">${page.text("message.lift.yes")}</button>
     `)
   </details>

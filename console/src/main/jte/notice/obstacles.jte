@@ -9,10 +9,15 @@
 @param java.util.List<FlightObstacle> obstacles
 @param String entity = null
 @param hotline.api.page.Pages.Request typed = null
+@param String flight = null
 @for(var obstacle : obstacles.stream().limit(10).toList())
-  <div class="stack tight obstacle" data-key="${"obstacle:" + obstacle.id()}">
+  <div class="stack tight obstacle" data-key="${"obstacle:" + entity + obstacle.id()}">
     <p>
-      <a href="${obstacle.keepOut() ? page.messageUrl(obstacle.id()) : page.noticeUrl(obstacle.id())}">${AlarmShapes.renderLabelledShape("p2", page.text("obstacle.crosses", obstacle.name()))}</a>
+      @if(flight != null)
+        <b>${hotline.console.page.Format.isolateValue(flight)}</b>
+      @else
+        <a href="${obstacle.keepOut() ? page.messageUrl(obstacle.id()) : page.noticeUrl(obstacle.id())}">${AlarmShapes.renderLabelledShape("p2", page.text("obstacle.crosses", obstacle.name()))}</a>
+      @endif
       @if(obstacle.choices().isEmpty())${page.text("obstacle.no-choice")}@endif
     </p>
     @if(!obstacle.choices().isEmpty())

@@ -16,7 +16,7 @@
 !{var code = SpokenCode.encodeRootHash(line.record().root());}
 !{String lifting = page.text("message.lifting").toPlainText();}
 !{var kind = message.filter(each -> !each.understood().isCallSignal())
-    .map(each -> new MessageText(page, each).isLifting() ? lifting : each.kind().word()).orElse("…");}
+    .map(each -> new MessageText(page, each).isLifting() ? lifting : each.understood().keepOut() != null ? "KEEP OUT" : each.kind().word()).orElse("…");}
 !{var passed = message.map(MessagingViews.Message::passed);}
 !{var sent = passed.or(() -> message.map(MessagingViews.Message::signed));}
 !{var from = message.map(MessagingViews.Message::from).map(Format::party);}
@@ -46,7 +46,7 @@
     <div class="boxes">
       <div class="w12 kinds">
         <b>${page.text("paper.circle")}</b>
-        @for(String each : List.of("STOP", "DISTRESS", "WARNING", "QUERY", "NOTICE", "LINE-CHECK", "TEXT", "ANSWER", lifting))
+        @for(String each : List.of("STOP", "KEEP OUT", "DISTRESS", "WARNING", "QUERY", "NOTICE", "LINE-CHECK", "TEXT", "ANSWER", lifting))
           @if(each.equals(kind))<b>☒ ${each}</b>@else<span>${each}</span>@endif
         @endfor
       </div>
@@ -96,6 +96,18 @@
   </section>
   <section class="sheet" aria-labelledby="pn">
     <h2 id="pn">${page.text("paper.situation", page.now())}</h2>
+    !{var keepOuts = page.keepOuts().stream().filter(each -> each.period() != hotline.api.view.KeepOutViews.KeepOutPeriod.OVER).toList();}
+    @if(!keepOuts.isEmpty())
+      @template.record.printed(page, page.textColumns("paper.keep-outs.columns"), keepOuts.size() - 12, rows = @`
+        @for(var keepOut : keepOuts.stream().limit(12).toList())
+          <tr>
+            <th scope="row">${Format.party(keepOut.from())} · ${Format.abbreviateDigest(keepOut.id())}</th>
+            <td>${page.localise(keepOut.area().words())}</td>
+            <td>${page.localise(keepOut.summary())}</td>
+          </tr>
+        @endfor
+      `)
+    @endif
     @if(page.api().urgentOnly().isPresent())
       <p>${page.text("paper.no-record")}</p>
     @else

@@ -5,12 +5,24 @@
 @import hotline.api.request.Right
 @param hotline.console.page.PageContext page
 @param MessageText text
+@param hotline.console.todo.AdviceMode advice
 !{var message = text.message();}
 !{var warning = text.trafficWarning();}
 !{boolean answerable = text.canBeAnswered() && (text.kind().raisesAlarm() || message.replyBy() != null);}
 <p>@template.message.state(page, text, brief = true, showsSent = warning == null)</p>
 @if(warning != null)
   @template.traffic.warning(page, message, warning)
+@elseif(message.understood().keepOut() != null)
+  <p>${page.localise(message.understood().keepOut().words())}</p>
+  <%-- The alarm stream does not wait for the affected flights, which the next update of the page brings. --%>
+  <div class="whole" data-advice="${message.id()}" data-kept="${advice == hotline.console.todo.AdviceMode.KEPT}">
+    !{var keepOut = advice == hotline.console.todo.AdviceMode.KEPT ? null : page.findKeepOut(message.id()).orElse(null);}
+    @if(keepOut != null)
+      @template.keepout.effect(page, keepOut.affected(), keepOut.summary(), 5)
+    @else
+      <p class="note">${page.text("keep-out.card.unknown")}</p>
+    @endif
+  </div>
 @elseif(!text.isLifting())
   @if(!text.isCallSummary() && !message.own())<p>@template.language.brief(message)</p>@endif
   <p>@template.message.content(page, message, text.cardText())</p>
@@ -40,7 +52,7 @@
   @if(form.denialReason("") != null)<p>${form.denialReason("")}</p>@endif
 @endif
 @template.message.sender(page, text)
-@if(message.place() != null)
+@if(message.place() != null || message.understood().keepOut() != null)
   <a href="/?view=map&amp;select=message:${message.id()}" data-select="message:${message.id()}">${page.text("todo.show-on-map")}</a>
 @endif
 <a href="${page.messageUrl(message.id())}">${page.text("todo.details")}</a>

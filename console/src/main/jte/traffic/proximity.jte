@@ -10,7 +10,7 @@
       <td>${ProximityText.stateLabel(page, warning)}</td>
       <td>
         ${page.partyBadge(warning.party(), true)}
-        <a href="/notices/${warning.entity()}">${ProximityText.flightLabel(page, warning)}</a>
+        <a href="${warning.keepOut() ? page.messageUrl(warning.entity()) : page.noticeUrl(warning.entity())}">${ProximityText.flightLabel(page, warning)}</a>
       </td>
       <td class="full">@template.traffic.intruders(page, warning, 20)</td>
       <td class="full">
@@ -23,10 +23,12 @@
               @template.part.button(seen, "revision", warning.revision(), page.text("proximity.acknowledge"), "btn")
             `)
           @endif
-          !{var off = page.form(ProximityRequest.Switch.class);}
-          @template.traffic.press(page, off, body = @`
-            @template.part.button(off, "notice", warning.entity(), page.text("proximity.off.flight"), "btn")
-          `)
+          @if(!warning.keepOut())
+            !{var off = page.form(ProximityRequest.Switch.class);}
+            @template.traffic.press(page, off, body = @`
+              @template.part.button(off, "notice", warning.entity(), page.text("proximity.off.flight"), "btn")
+            `)
+          @endif
         </div>
       </td>
     </tr>

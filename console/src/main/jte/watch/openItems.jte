@@ -8,7 +8,10 @@
 !{var folded = conflicts.stream().skip(3).toList();}
 <p>${page.text("handover.open", items.size())}</p>
 <ul class="rules">
-  @for(var item : named.stream().filter(each -> !folded.contains(each)).toList())<li>${ItemCard.title(page, item)} @if(item.time() != null)(${page.time(item.time())})@endif</li>@endfor
+  @for(var item : named.stream().filter(each -> !folded.contains(each)).toList())
+    !{var area = ItemCard.keepOutAreaOf(item);}
+    <li>${ItemCard.title(page, item)} @if(item.time() != null)(${page.time(item.time())})@endif@if(area != null)<br>${page.localise(area.words())}@endif</li>
+  @endfor
 </ul>
 @if(!folded.isEmpty())
   <details>

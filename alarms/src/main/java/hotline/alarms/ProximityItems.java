@@ -61,6 +61,10 @@ public final class ProximityItems {
       return Sentence.of("proximity.past", flight);
     }
     boolean inside = warning.state() == AlertState.CURRENT;
+    if (warning.keepOut()) {
+      return Sentence.of(
+          inside ? "proximity.keep-out.current" : "proximity.keep-out.predicted", flight);
+    }
     if (warning.own()) {
       return Sentence.of(inside ? "proximity.own.current" : "proximity.own.predicted", flight);
     }
@@ -74,6 +78,11 @@ public final class ProximityItems {
 
   /** Names the flight, and the volume if the flight has several, as a value for a sentence. */
   public static Object flightLabel(Warning warning) {
+    if (warning.keepOut()) {
+      return warning.own()
+          ? Sentence.of("obstacle.keep-out.own")
+          : Sentence.of("obstacle.keep-out", TitleNames.party(warning.party()));
+    }
     String label = warning.label() == null ? "" : warning.label() + " ";
     var name = new TitleNames.Identifier(label + warning.reference());
     return warning.volume() == null

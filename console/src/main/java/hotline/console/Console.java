@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
 public final class Console implements Pages {
   /** The first path segments of the pages that work while the node's record is unavailable. */
   private static final Set<String> URGENT_ONLY_MODE_PAGES =
-      Set.of("messages", "calls", "paper", "sounding", "settings", "menu", "help");
+      Set.of("messages", "keep-out", "calls", "paper", "sounding", "settings", "menu", "help");
 
   private static final String HTML_MEDIA_TYPE = "text/html; charset=utf-8";
 

@@ -22,6 +22,7 @@ import hotline.api.request.TrafficRequest;
 import hotline.api.request.WatchRequest;
 import hotline.api.view.MessageKind;
 import hotline.console.incident.EvidenceUpload;
+import hotline.console.keepout.KeepOutForm;
 import hotline.console.message.SignedTranslations;
 import hotline.console.notice.FlightResponses;
 import hotline.console.notice.FlightShift;
@@ -109,6 +110,8 @@ final class FormActionHandler {
       new FormValidator(api, form, notes).validateForm(act.path());
       if (act.path().equals(List.of("notices"))) {
         verdict = new NoticeForm(api, form).renderPreview(page, notes, false);
+      } else if (KeepOutForm.handles(act.path())) {
+        verdict = new KeepOutForm(api, form).renderPreview(page, notes);
       }
     }
     return new Template("check", Map.of("notes", notes, "verdict", verdict));
@@ -130,6 +133,9 @@ final class FormActionHandler {
     if (denial.isPresent()) {
       return new FormResponse(
           FormResult.refused(denial.get().code(), denial.get().sentence()), page);
+    }
+    if (KeepOutForm.handles(requestedAct.path())) {
+      return new KeepOutForm(api, form).submit(match.get().parts().get("id"));
     }
     try {
       return submit(parseRequest(match.get(), form, notes), form, page);

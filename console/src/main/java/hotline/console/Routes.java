@@ -15,6 +15,8 @@ import hotline.api.view.casefile.WorkingGroupViews;
 import hotline.console.call.CallDescription;
 import hotline.console.call.CallPages;
 import hotline.console.help.HelpPage;
+import hotline.console.keepout.KeepOutDisplay;
+import hotline.console.keepout.KeepOutForm;
 import hotline.console.map.MapData;
 import hotline.console.map.TrackData;
 import hotline.console.message.MessageList;
@@ -132,6 +134,7 @@ final class Routes {
               SpreadsheetViews.WORKBOOK_MEDIA_TYPE, page.api().imports().spreadsheetTemplate());
       case "/notices/import/flights.xlsx" -> exportFlights();
       case "/notices/new" -> noticeFormPage(null);
+      case KeepOutForm.PATH -> keepOutFormPage(null);
 
       case "/watch" -> new Page(page.text("desk.title"), address, Template.of("watch/desk", page));
       case "/paper" -> paperFormPage(Optional.empty());
@@ -156,6 +159,11 @@ final class Routes {
               .map(it -> it.state() == NoticeStatus.ENDED ? noticePage(it) : noticeFormPage(it));
       case "/notices/*/repeat" ->
           view.notices().notice(id).filter(FlightViews.Notice::own).map(this::repeatFormPage);
+      case KeepOutForm.PATH + "/*" ->
+          view.messages()
+              .message(id)
+              .map(
+                  it -> KeepOutDisplay.canChange(page, it) ? keepOutFormPage(it) : messagePage(it));
       case "/messages/*" -> view.messages().message(id).map(this::messagePage);
       case "/calls/*" -> CallDescription.find(page, id).map(CallPages::callPage);
       case "/calls/*/audio" -> CallDescription.find(page, id).map(CallPages::downloadAudio);
@@ -244,6 +252,12 @@ final class Routes {
             ? page.text("notice.form.new")
             : page.text("flight.amend.title", FlightText.nameOf(amended));
     return new Page(title, "", NoticeForm.render(page, assets, amended))
+        .withFrameSettings(Frame::withDrawing);
+  }
+
+  private Page keepOutFormPage(MessagingViews.@Nullable Message changed) {
+    Html title = page.text(changed == null ? "keep-out.form.open" : "keep-out.form.change-title");
+    return new Page(title, "/messages", KeepOutForm.render(page, assets, changed))
         .withFrameSettings(Frame::withDrawing);
   }
 

@@ -47,7 +47,8 @@ final class SampleProximity {
         alarm == AlertAlarm.ACCEPTED ? Samples.NOW : null,
         alarm == AlertAlarm.ACCEPTED ? "Ann" : null,
         false,
-        null);
+        null,
+        false);
   }
 
   static ProximityViews.Exclusion transitCategoryExclusion() {

@@ -153,6 +153,7 @@ public final class SpreadsheetReview {
         NoticePreview preview = line.preview().apply(draft);
         conflicts = preview.conflicts();
         preview.crossings().forEach(each -> remarks.add(Sentence.from(each.words())));
+        preview.obstacles().forEach(each -> remarks.add(each.describe()));
         Optional.ofNullable(preview.route()).ifPresent(remarks::add);
         declare = draft;
       } else if (request instanceof NoticeRequest.ChangeState change) {

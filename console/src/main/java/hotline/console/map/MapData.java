@@ -42,6 +42,7 @@ public record MapData(
     List<Long> bounds,
     List<ConflictMarker> conflicts,
     List<MessageMarker> messages,
+    List<KeepOutFigure> keepOuts,
     TermsShapes terms) {
   /** The path from which the page's script loads this data. */
   public static final String MAP_DATA_PATH = "map.json";
@@ -99,6 +100,7 @@ public record MapData(
                     page, conflict, entity -> Optional.ofNullable(flightsByEntity.get(entity))))
             .toList(),
         messages,
+        KeepOutFigure.listFor(page),
         TermsShapes.ofCurrentTerms(page));
   }
 

@@ -75,6 +75,10 @@ record MapDetail(
         .filter(message -> message.key().equals(selection))
         .flatMap(message -> message.flights().stream())
         .forEach(key -> FlightShape.entityOf(key).ifPresent(selected::add));
+    if (selection.startsWith("message:")) {
+      page.findKeepOut(selection.substring("message:".length()))
+          .ifPresent(keepOut -> selected.addAll(KeepOutFigure.affectedEntities(keepOut)));
+    }
     boolean allCells = page.request().queryParameter("cells").equals("all");
     return new MapDetail(
         selection, from, until, allCells, selected, uncertain, findUnseen(page), findNew(page));

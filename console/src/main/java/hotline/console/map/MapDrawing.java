@@ -3,6 +3,7 @@ package hotline.console.map;
 import static hotline.console.map.MapData.toLatLng;
 
 import hotline.api.view.FlightViews;
+import hotline.api.view.KeepOutViews;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.TermsViews;
 import hotline.console.page.Html;
@@ -11,11 +12,13 @@ import hotline.console.page.Projection;
 import hotline.console.page.Template;
 import hotline.console.page.Texts;
 import hotline.console.present.FlightText;
+import hotline.console.present.LevelText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -89,6 +92,10 @@ public final class MapDrawing {
   /** Returns a map of the positions that a message names, and of some flights. */
   public static MapDrawing ofMessage(
       PageContext page, MessagingViews.Message message, List<FlightViews.Notice> notices) {
+    KeepOutViews.KeepOutArea area = message.understood().keepOut();
+    if (area != null) {
+      return ofKeepOut(page, message, area);
+    }
     MessageMarker marker = MessageMarker.of(page, message);
     List<List<Long>> positions =
         Stream.concat(
@@ -99,6 +106,33 @@ public final class MapDrawing {
     MapDrawing map = of(page, false, notices, List.of(), positions);
     map.figure.addMessage(marker);
     return map;
+  }
+
+  /**
+   * Returns a map of a keep-out and, while it is in effect, of the first flights that it affects.
+   */
+  private static MapDrawing ofKeepOut(
+      PageContext page, MessagingViews.Message message, KeepOutViews.KeepOutArea area) {
+    Optional<KeepOutViews.KeepOut> inEffect = page.findKeepOut(message.id());
+    List<List<Long>> rings =
+        inEffect
+            .map(each -> Outlines.of(each.volumes()))
+            .orElseGet(() -> List.of(Outlines.of(area)));
+    List<FlightViews.Notice> flights =
+        inEffect.stream()
+            .flatMap(each -> KeepOutFigure.affectedEntities(each).stream())
+            .flatMap(entity -> page.findNotice(entity).stream())
+            .toList();
+    List<List<Long>> points = new ArrayList<>(rings);
+    flights.forEach(flight -> points.add(noticeCorners(flight)));
+    MapDrawing map = new MapDrawing(page, false, points);
+    String name = KeepOutFigure.nameOf(message.from());
+    map.drawFilledOutlines("vec drafted", rings);
+    map.drawLabelNearCorner("strong", rings.getFirst(), name);
+    map.figure.addKeepOut(name, LevelText.text(area.band()), rings);
+    flights.forEach(map::drawNotice);
+    flights.forEach(map.figure::addAmongOthers);
+    return map.withTermsAndGrid().withDescription(name);
   }
 
   /** Returns a map of one labelled place. */

@@ -111,6 +111,11 @@ final class MapFigure {
     }
   }
 
+  void addKeepOut(String name, String levels, List<List<Long>> rings) {
+    List<List<Long>> units = rings.stream().map(MapFigure::toUnits).toList();
+    items.add(new Item(name, displayText(levels), "", false, "keep-out", true, units, List.of()));
+  }
+
   void addMarker(String symbol, String name, List<Long> position) {
     markers.add(new Marker(symbol, displayText(name), "", 0, toUnits(position)));
   }

@@ -49,6 +49,7 @@ record MessageMarker(
             .filter(message -> message.kind().raisesAlarm() || message.place() != null)
             .filter(message -> message.understood().lifts() == null)
             .filter(message -> !isSettled(message))
+            .filter(message -> message.understood().keepOut() == null)
             .filter(message -> !message.understood().isCallSignal())
             .sorted(
                 Comparator.comparing((Message message) -> message.kind().isInEffectUntilLifted())
@@ -88,8 +89,12 @@ record MessageMarker(
     List<FlightViews.Place> references = page.fromCurrentTerms(TermsViews.Terms::points);
     FlightViews.Place place = message.place();
     FlightViews.Band band = message.band();
-    String text = message.text();
-    Sentence kind = Sentence.displayNameOf("message.kind", message.kind());
+    // The points of a keep-out are drawn as its area, not as reported aircraft.
+    String text = message.understood().keepOut() == null ? message.text() : null;
+    Sentence kind =
+        message.understood().keepOut() == null
+            ? Sentence.displayNameOf("message.kind", message.kind())
+            : Sentence.of("keep-out.name");
     return new MessageMarker(
         KEY_PREFIX + message.id(),
         displayText(Sentence.of("message.from", kind, Format.party(message.from()))),

@@ -5,6 +5,7 @@ import com.google.common.geometry.S2CellId;
 import com.google.common.geometry.S2LatLng;
 import com.google.common.geometry.S2LatLngRect;
 import hotline.api.view.FlightViews;
+import hotline.api.view.KeepOutViews;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -70,6 +71,20 @@ public final class Outlines {
       }
     }
     return box.isEmpty() ? List.of() : toNanodegrees(Stream.of(box.lo(), box.hi()));
+  }
+
+  /** Returns the outline of each volume. */
+  public static List<List<Long>> of(List<FlightViews.Volume> volumes) {
+    return volumes.stream()
+        .map(each -> toPolygon(each.outlineLatLngNanodegrees(), each.radiusMm()))
+        .toList();
+  }
+
+  /** Returns the outline of a keep-out or, for a corridor, its centre line. */
+  public static List<Long> of(KeepOutViews.KeepOutArea area) {
+    return area.shape() == KeepOutViews.KeepOutShape.CORRIDOR
+        ? area.latLngNanodegrees()
+        : toPolygon(area.latLngNanodegrees(), area.radiusMm());
   }
 
   /** Returns the given corners or, if there is a radius, a circle around the first point. */

@@ -174,9 +174,13 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
             .orElse(message));
   }
 
-  /** Returns whether the message is a STOP or DISTRESS that has not been lifted. */
+  /**
+   * Returns whether the message is a STOP or DISTRESS that has been neither lifted nor replaced.
+   */
   public boolean isInEffect() {
-    return kind().isInEffectUntilLifted() && message.understood().lifted() == null;
+    return kind().isInEffectUntilLifted()
+        && message.understood().lifted() == null
+        && message.understood().replacedBy() == null;
   }
 
   /** Returns whether the sender is no longer a party of the line. */

@@ -8,7 +8,7 @@ import java.util.List;
  * A range that is typed in a single field. This class only splits the text; the node parses each
  * end.
  */
-record TypedRange(String from, String to) {
+public record TypedRange(String from, String to) {
   /**
    * Matches a word or symbol that unambiguously separates the two ends of a range, such as "to" or
    * a dash. It is tried before any other separator.
@@ -42,7 +42,7 @@ record TypedRange(String from, String to) {
    * Splits a height range such as {@code FL100 to FL200}, {@code FL100-200} or {@code 1000-2500
    * ft}. A unit at one end applies to both.
    */
-  static TypedRange splitLevels(String text) {
+  public static TypedRange splitLevels(String text) {
     TypedRange typed = split(text, LEVEL_SEPARATOR_REGEXES);
     if (typed.from.matches("(?i)FL ?\\d+") && typed.to.matches("\\d{1,3}")) {
       return new TypedRange(typed.from, "FL" + typed.to);
@@ -56,7 +56,7 @@ record TypedRange(String from, String to) {
    * Splits a time range such as {@code +20 for 1 h}, {@code 14:20-14:50} or {@code tomorrow 03:00
    * to 04:00}.
    */
-  static TypedRange splitTimes(String text) {
+  public static TypedRange splitTimes(String text) {
     return isAmbiguous(text)
         ? new TypedRange(text.strip(), "")
         : split(text, TIME_SEPARATOR_REGEXES);
@@ -66,7 +66,7 @@ record TypedRange(String from, String to) {
    * Returns whether only one end has a zone, AM/PM or a day that might be meant for both, as in
    * {@code 2:00 to 4:00 PM}.
    */
-  static boolean isAmbiguous(String times) {
+  public static boolean isAmbiguous(String times) {
     TypedRange typed = split(times, TIME_SEPARATOR_REGEXES);
     return (typed.from.matches(TIME_WITH_OFFSET_REGEX)
             && typed.to.matches(TIME_WITHOUT_OFFSET_REGEX))
@@ -90,14 +90,14 @@ record TypedRange(String from, String to) {
   }
 
   /** Formats the range as it would be typed. */
-  String format() {
+  public String format() {
     return to.isEmpty() ? from : from + " – " + to;
   }
 
   /**
    * Returns this range, or throws {@link BadInput} with the given message if it has no second end.
    */
-  TypedRange requireBothEnds(Sentence error) {
+  public TypedRange requireBothEnds(Sentence error) {
     if (to.isEmpty()) {
       throw new BadInput(error);
     }

@@ -10,6 +10,7 @@ import hotline.api.request.Request;
 import hotline.api.request.Right;
 import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews;
+import hotline.api.view.KeepOutViews;
 import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.NoticeStatus;
@@ -276,6 +277,16 @@ public record PageContext(
   /** Returns a notice that a message names; empty if it is unknown or the record is closed. */
   public Optional<FlightViews.Notice> findNotice(String entity) {
     return IfRecordOpen.queryOrEmpty(() -> view.notices().notice(entity));
+  }
+
+  /** Returns the keep-outs in effect, newest first. A replay has none. */
+  public List<KeepOutViews.KeepOut> keepOuts() {
+    return cache.keepOuts();
+  }
+
+  /** Returns the keep-out with this id, if it is in effect. */
+  public Optional<KeepOutViews.KeepOut> findKeepOut(String id) {
+    return keepOuts().stream().filter(each -> each.id().equals(id)).findFirst();
   }
 
   /** Returns the conflicts that have not ended. */

@@ -1,7 +1,9 @@
 package hotline.console.page;
 
+import hotline.api.query.LineApi;
 import hotline.api.query.LineView;
 import hotline.api.view.FlightViews;
+import hotline.api.view.KeepOutViews;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,6 +22,7 @@ public final class QueryCache {
   private @Nullable List<FlightViews.Conflict> conflicts;
   private @Nullable List<FlightViews.Conflict> allConflicts;
   private @Nullable Set<String> sharedConflictNames;
+  private @Nullable List<KeepOutViews.KeepOut> keepOuts;
 
   QueryCache(LineView view) {
     this.view = view;
@@ -76,6 +79,14 @@ public final class QueryCache {
       conflicts = view.conflicts().conflicts(false);
     }
     return conflicts;
+  }
+
+  /** Returns the keep-outs in effect. They are not kept for past instants. */
+  List<KeepOutViews.KeepOut> keepOuts() {
+    if (keepOuts == null) {
+      keepOuts = view instanceof LineApi api ? api.keepOuts().keepOutsInEffect() : List.of();
+    }
+    return keepOuts;
   }
 
   /** Returns the open and the cleared conflicts. */

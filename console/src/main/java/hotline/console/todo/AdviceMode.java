@@ -1,6 +1,9 @@
 package hotline.console.todo;
 
-/** How the card of a loss of separation treats its advice, which takes time to compute. */
+/**
+ * How a card treats what takes time to compute: the advice for a loss of separation, and the
+ * flights that a new keep-out affects.
+ */
 public enum AdviceMode {
   /** The card includes the advice. */
   INCLUDED,

@@ -3,6 +3,7 @@ package hotline.console.todo;
 import hotline.alarms.MessageItems;
 import hotline.api.query.CaseworkApi.WaitingItem;
 import hotline.api.query.HealthApi.HealthCheck;
+import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.view.CallViews;
 import hotline.api.view.FlightViews.Conflict;
@@ -106,11 +107,26 @@ public final class ItemCard {
         OpenItems.Flood flood = item.flood();
         yield flood != null
             ? Template.of("todo/flood", page, "flood", flood)
-            : Template.of(
-                "todo/message", page, "text", new MessageText(page, item.subjectAs(Message.class)));
+            : new Template(
+                "todo/message",
+                Map.of(
+                    "page",
+                    page,
+                    "text",
+                    new MessageText(page, item.subjectAs(Message.class)),
+                    "advice",
+                    advice));
       }
       case KEEP_OUT, KEEP_OUT_OVER ->
-          page.localise(item.subjectAs(KeepOutViews.KeepOut.class).summary());
+          new Template(
+              "todo/keepOut",
+              Map.of(
+                  "page",
+                  page,
+                  "keepOut",
+                  item.subjectAs(Object.class),
+                  "quiet",
+                  item.kind() == ItemKind.KEEP_OUT && item.rank() != TodoItem.Rank.STOP));
       case KEEP_OUTS_UNCHECKED -> page.text("keep-out.todo.too-many.why");
       case INCOMING_CALL, ACTIVE_CALL, ENDED_CALL ->
           Template.of(
@@ -266,8 +282,20 @@ public final class ItemCard {
       case Conflict conflict -> ConflictText.selectionKey(conflict);
       case TrafficViews.Alert alert when alert.state() != AlertState.PAST ->
           "alert:" + alert.number();
-      case Message message when item.flood() == null && message.place() != null ->
+      case Message message
+          when item.flood() == null
+              && (message.place() != null || message.understood().keepOut() != null) ->
           "message:" + message.id();
+      case KeepOutViews.KeepOut keepOut -> "message:" + keepOut.id();
+      case null, default -> null;
+    };
+  }
+
+  /** Returns what the item's keep-out states, or null if the item is about something else. */
+  public static KeepOutViews.@Nullable KeepOutArea keepOutAreaOf(TodoItem item) {
+    return switch (item.subject()) {
+      case KeepOutViews.KeepOut keepOut -> keepOut.area();
+      case Message message when item.flood() == null -> message.understood().keepOut();
       case null, default -> null;
     };
   }

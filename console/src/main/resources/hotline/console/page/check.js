@@ -23,7 +23,7 @@
   // ---- read-backs
   let quiet = 0;
   let latest = 0;
-  const verdictOf = (form) => (form.id === "flight" ? document.getElementById("check") : null);
+  const verdictOf = (form) => (["flight", "keep-out"].includes(form.id) ? document.getElementById("check") : null);
 
   function soon(form) {
     const number = latest += 1;

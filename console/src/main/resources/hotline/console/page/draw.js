@@ -1,4 +1,4 @@
-// The map of the flight form. A circle or outline drawn on it fills the field "where", and what the
+// The map of the forms of a flight and a keep-out. A shape drawn on it fills the field "where", and what the
 // node reads in that field is drawn. The field is what is sent.
 (() => {
   "use strict";
@@ -7,7 +7,7 @@
   if (!chart?.forDrawing || !where) return;
   const { map, doing, press, say, ring, stroke, ink } = chart.forDrawing;
   const NM = 1852;
-  const CORNERS_MAX = 50;
+  const CORNERS_MAX = Number(where.dataset.pointsMax ?? 50);
 
   const drafted = new ol.source.Vector();
   map.addLayer(new ol.layer.Vector({ source: drafted, style: () => new ol.style.Style({ stroke: stroke(ink().text, 3) }) }));
@@ -40,6 +40,7 @@
   }
   const typed = ([lng, lat]) => `${angle(lat, "N", "S", 2)} ${angle(lng, "E", "W", 3)}`;
   const outline = (shape) => shape.getCoordinates()[0].slice(0, -1).map((spot) => typed(ol.proj.toLonLat(spot))).join("\n");
+  const corridor = (shape) => shape.getCoordinates().map((spot) => typed(ol.proj.toLonLat(spot))).join(" to ");
   function circle(shape) {
     const [centre, edge] = [shape.getCenter(), shape.getLastCoordinate()].map((spot) => ol.proj.toLonLat(spot));
     const tenths = Math.max(1, Math.ceil(ol.sphere.getDistance(centre, edge) / NM * 10));
@@ -57,18 +58,23 @@
   function take(tool) {
     if (pen) map.removeInteraction(pen);
     pen = null;
-    for (const each of ["circle", "outline"]) press(each, each === tool);
+    for (const each of ["circle", "outline", "corridor"]) press(each, each === tool);
     chart.classList.toggle("drawing", tool !== "");
     if (tool === "") return;
-    const round = tool === "circle";
-    pen = new ol.interaction.Draw({ type: round ? "Circle" : "Polygon", maxPoints: CORNERS_MAX, stopClick: true });
-    pen.on("drawend", ({ feature }) => fill((round ? circle : outline)(feature.getGeometry()), hotlineText("script.draw.done")));
+    const [type, toText, help] = {
+      circle: ["Circle", circle, hotlineText("script.draw.circle")],
+      outline: ["Polygon", outline, hotlineText("script.draw.outline", CORNERS_MAX)],
+      corridor: ["LineString", corridor, hotlineText("script.draw.line")],
+    }[tool];
+    pen = new ol.interaction.Draw({ type, maxPoints: CORNERS_MAX, stopClick: true });
+    pen.on("drawend", ({ feature }) => fill(toText(feature.getGeometry()), hotlineText("script.draw.done")));
     map.addInteraction(pen);
-    say(round ? hotlineText("script.draw.circle") : hotlineText("script.draw.outline", CORNERS_MAX));
+    say(help);
   }
 
   doing.circle = () => take("circle");
   doing.outline = () => take("outline");
+  doing.corridor = () => take("corridor");
   doing.clear = () => fill("", hotlineText("script.map.cleared"));
   hotline.on("keydown", (event) => {
     if (event.key !== "Escape" || !pen) return;

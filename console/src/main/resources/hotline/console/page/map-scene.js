@@ -11,9 +11,10 @@
 hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, pinned, levels, allCells }) => {
   const { NM, SOON_MS, radians, project, nearestCopy, path, scaleAt, circle, timeOfDay } = hotline.mapUnits;
   const CIRCLE_CORNERS = 48;
+  const LABELLED_KEEP_OUTS_MAX = 3;
   const LOST_TRACK_SHOWN_MS = 30_000; // How long a lost track stays on the map. The Traffic page lists it for longer.
   const scene = { shapes: [], aircraft: [], markers: [], links: [], focus: [], trackCount: 0, flightCount: 0 };
-  const { notices: flights = [], conflicts = [], messages = [] } = data ?? {};
+  const { notices: flights = [], conflicts = [], messages = [], keepOuts = [] } = data ?? {};
   const { tracks = [], alerts = [] } = traffic ?? {};
 
   const isActive = ({ start, end }) => start <= instant && instant < end;
@@ -25,7 +26,8 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
   const selectedConflict = conflicts.find(({ key }) => key === selection);
   const selectedMessage = messages.find(({ key }) => key === selection);
   const selectedAlert = alerts.find(({ key }) => key === selection);
-  const selectedFlights = new Set((selectedConflict ?? selectedMessage)?.flights ?? [selection]);
+  const selectedKeepOut = keepOuts.find(({ key }) => key === selection);
+  const selectedFlights = new Set((selectedConflict ?? selectedKeepOut ?? selectedMessage)?.flights ?? [selection]);
   const uncertainFlights = new Set(conflicts.filter((each) => !each.position.length && isSoon(each)).flatMap((each) => each.flights));
 
   // ---- Tracks
@@ -104,6 +106,7 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
     for (const volume of remaining) {
       scene.shapes.push({ style: "selected", flight, ring: outlineOf(volume), line: centreLineOf(volume) });
       // A corridor can be far longer than the part that is in conflict.
+      if (selectedKeepOut) continue;
       if (!selectedConflict || (volume.start < selectedConflict.end && volume.end > selectedConflict.start)) scene.focus.push(...volume.ring);
     }
   }
@@ -162,6 +165,17 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
     addDeclaredAircraft(flight, selected);
     if (flight.seen) addReportedAircraft(flight, `seen ${flight.key}`, flight.seen.position, flight.seen.at, selected, { levelText: flight.name });
     if (scene.shapes.length + scene.aircraft.length > before) scene.flightCount += 1;
+  }
+
+  // ---- Keep-outs. No filter hides them, and a few get a full data block.
+  const current = keepOuts.filter((keepOut) => instant < keepOut.end);
+  for (const keepOut of current) {
+    const selected = keepOut === selectedKeepOut || current.length <= LABELLED_KEEP_OUTS_MAX;
+    const style = keepOut.checked && isSoon(keepOut) ? "keep-out" : "keep-out-faint";
+    for (const ring of keepOut.projected ??= keepOut.rings.map(path)) {
+      scene.shapes.push({ style, flight: keepOut, ring, selected });
+      if (keepOut === selectedKeepOut) scene.focus.push(...ring);
+    }
   }
 
   // ---- Messages and conflicts

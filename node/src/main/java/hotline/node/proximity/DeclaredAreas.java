@@ -30,9 +30,9 @@ import java.util.Set;
 
 /**
  * Collects the areas that the area proximity warning must check for the next minute. These are all
- * areas of this party's notices, and the areas of other parties' notices that are near this party's
- * aircraft. The other parties' notices are found through the record's spatial index, so the cost
- * does not depend on the total number of notices. This class is not thread-safe.
+ * areas of this party's notices, the keep-outs, and the areas of other parties' notices that are
+ * near this party's aircraft. The other parties' notices are found through the record's spatial
+ * index, so the cost does not depend on the total number of notices. This class is not thread-safe.
  */
 final class DeclaredAreas {
   private static final int FOREIGN_NOTICES_MAX = 5_000;
@@ -73,6 +73,7 @@ final class DeclaredAreas {
       long nowUs, List<IdentifiedFlight> flights, List<AircraftState> ownAircraft) {
     List<DeclaredArea> areas = new ArrayList<>();
     addOwnAreas(nowUs, flights, areas);
+    context.keepOuts().obstacles().forEach(each -> areas.add(DeclaredArea.of(each)));
     List<Notice> foreign = findForeignNoticesNear(nowUs, ownAircraft);
     includedAllForeignNotices = foreign.size() <= FOREIGN_NOTICES_MAX;
     foreign.stream().limit(FOREIGN_NOTICES_MAX).forEach(each -> areas.add(foreignArea(each)));
@@ -195,6 +196,7 @@ final class DeclaredAreas {
                 .anyMatch(DeclaredAreas::isPossibleConflict);
     return new DeclaredArea(
         notice,
+        notice.party(),
         own ? store.label(notice.entity()).orElse(null) : null,
         firstVolumeNumber,
         new ProtectedArea(id, own, volumes, extents, memberTrackIds, enabled, unanswered));

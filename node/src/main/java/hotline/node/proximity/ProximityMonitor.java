@@ -1,6 +1,7 @@
 package hotline.node.proximity;
 
 import hotline.api.alarm.WarningKind;
+import hotline.line.notice.Notice;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
@@ -206,10 +207,12 @@ public final class ProximityMonitor implements Closeable {
         warnings.stream()
             .map(each -> {
               DeclaredArea area = Objects.requireNonNull(byId.get(each.area()));
+              Notice notice = area.notice();
               boolean quiet =
                   wasQuiet.getOrDefault(each.number(), true)
                       && (each.state() == Situation.State.PAST
-                          || corridorWatch.isSeparatedFromIntruders(area.notice(), each));
+                          || (notice != null
+                              && corridorWatch.isSeparatedFromIntruders(notice, each)));
               return new RaisedWarning(each, area, quiet);
             })
             .toList();
@@ -240,9 +243,12 @@ public final class ProximityMonitor implements Closeable {
   public List<RaisedWarning> warnings() {
     ProximityExclusionStore store = exclusionStore;
     return raisedWarnings.stream()
-        .filter(each ->
-            store == null
-                || !store.isExcluded(each.declared().notice(), each.declared().area().own()))
+        .filter(each -> {
+          Notice notice = each.declared().notice();
+          return store == null
+              || notice == null
+              || !store.isExcluded(notice, each.declared().area().own());
+        })
         .toList();
   }
 

@@ -239,7 +239,12 @@ public final class RequestService implements Closeable {
             context,
             () -> services.notices.notices(false),
             new SpreadsheetFlights(
-                context, detailExchange.store(), services.notices, planning, services.conflicts),
+                context,
+                detailExchange.store(),
+                services.notices,
+                planning,
+                guidance::previewWithKeepOuts,
+                services.conflicts),
             detailExchange.store().enteredFlights());
     casework =
         new CaseworkService(

@@ -31,6 +31,7 @@ public final class ProximityViews {
    *     its path and is predicted to stay separated from every intruder
    * @param contactLost null unless the warning is {@code PAST} because sight of an intruder was
    *     lost
+   * @param keepOut whether the volume is a keep-out; {@code entity} is then the id of its message
    */
   public record Warning(
       long number,
@@ -51,9 +52,11 @@ public final class ProximityViews {
       @Nullable Instant accepted,
       @Nullable String acceptedBy,
       Boolean quiet,
-      @Nullable ContactLoss contactLost) {
-    /** Treats a missing {@code quiet} as false, because nodes of earlier releases omit it. */
+      @Nullable ContactLoss contactLost,
+      Boolean keepOut) {
+    /** Treats missing flags as false, because nodes of earlier releases omit them. */
     public Warning {
+      keepOut = Boolean.TRUE.equals(keepOut);
       quiet = Boolean.TRUE.equals(quiet);
     }
   }

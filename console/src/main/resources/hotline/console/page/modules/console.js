@@ -49,7 +49,11 @@ function tick() {
 /** @type {Record<string, (data: string) => void>} */
 const STREAM_HANDLERS = {
   // Alarms arrive with their own markup, so they never wait for the rest of the page.
-  alarms: (data) => showUpdate(JSON.parse(data), nextUpdateNumber()),
+  alarms(data) {
+    showUpdate(JSON.parse(data), nextUpdateNumber());
+    // A new keep-out arrives without its affected flights, which must not wait for a long pause.
+    if (document.querySelector("#todo [data-kept] > .note")) refreshSoon();
+  },
   change: (data) => onHeartbeat(JSON.parse(data).change),
   lost: onStreamLost,
   // A browser runs the timers of a page that has been hidden for five minutes only once a minute.

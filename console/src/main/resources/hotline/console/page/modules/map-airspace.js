@@ -1,7 +1,7 @@
-// Paints the shapes of a scene: area flights, corridors, and coarse cells.
+// Paints the shapes of a scene: area flights, corridors, coarse cells and keep-outs.
 // They change rarely, so they have their own canvas beneath the moving aircraft.
 import { addCanvasLayer, createPen } from "./map-canvas.js";
-import { sideColour } from "./map-ink.js";
+import { ink, sideColour } from "./map-ink.js";
 
 const CROWD = 150; // Beyond this many areas, fills and dashes cost more time than they help.
 const DIMMED = 0.4;
@@ -38,6 +38,15 @@ function chequered(colour) {
   return edgePen.createPattern(tile.canvas, "repeat");
 }
 
+/** @param {string} colour */
+function hatched(colour) {
+  const tile = Object.assign(createPen(12, 12), { strokeStyle: colour, lineWidth: 1.5 });
+  tile.moveTo(0, 12);
+  tile.lineTo(12, 0);
+  tile.stroke();
+  return edgePen.createPattern(tile.canvas, "repeat");
+}
+
 /**
  * Paints many outlines as one shape: it strokes them all, and erases the parts that are inside.
  *
@@ -47,7 +56,8 @@ function chequered(colour) {
  */
 function paintUnion(pen, group, { fillAlpha, edgeAlpha }) {
   const { own, side } = group[0].flight;
-  const colour = sideColour(side);
+  const isKeepOut = group[0].style.startsWith("keep-out");
+  const colour = isKeepOut ? ink()["p1-edge"] : sideColour(side);
   Object.assign(edgePen.canvas, { width: pen.canvas.width, height: pen.canvas.height });
   edgePen.setTransform(pen.getTransform());
   const union = new Path2D();
@@ -58,7 +68,7 @@ function paintUnion(pen, group, { fillAlpha, edgeAlpha }) {
   Object.assign(edgePen, {
     lineJoin: "round",
     lineWidth: 4,
-    strokeStyle: own ? colour : chequered(colour),
+    strokeStyle: own || isKeepOut ? colour : chequered(colour),
   });
   edgePen.stroke(union);
   // The thin stroke erases the seams between cells that only touch.
@@ -69,7 +79,7 @@ function paintUnion(pen, group, { fillAlpha, edgeAlpha }) {
   });
   edgePen.fill(union);
   edgePen.stroke(union);
-  Object.assign(pen, { fillStyle: colour, globalAlpha: fillAlpha });
+  Object.assign(pen, { fillStyle: isKeepOut ? hatched(colour) : colour, globalAlpha: fillAlpha });
   pen.fill(union);
   pen.save();
   pen.resetTransform();
@@ -140,6 +150,10 @@ function paintShapes(pen, screen, shapes, dimmed) {
     const strength = group[0].selected ? 1 : dimmed ? DIMMED / 2 : 0.6;
     paintUnion(pen, group, { fillAlpha: 0.14 * strength, edgeAlpha: strength });
   }
+  for (const group of groupsOf("keep-out-faint"))
+    paintUnion(pen, group, { fillAlpha: 0, edgeAlpha: 0.6 });
+  for (const group of groupsOf("keep-out"))
+    paintUnion(pen, group, { fillAlpha: 0.45, edgeAlpha: 1 });
   const areas = shapes.filter(({ style }) => style === "active" || style === "soon");
   for (const area of areas) paintArea(pen, area, { dimmed, crowded: areas.length > CROWD });
   for (const route of groupsOf("route").flat()) paintCentreLine(pen, screen, route, 0.85);

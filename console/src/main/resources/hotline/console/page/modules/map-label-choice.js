@@ -103,7 +103,7 @@ function flightLabels(shapes, scene, full) {
       source: flight,
       pixel,
       lines,
-      colour: sideColour(side),
+      colour: style.startsWith("keep-out") ? ink()["p1-edge"] : sideColour(side),
       ...(full ? FULL : brief),
     };
   });

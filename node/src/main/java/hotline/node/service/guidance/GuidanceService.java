@@ -1,5 +1,6 @@
 package hotline.node.service.guidance;
 
+import hotline.airspace.AgreedMinima;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.query.GuidanceApi;
@@ -18,6 +19,9 @@ import hotline.node.base.ChangeCounter;
 import hotline.node.base.Micros;
 import hotline.node.details.PilotInstructionStore;
 import hotline.node.details.PrivateStore;
+import hotline.node.keepout.KeepOutObstacle;
+import hotline.node.service.common.FlightTimes;
+import hotline.node.service.common.KeepOutCrossing;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.notice.DraftedFlight;
@@ -48,6 +52,8 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
 
   private record Amendments(NoticeRef current, long knownVersion) {}
 
+  private record FlightAndKeepOut(NoticeRef flight, KeepOutObstacle keepOut, AgreedMinima minima) {}
+
   private final ViewContext context;
   private final ChangeCounter changes;
   private final PrivateStore store;
@@ -57,6 +63,9 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
 
   /** The to-do list asks for the instructions several times a second. */
   private final Map<Amendments, Sentence> wordsByAmendments =
+      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_RESULTS_MAX));
+
+  private final Map<FlightAndKeepOut, Long> passedAtUsByPair =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_RESULTS_MAX));
 
   public GuidanceService(
@@ -83,6 +92,12 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
     return planning.preview(flight).withObstacles(finder.obstaclesOf(flight, request));
   }
 
+  /** Previews one of many flights. It omits the blocks, which its conflicts name anyway. */
+  public NoticePreview previewWithKeepOuts(NoticeRequest.Declare request) {
+    DraftedFlight flight = planning.parseDraftFlight(request);
+    return planning.preview(flight).withObstacles(finder.keepOutsOf(flight, request));
+  }
+
   @Override
   public List<FlightObstacle> obstacles(String id) {
     Notice flight = notices.findLiveNotice(id).filter(this::isOwn).orElse(null);
@@ -102,6 +117,7 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
   public List<PilotInstruction> pilotInstructions() {
     long nowUs = Micros.fromInstant(context.clock().instant());
     List<PilotInstruction> instructions = new ArrayList<>();
+    context.terms().ifPresent(terms -> addKeepOutInstructions(terms, nowUs, instructions));
     store
         .pilotInstructions()
         .untoldAmendments()
@@ -123,6 +139,43 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
             .thenComparing(PilotInstruction::name)
             .thenComparing(PilotInstruction::id));
     return instructions;
+  }
+
+  private void addKeepOutInstructions(
+      Terms terms, long nowUs, List<PilotInstruction> instructions) {
+    List<KeepOutObstacle> keepOuts = context.keepOuts().obstacles();
+    if (keepOuts.isEmpty()) {
+      return;
+    }
+    AgreedMinima minima = terms.minima();
+    List<Notice> flights =
+        context.read(state ->
+            state.notices().liveNotices().stream()
+                .filter(each -> isOwn(each) && FlightTimes.isUnderWayOrImminent(each, nowUs))
+                .toList());
+    for (Notice flight : flights) {
+      for (KeepOutObstacle keepOut : keepOuts) {
+        if (!store.pilotInstructions().knowsKeepOut(flight.entity(), keepOut.id())
+            && nowUs
+                < passedAtUs(new FlightAndKeepOut(flight.versionRef(), keepOut, minima), terms)) {
+          Sentence words = Sentence.of("pilot.keep-out", KeepOutCrossing.nameOf(keepOut));
+          instructions.add(toInstruction(flight, words, keepOut.id(), false));
+        }
+      }
+    }
+  }
+
+  private long passedAtUs(FlightAndKeepOut pair, Terms terms) {
+    Long cached = passedAtUsByPair.get(pair);
+    if (cached != null) {
+      return cached;
+    }
+    List<ExactVolume> volumes = notices.ownVolumes(pair.flight());
+    long passedAtUs = KeepOutCrossing.of(pair.keepOut(), terms).passedAtUs(volumes);
+    if (!volumes.isEmpty()) {
+      passedAtUsByPair.put(pair, passedAtUs);
+    }
+    return passedAtUs;
   }
 
   private Optional<Notice> findLive(EntityId entity) {

@@ -12,6 +12,8 @@ import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.details.PrivateStore;
+import hotline.node.keepout.KeepOutObstacle;
+import hotline.node.service.common.KeepOutCrossing;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.notice.DeclaredExtents;
@@ -58,7 +60,11 @@ public final class ObstacleFinder {
 
   /** Returns the obstacles of a flight that is about to be declared or amended. */
   public List<FlightObstacle> obstaclesOf(DraftedFlight draft, NoticeRequest.Declare request) {
-    return find(new Flight(draft.notice(), draft.volumes(), request, draft.terms()));
+    return find(new Flight(draft.notice(), draft.volumes(), request, draft.terms()), true);
+  }
+
+  List<FlightObstacle> keepOutsOf(DraftedFlight draft, NoticeRequest.Declare request) {
+    return find(new Flight(draft.notice(), draft.volumes(), request, draft.terms()), false);
   }
 
   /** Returns the obstacles of one of this party's declared flights. */
@@ -68,10 +74,11 @@ public final class ObstacleFinder {
             notice,
             store.ownVolumes(notice.versionRef()).orElse(List.of()),
             store.enteredFlights().findRequest(notice.versionRef()).orElse(null),
-            terms));
+            terms),
+        true);
   }
 
-  private List<FlightObstacle> find(Flight flight) {
+  private List<FlightObstacle> find(Flight flight, boolean withBlocks) {
     long nowUs = Micros.fromInstant(context.clock().instant());
     List<ExactVolume> remaining =
         flight.volumes().stream().filter(each -> each.occupiedTimes().endUs() > nowUs).toList();
@@ -80,8 +87,23 @@ public final class ObstacleFinder {
     }
     List<FlightObstacle> found = new ArrayList<>();
 
+    for (KeepOutCrossing crossing : KeepOutCrossing.all(context, flight.terms())) {
+      if (crossing.isCrossedBy(remaining, nowUs)) {
+        KeepOutObstacle keepOut = crossing.keepOut();
+        List<ExactVolume> volumes =
+            keepOut.volumes().stream().map(each -> new ExactVolume(each, null)).toList();
+        ObstacleChoices search = new ObstacleChoices(remaining, volumes, flight.terms().minima());
+        found.add(
+            new FlightObstacle(
+                keepOut.id(),
+                true,
+                KeepOutCrossing.nameOf(keepOut),
+                toViews(volumes),
+                choices(flight, search)));
+      }
+    }
     int keepOutCount = found.size();
-    for (Notice other : noticesNear(flight, remaining)) {
+    for (Notice other : withBlocks ? noticesNear(flight, remaining) : List.<Notice>of()) {
       List<ExactVolume> volumes = disclosedVolumes(other);
       if (found.size() - keepOutCount < BLOCKS_MAX
           && volumes.stream().allMatch(each -> each.path() == null)) {

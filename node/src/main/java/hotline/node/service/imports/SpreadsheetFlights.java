@@ -4,6 +4,7 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.query.LineQueries;
+import hotline.api.query.NodeQueries;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
 import hotline.api.view.FlightViews;
@@ -55,6 +56,7 @@ public final class SpreadsheetFlights {
   private final PrivateStore store;
   private final NoticeService notices;
   private final PlanningService planning;
+  private final NodeQueries.NoticePreviewQueries previews;
   private final LineQueries.ConflictQueries conflicts;
 
   public SpreadsheetFlights(
@@ -62,7 +64,9 @@ public final class SpreadsheetFlights {
       PrivateStore store,
       NoticeService notices,
       PlanningService planning,
+      NodeQueries.NoticePreviewQueries previews,
       LineQueries.ConflictQueries conflicts) {
+    this.previews = previews;
     this.context = context;
     this.store = store;
     this.notices = notices;
@@ -86,7 +90,7 @@ public final class SpreadsheetFlights {
           terms.categories(),
           flights(all, queuedVersions),
           conflicts.conflicts(false),
-          request -> planning.preview(planning.parseDraftFlight(request)),
+          previews::preview,
           area::warningIfFarFromArea);
     } catch (IOException e) {
       throw diskFailure(e);

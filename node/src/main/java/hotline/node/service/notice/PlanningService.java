@@ -26,6 +26,7 @@ import hotline.node.base.RuleRefusals;
 import hotline.node.base.RunningTasks;
 import hotline.node.details.DetailExchange;
 import hotline.node.service.common.FlightTimes;
+import hotline.node.service.common.KeepOutCrossing;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.StatementService;
@@ -356,6 +357,9 @@ public final class PlanningService {
     for (Crossing each : noticeService.agreedLineCrossings(volumes, terms)) {
       reply = withNoteIfSuccessful(reply, Sentence.of("notice.crossing", each.words()));
     }
+    for (Sentence warning : keepOutWarnings(volumes, terms)) {
+      reply = withNoteIfSuccessful(reply, warning);
+    }
     return reply.done() && answeredMessageId != null
         ? answerWilco(reply, answeredMessageId, ref)
         : reply;
@@ -376,6 +380,15 @@ public final class PlanningService {
         .map(endUs ->
             Reply.refused(
                 RefusalCodes.FLIGHT_OVER, Sentence.of("notice.over", Micros.toInstant(endUs))));
+  }
+
+  private List<Sentence> keepOutWarnings(List<ExactVolume> volumes, Terms terms) {
+    long nowUs = draftService.nowUs();
+    return KeepOutCrossing.all(context, terms).stream()
+        .filter(each -> each.isCrossedBy(volumes, nowUs))
+        .map(each -> Sentence.of("obstacle.crosses", KeepOutCrossing.nameOf(each.keepOut())))
+        .distinct()
+        .toList();
   }
 
   private static Optional<Reply> volumeCountRefusal(List<ExactVolume> volumes, Terms terms) {

@@ -40,6 +40,9 @@ final class PlanText {
       return Sentence.of("plan.reservation");
     }
     Sentence general = Sentence.displayNameOf("plan.why", reason);
+    if (survey.isRestrictedByKeepOut(flight.ref())) {
+      general = general.followedBy(Sentence.of("plan.keep-out"));
+    }
     return survey.terrainConstraintsOf(flight).descentMaxFeet() == 0
         ? general.followedBy(Sentence.of("plan.terrain"))
         : general;
@@ -52,6 +55,11 @@ final class PlanText {
   static RefusedException toRefusal(Rejection<NoticeRef> rejection, TrafficSurvey survey) {
     String flight = shortReference(rejection.flight());
     NoticeRef other = rejection.other();
+    if (other == null && survey.isRestrictedByKeepOut(rejection.flight())) {
+      return new RefusedException(
+          RefusalCodes.MOVE_NOT_ALLOWED,
+          Sentence.of("plan.check.not-allowed", flight, Sentence.of("plan.check.keep-out")));
+    }
     if (other == null) {
       RemainingReason reason =
           toRemainingReason(

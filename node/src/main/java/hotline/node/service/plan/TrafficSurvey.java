@@ -73,6 +73,7 @@ final class TrafficSurvey {
   private final EnquiryClient enquiryClient;
   private final Terms terms;
   private final MoveLimits moveLimits;
+  private final KeepOutRestrictions keepOuts;
 
   private final SortedMap<NoticeRef, MovableFlight> movableFlights = new TreeMap<>();
   private final Map<NoticeRef, List<Extents>> reachableExtentsByFlight = new HashMap<>();
@@ -99,6 +100,7 @@ final class TrafficSurvey {
     store = factory.store();
     enquiryClient = factory.enquiries();
     terms = context.terms().orElseThrow(() -> RuleRefusals.toException(Refusals.NO_TERMS));
+    keepOuts = new KeepOutRestrictions(context, terms);
     Planning agreed = terms.planning();
     MoveLimits usual =
         new MoveLimits(
@@ -248,6 +250,11 @@ final class TrafficSurvey {
         Micros.fromInstant(now));
   }
 
+  /** Returns whether a keep-out has ruled out a move of this flight. */
+  boolean isRestrictedByKeepOut(NoticeRef flight) {
+    return keepOuts.hasRestricted(flight);
+  }
+
   /** Returns how far the ground lets the planner change a flight's level. */
   TerrainConstraints terrainConstraintsOf(MovableFlight flight) {
     return terrainByFlight.computeIfAbsent(
@@ -279,6 +286,7 @@ final class TrafficSurvey {
       Function<MovableFlight, OwnFlight<NoticeRef>> converter,
       Map<NoticeRef, Extents> ownExtentsByNotice,
       long nowUs) {
+    keepOuts.update(nowUs);
     List<OwnFlight<NoticeRef>> flights =
         new ArrayList<>(movableFlights.values().stream().map(converter).toList());
     ownExtentsByNotice.forEach((ref, extents) -> {
@@ -326,7 +334,7 @@ final class TrafficSurvey {
   /**
    * Returns whether the parties' conditions permit a move. A move is forbidden if a party's
    * condition allows the flight now, but would not allow it after the move. No move may end in the
-   * airspace of a flight that is airborne outside its time.
+   * airspace of a flight that is airborne outside its time, or lead into a keep-out.
    */
   private Permission movePermission(NoticeRef ref, Displacement move) {
     MovableFlight flight = movableFlights.get(ref);
@@ -337,6 +345,9 @@ final class TrafficSurvey {
       if (UntimelyFlight.isEntered(held, flight.volumesAfterMove(move).orElse(List.of()), terms)) {
         return Permission.OCCUPIED;
       }
+    }
+    if (keepOuts.forbids(flight, move)) {
+      return Permission.OCCUPIED;
     }
     Notice notice = flight.notice();
     List<Condition> covering = notice == null ? List.of() : conditionsThatAllow(notice);

@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -296,7 +297,10 @@ public final class AlertService implements AlertApi {
         words,
         AdviceEffect.valueOf(advice.effect().name()),
         advice.meets(),
-        found.notices(),
+        Stream.concat(
+                found.notices().stream(),
+                found.keepOuts().stream().map(each -> each.party() + " KEEP OUT").distinct())
+            .toList(),
         found.possible());
   }
 

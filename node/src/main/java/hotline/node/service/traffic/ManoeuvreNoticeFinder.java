@@ -11,6 +11,7 @@ import hotline.airspace.Volume;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.node.details.DetailExchange;
+import hotline.node.keepout.KeepOutObstacle;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
 import hotline.traffic.report.Place;
@@ -48,8 +49,10 @@ final class ManoeuvreNoticeFinder {
    * and short reference.
    *
    * @param possible the notices that the aircraft might enter, of which only the extents are known
+   * @param keepOuts the keep-outs that it would enter
    */
-  record EnteredNotices(List<String> notices, List<String> possible) {}
+  record EnteredNotices(
+      List<String> notices, List<String> possible, List<KeepOutObstacle> keepOuts) {}
 
   /**
    * Finds the notices whose airspace the aircraft would enter during an advised manoeuvre.
@@ -63,7 +66,7 @@ final class ManoeuvreNoticeFinder {
       legs.add(volumeAroundLeg(advice.way().get(i), advice.way().get(i + 1), usesGeometricHeights));
     }
     if (legs.isEmpty()) {
-      return new EnteredNotices(List.of(), List.of());
+      return new EnteredNotices(List.of(), List.of(), List.of());
     }
     long marginFt = context.terms().map(terms -> terms.separation().datumMarginFt()).orElse(3_000L);
     Extent enclosing = enclosingExtent(legs);
@@ -89,7 +92,17 @@ final class ManoeuvreNoticeFinder {
             entered.add(name);
           }
         });
-    return new EnteredNotices(List.copyOf(entered), List.copyOf(possible));
+    List<KeepOutObstacle> keepOuts =
+        context.keepOuts().obstacles().stream()
+            .filter(each ->
+                legs.stream().anyMatch(leg -> overlaps(each, leg, marginFt))
+                    && !overlaps(each, legs.getFirst(), marginFt))
+            .toList();
+    return new EnteredNotices(List.copyOf(entered), List.copyOf(possible), keepOuts);
+  }
+
+  private static boolean overlaps(KeepOutObstacle keepOut, Volume leg, long marginFt) {
+    return keepOut.volumes().stream().anyMatch(each -> each.overlaps(leg, marginFt));
   }
 
   private static boolean overlapsAnyVolume(

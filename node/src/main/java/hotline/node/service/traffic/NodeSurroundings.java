@@ -50,7 +50,8 @@ public final class NodeSurroundings implements Surroundings {
     ManoeuvreNoticeFinder.EnteredNotices found =
         noticeFinder.findEnteredNotices(
             manoeuvre, traffic.scene().isGeometricOnly(manoeuvre.aircraft()));
-    return Stream.concat(found.notices().stream(), found.possible().stream())
-        .anyMatch(name -> !name.startsWith(context.party() + " "));
+    return !found.keepOuts().isEmpty()
+        || Stream.concat(found.notices().stream(), found.possible().stream())
+            .anyMatch(name -> !name.startsWith(context.party() + " "));
   }
 }

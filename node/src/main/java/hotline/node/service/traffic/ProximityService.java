@@ -104,11 +104,11 @@ public final class ProximityService implements ProximityApi {
         warning.number(),
         warning.revision(),
         AlertState.valueOf(warning.state().name()),
-        notice.entity().hex(),
-        NoticeText.shortReference(notice.entity()),
-        notice.party(),
-        declaredArea.area().own(),
-        notice.category(),
+        notice == null ? declaredArea.area().id() : notice.entity().hex(),
+        notice == null ? "KEEP OUT" : NoticeText.shortReference(notice.entity()),
+        declaredArea.party(),
+        declaredArea.party().equals(context.party()),
+        notice == null ? "" : notice.category(),
         declaredArea.label(),
         declaredArea.firstVolume() == 0 ? null : declaredArea.firstVolume(),
         AircraftText.toInstant(warning.raisedUs()),
@@ -122,7 +122,8 @@ public final class ProximityService implements ProximityApi {
         acknowledgement == null ? null : acknowledgement.at(),
         acknowledgement == null ? null : acknowledgement.officer(),
         raised.quiet(),
-        AlertEndings.toView(warning.lostContact(), tracks));
+        AlertEndings.toView(warning.lostContact(), tracks),
+        notice == null);
   }
 
   private ProximityViews.Intruder toView(

@@ -6,6 +6,7 @@ import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.Reply;
+import hotline.api.request.KeepOutRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.ProximityRequest;
 import hotline.api.view.ConformanceState;
@@ -183,6 +184,34 @@ class ProximityTest {
       assertThat(awaitProximityWarning(line, Warning::own).alarm())
           .isEqualTo(AlertAlarm.UNACCEPTED);
       assertThat(line.north().proximity().proximityWarnings(true)).hasSize(1);
+    }
+  }
+
+  @Test
+  void ownAircraftInAKeepOutRaisesWarningUntilTheCheckIsStopped() throws IOException {
+    try (FakeSbsReceiver receiver = new FakeSbsReceiver();
+        TwoNodes line = new TwoNodes(folder)) {
+      line.northTrafficConfig = receiver.trafficConfig();
+      line.start().agreeOnTerms();
+      String entity = ScriptedFlights.activate(line, line.north(), "TEST01", "47 N 8 E", 30_000);
+      receiver.setReportedAircraft("4B0001 TEST01 31000 47.0", "4B0002 SWR2 20000 47.2");
+      var area =
+          new KeepOutRequest.KeepOutVolume(
+              List.of("47 N 8 E"), "20 NM", null, null, null, null, null);
+      String id =
+          String.valueOf(
+              assertSucceeded(line.south().submit(new KeepOutRequest.SendKeepOut(area, null)))
+                  .id());
+
+      Warning warning = awaitProximityWarning(line, Warning::keepOut);
+      assertThat(warning.entity()).isEqualTo(id).isNotEqualTo(entity);
+      assertThat(warning.party()).isEqualTo(SOUTH);
+      assertThat(warning.aircraft()).singleElement().returns("4b0001", it -> it.aircraft().id());
+
+      assertSucceeded(acknowledgeProximityWarning(line, warning));
+      assertSucceeded(line.north().submit(new KeepOutRequest.CheckKeepOut(id, false, "Ann")));
+      line.waitUntil(
+          () -> line.north().proximity().proximityWarnings(false).isEmpty(), "the warning ends");
     }
   }
 

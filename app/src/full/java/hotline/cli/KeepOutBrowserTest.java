@@ -1,0 +1,123 @@
+package hotline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.options.WaitForSelectorState;
+import hotline.testkit.InBrowser;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows a keep-out through the pages of two real nodes, on a suspended line. */
+@InBrowser
+class KeepOutBrowserTest {
+  private static final String TITLE = "Keep-out from South";
+
+  @TempDir Path folder;
+
+  @Test
+  void keepOutIsSentWithThreeFieldsAndTwoPressesAndStandsUntilItIsLifted() throws Exception {
+    try (TwoPartyLine line = new TwoPartyLine(folder).startBothNodes().agreeOnFirstTerms();
+        Playwright playwright = OfficerBrowser.createPlaywright()) {
+      Browser browser = OfficerBrowser.launchChromium(playwright);
+      try (OfficerBrowser north = OfficerBrowser.open(browser, line.northData);
+          OfficerBrowser south = OfficerBrowser.open(browser, line.southData)) {
+        declareRoute(north);
+        south.navigateTo("/status").fillField("words", "Suspended.");
+        south.pressButton("Suspend").pressButton("Suspend now");
+        north.awaitText("#todo", "suspended").pressKey("F2");
+
+        assertThat(south.countActions(() -> send(south))).isEqualTo(3 + 2);
+
+        receive(north);
+        findWayAround(north);
+        change(south, north);
+        south.click(south.locateAll("#stopbox summary")).pressButton("Yes, lift it");
+        north.navigateTo("/").awaitText("#todo", "has lifted");
+        north
+            .page()
+            .waitForFunction(
+                "document.getElementById('chart').airPicture?.scene()?.shapes.every((each) => !each.style.startsWith('keep-out'))");
+        assertThat(north.takeErrors()).isEmpty();
+        assertThat(south.takeErrors()).isEmpty();
+      }
+    }
+  }
+
+  private static void declareRoute(OfficerBrowser north) {
+    north
+        .navigateTo("/notices/new")
+        .fillField("label", "NOR3")
+        .fillField("where", "47.46 N 8.55 E to 46.22 N 7.33 E")
+        .fillField("levels", "FL180")
+        .fillField("when", "+8")
+        .fillField("speed", "250 kt")
+        .pressButton("Declare")
+        .page()
+        .waitForURL(Pattern.compile("said="));
+  }
+
+  private static void send(OfficerBrowser south) {
+    south
+        .click(south.locateAll("a[href='/keep-out']:visible"))
+        .fillField("where", "20 NM around N 47 03.0 E 008 18.0")
+        .fillField("levels", "GND-FL250")
+        .fillField("when", "for 40 min")
+        .awaitText("[data-note=when]", "40 min")
+        .awaitText("#check-said", "FL250");
+    south.locateAll("#chart[data-drafted^='[']").waitFor();
+    assertThat(south.textOf("#keep-out")).contains("see this area exactly", "treats it as a STOP");
+    south.screenshot("keep-out-form");
+    south.pressButton("Send the keep-out").awaitText("h1", "Keep-out");
+  }
+
+  private static void receive(OfficerBrowser north) {
+    north.awaitText("#alarm-title", TITLE).awaitText("#todo .affected", "NOR3");
+    north
+        .page()
+        .waitForFunction(
+            "document.getElementById('chart').airPicture?.shapes().some((each) => each.style === 'keep-out')");
+    north.screenshot("keep-out-received");
+    north
+        .pressKey("F2")
+        .locateAll(".alarm-banner")
+        .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
+    north.pressButton(TITLE, "WILCO");
+    north.pressButton("Tell NOR3 to keep out", "Pilot told");
+    north.navigateTo("/paper").awaitText(".sheet td", "NOR3");
+    north.navigateTo("/watch").pressButton("Take the watch here");
+    north.navigateTo("/watch").awaitText("main .rules", "FL250").screenshot("keep-out-handover");
+  }
+
+  private static void findWayAround(OfficerBrowser north) {
+    north.pressButton(TITLE, "Details").awaitText("#affected", "The suspension will refuse");
+    north.screenshot("keep-out-page");
+    north.click(north.locateAll("#affected a:has-text('above FL260')"));
+    north.awaitText("#flight", "The suspension will refuse").screenshot("keep-out-amend");
+    assertThat(north.locateAll("[name=levels]").first().inputValue()).isEqualTo("FL260");
+    assertThat(north.locateAll("#draw-pane").getAttribute("data-obstacles")).startsWith("[[");
+  }
+
+  private static void change(OfficerBrowser south, OfficerBrowser north) {
+    south.navigateTo("/").pressButton("Keep-out", "Details");
+    south.click(south.locateAll("main a:has-text('Change or extend')"));
+    assertThat(south.locateAll("[name=levels]").inputValue()).isEqualTo("GND – FL250");
+    south.fillField("levels", "GND-FL100").pressButton("Send the change");
+    north.navigateTo("/").awaitText(".alarm-banner", "FL100");
+    north.awaitText("#todo", "None of your flights is planned to cross it");
+    north.pressButton(TITLE, "WILCO").awaitText("#todo .todo-rows", TITLE);
+    assertThat(north.todoItem(TITLE).count()).isOne();
+    north.screenshot("keep-out-quiet");
+    south.page().setViewportSize(390, 844);
+    south
+        .navigateTo("/keep-out")
+        .fillField("where", "8 NM along 47 N 8 E to 47.2 N 8.6 E to 47 N 9 E");
+    south.awaitText("#check-said", "to each side").screenshot("keep-out-phone");
+    south.page().setViewportSize(1_440, 900);
+    south.navigateTo("/").pressButton("Keep-out", "Details");
+  }
+}
