@@ -43,6 +43,9 @@ record HttpReceiver(Secret url, ReceiverEndpoint endpoint, @Nullable Secret auth
       throw SettingsTable.invalid(
           "url", "without TLS only this machine may be called; give an https:// address");
     }
+    if (!tls) {
+      endpoint.requireNoProxy();
+    }
     return new HttpReceiver(url, endpoint, parseAuthorization(table));
   }
 
@@ -57,11 +60,7 @@ record HttpReceiver(Secret url, ReceiverEndpoint endpoint, @Nullable Secret auth
     }
     return token
         .map(each -> "Bearer " + each.value())
-        .or(() ->
-            login
-                .map(each -> each.username() + ":" + each.password().value())
-                .map(each -> each.getBytes(StandardCharsets.UTF_8))
-                .map(each -> "Basic " + Base64.getEncoder().encodeToString(each)))
+        .or(() -> login.map(Login::basicAuthorization))
         .map(Secret::new)
         .orElse(null);
   }
@@ -73,14 +72,24 @@ record HttpReceiver(Secret url, ReceiverEndpoint endpoint, @Nullable Secret auth
   /** A user name with its password. */
   record Login(String username, Secret password) {
     static Optional<Login> parse(SettingsTable table) {
-      Optional<String> username = table.string("username");
-      Optional<Secret> password = table.secret("password");
+      return parse(table, "");
+    }
+
+    /** Parses the settings {@code username} and {@code password}, with a prefix before each. */
+    static Optional<Login> parse(SettingsTable table, String prefix) {
+      Optional<String> username = table.string(prefix + "username");
+      Optional<Secret> password = table.secret(prefix + "password");
       if (username.isPresent() != password.isPresent()) {
         throw SettingsTable.invalid(
-            username.isPresent() ? "password" : "username",
+            prefix + (username.isPresent() ? "password" : "username"),
             "set both username and password, or neither");
       }
       return username.map(each -> new Login(each, password.orElseThrow()));
+    }
+
+    String basicAuthorization() {
+      byte[] both = (username + ":" + password.value()).getBytes(StandardCharsets.UTF_8);
+      return "Basic " + Base64.getEncoder().encodeToString(both);
     }
   }
 }

@@ -1,8 +1,10 @@
 package hotline.connectors.paging;
 
 import hotline.connectors.paging.DeliveryFailure.Reason;
+import hotline.connectors.paging.HttpExchange.Head;
 import hotline.connectors.spi.Secret;
 import hotline.text.Sentence;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Proxy;
 import java.net.Socket;
@@ -12,11 +14,11 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodySubscribers;
-import java.net.http.HttpResponse.ResponseInfo;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -29,8 +31,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A channel that posts JSON over HTTP. Only a status of 2xx is success. Redirects are not followed
- * and no proxy is used, so a message goes only to the configured URL. The response's body is
- * discarded.
+ * and no proxy is used unless one is set, so a message goes only to the configured URL. The
+ * response's body is discarded.
  */
 abstract class JsonPostChannel implements PagerChannel {
   private static final int RESPONSE_BYTES_MAX = 65_536;
@@ -71,31 +73,52 @@ abstract class JsonPostChannel implements PagerChannel {
   }
 
   final void post(URI uri, byte[] body, Map<String, String> headers) throws DeliveryFailure {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(uri)
-            .header("Content-Type", "application/json")
-            .header("User-Agent", "Hotline")
-            .POST(HttpRequest.BodyPublishers.ofByteArray(body));
-    headers.forEach(request::header);
+    Map<String, String> all = new LinkedHashMap<>(headers);
+    all.put("Content-Type", "application/json");
+    all.put("User-Agent", "Hotline");
     Secret authorization = receiver.authorization();
     if (authorization != null) {
-      request.header("Authorization", authorization.value());
+      all.put("Authorization", authorization.value());
     }
-    ResponseInfo response = sendRequest(request.build());
-    if (response.statusCode() / 100 != 2) {
+    Head response;
+    if (receiver.endpoint().proxy() == null) {
+      HttpRequest.Builder request =
+          HttpRequest.newBuilder(uri).POST(HttpRequest.BodyPublishers.ofByteArray(body));
+      all.forEach(request::header);
+      response = sendRequest(request.build());
+    } else {
+      response = sendThroughProxy(URI.create(uri.toASCIIString()), body, all);
+    }
+    if (response.status() / 100 != 2) {
       throw toDeliveryFailure(response);
     }
   }
 
+  private Head sendThroughProxy(URI uri, byte[] body, Map<String, String> headers)
+      throws DeliveryFailure {
+    headers.put("Host", uri.getRawAuthority());
+    headers.put("Content-Length", Integer.toString(body.length));
+    headers.put("Connection", "close");
+    String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
+    String target = uri.getRawQuery() == null ? path : path + "?" + uri.getRawQuery();
+    Socket socket = new Socket(Proxy.NO_PROXY);
+    try (var _ = new SocketDeadline(socket, ReceiverEndpoint.ATTEMPT_TIMEOUT)) {
+      return HttpExchange.send(
+          receiver.endpoint().connect(socket, true), "POST", target, headers, body);
+    } catch (IOException _) {
+      throw receiver.endpoint().noResponseFailure();
+    }
+  }
+
   /** Sends a request, and returns as soon as the response's headers have arrived. */
-  private ResponseInfo sendRequest(HttpRequest request) throws DeliveryFailure {
-    CompletableFuture<ResponseInfo> head = new CompletableFuture<>();
+  private Head sendRequest(HttpRequest request) throws DeliveryFailure {
+    CompletableFuture<Head> head = new CompletableFuture<>();
     var exchange =
         getOrCreateClient()
             .sendAsync(
                 request,
                 response -> {
-                  head.complete(response);
+                  head.complete(new Head(response.statusCode(), response.headers()));
                   return BodySubscribers.limiting(BodySubscribers.discarding(), RESPONSE_BYTES_MAX);
                 });
     var _ =
@@ -124,9 +147,9 @@ abstract class JsonPostChannel implements PagerChannel {
     }
   }
 
-  private DeliveryFailure toDeliveryFailure(ResponseInfo response) {
+  private DeliveryFailure toDeliveryFailure(Head response) {
     String server = receiver.endpoint().hostAndPort();
-    int status = response.statusCode();
+    int status = response.status();
     if (status == 410) {
       return new DeliveryFailure(Reason.GONE, Sentence.of("paging.problem.gone", server));
     }

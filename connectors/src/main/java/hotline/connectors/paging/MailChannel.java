@@ -31,9 +31,8 @@ import org.eclipse.angus.mail.smtp.SMTPTransport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends plain-text mail through one SMTP server. The mail library limits neither the total duration
- * of a session nor the size of a response, so this class gives the library a socket that limits
- * both.
+ * Sends plain-text mail through one SMTP server. The mail library limits neither the duration nor
+ * the size of a reply, so this class gives the library a socket that limits both.
  *
  * <p>If the server refuses some recipients, the others still receive the mail. The attempt counts
  * as failed, and its retries go only to the recipients who were refused.
@@ -41,6 +40,13 @@ import org.jspecify.annotations.Nullable;
 final class MailChannel implements PagerChannel {
   private static final int RESPONSE_BYTES_MAX = 256 * 1024;
   private static final int TRACKED_PARTIAL_DELIVERIES_MAX = 1_000;
+
+  /**
+   * How long to wait for each reply before the mail is complete. Servers delay their greeting, or
+   * their reply to an address, by up to half a minute in order to deter spam. The command line
+   * waits a minute, so a test can still report a silent server.
+   */
+  static final Duration REPLY_TIMEOUT = Duration.ofSeconds(50);
 
   /**
    * How long to wait for the reply to a complete mail (RFC 5321, section 4.5.3.2.6). The server is
@@ -55,7 +61,7 @@ final class MailChannel implements PagerChannel {
   private static final Duration TEST_FINAL_REPLY_TIMEOUT = Duration.ofSeconds(20);
 
   private final MailReceiver receiver;
-  private final Duration sessionTimeout;
+  private final Duration replyTimeout;
   private final PagerText text;
 
   /** For each partly delivered message, by id, the recipients who have not yet received it. */
@@ -68,9 +74,9 @@ final class MailChannel implements PagerChannel {
             }
           });
 
-  /** Creates a channel whose sessions may take {@code sessionTimeout} to transmit a mail. */
-  MailChannel(MailReceiver receiver, PagerText text, Duration sessionTimeout) {
-    this.sessionTimeout = sessionTimeout;
+  /** Creates a channel that waits {@code replyTimeout} for each reply but the final one. */
+  MailChannel(MailReceiver receiver, PagerText text, Duration replyTimeout) {
+    this.replyTimeout = replyTimeout;
     this.receiver = receiver;
     this.text = text;
   }
@@ -89,9 +95,8 @@ final class MailChannel implements PagerChannel {
   private void runSmtpSession(@Nullable PagerMessage message) throws DeliveryFailure {
     Session session = createSession();
     Socket plain = new BoundedSocket();
-    try (SocketDeadline deadline = new SocketDeadline(plain, sessionTimeout)) {
-      SMTPTransport transport =
-          createTransport(session, () -> deadline.restart(finalReplyTimeoutOf(message)));
+    try (SocketDeadline deadline = new SocketDeadline(plain, replyTimeout)) {
+      SMTPTransport transport = createTransport(session, deadline, finalReplyTimeoutOf(message));
       Socket socket = receiver.endpoint().connect(plain, receiver.security() == Security.TLS);
       try {
         transport.connect(socket);
@@ -131,11 +136,19 @@ final class MailChannel implements PagerChannel {
   }
 
   /** Creates a transport that takes its server and credentials only from the settings. */
-  private SMTPTransport createTransport(Session session, Runnable beforeFinalDot) {
+  private SMTPTransport createTransport(
+      Session session, SocketDeadline deadline, Duration finalReplyTimeout) {
     return new SMTPTransport(session, null) {
       @Override
+      protected int readServerResponse() throws MessagingException {
+        int code = super.readServerResponse();
+        deadline.restart(replyTimeout);
+        return code;
+      }
+
+      @Override
       protected void finishData() throws IOException, MessagingException {
-        beforeFinalDot.run();
+        deadline.restart(finalReplyTimeout);
         super.finishData();
       }
 

@@ -46,6 +46,9 @@ record MailReceiver(
       throw SettingsTable.invalid(
           "security", "without TLS only this machine may be called; give starttls or tls");
     }
+    if (security == Security.NONE) {
+      endpoint.requireNoProxy();
+    }
     String from = table.requiredString("from", "\"hotline@example.org\"");
     if (!isValidEmailAddress(from)) {
       throw SettingsTable.invalid("from", "give a bare address like \"hotline@example.org\"");
@@ -87,6 +90,6 @@ record MailReceiver(
 
   @Override
   public PagerChannel open(PagerText text) {
-    return new MailChannel(this, text, ReceiverEndpoint.ATTEMPT_TIMEOUT);
+    return new MailChannel(this, text, MailChannel.REPLY_TIMEOUT);
   }
 }

@@ -44,8 +44,8 @@ final class PagerQueue {
   private static final int ATTEMPTS_IN_FLIGHT_MAX = 64;
 
   /**
-   * The age after which an attempt has certainly transmitted its message. It then only awaits a
-   * mail server's final reply, which can take minutes, and no longer delays other messages.
+   * The age after which an attempt no longer delays other messages. Only an attempt at a slow mail
+   * server lasts longer, and it can take minutes.
    */
   private static final Duration TRANSMISSION_TIME_MAX =
       ReceiverEndpoint.ATTEMPT_TIMEOUT.plusSeconds(2);

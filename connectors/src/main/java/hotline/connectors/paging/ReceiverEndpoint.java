@@ -20,17 +20,22 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The network address of a paging receiver, with methods that open a TCP or TLS connection to it.
  *
  * @param host a host name or IP address, without brackets
  * @param authorities the only certificate authorities to trust; empty for those of the system
+ * @param proxy the proxy through which to connect; null to connect directly
  */
-record ReceiverEndpoint(String host, int port, List<Certificate> authorities) {
+record ReceiverEndpoint(
+    String host, int port, List<Certificate> authorities, @Nullable OutboundProxy proxy) {
   static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-  /** The time limit for a whole delivery attempt, including the reading of the response. */
+  /**
+   * The time limit for a whole delivery attempt over HTTP, including the reading of the response.
+   */
   static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
 
   /**
@@ -41,7 +46,16 @@ record ReceiverEndpoint(String host, int port, List<Certificate> authorities) {
     return new ReceiverEndpoint(
         host.replaceAll("^\\[|]$", ""),
         port,
-        table.fileContents("ca-file").map(ReceiverEndpoint::parseCertificates).orElse(List.of()));
+        table.fileContents("ca-file").map(ReceiverEndpoint::parseCertificates).orElse(List.of()),
+        OutboundProxy.parse(table).orElse(null));
+  }
+
+  /** Refuses a proxy for a receiver without TLS, because the proxy could read its pages. */
+  void requireNoProxy() {
+    if (proxy != null) {
+      throw SettingsTable.invalid(
+          "proxy", "only a destination with TLS can be reached through a proxy");
+    }
   }
 
   private static List<Certificate> parseCertificates(byte[] pem) {
@@ -101,11 +115,15 @@ record ReceiverEndpoint(String host, int port, List<Certificate> authorities) {
    */
   Socket connect(Socket socket, boolean tls) throws DeliveryFailure {
     try {
-      // Attach the configured host name to the IP address. Otherwise, a later request for the
-      // address's host name could return the result of a reverse DNS lookup.
-      InetAddress address =
-          InetAddress.getByAddress(host, InetAddress.getByName(host).getAddress());
-      socket.connect(new InetSocketAddress(address, port), (int) CONNECT_TIMEOUT.toMillis());
+      if (proxy != null) {
+        proxy.openTunnel(socket, this);
+      } else {
+        // Attach the configured host name to the IP address. Otherwise, a later request for the
+        // address's host name could return the result of a reverse DNS lookup.
+        InetAddress address =
+            InetAddress.getByAddress(host, InetAddress.getByName(host).getAddress());
+        socket.connect(new InetSocketAddress(address, port), (int) CONNECT_TIMEOUT.toMillis());
+      }
       if (!tls) {
         return socket;
       }

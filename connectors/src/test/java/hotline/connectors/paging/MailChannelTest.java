@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +41,7 @@ class MailChannelTest {
     return new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
   }
 
-  private static PagerChannel open(ServerSocket server, Duration sessionTimeout) {
+  private static PagerChannel open(ServerSocket server, Duration replyTimeout) {
     Map<String, Object> settings =
         Map.of(
             "server", "127.0.0.1:" + server.getLocalPort(),
@@ -51,7 +53,7 @@ class MailChannelTest {
     return new MailChannel(
         MailReceiver.parse(new SettingsTable(settings, Path.of("."))),
         SampleAlarms.pagerText(LineMode.LIVE, "en", false),
-        sessionTimeout);
+        replyTimeout);
   }
 
   private static FutureTask<Boolean> inBackground(Callable<Boolean> task) {
@@ -112,7 +114,7 @@ class MailChannelTest {
 
   @Test
   @GateTest
-  void finalReplyMayArriveAfterTheSessionTimeout() throws Exception {
+  void finalReplyMayArriveAfterTheTimeoutOfOtherReplies() throws Exception {
     try (ServerSocket server = listen()) {
       // The first session loads the mail library, which can be slow.
       serve(server, MailChannelTest::accept);
@@ -144,6 +146,28 @@ class MailChannelTest {
       assertThatThrownBy(channel::probe).hasMessageContaining("no valid answer");
       finalReply.complete("250 ok");
       assertThat(sent.get()).isTrue();
+    }
+  }
+
+  @Test
+  @GateTest
+  void slowServerReceivesTheMailIfEachReplyIsInTime() throws Exception {
+    try (ServerSocket server = listen()) {
+      serve(server, MailChannelTest::accept);
+      open(server, Duration.ofSeconds(60)).send(PAGE);
+
+      // The five replies before the final dot together take longer than the limit for one.
+      List<String> commands = new CopyOnWriteArrayList<>();
+      serve(
+          server,
+          command -> {
+            commands.add(command);
+            return CompletableFuture.supplyAsync(
+                    () -> accept(command), CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS))
+                .join();
+          });
+      open(server, Duration.ofSeconds(4)).send(PAGE);
+      assertThat(commands).startsWith("EHLO", "AUTH", "MAIL", "RCPT", "DATA", ".");
     }
   }
 }

@@ -82,6 +82,9 @@ class PagerSettingsTest {
           webhook      | alarms     | stop                           | alarms: give a list
           webhook      | language   | xx                             | language: give one of en
           webhook      | secert     | HIDDEN                         | secert: no such setting; there are
+          webhook      | proxy      | http://u:HIDDEN@p.example:3128 | proxy: give a URL like
+          webhook      | proxy      | p.example                      | proxy: give a URL like
+          webhook      | proxy-username | u                          | proxy-password: set both
           ntfy         | url        | https://n.example/HIDDEN       | url: give the server's URL without
           ntfy         | topic      | HIDDEN/x                       | topic: give a name
           ntfy         | daily-limit | 250                           | daily-limit: give a whole number
