@@ -207,6 +207,16 @@ public interface NodeQueries {
     }
 
     /**
+     * Executes declarations like {@link #submitAll}, except those that have taken effect through an
+     * earlier call with the same idempotency key.
+     *
+     * @throws hotline.api.RefusedException if the key cannot be used for these declarations
+     */
+    default List<Reply> declareAllOnce(String key, List<NoticeRequest.Declare> requests) {
+      throw new UnsupportedOperationException("this implementation does not remember keys");
+    }
+
+    /**
      * Returns the reason why the node's record is unavailable, or empty if it is available. Without
      * the record, only STOP, DISTRESS, WARNING and line checks work, and features that need the
      * record throw {@link RecordUnavailableException}.

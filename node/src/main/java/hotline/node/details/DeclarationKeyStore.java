@@ -55,6 +55,15 @@ public final class DeclarationKeyStore {
         (Object) key.bytes());
   }
 
+  /** Returns the request for which a version of one of this party's notices was last prepared. */
+  public Optional<String> findRequestJson(NoticeRef notice) throws IOException {
+    return database.readFirst(
+        "SELECT typed FROM own_notice WHERE entity = ? AND version = ?",
+        row -> row.getString(1),
+        notice.entity().bytes(),
+        notice.version());
+  }
+
   /** Removes a key, so that it can be used again. */
   public void remove(Hash key) throws IOException {
     int _ =

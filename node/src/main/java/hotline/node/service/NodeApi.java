@@ -137,6 +137,14 @@ public final class NodeApi implements LineApi {
     return current == null ? submit(request) : current.declareOnce(key, request);
   }
 
+  @Override
+  public List<Reply> declareAllOnce(String key, List<NoticeRequest.Declare> requests) {
+    RequestService current = requestServiceSupplier.get();
+    return current == null
+        ? LineApi.super.submitAll(List.copyOf(requests))
+        : current.declareAllOnce(key, requests);
+  }
+
   /** Returns whether a request goes to a service that outlives the record's services. */
   private static boolean isExecutedHere(Request request) {
     return request instanceof CallRequest

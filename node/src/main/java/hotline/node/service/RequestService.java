@@ -181,7 +181,11 @@ public final class RequestService implements Closeable {
             runningTasks,
             random);
     keyedDeclarations =
-        new KeyedDeclarations(detailExchange.store().declarationKeys(), planning, services.notices);
+        new KeyedDeclarations(
+            detailExchange.store().declarationKeys(),
+            context.statements(),
+            planning,
+            services.notices);
     planner =
         new PlanService(
             context,
@@ -288,6 +292,12 @@ public final class RequestService implements Closeable {
 
   Reply declareOnce(String key, NoticeRequest.Declare request) {
     return context.isParty() ? keyedDeclarations.declare(key, request) : submit(request);
+  }
+
+  List<Reply> declareAllOnce(String key, List<NoticeRequest.Declare> requests) {
+    return context.isParty()
+        ? keyedDeclarations.declareAll(key, requests)
+        : submitAll(List.copyOf(requests));
   }
 
   Reply submit(Request request) {

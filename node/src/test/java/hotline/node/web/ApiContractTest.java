@@ -305,6 +305,7 @@ class ApiContractTest {
         web.fakeNode.receivedCalls.forEach(call -> reached.add(call.replaceAll("\\[.*", "")));
       }
       reached.addAll(List.of("awaitChange", "urgentOnly", "fieldReader", "declareOnce"));
+      reached.add("declareAllOnce");
       // A WebSocket, which the OpenAPI document cannot describe, reaches this method.
       reached.add("joinCall");
       // Only the pages and the pagers, which run in the node, use these methods.
@@ -322,22 +323,6 @@ class ApiContractTest {
               .map(Method::getName)
               .collect(Collectors.toSet());
       assertThat(reached).containsExactlyInAnyOrderElementsOf(all);
-    }
-  }
-
-  @Test
-  void idempotencyKeyReachesTheNodeWithItsCaller() throws Exception {
-    try (WebFixture web = new WebFixture(folder, 1)) {
-      web.send(
-          HttpRequest.newBuilder(web.uri("/line/v1/notices"))
-              .header("Authorization", web.bearerHeader())
-              .header("Content-Type", "application/json")
-              .header("idempotency-key", "7f3a")
-              .POST(HttpRequest.BodyPublishers.ofString("{\"category\": \"patrol\"}")));
-      assertThat(web.fakeNode.receivedCalls)
-          .last()
-          .asString()
-          .startsWith("declareOnce[node\n7f3a, Declare[");
     }
   }
 

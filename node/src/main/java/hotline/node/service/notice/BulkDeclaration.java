@@ -100,9 +100,7 @@ public final class BulkDeclaration {
       Request request,
       Function<Request, Reply> singleRequestExecutor,
       BiConsumer<Integer, NoticeRef> beforeSigning) {
-    if (request instanceof NoticeRequest.Declare notice
-        && notice.entity() == null
-        && notice.answers() == null) {
+    if (request instanceof NoticeRequest.Declare notice && isSignedInBulk(notice)) {
       replies.add(
           planningService.declareNewNotice(
               notice,
@@ -130,6 +128,11 @@ public final class BulkDeclaration {
       }
       replies.add(singleRequestExecutor.apply(request));
     }
+  }
+
+  /** Returns false if a declaration is passed to the executor of single requests. */
+  static boolean isSignedInBulk(NoticeRequest.Declare request) {
+    return request.entity() == null && request.answers() == null;
   }
 
   private void signPreparedNotices() {

@@ -104,7 +104,7 @@ public final class ApiRoutes {
             List.of(),
             new Body.Json(FlightBatch.class, false),
             new ResponseType.ObjectArray(Reply.class),
-            call -> declareAll(call.parseJsonBody(FlightBatch.class).flights())),
+            call -> declareAll(call, call.parseJsonBody(FlightBatch.class).flights())),
         new Route(
             "POST",
             "/notices/{id}/find-shift",
@@ -155,14 +155,14 @@ public final class ApiRoutes {
     }
   }
 
-  private WebResponse declareAll(List<NoticeRequest.Declare> flights) {
+  private WebResponse declareAll(Route.Call call, List<NoticeRequest.Declare> flights) {
     if (flights.size() > BATCH_FLIGHTS_MAX) {
       throw Problem.newException(
           413,
           RefusalCodes.TOO_MANY_FLIGHTS,
           "Send at most " + BATCH_FLIGHTS_MAX + " flights in one batch. Nothing was declared.");
     }
-    return WebResponse.json(200, line.submitAll(List.copyOf(flights)));
+    return IdempotentRequests.declareAll(line, call, flights);
   }
 
   private WebResponse findShift(String noticeId) {

@@ -1,6 +1,7 @@
 package hotline.node.web.routes;
 
 import hotline.api.RefusalCodes;
+import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
@@ -9,8 +10,10 @@ import hotline.api.request.Request;
 import hotline.node.base.BoundedMap;
 import hotline.node.web.http.Problem;
 import hotline.node.web.http.Route;
+import hotline.node.web.http.WebResponse;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -63,13 +66,37 @@ final class IdempotentRequests {
       case MessageRequest.Stop stop when isValid -> submitStop(callersKey, stop);
       case NoticeRequest.Declare declaration when isValid ->
           line.declareOnce(callersKey, declaration);
-      case NoticeRequest.Declare _ ->
-          throw Problem.newException(
-              400,
-              RefusalCodes.KEY_MALFORMED,
-              HEADER + " must have 1 to 255 printable ASCII characters. Use a random UUID.");
+      case NoticeRequest.Declare _ -> throw malformedKeyException();
       default -> line.submit(request);
     };
+  }
+
+  /** Executes a batch of declarations. A refusal of its key is the response to the whole batch. */
+  static WebResponse declareAll(
+      LineApi line, Route.Call call, List<NoticeRequest.Declare> flights) {
+    String key = call.request().header().apply(HEADER).orElse(null);
+    if (key == null) {
+      return WebResponse.json(200, line.submitAll(List.copyOf(flights)));
+    }
+    if (!VALID_KEY.matcher(key).matches()) {
+      throw malformedKeyException();
+    }
+    try {
+      return WebResponse.json(200, line.declareAllOnce(callerOf(call) + "\n" + key, flights));
+    } catch (RefusedException e) {
+      if (e.code().equals(RefusalCodes.DISK)) {
+        // Some flights may have been declared, so the client must repeat the batch.
+        throw Problem.newException(503, e.code(), e.reply().sentence());
+      }
+      return Route.toResponse(e.reply());
+    }
+  }
+
+  private static Problem.ProblemException malformedKeyException() {
+    return Problem.newException(
+        400,
+        RefusalCodes.KEY_MALFORMED,
+        HEADER + " must have 1 to 255 printable ASCII characters. Use a random UUID.");
   }
 
   private static String callerOf(Route.Call call) {

@@ -103,9 +103,10 @@ public final class OpenApi {
     for (Route.Parameter query : route.parameters()) {
       parameters.add(describeParameter(query.name(), "query", query.type(), query.description()));
     }
-    if (route.responseType() instanceof Route.ResponseType.SubmissionReply
-        && route.body() instanceof Route.Body.Json json
-        && IdempotentRequests.acceptsKey(json.type())) {
+    if (route.body() instanceof Route.Body.Json json
+        && (json.type() == ApiRoutes.FlightBatch.class
+            || (route.responseType() instanceof Route.ResponseType.SubmissionReply
+                && IdempotentRequests.acceptsKey(json.type())))) {
       parameters.add(describeParameter(IdempotentRequests.HEADER, "header", "string", ""));
     }
     if (!parameters.isEmpty()) {

@@ -8,17 +8,25 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.node.details.DeclarationKeyStore;
+import hotline.node.details.PrivateStore;
 import hotline.node.scenario.PlannerFixture;
 import hotline.node.scenario.TwoNodes;
+import hotline.node.store.NodeDatabase;
 import hotline.node.web.http.Problem;
+import hotline.record.merkle.Merkle;
 import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -26,6 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests that a client can repeat a declaration or a STOP whose response it did not receive. */
 @GateTest
@@ -106,6 +115,68 @@ class IdempotentRequestsTest {
     assertSucceeded(south().submit("a", "k", flight("ONE")));
     assertThatThrownBy(() -> south().submit("a", "", flight("ONE")))
         .isInstanceOf(Problem.ProblemException.class);
+  }
+
+  @Test
+  void repeatedBatchDeclaresAndAmendsEachFlightOnceAcrossARestart() throws IOException {
+    assertSucceeded(line.south().submit(flight("OLD")));
+    line.waitUntil(() -> !recordedFlights().isEmpty(), "the flight is recorded");
+    var invalid = new NoticeRequest.Declare(null, "unknown", "BAD", flight("").volumes(), null);
+    var twin = flight("TWIN");
+    var batch = List.of(twin, invalid, amendment("NEW \uD83D\uDE81"), twin);
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertThat(line.south().declareAllOnce("k", batch))
+          .extracting(Reply::done)
+          .containsExactly(true, false, true, true);
+      line.waitUntil(() -> recordedFlights().size() >= 3, "the batch is recorded");
+      line.stop(SOUTH);
+      line.start(SOUTH);
+    }
+    assertThat(recordedFlights())
+        .extracting(FlightViews.Notice::version)
+        .containsExactlyInAnyOrder(1, 1, 2);
+
+    assertThatThrownBy(() -> line.south().declareAllOnce("k", List.of(twin)))
+        .isInstanceOfSatisfying(
+            RefusedException.class, e -> assertThat(e.code()).isEqualTo("key-reused"));
+    assertThat(line.south().declareOnce("k", twin).code()).isEqualTo("key-reused");
+    assertThat(line.south().declareAllOnce("m", List.of(invalid))).noneMatch(Reply::done);
+    assertThat(line.south().declareAllOnce("m", List.of(twin))).allMatch(Reply::done);
+  }
+
+  @Test
+  void keyedAmendmentThatHadNoEffectIsNotMistakenForAnotherOne() throws IOException {
+    assertSucceeded(line.south().submit(flight("OLD")));
+    line.waitUntil(() -> !recordedFlights().isEmpty(), "the flight is recorded");
+    NoticeRequest.Declare keyed = amendment("KEYED");
+    NoticeRequest.Declare officers = amendment("OFFICER");
+    // A refusal that arrives after the reply QUEUED leaves the key in this state, as does a crash.
+    line.stop(SOUTH);
+    try (PrivateStore store =
+        PrivateStore.open(
+            line.dataFolder(SOUTH).resolve("private.db"), NodeDatabase.Opener.FILE_OPENER)) {
+      var entity = new EntityId(HexFormat.of().parseHex(requireNonNull(keyed.entity())));
+      store
+          .declarationKeys()
+          .save(
+              Merkle.leaf(new byte[] {'k'}),
+              new DeclarationKeyStore.Declaration(
+                  Merkle.leaf(JsonMapper.shared().writeValueAsBytes(keyed)),
+                  new NoticeRef(entity, 2)));
+    }
+    line.start(SOUTH);
+    assertThat(line.south().declareOnce("k", officers).code()).isEqualTo("key-reused");
+    assertSucceeded(line.south().submit(officers));
+    line.waitUntil(() -> recordedFlights().getFirst().version() == 2, "the amendment is recorded");
+
+    assertSucceeded(line.south().declareOnce("k", keyed));
+    line.waitUntil(() -> recordedFlights().getFirst().version() == 3, "the keyed one is recorded");
+    assertThat(recordedFlights().getFirst().label()).isEqualTo("KEYED");
+  }
+
+  private NoticeRequest.Declare amendment(String label) {
+    return new NoticeRequest.Declare(
+        recordedFlights().getFirst().entity(), "transit", label, flight(label).volumes(), null);
   }
 
   private static MessageRequest.Stop stop(String text) {
