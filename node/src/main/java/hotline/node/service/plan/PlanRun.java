@@ -8,6 +8,7 @@ import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -71,14 +72,21 @@ final class PlanRun {
   /**
    * Performs the next step of a task, and stores its progress. If the step throws an exception, the
    * plan is marked as failed, so that no client keeps waiting for it.
+   *
+   * <p>The progress is stored and passed to {@code onFinished} under one acquisition of {@code
+   * lock}. A request that holds the lock and finds the plan ready therefore cannot start a task
+   * before the previous one has been cleared away.
    */
-  Progress runTaskStep(PlanTask task) {
+  Progress runTaskStep(PlanTask task, Object lock, Consumer<Progress> onFinished) {
     Progress nextProgress = new Progress(PlanState.FAILED, Sentence.of("plan.failed"), 0, 0);
     try {
       nextProgress = task.step();
       return nextProgress;
     } finally {
-      progress = nextProgress;
+      synchronized (lock) {
+        progress = nextProgress;
+        onFinished.accept(nextProgress);
+      }
     }
   }
 

@@ -397,15 +397,11 @@ public final class PlanService implements PlanApi, Closeable {
   }
 
   private Progress runStep(PlanWork work) {
-    try {
-      return work.run().runTaskStep(work.task());
-    } finally {
-      onStepFinished(work);
-    }
+    return work.run().runTaskStep(work.task(), this, result -> onStepFinished(work, result));
   }
 
-  private synchronized void onStepFinished(PlanWork work) {
-    if (!work.run().progress().state().inProgress()) {
+  private synchronized void onStepFinished(PlanWork work, Progress result) {
+    if (!result.state().inProgress()) {
       if (work.equals(backgroundWork)) {
         backgroundWork = null;
       }
