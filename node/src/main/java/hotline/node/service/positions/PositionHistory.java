@@ -5,6 +5,7 @@ import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.PositionViews.SharedTraffic;
 import hotline.line.disclosure.Document;
 import hotline.line.terms.Retention;
+import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
 import hotline.node.service.common.ViewContext;
 import hotline.node.store.NodeDatabase;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -56,8 +59,11 @@ final class PositionHistory implements Closeable {
 
   private record Queued(Instant at, Document document) {}
 
-  private final ViewContext context;
+  private final InstantSource clock;
+  private final Supplier<Optional<Terms>> terms;
+  private final long freeDiskBytesMin;
   private final NodeDatabase.Opener opener;
+  private final Path dataFolder;
   private final Path file;
   private final Map<String, BlockingQueue<Queued>> queuesByParty = new ConcurrentHashMap<>();
 
@@ -66,9 +72,21 @@ final class PositionHistory implements Closeable {
   private boolean closed;
 
   PositionHistory(ViewContext context, NodeDatabase.Opener opener) {
-    this.context = context;
+    this(context.config().data(), context.clock(), context::terms, opener, FREE_DISK_BYTES_MIN);
+  }
+
+  PositionHistory(
+      Path dataFolder,
+      InstantSource clock,
+      Supplier<Optional<Terms>> terms,
+      NodeDatabase.Opener opener,
+      long freeDiskBytesMin) {
+    this.dataFolder = dataFolder;
+    this.clock = clock;
+    this.terms = terms;
     this.opener = opener;
-    file = context.config().data().resolve("positions.db");
+    this.freeDiskBytesMin = freeDiskBytesMin;
+    file = dataFolder.resolve("positions.db");
   }
 
   boolean exists() {
@@ -81,7 +99,7 @@ final class PositionHistory implements Closeable {
         queuesByParty
             .computeIfAbsent(
                 document.header().from(), _ -> new ArrayBlockingQueue<>(QUEUED_PER_PARTY_MAX))
-            .offer(new Queued(context.clock().instant(), document));
+            .offer(new Queued(clock.instant(), document));
   }
 
   /** Stores the queued reports and a picture, and returns the delay until the next call. */
@@ -95,8 +113,12 @@ final class PositionHistory implements Closeable {
             .toList();
     boolean hasPicture = !picture.tracks().isEmpty() || !open.isEmpty();
     try {
+      // Expired items must also be deleted while the disk is too full for new ones.
+      if (exists()) {
+        deleteOldItems(open());
+      }
       if (!reports.isEmpty() || hasPicture) {
-        if (Files.getFileStore(context.config().data()).getUsableSpace() < FREE_DISK_BYTES_MIN) {
+        if (Files.getFileStore(dataFolder).getUsableSpace() < freeDiskBytesMin) {
           throw new IOException("the disk is too full to store shared positions");
         }
         NodeDatabase opened = open();
@@ -113,9 +135,6 @@ final class PositionHistory implements Closeable {
                     new SharedTraffic(picture.at(), List.of(), picture.tracks(), open, null, 0)));
           }
         });
-      }
-      if (exists()) {
-        deleteOldItems(open());
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -150,9 +169,9 @@ final class PositionHistory implements Closeable {
   /** Deletes what has expired. A full file loses items of its largest source, and of no other. */
   private void deleteOldItems(NodeDatabase opened) throws IOException {
     Retention retention =
-        context.terms().map(terms -> terms.get(Retention.CLAUSE)).orElse(TermsDefaults.RETENTION);
+        terms.get().map(each -> each.get(Retention.CLAUSE)).orElse(TermsDefaults.RETENTION);
     opened.executeUpdate(
-        "DELETE FROM item WHERE at < ?", context.clock().millis() - retention.privateUs() / 1_000);
+        "DELETE FROM item WHERE at < ?", clock.millis() - retention.privateUs() / 1_000);
     long usedBytes =
         opened
             .readFirst(
