@@ -51,7 +51,9 @@ public final class UpCommand implements Callable<Integer> {
       names = "--data",
       required = true,
       paramLabel = "DIR",
-      description = "The folder for the node's persistent data. No other node may use it.")
+      defaultValue = "${env:HOTLINE_DATA}",
+      description =
+          "The folder for the node's persistent data (or HOTLINE_DATA). No other node may use it.")
   private Path dataFolder = Path.of("");
 
   @Override

@@ -41,8 +41,9 @@ final class WitnessCommand implements Callable<Integer> {
       names = "--data",
       required = true,
       paramLabel = "DIR",
+      defaultValue = "${env:HOTLINE_DATA}",
       description =
-          "The folder for the witness's keys and latest checkpoints. Nothing else may use it.")
+          "The folder for the witness's keys and checkpoints (or HOTLINE_DATA). Nothing else may use it.")
   private Path dataFolder = Path.of("");
 
   @Override
