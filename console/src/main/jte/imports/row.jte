@@ -26,6 +26,8 @@
     @for(var fault : item.faults())<p><b>${page.localise(fault)}</b></p>@endfor
     @for(var warning : item.warnings())<p><b>${page.localise(warning)}</b></p>@endfor
     @for(var conflict : row.conflicts())<p><b>${page.text("import.meets", conflict.otherReference())}</b></p>@endfor
-    @for(var note : item.notes())<p class="soft xs">${page.localise(note)}</p>@endfor
+    @for(var note : item.notes())
+      <p class="${note.key().equals(SpreadsheetViews.REMARK_KEY) ? null : "soft xs"}">${page.localise(note)}</p>
+    @endfor
   </td>
 </tr>

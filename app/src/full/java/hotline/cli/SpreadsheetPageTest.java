@@ -74,8 +74,29 @@ class SpreadsheetPageTest {
         desk.navigateTo("/").click(desk.todoItem(": HELI1").locator("h3 a"));
         desk.awaitText("#side-view .side-key", "Highest ground").screenshot("sheet-side-view");
         assertThat(desk.locateAll("#side-view svg .ground polyline").count()).isOne();
+        assertTimetableIsCompletedAndItsRemarksAreQuoted(desk);
         assertThat(desk.takeErrors()).isEmpty();
       }
     }
+  }
+
+  private static void assertTimetableIsCompletedAndItsRemarksAreQuoted(OfficerBrowser desk) {
+    desk.navigateTo("/notices/import").click(desk.locateAll("main summary"));
+    desk.fillField(
+        "pasted",
+        """
+        Flight No,Category,Date,ETD (UTC),ETA (UTC),Origin,Destination,Remarks
+        UN2,transit,2030-03-05,06:00,07:00,HJJJ,HJMK,Vaccines <b>for the clinic
+        UN3,transit,2030-03-05,08:00,09:10,EGLL,LFPG,moved to Thursday
+        """);
+    desk.pressButton("Read the text").awaitText("main", "HJMK = Malakal Airport");
+    desk.screenshot("timetable-questions");
+    desk.fillField("map-missing-values", "FL100-FL200, 5 NM");
+    desk.locateAll("main select[name=map-airports]").selectOption("accept");
+    desk.pressButton("Apply to all items").awaitText("#row-counts", "New: 2");
+    desk.locateAll("main input[name=keys]").last().scrollIntoViewIfNeeded();
+    desk.screenshot("timetable-rows");
+    assertThat(desk.locateAll("main tr:has(input[name=keys]:checked)").innerText())
+        .contains("UN2", "does not interpret the remark", "Vaccines <b>for the clinic");
   }
 }

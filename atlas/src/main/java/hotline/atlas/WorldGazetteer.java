@@ -5,6 +5,8 @@ import hotline.airspace.typed.Landmark;
 import hotline.airspace.typed.PlaceDirectory;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,6 +30,10 @@ public final class WorldGazetteer implements PlaceDirectory {
 
   /** About 2,500 cities are labelled up to this zoom level. */
   private static final int LARGE_CITY_ZOOM_MAX = 7;
+
+  /** The codes under which the data still lists some airports of South Sudan, by current code. */
+  private static final Map<String, String> FORMER_CODES =
+      Map.of("HJJJ", "HSSJ", "HJMK", "HSSM", "HJWW", "HSWW");
 
   private WorldGazetteer() {}
 
@@ -60,8 +66,9 @@ public final class WorldGazetteer implements PlaceDirectory {
    * after a comma is tried both as part of the name and as a region or country.
    */
   private static IntStream rowsMatching(String text, int qualifiersMax, boolean isLoose) {
+    String name = FORMER_CODES.getOrDefault(text.strip().toUpperCase(Locale.ROOT), text);
     IntStream whole =
-        isLoose ? NameIndex.WORLD.rowsSpelledLike(text) : NameIndex.WORLD.rowsNamed(text);
+        isLoose ? NameIndex.WORLD.rowsSpelledLike(name) : NameIndex.WORLD.rowsNamed(name);
     int comma = text.lastIndexOf(',');
     if (comma < 0 || qualifiersMax == 0) {
       return whole;

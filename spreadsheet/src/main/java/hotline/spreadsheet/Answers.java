@@ -112,7 +112,7 @@ final class Answers {
         choices);
   }
 
-  private static Sentence questionFor(String setting) {
+  static Sentence questionFor(String setting) {
     return Sentence.displayNameOf("spreadsheet.ask", setting);
   }
 

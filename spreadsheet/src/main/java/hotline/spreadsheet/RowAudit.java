@@ -2,6 +2,7 @@ package hotline.spreadsheet;
 
 import hotline.spreadsheet.layout.CellShapes;
 import hotline.spreadsheet.layout.ColumnMap;
+import hotline.spreadsheet.layout.Remarks;
 import hotline.spreadsheet.table.Grid;
 import hotline.text.Sentence;
 
@@ -60,6 +61,8 @@ final class RowAudit {
       doubt(column, Sentence.of("spreadsheet.struck", address));
     } else if (cell.is(Grid.Trait.STALE)) {
       doubt(column, Sentence.of("spreadsheet.stale", address));
+    } else if (cell.is(Grid.Trait.DISPLAY_DIFFERS)) {
+      doubt(column, Sentence.of("spreadsheet.display-differs", address));
     } else if (columns.isHidden(column)) {
       doubt(column, Sentence.of("spreadsheet.hidden-column", address));
     } else if ((field.equals("label") || field.equals("ref"))
@@ -89,13 +92,14 @@ final class RowAudit {
       doubt(column, isSurplus ? Sentence.of("spreadsheet.extra-cells").followedBy(unread) : unread);
     } else if (!isCancelled
         && (CellShapes.mayDescribeFlight(cell.text())
+            || (cells.isRemark(column, cell) && Remarks.mayChangeFlight(cell.text()))
             || CellShapes.mentionsCancellation(heading))) {
       doubt(column, Sentence.of("spreadsheet.dismissed-cell", address));
     }
   }
 
   private void checkComment(int column, String comment) {
-    if (!isCancelled && CellShapes.mayDescribeFlight(comment)) {
+    if (!isCancelled && Remarks.mayChangeFlight(comment)) {
       doubt(column, Sentence.of("spreadsheet.comment", cells.address(column)));
     }
   }

@@ -1,6 +1,7 @@
 package hotline.spreadsheet;
 
 import hotline.airspace.typed.InputReader;
+import hotline.api.view.SpreadsheetViews;
 import hotline.spreadsheet.layout.CellShapes;
 import hotline.spreadsheet.layout.ColumnMap;
 import hotline.spreadsheet.table.Grid;
@@ -12,11 +13,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up the cells of one row by field, and records messages with the address of their cell. */
 final class RowCells {
   private static final int LABEL_LENGTH_MAX = 80;
+  private static final int QUOTED_REMARKS_MAX = 10;
+
+  /** A longer remark is cut off. It also keeps its row from being preselected. */
+  private static final int REMARK_LENGTH_MAX = 1_000;
 
   final TableContext table;
   final ColumnMap columns;
@@ -86,9 +92,13 @@ final class RowCells {
   }
 
   static String shorten(String text) {
-    return text.codePointCount(0, text.length()) <= LABEL_LENGTH_MAX
+    return shorten(text, LABEL_LENGTH_MAX);
+  }
+
+  private static String shorten(String text, int lengthMax) {
+    return text.codePointCount(0, text.length()) <= lengthMax
         ? text
-        : text.substring(0, text.offsetByCodePoints(0, LABEL_LENGTH_MAX)).strip();
+        : text.substring(0, text.offsetByCodePoints(0, lengthMax)).strip();
   }
 
   String required(String field) {
@@ -118,6 +128,29 @@ final class RowCells {
   Grid.@Nullable Cell cell(String field) {
     Grid.Cell cell = row.cells().get(columns.column(field));
     return cell == null || CellShapes.isPlaceholder(cell) ? null : cell;
+  }
+
+  boolean isRemark(int column, Grid.Cell cell) {
+    return columns.isRemark(column, cell) && !cell.text().equals(DayExport.ENCLOSING_REMARK);
+  }
+
+  /** Returns the row's remarks and comments, which only the officer's page may show. */
+  List<Sentence> quoteRemarks() {
+    return Stream.concat(
+            row.cells().entrySet().stream()
+                .filter(each -> isRemark(each.getKey(), each.getValue()))
+                .map(each -> quote(each.getKey(), each.getValue().text())),
+            row.comments().entrySet().stream().map(each -> quote(each.getKey(), each.getValue())))
+        .limit(QUOTED_REMARKS_MAX)
+        .toList();
+  }
+
+  private Sentence quote(int column, String remark) {
+    String text = shorten(remark, REMARK_LENGTH_MAX);
+    return Sentence.of(
+        SpreadsheetViews.REMARK_KEY,
+        address(column),
+        text.replaceAll("\\p{Cc}", " ") + (text.equals(remark) ? "" : "…"));
   }
 
   String heading(String field) {

@@ -1,5 +1,6 @@
 package hotline.spreadsheet;
 
+import hotline.airspace.typed.Typed;
 import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedHeight;
 import hotline.spreadsheet.Answers.Source;
@@ -17,10 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the heights and the radius of one row, and completes their units. */
@@ -84,11 +87,12 @@ final class RowHeights {
     Optional<Band> band;
     if (filled.size() == 1 && (filled.contains("level") || isRange(filled.getFirst()))) {
       band = cells.attempt(filled.getFirst(), () -> readCell(filled.getFirst()));
+    } else if (Stream.of("floor", "ceiling", "level").noneMatch(cells.columns::has)) {
+      band = cells.attempt("floor", this::answeredBand);
     } else {
-      Optional<String> floor =
-          cells.attempt("floor", () -> height("floor", cells.required("floor")));
+      Optional<String> floor = cells.attempt("floor", () -> readLimit("floor", Band::floor));
       Optional<String> ceiling =
-          cells.attempt("ceiling", () -> height("ceiling", cells.required("ceiling")));
+          cells.attempt("ceiling", () -> readLimit("ceiling", Band::ceiling));
       band = floor.flatMap(low -> ceiling.map(high -> new Band(low, high, false)));
       if (band.isPresent() && cells.has("level")) {
         Band limits = band.get();
@@ -98,6 +102,51 @@ final class RowHeights {
     return band;
   }
 
+  /** Reads the floor or the ceiling. If the table has only the other one, the officer gives it. */
+  private String readLimit(String field, Function<Band, String> limit) {
+    boolean isMissing =
+        !cells.columns.has(field) && cells.has(field.equals("floor") ? "ceiling" : "floor");
+    return isMissing ? limit.apply(answeredBand()) : height(field, cells.required(field));
+  }
+
+  private Band answeredBand() {
+    String text = MissingValues.of(cells.answers).heights();
+    if (text.isEmpty()) {
+      throw MissingValues.ask(cells.answers);
+    }
+    try {
+      return parse("", text);
+    } catch (BadInput e) {
+      throw MissingValues.askAgain(cells.answers, e);
+    }
+  }
+
+  /**
+   * Returns the radius that the officer gives to the rows of a table without a column for it, or
+   * the empty string. Only a centre needs one; a route without one is flown along its line.
+   */
+  String answeredRadius(RowPlaces.Place place) {
+    boolean isCentre =
+        !place.isRoute()
+            && place.points().size() == 1
+            && Typed.of(() -> cells.input.position(place.points().getFirst()))
+                .asOptional()
+                .isPresent();
+    String radius = MissingValues.of(cells.answers).radius();
+    if (isCentre && radius.isEmpty()) {
+      throw MissingValues.ask(cells.answers);
+    }
+    if (radius.isEmpty() || !(isCentre || place.isRoute())) {
+      return "";
+    }
+    try {
+      long _ = TypedDistance.mm(radius);
+      return radius;
+    } catch (BadInput e) {
+      throw MissingValues.askAgain(cells.answers, e);
+    }
+  }
+
   private boolean isRange(String field) {
     var cell = cells.cell(field);
     return cell != null && RANGE_PATTERN.matcher(RowCells.shorten(cell.text())).matches();
@@ -105,9 +154,12 @@ final class RowHeights {
 
   /** Reads a cell with a single level, or with a range such as {@code FL050-FL080}. */
   private Band readCell(String field) {
-    String text = cells.text(field);
+    return parse(field, cells.text(field));
+  }
+
+  private Band parse(String field, String text) {
     Matcher range = RANGE_PATTERN.matcher(text);
-    if (!isRange(field) || !range.matches()) {
+    if (!RANGE_PATTERN.matcher(RowCells.shorten(text)).matches() || !range.matches()) {
       String level = height(field, text);
       return new Band(level, level, true);
     }

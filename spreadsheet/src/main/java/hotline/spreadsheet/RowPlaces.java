@@ -1,5 +1,6 @@
 package hotline.spreadsheet;
 
+import hotline.airspace.Circle;
 import hotline.airspace.Position;
 import hotline.airspace.typed.Typed;
 import hotline.airspace.typed.TypedDistance;
@@ -47,6 +48,8 @@ final class RowPlaces {
 
   /** A name and the coordinates beside it agree if they are at most this far apart. */
   private static final long NAME_TOLERANCE_MM = 10 * TypedDistance.NAUTICAL_MILE_MM;
+
+  private static final Position ZERO = new Position(0, 0);
 
   private final RowCells cells;
 
@@ -136,7 +139,12 @@ final class RowPlaces {
   /** Returns the positions that the cells of a point give, or none if an error was recorded. */
   private List<String> readPoint(String point, Pattern separator) {
     if (!hasCoordinates(point) && fieldOf(point).equals(point)) {
-      return cells.attempt(point, () -> split(cells.required(point), separator)).orElse(List.of());
+      return cells
+          .attempt(point, () -> split(cells.required(point), separator))
+          .orElse(List.of())
+          .stream()
+          .flatMap(each -> cells.attempt(point, () -> cells.table.airports.qualify(each)).stream())
+          .toList();
     }
     String latitude = latitudeOf(point);
     String longitude = ColumnMap.coordinateOf(point, "longitude");
@@ -225,6 +233,25 @@ final class RowPlaces {
     return Typed.of(() -> cells.input.position(text)).asOptional();
   }
 
+  private boolean isPlace(String text) {
+    return find(text).isPresent() || cells.table.airports.findDistant(text).isPresent();
+  }
+
+  /** Warns about a point at 0 N 0 E, which is what empty cells become in a formula or an export. */
+  void warnIfAtZero(Place place) {
+    boolean isAtZero =
+        place.points().stream()
+            .flatMap(each ->
+                Typed.of(() -> cells.input.circle(each).map(Circle::centre))
+                    .asOptional()
+                    .flatMap(centre -> centre.or(() -> find(each)))
+                    .stream())
+            .anyMatch(each -> each.distanceMm(ZERO) < TypedDistance.NAUTICAL_MILE_MM);
+    if (isAtZero) {
+      cells.warn(place.field(), Sentence.of("spreadsheet.zero-position"));
+    }
+  }
+
   private List<String> split(String text, Pattern separator) {
     if (find(text).isPresent()) {
       return List.of(text.replace(';', ' '));
@@ -235,7 +262,7 @@ final class RowPlaces {
     }
     return WEAK_SEPARATOR_PATTERNS.stream()
         .map(weak -> partsOf(text, weak))
-        .filter(points -> points.stream().allMatch(point -> find(point).isPresent()))
+        .filter(points -> points.stream().allMatch(this::isPlace))
         .findFirst()
         .orElse(parts);
   }

@@ -38,6 +38,7 @@ final class RowReader {
   String label = "";
   boolean cancelled;
   boolean usesAnsweredDate;
+  boolean usesLocalTime;
   @Nullable LocalDate date;
   @Nullable FlightRow flight;
 
@@ -106,11 +107,21 @@ final class RowReader {
     Optional<String> category = cells.attempt("category", this::readCategory);
     RowHeights heights = new RowHeights(cells);
     Optional<RowHeights.Band> band = heights.readBand();
-    String radius = cells.attempt("radius", heights::readRadius).orElse("");
-    RowPlaces.Place place = new RowPlaces(cells).read();
+    RowPlaces places = new RowPlaces(cells);
+    String ownRadius = cells.attempt("radius", heights::readRadius).orElse("");
+    RowPlaces.Place place = places.read();
+    usesLocalTime = times.usesLocalTime();
     if (!faults.isEmpty()) {
       return;
     }
+    String radius =
+        cells.columns.has("radius")
+            ? ownRadius
+            : cells.attempt("radius", () -> heights.answeredRadius(place)).orElse("");
+    if (!faults.isEmpty()) {
+      return;
+    }
+    places.warnIfAtZero(place);
     if (band.orElseThrow().isSingleLevel() && !(place.isRoute() && radius.isEmpty())) {
       faults.add(cells.at("level", Sentence.of("spreadsheet.needs-band")));
     }

@@ -33,6 +33,7 @@ final class RowTimes {
   private boolean isDateShared;
   private boolean usesAnsweredDate;
   private boolean usesAnsweredZone;
+  private boolean usesLocalTime;
   private ZoneId startZone = ZoneOffset.UTC;
 
   RowTimes(RowCells cells) {
@@ -43,6 +44,11 @@ final class RowTimes {
   /** Returns whether the date comes from the officer's answer. */
   boolean usesAnsweredDate() {
     return usesAnsweredDate;
+  }
+
+  /** Returns whether a time was read in a zone that may be that of another place. */
+  boolean usesLocalTime() {
+    return usesLocalTime;
   }
 
   /** Returns the field to which an error in the date belongs. */
@@ -244,6 +250,11 @@ final class RowTimes {
       String zone = explain.apply(chosen.value());
       if (!TimeZones.isLocalMark(zone)) {
         usesAnsweredZone = chosen.source() == Source.ANSWER;
+        // A column of zones has one zone for the row, although "local" may mean two.
+        usesLocalTime |=
+            usesAnsweredZone
+                ? !TimeZones.isUtc(zone)
+                : cells.has("time-zone") && marks.contains(TimeZones.LOCAL);
         return TimeZones.parse(zone);
       }
     }
@@ -263,6 +274,7 @@ final class RowTimes {
       throw cells.answers.askAgain("zone", List.of(), marks);
     }
     usesAnsweredZone = true;
+    usesLocalTime |= marks.contains(TimeZones.LOCAL);
     return TimeZones.parse(answer);
   }
 

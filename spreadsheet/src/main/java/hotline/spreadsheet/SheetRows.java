@@ -2,8 +2,8 @@ package hotline.spreadsheet;
 
 import hotline.airspace.typed.InputReader;
 import hotline.spreadsheet.Titles.Subject;
-import hotline.spreadsheet.layout.CellShapes;
 import hotline.spreadsheet.layout.ColumnMap;
+import hotline.spreadsheet.layout.Remarks;
 import hotline.spreadsheet.layout.TableFinder;
 import hotline.spreadsheet.layout.Words;
 import hotline.spreadsheet.table.Grid;
@@ -46,8 +46,11 @@ final class SheetRows {
   SheetRows(List<ColumnMap> tables, Answers answers, InputReader input, List<String> categories) {
     this.answers = answers;
     this.input = input;
+    AirportCodes airports = new AirportCodes(input, answers);
     List<TableContext> contexts =
-        tables.stream().map(each -> new TableContext(each, answers, input, categories)).toList();
+        tables.stream()
+            .map(each -> new TableContext(each, answers, input, categories, airports))
+            .toList();
     List<List<RowReader>> bodies = contexts.stream().map(this::findFlights).toList();
     Titles carried = Titles.NONE;
     for (int i = 0; i < contexts.size(); i++) {
@@ -65,6 +68,8 @@ final class SheetRows {
       row.read();
     }
     warnIfAnsweredDateSpansTitles();
+    airports.askIfNeeded();
+    LocalTimes.check(flights, answers, input);
   }
 
   private String dateOrder() {
@@ -138,7 +143,7 @@ final class SheetRows {
     String text = Titles.textOf(row);
     String address = grid.address(row.cells().firstKey(), row.number());
     List<RowReader> named = flightsNamedIn(text);
-    if (!named.isEmpty() && CellShapes.mayDescribeFlight(text)) {
+    if (!named.isEmpty() && Remarks.hasWordOfChange(text)) {
       named.stream()
           .filter(each -> each.cells.doubts.isEmpty())
           .forEach(
@@ -174,7 +179,7 @@ final class SheetRows {
     boolean isRemark =
         row.row.cells().entrySet().stream()
             .filter(each -> each.getKey() > firstColumn && !each.getValue().is(Grid.Trait.MERGED))
-            .anyMatch(each -> CellShapes.mayDescribeFlight(each.getValue().text()));
+            .anyMatch(each -> Remarks.hasWordOfChange(each.getValue().text()));
     if (isFlight || isRemark) {
       Sentence doubt = Sentence.of("spreadsheet.continued", above.row.number(), row.row.number());
       above.cells.doubts.add(doubt);

@@ -61,14 +61,15 @@ public final class SpreadsheetReview {
   }
 
   /**
-   * Returns a page of the review for an officer's screen, together with the cells of its rows. Here
-   * a row is preselected only if the officer has dismissed every unread column in which it has a
-   * value, even one that plainly describes something else.
+   * Returns a page of the review for an officer's screen, with the cells and remarks of its rows.
+   * Here a row is preselected only if the officer has dismissed every unread column in which it has
+   * a value, even one that plainly describes something else.
    */
   public ImportApi.DisplayedImport display(ImportQuery query) {
     List<RowReader> rows = sheet.rows;
     for (int i = 0; i < rows.size(); i++) {
       RowDecision decision = decisions.get(i);
+      decision.notes.addAll(0, rows.get(i).cells.quoteRemarks());
       if (decision.isPreselected() && SheetPicture.awaitsDismissal(rows.get(i).cells)) {
         decision.warnings.add(Sentence.of("spreadsheet.awaits-dismissal"));
       }

@@ -26,6 +26,7 @@ final class TableContext {
   final Answers answers;
   final InputReader input;
   final List<String> categories;
+  final AirportCodes airports;
 
   /** What all titles of the sheet state, including those of its other tables. */
   Titles sheetTitles = Titles.NONE;
@@ -40,7 +41,13 @@ final class TableContext {
   private final Map<String, Set<String>> zonesByHeading = new HashMap<>();
   private final Map<String, LocalDate> datesByText = new HashMap<>();
 
-  TableContext(ColumnMap columns, Answers answers, InputReader input, List<String> categories) {
+  TableContext(
+      ColumnMap columns,
+      Answers answers,
+      InputReader input,
+      List<String> categories,
+      AirportCodes airports) {
+    this.airports = airports;
     this.columns = columns;
     this.answers = answers;
     this.input = input;

@@ -53,6 +53,13 @@ public final class SpreadsheetViews {
           "height-reference-source",
           "radius-unit-source");
 
+  /** The settings that complete a timetable. They apply to one file only. */
+  public static final List<String> TIMETABLE_SETTING_NAMES =
+      List.of("missing-values", "airports", "local-times");
+
+  /** The key of a note that quotes a remark of the sheet. Only the console receives such notes. */
+  public static final String REMARK_KEY = "spreadsheet.remark";
+
   public static final List<String> SETTING_NAMES =
       Stream.of(
               List.of(
@@ -66,7 +73,8 @@ public final class SpreadsheetViews {
                   "radius-unit"),
               COLUMN_SETTING_NAMES,
               List.of(IGNORE_SETTING, "date-default", "encoding", "points"),
-              SOURCE_SETTING_NAMES)
+              SOURCE_SETTING_NAMES,
+              TIMETABLE_SETTING_NAMES)
           .flatMap(List::stream)
           .toList();
 

@@ -202,7 +202,8 @@ public record ImportPage(
   /** Returns the answers to a question. Those that name a source or a shape are translated. */
   public static List<Option> answerOptions(
       PageContext page, SpreadsheetViews.ImportQuestion question) {
-    if (!question.setting().endsWith("-source") && !question.setting().equals("points")) {
+    if (!question.setting().endsWith("-source")
+        && !Set.of("points", "airports", "local-times").contains(question.setting())) {
       return Option.of(question.choices(), each -> each);
     }
     return question.choices().stream()

@@ -47,12 +47,16 @@ public final class ColumnMap {
   private final Map<Integer, String> fieldByColumn = new TreeMap<>();
   private final Set<Integer> chosenColumns = new HashSet<>();
   private final Set<Integer> dismissedColumns = new HashSet<>();
+  private final Set<Integer> remarkColumns = new HashSet<>();
   private final Set<String> answeredFields = new HashSet<>();
   private final Map<String, List<String>> pointsByKind = new HashMap<>();
 
   public ColumnMap(SheetTable table, Map<String, String> settings) {
     this.table = table;
     table.fullHeadings().forEach((column, text) -> meanings.put(column, Heading.of(text)));
+    table.fullHeadings().entrySet().stream()
+        .filter(each -> Remarks.isHeading(each.getValue()))
+        .forEach(each -> remarkColumns.add(each.getKey()));
     collectSamples();
     findUsualColumns();
     List<String> ignored =
@@ -351,6 +355,18 @@ public final class ColumnMap {
   /** Returns whether the officer has said that a column does not describe the flight. */
   public boolean isDismissed(int column) {
     return dismissedColumns.contains(column);
+  }
+
+  /**
+   * Returns whether a cell is a remark: it is not read, and either its heading announces free text,
+   * or it has several words under a heading that is not understood.
+   */
+  public boolean isRemark(int column, Grid.Cell cell) {
+    return field(column).isEmpty()
+        && !CellShapes.isPlaceholder(cell)
+        && !CellShapes.isDenial(cell)
+        && (remarkColumns.contains(column)
+            || (!meaningOf(column).isOtherSubject() && cell.text().contains(" ")));
   }
 
   /** Returns whether a column is hidden, and the officer has not chosen it in the mapping. */

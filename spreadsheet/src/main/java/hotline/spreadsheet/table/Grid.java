@@ -44,6 +44,8 @@ public record Grid(String name, boolean hidden, List<Row> rows, Set<Integer> hid
     STALE,
     /** The time includes a whole day, which its number format does not display. */
     HIDDEN_DAY,
+    /** The number format displays something that differs from the text, such as fewer digits. */
+    DISPLAY_DIFFERS,
     /** The cell is merged with the one above it, and repeats its value. */
     MERGED
   }

@@ -4,8 +4,13 @@ import com.fasterxml.aalto.stax.InputFactoryImpl;
 import hotline.text.BadInput;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -42,6 +47,11 @@ final class WorkbookParts {
   private final Grid.Budget budget;
   private final XMLInputFactory factory = new InputFactoryImpl();
   private final Set<String> parsedPaths = new HashSet<>();
+  private final Map<String, ZipArchiveEntry> entriesByPath = new HashMap<>();
+
+  /** The paths of several files. Another program might display a different one of them. */
+  private final Set<String> ambiguousPaths = new HashSet<>();
+
   private long bytesLeft;
 
   WorkbookParts(ZipFile zip, long fileBytes, long heapBytesMax, Grid.Budget budget) {
@@ -49,12 +59,19 @@ final class WorkbookParts {
     this.budget = budget;
     bytesLeft = Math.min(heapBytesMax / 2, fileBytes * COMPRESSION_RATIO_MAX);
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+    zip.getEntries()
+        .asIterator()
+        .forEachRemaining(each -> {
+          if (entriesByPath.putIfAbsent(resolve("", each.getName()), each) != null) {
+            ambiguousPaths.add(resolve("", each.getName()));
+          }
+        });
   }
 
   /** Parses a file. It must exist, and must not have been parsed before. */
   void parse(String path, ElementHandler handler) throws IOException, XMLStreamException {
-    ZipArchiveEntry entry = zip.getEntry(path);
-    if (entry == null || !parsedPaths.add(path)) {
+    ZipArchiveEntry entry = entriesByPath.get(path);
+    if (entry == null || ambiguousPaths.contains(path) || !parsedPaths.add(path)) {
       throw damaged();
     }
     try (InputStream in = zip.getInputStream(entry)) {
@@ -67,19 +84,19 @@ final class WorkbookParts {
     }
   }
 
-  /** Returns the relationships of a file by their IDs. */
+  /** Returns the relationships of a file, or for the empty path those of the archive, by ID. */
   Map<String, Relationship> relationshipsOf(String path) throws IOException, XMLStreamException {
     String folder = path.substring(0, path.lastIndexOf('/') + 1);
     String list = folder + "_rels/" + path.substring(folder.length()) + ".rels";
     Map<String, Relationship> relationships = new HashMap<>();
-    if (zip.getEntry(list) != null) {
+    if (exists(list)) {
       parse(
           list,
           (name, xml) -> {
             if (name.equals("Relationship")) {
               String type = attribute(xml, "Type");
               String target = attribute(xml, "Target");
-              budget.charge(200 + 2L * target.length());
+              budget.charge(200 + 2L * (folder.length() + target.length()));
               relationships.put(
                   attribute(xml, "Id"),
                   new Relationship(
@@ -90,12 +107,34 @@ final class WorkbookParts {
     return relationships;
   }
 
-  private static String resolve(String folder, String target) {
-    if (target.startsWith("../")) {
-      return folder.substring(0, folder.lastIndexOf('/', folder.length() - 2) + 1)
-          + target.substring("../".length());
+  boolean exists(String path) {
+    return entriesByPath.containsKey(path);
+  }
+
+  /**
+   * Resolves a reference against a folder, and returns the path in the form in which paths are
+   * compared: in lower case, and without escapes, dot segments and a leading slash.
+   */
+  private static String resolve(String folder, String reference) {
+    String target = decode(reference).replace('\\', '/').toLowerCase(Locale.ROOT);
+    Deque<String> segments = new ArrayDeque<>();
+    for (String each : (target.startsWith("/") ? target : folder + target).split("/", -1)) {
+      if (each.equals("..")) {
+        segments.pollLast();
+      } else if (!each.isEmpty() && !each.equals(".")) {
+        segments.addLast(each);
+      }
     }
-    return target.startsWith("/") ? target.substring(1) : folder + target;
+    return String.join("/", segments);
+  }
+
+  private static String decode(String reference) {
+    try {
+      return URLDecoder.decode(reference.replace("+", "%2B"), StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException _) {
+      // The percent sign does not begin an escape, and so is part of the name.
+      return reference;
+    }
   }
 
   /** Passes each element inside the current one to a handler, and consumes the current one. */

@@ -20,7 +20,7 @@ import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 
 /** Reads the sheets of an Office Open XML workbook (.xlsx), in one pass over each of its files. */
 public final class WorkbookReader {
-  private static final String WORKBOOK_PATH = "xl/workbook.xml";
+  private static final String USUAL_WORKBOOK_PATH = "xl/workbook.xml";
 
   /**
    * The calculation ID that the libraries XlsxWriter and openpyxl write. They always ask for a
@@ -51,6 +51,7 @@ public final class WorkbookReader {
   private final List<Style> styles = new ArrayList<>();
   private final List<Boolean> struckFonts = new ArrayList<>();
   private final Map<Integer, CellFormat> formats = new HashMap<>();
+  private boolean isWorkbook;
   private boolean uses1904Epoch;
   private boolean hasPlaceholderResults;
   private boolean hasStaleResults;
@@ -69,30 +70,41 @@ public final class WorkbookReader {
     if (bytes.length < 4 || bytes[0] != 'P' || bytes[1] != 'K' || bytes[2] != 3) {
       return Optional.empty();
     }
-    boolean isWorkbook = false;
+    WorkbookReader reader = null;
     try (ZipFile zip =
         ZipFile.builder().setSeekableByteChannel(new SeekableInMemoryByteChannel(bytes)).get()) {
-      if (zip.getEntry("xl/workbook.bin") != null || zip.getEntry("content.xml") != null) {
-        throw WorkbookParts.damaged();
-      }
-      isWorkbook = zip.getEntry(WORKBOOK_PATH) != null;
-      return isWorkbook
-          ? Optional.of(new WorkbookReader(zip, bytes.length, heapBytesMax).readSheets())
-          : Optional.empty();
+      reader = new WorkbookReader(zip, bytes.length, heapBytesMax);
+      return reader.readIfWorkbook();
     } catch (BadInput e) {
       throw e;
     } catch (IOException | XMLStreamException | RuntimeException e) {
       // Malformed numbers, indexes and archives cause many kinds of unchecked exception.
-      if (isWorkbook) {
+      if (reader != null && reader.isWorkbook) {
         throw WorkbookParts.damaged();
       }
       return Optional.empty();
     }
   }
 
-  private List<Grid> readSheets() throws IOException, XMLStreamException {
-    parts.parse(WORKBOOK_PATH, this::readWorkbookElement);
-    Map<String, Relationship> relationships = parts.relationshipsOf(WORKBOOK_PATH);
+  private Optional<List<Grid>> readIfWorkbook() throws IOException, XMLStreamException {
+    isWorkbook = parts.exists(USUAL_WORKBOOK_PATH);
+    String path =
+        parts.relationshipsOf("").values().stream()
+            .filter(each -> each.type().equals("officeDocument"))
+            .map(Relationship::path)
+            .findFirst()
+            .orElse(USUAL_WORKBOOK_PATH);
+    if (path.endsWith(".bin") || parts.exists("xl/workbook.bin") || parts.exists("content.xml")) {
+      throw WorkbookParts.damaged();
+    }
+    if (isWorkbook || parts.exists(path)) {
+      parts.parse(path, this::readWorkbookElement);
+    }
+    return isWorkbook ? Optional.of(readSheets(path)) : Optional.empty();
+  }
+
+  private List<Grid> readSheets(String workbookPath) throws IOException, XMLStreamException {
+    Map<String, Relationship> relationships = parts.relationshipsOf(workbookPath);
     for (Relationship each : relationships.values()) {
       if (each.type().equals("sharedStrings")) {
         parts.parse(each.path(), this::readStringElement);
@@ -115,6 +127,7 @@ public final class WorkbookReader {
 
   private void readWorkbookElement(String name, XMLStreamReader xml) {
     switch (name) {
+      case "workbook" -> isWorkbook = true;
       case "workbookPr" -> uses1904Epoch |= isTrue(xml, "date1904");
       case "calcPr" -> {
         hasPlaceholderResults = isTrue(xml, "fullCalcOnLoad");
@@ -154,8 +167,9 @@ public final class WorkbookReader {
   }
 
   private void addFormat(XMLStreamReader xml) {
-    budget.charge(2_000);
-    formats.put(number(xml, "numFmtId"), new CellFormat(attribute(xml, "formatCode")));
+    String code = attribute(xml, "formatCode");
+    budget.charge(2_000 + 80L * code.length());
+    formats.put(number(xml, "numFmtId"), new CellFormat(code));
   }
 
   private void readFontElement(String name, XMLStreamReader xml) {

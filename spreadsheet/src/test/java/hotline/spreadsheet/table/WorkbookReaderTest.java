@@ -50,6 +50,10 @@ class WorkbookReaderTest {
                 + "</Relationships>",
             "xl/notes.xml",
             "<comments><comment ref='B1'><text><t>late</t></text></comment></comments>");
+    return WorkbookReader.read(zip(parts), 64 << 20).orElseThrow().getFirst();
+  }
+
+  private static byte[] zip(Map<String, String> parts) throws IOException {
     var bytes = new ByteArrayOutputStream();
     try (var zip = new ZipOutputStream(bytes)) {
       for (var part : parts.entrySet()) {
@@ -57,7 +61,7 @@ class WorkbookReaderTest {
         zip.write(part.getValue().getBytes(UTF_8));
       }
     }
-    return WorkbookReader.read(bytes.toByteArray(), 64 << 20).orElseThrow().getFirst();
+    return bytes.toByteArray();
   }
 
   @ParameterizedTest
@@ -89,6 +93,49 @@ class WorkbookReaderTest {
     Grid grid = read("<row>" + xml + "</row>", format, calculation);
     Grid.Cell cell = grid.rows().getFirst().cells().firstEntry().getValue();
     assertThat(cell.text() + " " + cell.content() + " " + cell.traits()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "xl/workbook2.xml, xl/_rels/workbook2.xml.rels, worksheets/a.xml, xl/worksheets/a.xml",
+    "xl/workbook.xml, xl/_rels/workbook.xml.rels, ./worksheets/../a.xml, xl/a.xml",
+    "xl/workbook.xml, XL/_rels/Workbook.xml.rels, Sheets/A.xml, xl/sheets/a.XML",
+    "book.xml, _rels/book.xml.rels, day%20plan.xml, day plan.xml",
+    "a/b/book.xml, a/b/_rels/book.xml.rels, ../../c\\d.xml, c/d.xml"
+  })
+  void partsAreFoundByTheirRelationships(String book, String list, String target, String sheet)
+      throws IOException {
+    byte[] file =
+        zip(
+            Map.of(
+                "_rels/.rels",
+                relationships("officeDocument", "/" + book),
+                book,
+                "<workbook><sheet name='Plan' id='r'/></workbook>",
+                list,
+                relationships("worksheet", target),
+                sheet,
+                "<worksheet><row><c><v>7</v></c></row></worksheet>"));
+    Grid grid = WorkbookReader.read(file, 64 << 20).orElseThrow().getFirst();
+    assertThat(grid.rows().getFirst().cells().firstEntry().getValue().text()).isEqualTo("7");
+  }
+
+  @Test
+  void otherOfficeDocumentIsNotAWorkbook() throws IOException {
+    String root = relationships("officeDocument", "word/document.xml");
+    byte[] file = zip(Map.of("_rels/.rels", root, "word/document.xml", "<document/>"));
+    assertThat(WorkbookReader.read(file, 64 << 20)).isEmpty();
+  }
+
+  @Test
+  void partsWhoseNamesDifferOnlyInCaseAreRefused() throws IOException {
+    byte[] file = zip(Map.of("xl/workbook.xml", "<workbook/>", "xl/Workbook.xml", "<workbook/>"));
+    assertThatThrownBy(() -> WorkbookReader.read(file, 64 << 20)).hasMessageContaining("damaged");
+  }
+
+  private static String relationships(String type, String target) {
+    return "<Relationships><Relationship Id='r' Type='%s/%s' Target='%s'/></Relationships>"
+        .formatted(STRICT, type, target);
   }
 
   @Test

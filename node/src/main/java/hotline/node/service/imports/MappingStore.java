@@ -65,6 +65,7 @@ final class MappingStore {
     Map<String, String> main = new HashMap<>(settings);
     main.keySet().removeAll(SINGLE_USE_SETTINGS);
     main.keySet().removeAll(SpreadsheetViews.SOURCE_SETTING_NAMES);
+    main.keySet().removeAll(SpreadsheetViews.TIMETABLE_SETTING_NAMES);
     Map<String, String> later = new HashMap<>(main);
     later.keySet().retainAll(LATER_SETTINGS);
     main.keySet().removeAll(LATER_SETTINGS);

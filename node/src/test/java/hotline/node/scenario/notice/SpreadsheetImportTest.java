@@ -82,6 +82,9 @@ class SpreadsheetImportTest {
       assertSavedUnitYieldsToTheTitle(line);
       assertPlaceWithItsCountryIsRead(line);
       assertRowThatTheNodeRefusesIsNotPreselected(line);
+      assertTimetableNeedsTwoAnswers(line);
+      assertLocalTimesOfSeveralCountriesAreQuestioned(line);
+      assertOnlyThePageQuotesARemark(line);
       ImportReview first = review(line, PLAN);
       assertThat(changes(first)).containsExactly(NEW, NEW, NEW);
       declare(line, first);
@@ -233,6 +236,51 @@ class SpreadsheetImportTest {
       assertThat(item.faults()).isEmpty();
       assertThat(item.outlines().getFirst().getFirst()).isBetween(37_900_000_000L, 38_100_000_000L);
     }
+  }
+
+  private static List<String> questions(ImportReview review) {
+    return requireNonNull(review.spreadsheet()).questions().stream()
+        .map(SpreadsheetViews.ImportQuestion::setting)
+        .toList();
+  }
+
+  private void assertTimetableNeedsTwoAnswers(TwoNodes line) {
+    String timetable =
+        """
+        Flight No,Category,Date,ETD (UTC),ETA (UTC),Origin,Destination
+        UN2,transit,DAY,06:00,07:00,HJJJ,HJMK
+        UN3,transit,DAY,08:00,09:10,EGLL,CDG
+        """;
+    ImportReview first = review(line, timetable);
+    assertThat(questions(first)).containsExactly("missing-values", "airports");
+    assertThat(requireNonNull(first.spreadsheet()).questions().getLast().question().toString())
+        .contains("HJJJ = Juba", "HJMK = Malakal", "EGLL = London Heathrow", "CDG = Charles");
+    ImportReview answered =
+        review(line, timetable, "missing-values=FL100-FL200, 5 NM", "airports=accept");
+    assertThat(changes(answered)).containsExactly(NEW, NEW);
+    assertThat(requireNonNull(answered.spreadsheet()).preselected()).hasSize(2);
+    assertThat(questions(review(line, timetable + "\n"))).as("in another file").hasSize(2);
+  }
+
+  private void assertLocalTimesOfSeveralCountriesAreQuestioned(TwoNodes line) {
+    String timetable =
+        """
+        Flight No,Category,Date,ETD (LT),ETA (LT),Origin,Destination,Floor,Ceiling
+        UN1,transit,DAY,09:00,10:10,"HKJK, KE","HSSJ, SS",FL100,FL200
+        """;
+    assertThat(questions(review(line, timetable, "zone=Africa/Nairobi")))
+        .containsExactly("local-times");
+    assertThat(changes(review(line, timetable.replace("HSSJ, SS", "HKMO, KE"))))
+        .containsExactly(NEW);
+  }
+
+  private void assertOnlyThePageQuotesARemark(TwoNodes line) {
+    ImportReview review = review(line, PLAN.replace("Aboard", "Remarks"));
+    assertThat(review.toString()).doesNotContain("PASSENGER");
+    var page =
+        line.south().imports().displayImport(new ImportQuery(review.file(), null, null, null));
+    assertThat(page.review().items().getFirst().notes().getFirst().toString())
+        .contains("M3", "PASSENGER");
   }
 
   private void assertRowThatTheNodeRefusesIsNotPreselected(TwoNodes line) {
