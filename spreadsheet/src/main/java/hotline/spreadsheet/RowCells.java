@@ -10,6 +10,7 @@ import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Looks up the cells of one row by field, and records messages with the address of their cell. */
 final class RowCells {
   private static final int LABEL_LENGTH_MAX = 80;
-  private static final int QUOTED_REMARKS_MAX = 10;
+  private static final int REMARKS_MAX = 10;
 
   /** A longer remark is cut off. It also keeps its row from being preselected. */
   private static final int REMARK_LENGTH_MAX = 1_000;
@@ -134,14 +135,22 @@ final class RowCells {
     return columns.isRemark(column, cell) && !cell.text().equals(DayExport.ENCLOSING_REMARK);
   }
 
-  /** Returns the row's remarks and comments, which only the officer's page may show. */
-  List<Sentence> quoteRemarks() {
+  /**
+   * Returns a note for each remark and comment of the row.
+   *
+   * @param mayQuote false to give only the addresses, because a remark may contain personal data
+   */
+  List<Sentence> describeRemarks(boolean mayQuote) {
     return Stream.concat(
             row.cells().entrySet().stream()
                 .filter(each -> isRemark(each.getKey(), each.getValue()))
-                .map(each -> quote(each.getKey(), each.getValue().text())),
-            row.comments().entrySet().stream().map(each -> quote(each.getKey(), each.getValue())))
-        .limit(QUOTED_REMARKS_MAX)
+                .map(each -> Map.entry(each.getKey(), each.getValue().text())),
+            row.comments().entrySet().stream())
+        .limit(REMARKS_MAX)
+        .map(each ->
+            mayQuote
+                ? quote(each.getKey(), each.getValue())
+                : Sentence.of("spreadsheet.has-remark", address(each.getKey())))
         .toList();
   }
 

@@ -69,12 +69,11 @@ public final class SpreadsheetReview {
     List<RowReader> rows = sheet.rows;
     for (int i = 0; i < rows.size(); i++) {
       RowDecision decision = decisions.get(i);
-      decision.notes.addAll(0, rows.get(i).cells.quoteRemarks());
       if (decision.isPreselected() && SheetPicture.awaitsDismissal(rows.get(i).cells)) {
         decision.warnings.add(Sentence.of("spreadsheet.awaits-dismissal"));
       }
     }
-    ImportReview review = page(query);
+    ImportReview review = page(query, /* quotesRemarks= */ true);
     List<RowCells> shown =
         review.items().stream()
             .filter(item -> item.number() <= rows.size())
@@ -97,6 +96,10 @@ public final class SpreadsheetReview {
    * these for conflicts.
    */
   public ImportReview page(ImportQuery query) {
+    return page(query, /* quotesRemarks= */ false);
+  }
+
+  private ImportReview page(ImportQuery query, boolean quotesRemarks) {
     String find = Objects.requireNonNullElse(query.find(), "").strip().toLowerCase(Locale.ROOT);
     Map<String, List<FlightViews.Conflict>> conflicts =
         line.conflicts().stream().collect(Collectors.groupingBy(FlightViews.Conflict::ownEntity));
@@ -106,7 +109,11 @@ public final class SpreadsheetReview {
       RowDecision each = decisions.get(number - 1);
       String searched = (each.ref + " " + each.label).toLowerCase(Locale.ROOT);
       if (searched.contains(find) || find.equals("#" + number)) {
-        items.add(toItem(number, each, conflicts));
+        List<Sentence> remarks =
+            number <= sheet.rows.size()
+                ? sheet.rows.get(number - 1).cells.describeRemarks(quotesRemarks)
+                : List.of();
+        items.add(toItem(number, each, remarks, conflicts));
       }
     }
     List<SpreadsheetViews.RowCount> counts =
@@ -139,10 +146,14 @@ public final class SpreadsheetReview {
   }
 
   private ImportItem toItem(
-      int number, RowDecision decision, Map<String, List<FlightViews.Conflict>> known) {
+      int number,
+      RowDecision decision,
+      List<Sentence> sheetRemarks,
+      Map<String, List<FlightViews.Conflict>> known) {
     // A refusal by the node is added to the decision, so that the counts include it.
     List<Sentence> faults = decision.faults;
-    List<Sentence> remarks = new ArrayList<>(decision.notes);
+    List<Sentence> remarks = new ArrayList<>(sheetRemarks);
+    remarks.addAll(decision.notes);
     DeclaredFlight flight = decision.flight;
     List<FlightViews.Conflict> conflicts =
         flight == null ? List.of() : known.getOrDefault(flight.entity(), List.of());

@@ -276,7 +276,7 @@ class SpreadsheetImportTest {
 
   private void assertOnlyThePageQuotesARemark(TwoNodes line) {
     ImportReview review = review(line, PLAN.replace("Aboard", "Remarks"));
-    assertThat(review.toString()).doesNotContain("PASSENGER");
+    assertThat(review.toString()).contains("remark in M3").doesNotContain("PASSENGER");
     var page =
         line.south().imports().displayImport(new ImportQuery(review.file(), null, null, null));
     assertThat(page.review().items().getFirst().notes().getFirst().toString())

@@ -35,7 +35,19 @@ class PositionHistoryTest {
   private static SharedTraffic pictureAt(Instant at) {
     var alert =
         new ReportedAlert(
-            "a", AlertState.CURRENT, "south", "00", "N-1", null, "AREA", at, at, null, null);
+            "a",
+            AlertState.CURRENT,
+            "south",
+            "00",
+            "N-1",
+            null,
+            "AREA",
+            at,
+            at,
+            null,
+            null,
+            null,
+            null);
     return new SharedTraffic(at, List.of(), List.of(), List.of(alert), null, 0);
   }
 
