@@ -76,7 +76,7 @@ verify() {
   # Maven would not compile, and so not check, classes that an earlier build has left.
   rm -rf ./*/target
   # One module at a time, because browsers and groups of hosts need both cores.
-  mvn -B -T1 verify -Pchecks,full,inventory "$@" && return 0
+  mvn -B -T1 verify -Pchecks,full "$@" && return 0
   grep -lsE '<<< (FAILURE|ERROR)!' ./*/target/surefire-reports/*.txt | head -n 5 | while read -r report; do
     log=${report%.txt}-output.txt
     [ ! -f "$log" ] || { echo "ci: the end of $log:" && tail -n 40 "$log" | cut -c1-400; }

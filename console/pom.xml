@@ -42,6 +42,27 @@
       </resource>
     </resources>
     <plugins>
+      <!-- Maven silently leaves out a missing resource. This check also runs with -Denforcer.skip. -->
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>pictures</id>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <skip>false</skip>
+              <rules>
+                <requireFilesExist>
+                  <files>
+                    <file>${project.parent.basedir}/docs/images/watch.png</file>
+                    <file>${project.parent.basedir}/docs/images/stop.png</file>
+                  </files>
+                </requireFilesExist>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Makes Java of the templates: no template is compiled while the program runs. -->
       <plugin>
         <groupId>gg.jte</groupId>

@@ -45,10 +45,26 @@ maven() (
     fail "Maven failed: $(tail -n 30 maven.log)"
 )
 
+# build_release WORK OUT: builds all files of a release in OUT. The jars remain in WORK/source.
+build_release() {
+  local deleted
+  # Maven would silently leave out a resource that is missing. Without Git, there is no list of them.
+  deleted=$(git -C "$project" ls-files --deleted -- '*/src/main/*' docs 2>/dev/null || true)
+  [ -z "$deleted" ] || fail "these files are missing; restore them, or remove them with git rm: $deleted"
+  # A copy is built, so that no file of an earlier build and no local file mode gets into a jar.
+  copy_sources "$1/source"
+  build_jars "$1/source"
+  pack "$1/source/app/target" "$1/pack" "$1/unchecked"
+  rehearse "$1"/pack/hotline-* "$1/rehearsal.log"
+  mkdir -p "$2"
+  mv "$1"/unchecked/* "$2"
+}
+
 # copy_sources TO
 copy_sources() {
   mkdir "$1"
-  (cd "$project" && cp -r --parents --no-preserve=mode .mvn bin pom.xml ./*/pom.xml ./*/src/main "$1")
+  (cd "$project" &&
+    cp -r --parents --no-preserve=mode .mvn bin pom.xml ./*/pom.xml ./*/src/main docs/images "$1")
   echo "$commit" >"$1/.mvn/commit"
 }
 
@@ -73,6 +89,12 @@ pack() {
   make_image "$tree" "$work/image" "$version" "$out/$name.oci.tar"
   make_sbom "$built" "$tree" >"$out/$name.cdx.json"
   (cd "$out" && sha256sum hotline* >SHA256SUMS)
+}
+
+# rehearse TREE LOG: fails unless the program can run two nodes, and finds all its resources.
+rehearse() {
+  (cd "$1" && bin/hotline rehearse) >"$2" 2>&1 || fail "the program does not run: $(head -n 30 "$2")"
+  ! grep -F 'is missing from the program' "$2" >&2 || fail "the program is incomplete"
 }
 
 # archive TAR-ARGUMENT...
