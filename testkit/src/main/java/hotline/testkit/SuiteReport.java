@@ -22,17 +22,18 @@ import java.util.stream.Stream;
  * classes.
  *
  * <p>It compares the test methods in the source files with those in Surefire's reports, and so does
- * not depend on {@link SuiteFilter}. A complete run of the long suite fails if a test did not run,
- * for example because no profile compiles its folder or Surefire ignores its name.
+ * not depend on {@link SuiteFilter}. A run of the long suite fails if a test of the selected parts
+ * did not run, for example because no profile compiles its folder or Surefire ignores its name.
  */
 public final class SuiteReport {
   private static final Pattern TEST_SOURCE_PATH_PATTERN =
-      Pattern.compile("[^/]+/src/(?:test|full|browser)/java/(.*)\\.java");
+      Pattern.compile("([^/]+)/src/(test|full|browser)/java/(.*)\\.java");
   private static final Pattern TEST_METHOD_PATTERN =
       Pattern.compile(
           "^  @(?:Test|ParameterizedTest|RepeatedTest|TestFactory|FuzzTest)\\b.*?"
               + "^  [\\w<>]+ (\\w+)\\(",
           Pattern.MULTILINE | Pattern.DOTALL);
+  private static final Pattern BROWSER_CLASS_PATTERN = Pattern.compile("(?m)^@InBrowser\\b");
   private static final Pattern REPORTED_TEST_CASE_PATTERN =
       Pattern.compile("<testcase name=\"(\\w+)[^\"]*\" classname=\"([\\w.]+)[^\"]*\"");
   private static final Pattern REPORTED_TEST_CLASS_PATTERN =
@@ -42,6 +43,7 @@ public final class SuiteReport {
   private static final String QUICK_SUITE_OMISSIONS_FILE = "target/left-out.txt";
 
   private final Set<String> testsNotRun = new TreeSet<>();
+  private final Map<String, List<String>> partsByTestClass = new TreeMap<>();
   private final Map<String, Double> secondsByTestClass = new TreeMap<>();
 
   /**
@@ -54,9 +56,17 @@ public final class SuiteReport {
       String name = root.relativize(file).toString().replace('\\', '/');
       Matcher source = TEST_SOURCE_PATH_PATTERN.matcher(name);
       if (source.matches()) {
-        String type = source.group(1).replace('/', '.');
+        String type = source.group(3).replace('/', '.');
+        String text = Files.readString(file);
+        boolean usesBrowser =
+            source.group(2).equals("browser") || BROWSER_CLASS_PATTERN.matcher(text).find();
+        partsByTestClass.put(
+            type,
+            usesBrowser
+                ? List.of("browser")
+                : List.of(source.group(1), type.replaceFirst("hotline\\.(\\w+).*", "$1")));
         TEST_METHOD_PATTERN
-            .matcher(Files.readString(file))
+            .matcher(text)
             .results()
             .forEach(method -> testsNotRun.add(type + "#" + method.group(1)));
       } else if (name.matches("[^/]+/target/surefire-reports/TEST-.*\\.xml")
@@ -84,10 +94,10 @@ public final class SuiteReport {
     report.combineWithQuickSuite(
         Suite.current(), Path.of(arguments[0], QUICK_SUITE_OMISSIONS_FILE));
     report.printSummary(System.out);
-    if (Suite.isLong()
-        && System.getProperty(SuiteFilter.PARTS_PROPERTY_NAME, "").isEmpty()
-        && !report.testsNotRun().isEmpty()) {
-      System.out.println("The long suite must run every test, but missed " + report.testsNotRun());
+    List<String> missed =
+        report.testsNotRunIn(System.getProperty(SuiteFilter.PARTS_PROPERTY_NAME, ""));
+    if (Suite.isLong() && !missed.isEmpty()) {
+      System.out.println("The long suite must run every test of its parts, but missed " + missed);
       System.exit(1);
     }
   }
@@ -108,6 +118,23 @@ public final class SuiteReport {
   /** Returns the test methods that did not run, as {@code package.Class#method}. */
   Set<String> testsNotRun() {
     return testsNotRun;
+  }
+
+  /**
+   * Returns the test methods of some parts of the long suite that did not run. A test in {@code
+   * src/browser}, or in a class that is marked {@link InBrowser}, belongs to the part {@code
+   * browser}. Any other belongs to its module, and to the module whose package it is in.
+   *
+   * @param parts the names of the parts, separated by commas; empty for all parts
+   */
+  List<String> testsNotRunIn(String parts) {
+    List<String> names = List.of(parts.split(",", -1));
+    return testsNotRun.stream()
+        .filter(test ->
+            parts.isEmpty()
+                || partsByTestClass.getOrDefault(test.replaceFirst("#.*", ""), names).stream()
+                    .anyMatch(names::contains))
+        .toList();
   }
 
   void printSummary(PrintStream out) {

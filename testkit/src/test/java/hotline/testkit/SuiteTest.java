@@ -181,6 +181,24 @@ class SuiteTest {
     assertThat(gateReport.testsNotRun()).containsExactly("p.RanTest#first", "p.StaleTest#second");
   }
 
+  @Test
+  void runOfOnePartMissesOnlyTestsOfThatPart(@TempDir Path root) throws IOException {
+    String source = String.join("\n  ", "class Sample {", "@Test", "void first() {}");
+    writeFile(root.resolve("a/src/test/java/hotline/a/RanTest.java"), source);
+    writeFile(root.resolve("a/src/full/java/hotline/b/GuestTest.java"), source);
+    writeFile(root.resolve("a/src/full/java/hotline/a/MarkedTest.java"), "@InBrowser\n" + source);
+    writeFile(root.resolve("a/src/browser/java/hotline/a/PageTest.java"), source);
+    writeSurefireReport(root, "hotline.a.RanTest", "first");
+
+    SuiteReport report = new SuiteReport(root, Instant.EPOCH);
+    assertThat(report.testsNotRunIn("a")).containsExactly("hotline.b.GuestTest#first");
+    assertThat(report.testsNotRunIn("b,c")).containsExactly("hotline.b.GuestTest#first");
+    assertThat(report.testsNotRunIn("c")).isEmpty();
+    assertThat(report.testsNotRunIn("browser"))
+        .containsExactly("hotline.a.MarkedTest#first", "hotline.a.PageTest#first");
+    assertThat(report.testsNotRunIn("")).hasSize(3);
+  }
+
   private static Path writeSurefireReport(Path root, String testClassName, String testName)
       throws IOException {
     return writeFile(
