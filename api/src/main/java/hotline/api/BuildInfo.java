@@ -24,7 +24,7 @@ public record BuildInfo(String version, String commit) {
       }
       String[] fields =
           new String(resource.readAllBytes(), StandardCharsets.UTF_8).split("\\s", -1);
-      return new BuildInfo(fields[0], fields[1]);
+      return new BuildInfo(fields[0], fields.length > 1 ? fields[1] : "unknown");
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the program's version", e);
     }

@@ -16,6 +16,7 @@ import hotline.node.succession.LineSwitch;
 import hotline.text.Languages;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -73,6 +74,8 @@ public final class UpCommand implements Callable<Integer> {
       return ExitCode.SUCCESS;
     } catch (IOException e) {
       throw new FileException(e);
+    } catch (UncheckedIOException e) {
+      throw new FileException(new IOException(e.getMessage(), e));
     }
   }
 

@@ -2,6 +2,7 @@ package hotline.console.page;
 
 import hotline.api.page.Pages;
 import hotline.atlas.BaseMap;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,13 +16,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The style sheets, scripts and other static files. Each path contains the file's digest, so
  * browsers can cache it indefinitely.
+ *
+ * <p>A missing picture or map library is logged, and its path is answered with 404. The console's
+ * own scripts and style sheets are required, because a page without them could fail to raise an
+ * alarm.
  */
 public final class Assets {
+  private static final System.Logger LOG = System.getLogger(Assets.class.getName());
+
   /** The scripts of a map, in the order in which they must run. */
   static final List<String> MAP_SCRIPTS =
       List.of("ol.js", JoinedFiles.MAP_PARTS, "modules/map-chart.js", "air-picture.js");
@@ -52,7 +60,7 @@ public final class Assets {
   private final Map<String, String> pathsByName = new HashMap<>();
   private final Map<String, Pages.Response> responsesByPath = new HashMap<>();
 
-  private final ScriptModules modules = new ScriptModules(Assets::readResource);
+  private final ScriptModules modules;
   private final Backdrop backdrop;
 
   public Assets() {
@@ -61,16 +69,27 @@ public final class Assets {
 
   /** Creates the assets of a node whose party may have its own base map. */
   public Assets(@Nullable BaseMap baseMap) {
+    this(baseMap, Assets::readResource);
+  }
+
+  /** Creates the assets from a reader, which throws {@link UncheckedIOException} if it fails. */
+  Assets(@Nullable BaseMap baseMap, Function<String, byte[]> reader) {
     backdrop = new Backdrop(baseMap);
+    modules = new ScriptModules(reader);
     for (String name : INDEPENDENT_NAMES) {
-      byte[] bytes = readResource(name);
-      add(name, bytes, shortDigest(List.of(bytes)));
+      try {
+        byte[] bytes = reader.apply(name);
+        add(name, bytes, shortDigest(List.of(bytes)));
+      } catch (UncheckedIOException e) {
+        LOG.log(System.Logger.Level.ERROR, e.getMessage());
+        pathsByName.put(name, "/assets/missing/" + name);
+      }
     }
     // The code shares one digest, because modules import each other by relative paths, and because
     // an open page compares that digest to detect an upgrade of the node.
     Map<String, byte[]> code = new LinkedHashMap<>(modules.contents());
-    code.putAll(JoinedFiles.read(Assets::readResource));
-    SEPARATE_CODE_NAMES.forEach(name -> code.put(name, readResource(name)));
+    code.putAll(JoinedFiles.read(reader));
+    SEPARATE_CODE_NAMES.forEach(name -> code.put(name, reader.apply(name)));
     String digest = shortDigest(code.values());
     code.forEach((name, bytes) -> add(name, bytes, digest));
   }
@@ -120,12 +139,16 @@ public final class Assets {
     return name.equals("ol.js") ? OPENLAYERS_RESOURCE_PATH : name;
   }
 
-  private static byte[] readResource(String name) {
-    try (InputStream in =
-        Objects.requireNonNull(Assets.class.getResourceAsStream(resourceName(name)), name)) {
+  static byte[] readResource(String name) {
+    try (InputStream in = Assets.class.getResourceAsStream(resourceName(name))) {
+      if (in == null) {
+        throw new FileNotFoundException(name);
+      }
       return in.readAllBytes();
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      throw new UncheckedIOException(
+          "The file " + name + " is missing from the program, or damaged. Install Hotline again.",
+          e);
     }
   }
 

@@ -5,6 +5,7 @@ import hotline.atlas.BackdropTiles;
 import hotline.atlas.BaseMap;
 import hotline.atlas.Tile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
  * interest. This class is thread-safe.
  */
 public final class Backdrop {
-  private final String shippedPath = Pages.ATLAS_PATH + BackdropTiles.version() + "/";
+  private final String shippedPath = Pages.ATLAS_PATH + readShippedVersion() + "/";
   private final @Nullable BaseMap baseMap;
   private final String settingsJson;
 
@@ -32,6 +33,16 @@ public final class Backdrop {
       settings.put("attribution", baseMap.attribution());
     }
     settingsJson = JsonMapper.shared().writeValueAsString(settings);
+  }
+
+  /** Returns the version of the shipped tiles. A node must start even if they are missing. */
+  private static String readShippedVersion() {
+    try {
+      return BackdropTiles.version();
+    } catch (UncheckedIOException e) {
+      System.getLogger(Backdrop.class.getName()).log(System.Logger.Level.ERROR, e.getMessage());
+      return "unknown";
+    }
   }
 
   private static String pathOf(BaseMap baseMap) {

@@ -8,11 +8,9 @@ import java.io.InputStreamReader;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /**
  * A node in a separate process. The node exits when its standard input closes, so it cannot outlive
@@ -72,19 +70,11 @@ public final class NodeProcess implements Closeable {
       }
     }
     process.destroyForcibly();
-    throw new DemoException("The node of %s did not start: %s".formatted(party, readLogTail(log)));
+    throw new NodeStartException(party, log);
   }
 
   private static void discard(String line) {
     // The node also writes these lines to its own log.
-  }
-
-  /** Returns the last five lines of a log. */
-  private static String readLogTail(Path log) throws IOException {
-    List<String> lines = Files.readAllLines(log);
-    return lines.stream()
-        .skip(Math.max(0, lines.size() - 5))
-        .collect(Collectors.joining(System.lineSeparator()));
   }
 
   /** Returns the address at which the node listens. */

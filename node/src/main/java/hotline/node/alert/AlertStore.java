@@ -35,7 +35,7 @@ final class AlertStore implements Closeable {
   }
 
   static AlertStore open(Path file, NodeDatabase.Opener opener) throws IOException {
-    return new AlertStore(NodeDatabase.open(file, opener, SCHEMA_STATEMENTS));
+    return new AlertStore(NodeDatabase.openOrSetAside(file, opener, SCHEMA_STATEMENTS));
   }
 
   /** Returns the highest alert number assigned so far, or 0. */

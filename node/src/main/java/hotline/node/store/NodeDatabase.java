@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteException;
 
@@ -27,9 +29,18 @@ public final class NodeDatabase implements AutoCloseable {
   private static final Set<PosixFilePermission> OWNER_ONLY_PERMISSIONS =
       PosixFilePermissions.fromString("rw-------");
 
-  private static final String DAMAGED_MESSAGE_SUFFIX =
-      " is damaged. Move it away and keep it, replace it with a backup if you have one, and start"
-          + " the node again.";
+  /** Thrown when a file is not an intact database, as opposed to a failure that may pass. */
+  private static final class DamagedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    DamagedException(Path file, @Nullable SQLException cause) {
+      super(
+          file
+              + " is damaged. Move it away and keep it, replace it with a backup if you have one,"
+              + " and start the node again.",
+          cause);
+    }
+  }
 
   /** The primary result code with which SQLite reports that access was denied. */
   private static final int SQLITE_PERM = 3;
@@ -81,6 +92,30 @@ public final class NodeDatabase implements AutoCloseable {
     }
   }
 
+  /**
+   * Works like {@link #open}, but gives a damaged file the suffix {@code .damaged} and creates an
+   * empty database. Use it only for data whose loss is less serious than a closed record.
+   */
+  public static NodeDatabase openOrSetAside(Path file, Opener opener, List<String> tableDefinitions)
+      throws IOException {
+    try {
+      return open(file, opener, tableDefinitions);
+    } catch (DamagedException e) {
+      for (String suffix : List.of("-shm", "-wal", "")) {
+        Path part = file.resolveSibling(file.getFileName() + suffix);
+        if (StoredFiles.exists(part)) {
+          Files.move(
+              part,
+              file.resolveSibling(file.getFileName() + ".damaged" + suffix),
+              StandardCopyOption.REPLACE_EXISTING);
+        }
+      }
+      LoggerFactory.getLogger(NodeDatabase.class)
+          .error("{} was damaged; it is now {}.damaged, and an empty one is used", file, file);
+      return open(file, opener, tableDefinitions);
+    }
+  }
+
   /** Makes a consistent copy of a database, even while a node writes to it, and checks the copy. */
   public static void copy(Path file, Path destination) throws IOException {
     SqliteLibrary.load(destination.toAbsolutePath().resolveSibling(""));
@@ -98,7 +133,7 @@ public final class NodeDatabase implements AutoCloseable {
       throws SQLException, IOException {
     try (result) {
       if (!result.next() || !"ok".equals(result.getString(1))) {
-        throw new IOException(file + DAMAGED_MESSAGE_SUFFIX);
+        throw new DamagedException(file, null);
       }
     }
   }
@@ -110,9 +145,11 @@ public final class NodeDatabase implements AutoCloseable {
       return new DiskFullException(
           file + " cannot be written: the disk is full. Free space.", failure);
     }
+    if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB) {
+      return new DamagedException(file, failure);
+    }
     return new IOException(
         switch (code) {
-          case SQLITE_CORRUPT, SQLITE_NOTADB -> file + DAMAGED_MESSAGE_SUFFIX;
           case SQLITE_PERM, SQLITE_READONLY ->
               StoredFiles.describeFileError(new AccessDeniedException(file.toString()));
           case SQLITE_BUSY, SQLITE_LOCKED ->
