@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The other pages of the manual, on the line that `hotline setup` has founded.
+# The other pages of the manual, on a line that `hotline setup` founds.
 # North hosts and runs from the archive. South follows and runs from the package.
 
 pages=south/usr/share/doc/hotline/docs
@@ -21,6 +21,21 @@ propose_change() {
   sign_terms
   rm shared/next.cbor
 }
+
+chapter "a new line, by hotline setup"
+phrase() { sha256sum <"shared/$1" | cut -c1-64; }
+north setup --party north --address 192.0.2.7
+south setup --party south --address 192.0.2.8 --host north --follow https://192.0.2.7:8501
+north setup south.party --phrase "$(phrase south.party)"
+south setup north.line --phrase "$(phrase north.line)"
+on north systemctl start hotline
+on south systemctl start hotline
+eventually north status show
+eventually south status show
+north terms draft --out terms.cbor --category patrol
+north terms propose terms.cbor
+sign_terms
+stop south north
 
 chapter "traffic.md: a feed, an alert and its WARNING, a recording"
 # Two aircraft at FL330 meet head-on after 80 s.

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 public enum Released {
   V0_1_0("0.1.0", "021419b8839a3855420bb621a437e14eaa6ee4c9", "2026-12-22T23:27:00Z"),
   V0_2_0("0.2.0", "ffa36f6c32d7e6f97291e741da1a873c44c92979", "2026-12-27T06:00:00Z"),
-  V0_3_0("0.3.0", "4c27c3b64a79815a12219eff4bd6ed14e626df51", "2026-12-28T11:54:11Z");
+  V0_3_0("0.3.0", "4c27c3b64a79815a12219eff4bd6ed14e626df51", "2026-12-28T11:54:11Z"),
+  V0_4_0("0.4.0", "0594963e0acc94cd3e646a9843fd36dbd1468671", "2026-12-29T14:20:53Z");
 
   private static final String POSIX_ATTRIBUTE_VIEW = "posix";
 

@@ -8,10 +8,14 @@ import hotline.node.Environment;
 import hotline.node.Node;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.peer.HttpPeerTransport;
+import hotline.testkit.Released;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 
@@ -28,6 +32,12 @@ interface Build {
 
   /** The build under test, which runs in the test's own process. */
   record Current(InstantSource clock) implements Build {
+    /** Returns the current build with a clock that starts when a release's data was valid. */
+    static Current atTimeOf(Released release) {
+      Duration offset = Duration.between(Instant.now(), release.timeAtWhichStoredDataIsValid());
+      return new Current(Clock.offset(Clock.systemUTC(), offset));
+    }
+
     @Override
     public CommandResult run(List<String> arguments) {
       return Cli.run(arguments.stream().map(Cli::singleArgument).toArray());

@@ -11,12 +11,10 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
@@ -82,7 +80,7 @@ final class EveryFeatureWriter {
         "terms draft --category patrol --category transit --out FOLDER/first.terms"
             + " --zone 'alps=Alps=47.7 N 9.0 E;47.7 N 10.6 E;46.1 N 10.6 E;46.1 N 9.0 E'");
     site.run("north", "terms propose FOLDER/first.terms");
-    sign(sha256("first.terms"), "south", "east");
+    sign(site.sha256("first.terms"), "south", "east");
   }
 
   private void useFirstLine() throws Exception {
@@ -314,11 +312,6 @@ final class EveryFeatureWriter {
   }
 
   private String withPhrase(String name) throws Exception {
-    return " FOLDER/" + name + " --phrase " + sha256(name);
-  }
-
-  private String sha256(String name) throws Exception {
-    byte[] bytes = Files.readAllBytes(site.path(name));
-    return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+    return " FOLDER/" + name + " --phrase " + site.sha256(name);
   }
 }

@@ -1,19 +1,24 @@
 package hotline.cli.features;
 
+import hotline.cli.Cli.CommandResult;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Records the fixtures {@code folders.zip}, {@code openapi.json} and {@code cli.txt} of a release.
- * The arguments are the release's {@code hotline.jar}, and a new folder for the results.
+ * Records the fixtures {@code folders.zip}, {@code rules-3.zip}, {@code openapi.json} and {@code
+ * cli.txt} of a release. The arguments are the release's {@code hotline.jar}, and a new folder for
+ * the results.
  */
 final class FixtureRecorder {
   private static final Pattern SUBCOMMAND_PATTERN = Pattern.compile("(?m)^  ([a-z][a-z-]*)");
@@ -27,8 +32,12 @@ final class FixtureRecorder {
   public static void main(String[] args) throws Exception {
     Path results = Files.createDirectory(Path.of(args[1]).toAbsolutePath());
     Path line = Files.createDirectory(results.resolve("line"));
+    Path rules3Line = Files.createDirectory(results.resolve("rules-3"));
     try (ReleaseBuild release = new ReleaseBuild(Path.of(args[0]));
-        LineSite site = new LineSite(release, line)) {
+        LineSite site = new LineSite(new WithSmallBackups(release, line), line);
+        LineSite rules3Site = new LineSite(release, rules3Line)) {
+      Rules3Writer.write(rules3Site);
+      pack(rules3Line, results.resolve("rules-3.zip"));
       EveryFeatureWriter.write(site);
       pack(line, results.resolve("folders.zip"));
       System.out.println("The time at which the stored data is valid: " + Instant.now());
@@ -38,6 +47,42 @@ final class FixtureRecorder {
           results.resolve("openapi.json"),
           site.visit("east").get("/line/v1/openapi.json", "Authorization", token).body());
       Files.writeString(results.resolve("cli.txt"), collectHelp(release, ""));
+    }
+  }
+
+  /** A release whose backups contain no repeated tiles. */
+  private record WithSmallBackups(Build release, Path line) implements Build {
+    @Override
+    public CommandResult run(List<String> arguments) throws IOException {
+      if (arguments.getFirst().equals("backup")) {
+        deleteRepeatedTiles(line.resolve("south"));
+      }
+      return release.run(arguments);
+    }
+
+    @Override
+    public Closeable startNode(Path data) throws IOException {
+      return release.startNode(data);
+    }
+
+    @Override
+    public InstantSource clock() {
+      return release.clock();
+    }
+  }
+
+  /** Deletes the partial tiles that a longer one repeats. They would be most of a fixture. */
+  private static void deleteRepeatedTiles(Path folder) throws IOException {
+    try (Stream<Path> paths = Files.walk(folder)) {
+      for (Path partial : paths.filter(path -> path.toString().endsWith(".p")).toList()) {
+        try (Stream<Path> tiles = Files.list(partial)) {
+          Comparator<Path> byWidth =
+              Comparator.comparing(tile -> Integer.valueOf(tile.getFileName().toString()));
+          for (Path tile : tiles.sorted(byWidth.reversed()).skip(1).toList()) {
+            Files.delete(tile);
+          }
+        }
+      }
     }
   }
 
@@ -56,6 +101,7 @@ final class FixtureRecorder {
   }
 
   private static void pack(Path folder, Path file) throws IOException {
+    deleteRepeatedTiles(folder);
     Map<String, Boolean> options = Map.of("create", true, "enablePosixFileAttributes", true);
     try (FileSystem zip = FileSystems.newFileSystem(file, options);
         Stream<Path> paths = Files.walk(folder)) {

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,8 +28,7 @@ class GoingBackTest {
   @TempDir private Path line;
   @TempDir private Path builds;
 
-  @BeforeEach
-  void useEveryFeature() throws Exception {
+  private void useEveryFeature() throws Exception {
     try (LineSite site = new LineSite(CURRENT, line)) {
       EveryFeatureWriter.write(site);
     }
@@ -38,9 +36,32 @@ class GoingBackTest {
 
   @Test
   @LongTest(slice = 0)
-  void previousReleaseOpensEverythingAndRetainsEveryRestriction() throws Exception {
-    try (ReleaseBuild previous = ReleaseBuild.obtain(Released.latest(), builds.resolve("release"));
-        LineSite site = new LineSite(previous, line)) {
+  void previousReleaseOpensEverythingAndRetainsEveryRestriction(@TempDir Path rules3Line)
+      throws Exception {
+    useEveryFeature();
+    try (LineSite site = new LineSite(CURRENT, rules3Line)) {
+      Rules3Writer.write(site);
+    }
+    try (ReleaseBuild previous =
+        ReleaseBuild.obtain(Released.latest(), builds.resolve("release"))) {
+      assertOpensEverything(previous);
+      try (LineSite site = new LineSite(previous, rules3Line)) {
+        Rules3Check.assertOpensWhole(site);
+      }
+    }
+  }
+
+  @Test
+  @LongTest(slice = 2)
+  void release030OpensALineUnderRules2() throws Exception {
+    useEveryFeature();
+    try (ReleaseBuild release = ReleaseBuild.obtain(Released.V0_3_0, builds.resolve("release"))) {
+      assertOpensEverything(release);
+    }
+  }
+
+  private void assertOpensEverything(Build release) throws Exception {
+    try (LineSite site = new LineSite(release, line)) {
       EveryFeatureCheck.assertOpensWhole(site, true);
 
       site.stop("south");
@@ -55,6 +76,7 @@ class GoingBackTest {
   @Test
   @LongTest(slice = 9)
   void release020WorksAfterTheManualStepAndAdmitsNobodyElse() throws Exception {
+    useEveryFeature();
     String settings;
     try (ReleaseBuild release = ReleaseBuild.obtain(Released.V0_2_0, builds.resolve("release"));
         LineSite site = new LineSite(release, line)) {

@@ -11,9 +11,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -61,6 +64,11 @@ final class LineSite implements Closeable {
     return Files.readString(path(name)).strip();
   }
 
+  String sha256(String name) throws IOException, NoSuchAlgorithmException {
+    byte[] bytes = Files.readAllBytes(path(name));
+    return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+  }
+
   void edit(String name, UnaryOperator<String> change) throws IOException {
     Files.writeString(path(name), change.apply(Files.readString(path(name))));
   }
@@ -71,7 +79,9 @@ final class LineSite implements Closeable {
    */
   void relocate() throws IOException {
     Map<String, String> replacements = new HashMap<>();
-    replacements.put(read("pager.txt"), pager.url().replace("http://", ""));
+    if (Files.exists(path("pager.txt"))) {
+      replacements.put(read("pager.txt"), pager.url().replace("http://", ""));
+    }
     for (String file : List.of("south/hotline.toml", "east/hotline.toml")) {
       for (var address : ADDRESS_PATTERN.matcher(read(file)).results().toList()) {
         replacements.putIfAbsent(address.group(), freeAddress());

@@ -16,6 +16,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A browser or a program that calls one node over HTTP. It retains cookies. */
 final class SiteVisitor {
@@ -41,13 +44,29 @@ final class SiteVisitor {
 
   /** Returns the status with which the API answers an empty request that bears a token. */
   int statusWithToken(String method, String path, String token) throws Exception {
-    return send(newRequest("/line/v1/" + path)
-            .header("Authorization", "Bearer " + token)
-            .header("Content-Type", "application/json")
-            .method(
-                method,
-                method.equals("GET") ? BodyPublishers.noBody() : BodyPublishers.ofString("{}")))
-        .statusCode();
+    return send(newApiRequest(token, path, method.equals("GET") ? null : "{}")).statusCode();
+  }
+
+  /** Calls the API with a token and further headers. A null body makes the request a GET. */
+  JsonNode call(String token, String path, @Nullable String body, String... headers)
+      throws Exception {
+    HttpRequest.Builder request = newApiRequest(token, path, body);
+    return JsonMapper.shared()
+        .readTree(send(headers.length == 0 ? request : request.headers(headers)).body());
+  }
+
+  /** Posts to the API, and returns before the response has arrived. */
+  CompletableFuture<?> postWithoutWaiting(String token, String path, String body) {
+    return HTTP.sendAsync(
+        newApiRequest(token, path, body).build(), HttpResponse.BodyHandlers.discarding());
+  }
+
+  private HttpRequest.Builder newApiRequest(String token, String path, @Nullable String body) {
+    HttpRequest.Builder request =
+        newRequest("/line/v1/" + path).header("Authorization", "Bearer " + token);
+    return body == null
+        ? request
+        : request.header("Content-Type", "application/json").POST(BodyPublishers.ofString(body));
   }
 
   /** Returns whether the node shows this visitor its pages. */
@@ -57,12 +76,17 @@ final class SiteVisitor {
 
   /** Submits the sign-in form of a local account, and returns whether it was admitted. */
   boolean signIn(String name) throws Exception {
+    postForm("/sign-in", "name=" + name + "&password=" + PASSWORD + "&code=");
+    return isAdmitted();
+  }
+
+  /** Submits the encoded fields of a form. */
+  void postForm(String path, String fields) throws Exception {
     send(
-        newRequest("/sign-in")
+        newRequest(path)
             .header("Origin", origin)
             .header("Content-Type", "application/x-www-form-urlencoded")
-            .POST(BodyPublishers.ofString("name=" + name + "&password=" + PASSWORD + "&code=")));
-    return isAdmitted();
+            .POST(BodyPublishers.ofString(fields)));
   }
 
   /** Signs in as the site's provider's user of this name, and returns whether it was admitted. */

@@ -56,7 +56,8 @@ public final class ProximityExclusionStore implements Closeable {
 
   static ProximityExclusionStore open(Path file, NodeDatabase.Opener opener) throws IOException {
     ProximityExclusionStore store =
-        new ProximityExclusionStore(NodeDatabase.openOrSetAside(file, opener, List.of(CREATE_TABLE_SQL)));
+        new ProximityExclusionStore(
+            NodeDatabase.openOrSetAside(file, opener, List.of(CREATE_TABLE_SQL)));
     try {
       Map<Subject, Exclusion> loaded = new HashMap<>();
       store

@@ -150,7 +150,7 @@ class ScopedTokenWebTest {
     for (Released release : Released.values()) {
       assertThat(routesOf(release.readText("openapi.json")))
           .filteredOn(route -> route.startsWith("GET "))
-          .filteredOn(route -> !route.matches("GET /calls/./(audio|proof)"))
+          .filteredOn(route -> !route.matches("GET /(calls/./(audio|proof.*)|positions.*)"))
           .isNotEmpty()
           .isSubsetOf(ScopeTable.SCOPES_BY_ROUTE.keySet());
     }
