@@ -27,6 +27,7 @@ final class PositionStreams {
   /** Allows for the movement between reports that arrive together but were sent a second apart. */
   private static final double PAIR_TOLERANCE_M = 600;
 
+  private static final long ARRIVAL_JITTER_US = 1_000_000;
   private static final double HEIGHT_TOLERANCE_FT = 500;
   private static final double VERTICAL_RATE_MAX_FPS = 300;
 
@@ -138,7 +139,7 @@ final class PositionStreams {
       // The first two reports of an address give no reason to suspect a second sender.
       boolean isNear =
           recentReports.size() == 2
-              ? CompactPosition.isReachable(earlier, found, gapUs)
+              ? CompactPosition.isReachable(earlier, found, gapUs + ARRIVAL_JITTER_US)
               : stepM <= PAIR_TOLERANCE_M + AircraftLimits.FASTEST_MPS * gapUs / 1e6;
       if (isNear && stepM < bestStepM) {
         best = found;

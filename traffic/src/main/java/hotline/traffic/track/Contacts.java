@@ -23,6 +23,9 @@ public final class Contacts {
   /** The largest difference of position between a removed track and its successor, about 1 NM. */
   private static final double SUCCESSOR_DISTANCE_MAX_DEGREES = 1.0 / 60;
 
+  /** How long an alert may lapse before an aircraft with a doubtful position counts as lost. */
+  private static final long DOUBTFUL_LAPSE_US = 10_000_000;
+
   /** What is known of an aircraft since a given time. */
   public enum Status {
     /** It has reported a newer position, and has been checked. */
@@ -37,6 +40,10 @@ public final class Contacts {
   private Map<String, Track> present = Map.of();
   private final Map<String, Track> lastKnown = new HashMap<>();
   private final Set<String> checked = new HashSet<>();
+
+  /** The tracks that are checked at a doubtful position, which does not count as being seen. */
+  private final Set<String> doubtful = new HashSet<>();
+
   private final Set<String> succeeded = new HashSet<>();
   private final Map<String, Long> outageStartUsBySource = new HashMap<>();
   private FeedOutages outages = FeedOutages.NONE;
@@ -58,17 +65,29 @@ public final class Contacts {
     Map<String, Track> previous = present;
     present = new HashMap<>();
     checked.clear();
+    doubtful.clear();
     if (!followedIds.isEmpty()) {
-      tracks.stream()
-          .filter(each -> followedIds.contains(each.id()))
-          .forEach(each -> present.put(each.id(), each));
+      for (Track each : tracks) {
+        if (followedIds.contains(each.id())) {
+          present.put(each.id(), each);
+        }
+        for (String mergedId : each.assessment().mergedIds()) {
+          succeeded.add(mergedId);
+        }
+      }
       checkedIds.stream().filter(followedIds::contains).forEach(checked::add);
+      present.values().stream()
+          .filter(Contacts::isOnlyDoubtful)
+          .map(Track::id)
+          .filter(checked::remove)
+          .forEach(doubtful::add);
     }
     for (Track last : previous.values()) {
       if (followedIds.contains(last.id())
           && !present.containsKey(last.id())
-          && tracks.stream()
-              .anyMatch(each -> !followedIds.contains(each.id()) && succeeds(each, last))) {
+          && (last.assessment().aliasOf() != null
+              || tracks.stream()
+                  .anyMatch(each -> !followedIds.contains(each.id()) && succeeds(each, last)))) {
         succeeded.add(last.id());
       }
     }
@@ -76,6 +95,10 @@ public final class Contacts {
     lastKnown.keySet().retainAll(followedIds);
     lastKnown.putAll(present);
     outageStartUsBySource.values().removeIf(each -> Math.abs(nowUs - each) > Tracks.HELD_US);
+  }
+
+  private static boolean isOnlyDoubtful(Track track) {
+    return track.isDoubtful() && track.assessment().aliasOf() == null;
   }
 
   /** Returns whether a track has taken the place of a live one that has just been removed. */
@@ -111,6 +134,9 @@ public final class Contacts {
     if (checked.contains(id)) {
       return track.placeUs() > lastAppliedUs ? Status.SEEN : Status.OVERDUE;
     }
+    if (doubtful.contains(id)) {
+      return nowUs - lastAppliedUs > DOUBTFUL_LAPSE_US ? Status.LOST : Status.OVERDUE;
+    }
     // A track can be live and still be impossible to check, for example if it has lost its height.
     boolean isLost =
         track.state() == Track.State.LOST
@@ -120,6 +146,12 @@ public final class Contacts {
       return Status.OVERDUE;
     }
     return outages.finished().contains(track.source()) ? Status.ACCOUNTED_FOR : Status.LOST;
+  }
+
+  /** Returns whether a followed aircraft has jumped to the same point as several others. */
+  public boolean isAtCommonPoint(String id) {
+    Track track = present.get(id);
+    return track != null && track.doubt() == Doubt.COMMON_POINT;
   }
 
   /** Describes the loss of those of the given aircraft that cannot be checked now. */

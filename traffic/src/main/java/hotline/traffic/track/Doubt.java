@@ -6,7 +6,7 @@ public enum Doubt {
   INTEGRITY_LOST,
   /** The position has jumped by more than the ordinary scatter of its source. */
   JUMP,
-  /** The positions do not match the reported velocity, or the aircraft is too slow to be flying. */
+  /** The aircraft is too slow to be flying, or its positions are far from matching its speed. */
   IMPOSSIBLE_MOTION,
   /** A source that is at least as reliable shows the same address elsewhere. */
   CONTRADICTED,

@@ -43,7 +43,7 @@ public final class IdentityMatcher {
    * @param datumMarginFt by how much a pressure altitude and a geometric height may differ
    */
   public boolean isSameAircraft(
-      String firstId, Motion first, String secondId, Motion second, long datumMarginFt) {
+      String firstId, Kinematics first, String secondId, Kinematics second, long datumMarginFt) {
     Pair pair = new Pair(firstId, secondId);
     if (pairs.size() >= PAIRS_MAX && !pairs.containsKey(pair)) {
       return false;

@@ -58,7 +58,8 @@ final class PairIdentity {
   }
 
   /** Compares the states of the tracks at one time, and returns whether they are one aircraft. */
-  boolean update(long nowUs, Motion one, Motion other, long datumMarginFt, boolean sharesAddress) {
+  boolean update(
+      long nowUs, Kinematics one, Kinematics other, long datumMarginFt, boolean sharesAddress) {
     if (state == State.NEW) {
       firstUs = nowUs;
     }
@@ -80,7 +81,7 @@ final class PairIdentity {
     return state == State.SAME || state == State.PROVISIONAL;
   }
 
-  private State judgeNewPair(long nowUs, Motion one, Motion other, long datumMarginFt) {
+  private State judgeNewPair(long nowUs, Kinematics one, Kinematics other, long datumMarginFt) {
     if (!positionsMatch(one, other, datumMarginFt, 1) || nowUs - firstUs > SETTLING_US) {
       return State.DISTINCT;
     }
@@ -92,7 +93,7 @@ final class PairIdentity {
         : State.PROVISIONAL;
   }
 
-  private State judgeKnownPair(long nowUs, Motion one, Motion other, long datumMarginFt) {
+  private State judgeKnownPair(long nowUs, Kinematics one, Kinematics other, long datumMarginFt) {
     if (!positionsMatch(one, other, datumMarginFt, KNOWN_PAIR_FACTOR)) {
       return nowUs - supportedUs > mismatchToleratedUs ? State.DISTINCT : state;
     }
@@ -104,7 +105,7 @@ final class PairIdentity {
   }
 
   private State judgeDistinctPair(
-      long nowUs, Motion one, Motion other, long datumMarginFt, boolean sharesAddress) {
+      long nowUs, Kinematics one, Kinematics other, long datumMarginFt, boolean sharesAddress) {
     if (sharesAddress
         && positionsMatch(one, other, datumMarginFt, 1)
         && !velocitiesDiffer(one, other, 1)) {
@@ -129,26 +130,27 @@ final class PairIdentity {
   }
 
   /** Returns the distance up to which two new tracks match. */
-  static double toleranceM(Motion one, Motion other) {
+  static double toleranceM(Kinematics one, Kinematics other) {
     return DISTANCE_MAX_M
         + TIMING_ERROR_S * Math.max(one.speedMps(), other.speedMps())
         + one.scatterM()
         + other.scatterM();
   }
 
-  private static boolean positionsMatch(Motion one, Motion other, long marginFt, double factor) {
+  private static boolean positionsMatch(
+      Kinematics one, Kinematics other, long marginFt, double factor) {
     return !heightsDiffer(one, other, marginFt, factor)
         && one.distanceM(other) <= factor * toleranceM(one, other);
   }
 
   /** Returns whether both heights are known and differ. */
-  static boolean heightsDiffer(Motion one, Motion other, long marginFt, double factor) {
+  static boolean heightsDiffer(Kinematics one, Kinematics other, long marginFt, double factor) {
     double lagFt = HEIGHT_LAG_S * Math.max(Math.abs(one.climbFps()), Math.abs(other.climbFps()));
     return one.heightDifferenceFt(other, marginFt) > factor * (HEIGHT_DIFFERENCE_MAX_FT + lagFt);
   }
 
   /** Returns whether both velocities are known and differ. */
-  static boolean velocitiesDiffer(Motion one, Motion other, double factor) {
+  static boolean velocitiesDiffer(Kinematics one, Kinematics other, double factor) {
     double speedMps = Math.max(one.speedMps(), other.speedMps());
     double limitMps =
         Math.max(RELATIVE_SPEED_MAX_MPS, RELATIVE_SPEED_MAX_SHARE * speedMps)

@@ -41,7 +41,7 @@ public record Track(
     boolean onGround,
     int leftOut,
     int repeated,
-    Assessment assessment) {
+    TrackAssessment assessment) {
   /** Creates a trusted track. */
   public Track(
       String id,
@@ -79,7 +79,7 @@ public record Track(
         onGround,
         leftOut,
         repeated,
-        Assessment.TRUSTED);
+        TrackAssessment.TRUSTED);
   }
 
   /** How recently the aircraft was reported. */
@@ -129,7 +129,7 @@ public record Track(
   }
 
   /** Returns a copy with another assessment. */
-  public Track withAssessment(Assessment newAssessment) {
+  public Track withAssessment(TrackAssessment newAssessment) {
     return new Track(
         id,
         callsign,

@@ -10,22 +10,26 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Fuses the reports of all feeds into one track per aircraft.
  *
  * <ul>
- *   <li>Reports with the same transponder address belong to one aircraft, regardless of their feed.
- *       A track number stands for the address last reported with it, until the number is released
- *       or has been silent until its track is lost. If two numbers of one feed share an address but
- *       are too far apart to be one aircraft, they are tracked separately.
- *   <li>The position follows one feed, and switches only to a feed that is {@link
- *       TrackEstimator#FEED_TAKEOVER_DELAY_US} newer, so that small disagreements between receivers
- *       do not make the aircraft jump.
- *   <li>An unreachable position or height is discarded until three consecutive reports confirm the
- *       jump. An impossible height is always discarded, as is an exactly repeated position of a
- *       moving aircraft.
+ *   <li>The state of an aircraft is kept separately for each source. A track number stands for the
+ *       address last reported with it, until the number is released or has been silent until its
+ *       track is lost.
+ *   <li>Sources that report one address at one place form one track. So do sources without a common
+ *       address whose tracks have matched since one of them appeared. One address at two places
+ *       forms two tracks.
+ *   <li>The position and the velocity follow one source, preferably a timely and trusted one, so
+ *       that small disagreements between receivers do not make the aircraft jump. The {@link
+ *       TrackAssessment} of a track has the states of sources that differ, and any {@link Doubt}.
+ *   <li>An unreachable position or height is discarded until further reports confirm the jump. An
+ *       impossible height is always discarded, as is an exactly repeated position of a moving
+ *       aircraft.
  *   <li>At most {@link #LIMIT} tracks are retained. When the table is full, the tracks that have
  *       been silent longest are evicted and counted. Live tracks are never evicted; the new track
  *       is refused instead.
@@ -49,6 +53,9 @@ public final class Tracks {
    */
   private static final int EVICTION_DIVISOR = 10;
 
+  /** Limits the memory: the mean number of sources and places for each track of a full table. */
+  private static final int SOURCE_TRACKS_PER_TRACK = 2;
+
   private static final long EVICTION_RETRY_US = 1_000_000;
 
   /**
@@ -59,36 +66,40 @@ public final class Tracks {
 
   private final int maxTracks;
   private final Function<String, SilenceLimits> limitsOfFeed;
-  private final Map<String, TrackEstimator> estimatorsById = new LinkedHashMap<>();
+  private final Map<String, Target> targetsByKey = new LinkedHashMap<>();
+  private final FeedTimings timings = new FeedTimings();
   private final LinkedHashMap<TrackNumberKey, TrackNumberAssignment> assignments =
       new LinkedHashMap<>();
 
   /** The latest use of a track number. */
   private static final class TrackNumberAssignment {
-    /** The transponder's address; null if there was none. */
-    private final @Nullable String address;
+    /** The ID that the number's track has as long as no address is reported with it. */
+    private final String numberedId;
 
-    /** The ID of the track to which the number's reports were assigned. */
-    private final String id;
-
+    private @Nullable String address;
     private long timeUs;
 
-    private TrackNumberAssignment(@Nullable String address, String id) {
-      this.address = address;
-      this.id = id;
+    private TrackNumberAssignment(String numberedId) {
+      this.numberedId = numberedId;
     }
 
-    private boolean matches(@Nullable String other, String track) {
-      return id.equals(track) && Objects.equals(address, other);
+    private String key() {
+      return Objects.requireNonNullElse(address, numberedId);
     }
   }
 
   /** A track number, qualified by the feed and the tracker that assigned it. */
-  record TrackNumberKey(String feed, int tracker, int number) {}
+  private record TrackNumberKey(String feed, int tracker, int number) {}
 
   /** The first tracker seen on each feed. The IDs of its tracks omit the tracker's code. */
   private final Map<String, Integer> firstTrackerByFeed = new HashMap<>();
 
+  // Tracks without a common address are compared only if these fields show that it is necessary.
+  private @Nullable SourceTrack firstTrack;
+  private boolean hasSeveralSources;
+  private boolean hasTargetWithoutIcaoAddress;
+
+  private int sourceTrackCount;
   private long lastFailedEvictionUs = Long.MIN_VALUE / 2;
   private long evictedTrackCount;
   private long refusedReportCount;
@@ -119,25 +130,60 @@ public final class Tracks {
 
   /** Applies a report from the given feed. */
   public void hear(String feed, TargetReport report) {
-    if (report.endsTrack() && report.trackNumber() != null) {
-      releaseTrackNumber(new TrackNumberKey(feed, report.tracker(), report.trackNumber()));
+    Integer number = report.trackNumber();
+    TrackNumberKey trackNumber =
+        number == null ? null : new TrackNumberKey(feed, report.tracker(), number);
+    if (trackNumber != null && report.endsTrack()) {
+      releaseTrackNumber(trackNumber);
       return;
     }
-    String id = resolveTrackId(feed, report);
-    if (id == null) {
+    TrackNumberAssignment assignment = trackNumber == null ? null : assign(trackNumber, report);
+    String key = assignment == null ? report.aircraft() : assignment.key();
+    if (key == null) {
       unidentifiedReportCount++;
       return;
     }
-    TrackEstimator known = estimatorsById.get(id);
-    if (known == null) {
-      if (estimatorsById.size() >= maxTracks && !tryEvictSilentTracks(report.timeUs())) {
+    boolean mayGrow =
+        sourceTrackCount < SOURCE_TRACKS_PER_TRACK * maxTracks
+            || tryEvictSilentTracks(report.timeUs());
+    Target target = targetsByKey.get(key);
+    if (target == null) {
+      if (targetsByKey.size() >= maxTracks && !tryEvictSilentTracks(report.timeUs())) {
         refusedReportCount++;
         return;
       }
-      known = new TrackEstimator(id);
-      estimatorsById.put(id, known);
+      target = new Target(key);
+      targetsByKey.put(key, target);
+      hasTargetWithoutIcaoAddress |= !target.hasIcaoAddress();
     }
-    known.update(feed, limitsOfFeed.apply(feed), report);
+    String numberedId = assignment == null ? null : assignment.numberedId;
+    sourceTrackCount -= target.size();
+    if (!target.hear(feed, limitsOfFeed.apply(feed), report, numberedId, mayGrow)) {
+      refusedReportCount++;
+    }
+    sourceTrackCount += target.size();
+    if (numberedId != null && !numberedId.equals(key) && remove(numberedId)) {
+      // The aircraft had a track without an address, which would now be a second aircraft.
+      target.formerKey = numberedId;
+      target.formerKeyUs = report.timeUs();
+    }
+    noteSource(target.ownTracks().getLast());
+  }
+
+  private void noteSource(SourceTrack track) {
+    if (firstTrack == null) {
+      firstTrack = track;
+    }
+    hasSeveralSources = hasSeveralSources || !firstTrack.hasSameSource(track);
+  }
+
+  private boolean remove(String key) {
+    Target removed = targetsByKey.remove(key);
+    if (removed != null) {
+      removed.discard();
+      sourceTrackCount -= removed.size();
+    }
+    return removed != null;
   }
 
   /**
@@ -145,10 +191,19 @@ public final class Tracks {
    * still see it.
    */
   private void releaseTrackNumber(TrackNumberKey number) {
-    assignments.remove(number);
-    TrackEstimator unnamed = estimatorsById.get(idWithoutAddress(number));
+    releaseId(assignments.remove(number));
+    Target unnamed = targetsByKey.get(idWithoutAddress(number));
     if (unnamed != null) {
-      unnamed.markEnded();
+      unnamed.ownTracks().forEach(SourceTrack::markEnded);
+    }
+  }
+
+  private void releaseId(@Nullable TrackNumberAssignment ended) {
+    if (ended != null && ended.address != null) {
+      Target target = targetsByKey.get(ended.address);
+      if (target != null) {
+        target.root().releaseId(ended.numberedId);
+      }
     }
   }
 
@@ -162,41 +217,27 @@ public final class Tracks {
         + trackNumber.number();
   }
 
-  private @Nullable String resolveTrackId(String feed, TargetReport report) {
-    Integer number = report.trackNumber();
-    if (number == null) {
-      return report.aircraft();
-    }
-    TrackNumberKey trackNumber = new TrackNumberKey(feed, report.tracker(), number);
-    TrackNumberAssignment before = assignments.get(trackNumber);
-    if (before == null || report.timeUs() - before.timeUs > limitsOfFeed.apply(feed).lostUs()) {
+  /** Returns the assignment of a track number, after updating it from a report. */
+  private TrackNumberAssignment assign(TrackNumberKey trackNumber, TargetReport report) {
+    TrackNumberAssignment assignment = assignments.get(trackNumber);
+    if (assignment == null
+        || report.timeUs() - assignment.timeUs > limitsOfFeed.apply(trackNumber.feed()).lostUs()) {
       // Trackers reuse their numbers, so remove the aircraft that had this one before.
-      estimatorsById.remove(idWithoutAddress(trackNumber));
-      before = null;
-    }
-    String address = report.aircraft();
-    if (address == null || PLACEHOLDER_ADDRESSES.contains(address)) {
-      address = before == null ? null : before.address;
-    }
-    TrackEstimator known = address == null ? null : estimatorsById.get(address);
-    String id =
-        address == null || (known != null && known.isDifferentAircraft(trackNumber, report))
-            ? idWithoutAddress(trackNumber)
-            : address;
-    if (before == null || !before.matches(address, id)) {
-      if (before != null && !before.id.equals(id) && !before.id.equals(before.address)) {
-        // The aircraft had a separate track until now. Remove it, or it would appear as a second
-        // aircraft.
-        estimatorsById.remove(before.id);
-      }
-      before = new TrackNumberAssignment(address, id);
-      assignments.put(trackNumber, before);
+      assignment = new TrackNumberAssignment(idWithoutAddress(trackNumber));
+      remove(assignment.numberedId);
+      releaseId(assignments.put(trackNumber, assignment));
       if (assignments.size() > maxTracks) {
-        assignments.pollFirstEntry();
+        releaseId(assignments.pollFirstEntry().getValue());
       }
     }
-    before.timeUs = report.timeUs();
-    return id;
+    if (report.aircraft() != null && !PLACEHOLDER_ADDRESSES.contains(report.aircraft())) {
+      if (!report.aircraft().equals(assignment.address)) {
+        releaseId(assignment);
+      }
+      assignment.address = report.aircraft();
+    }
+    assignment.timeUs = report.timeUs();
+    return assignment;
   }
 
   /**
@@ -217,27 +258,64 @@ public final class Tracks {
    * all tracks are live.
    */
   private boolean evictSilentTracks(long nowUs) {
-    List<Map.Entry<String, TrackEstimator>> silent =
-        estimatorsById.entrySet().stream()
-            .filter(each -> each.getValue().state(nowUs) != Track.State.LIVE)
-            .sorted(Comparator.comparingLong(each -> each.getValue().lastSeenTimeUs()))
+    List<Target> silent =
+        targetsByKey.values().stream()
+            .filter(each -> !each.isLive(nowUs))
+            .sorted(Comparator.comparingLong(Target::lastSeenUs))
             .limit(Math.max(1, maxTracks / EVICTION_DIVISOR))
             .toList();
-    silent.forEach(each -> estimatorsById.remove(each.getKey()));
+    silent.forEach(each -> remove(each.key));
     evictedTrackCount += silent.size();
     return !silent.isEmpty();
   }
 
-  /** Returns all tracks as of the given time, in the order in which they were first reported. */
+  /**
+   * Returns all tracks as of the given time, in the order in which they were first reported. This
+   * method also compares the sources, so it should be called every few seconds at least.
+   */
   public List<Track> at(long nowUs) {
-    List<Track> all = new ArrayList<>(estimatorsById.size());
-    estimatorsById.values().forEach(each -> all.add(each.toTrack(nowUs)));
+    Fusion fusion = new Fusion(nowUs, timings);
+    Map<Target, List<Track>> tracksOfHosts = new HashMap<>();
+    if (hasSeveralSources && hasTargetWithoutIcaoAddress) {
+      TargetMerger.merge(targetsByKey.values(), nowUs);
+      // A host comes first, because it may release a guest that then needs a track of its own.
+      for (Target each : targetsByKey.values()) {
+        if (!each.guests.isEmpty()) {
+          fusion.addTracks(each, tracksOfHosts.computeIfAbsent(each, _ -> new ArrayList<>(1)));
+        }
+      }
+    }
+    List<Track> all = new ArrayList<>(targetsByKey.size());
+    for (Target each : targetsByKey.values()) {
+      List<Track> fused = tracksOfHosts.get(each);
+      if (fused != null) {
+        all.addAll(fused);
+      } else if (each.host == null) {
+        fusion.addTracks(each, all);
+      }
+    }
+    trim(all, each -> each.state() == Track.State.LOST);
+    refusedReportCount += trim(all, each -> !targetsByKey.containsKey(each.id()));
+    CommonPoints.mark(all);
     return all;
+  }
+
+  /**
+   * Removes tracks of the given kind while the list exceeds the limit, and returns their number.
+   */
+  private int trim(List<Track> all, Predicate<Track> isDispensable) {
+    int excess = Math.max(0, all.size() - maxTracks);
+    Set<Track> removed =
+        all.stream().filter(isDispensable).limit(excess).collect(Collectors.toSet());
+    if (!removed.isEmpty()) {
+      all.removeAll(removed);
+    }
+    return removed.size();
   }
 
   /** Returns what the old timestamps of a feed mean, as far as other feeds have shown it. */
   public FeedTiming timingOf(String feed, long nowUs) {
-    return FeedTiming.UNKNOWN;
+    return timings.timingOf(feed, nowUs);
   }
 
   /** Returns the number of silent tracks that were evicted. */

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param clearedFt the cleared or selected pressure altitude; NaN if unknown
  * @param declaredPath its future path according to its declaration; null if it follows none
  * @param geometricOnly whether the aircraft reports no pressure altitude
- * @param geometricOffsetFt the geometric height minus {@code heightFt}; NaN if it reports none
+ * @param geometricOffsetFt the geometric height minus {@code heightFt}; NaN if it reports none. If
+ *     {@code geometricOnly} is set too, the height is an altitude corrected for QNH
  */
 record AircraftSnapshot(
     double latDegrees,
@@ -118,19 +119,24 @@ record AircraftSnapshot(
         offsetFt);
   }
 
+  private boolean hasOnlyQnhAltitude() {
+    return geometricOnly && Double.isNaN(geometricOffsetFt);
+  }
+
   /** Returns how the heights of the two aircraft can be compared. */
   HeightBasis heightBasisWith(AircraftSnapshot other) {
     if (!geometricOnly && !other.geometricOnly) {
       return HeightBasis.PRESSURE;
     }
     return Double.isNaN(geometricOffsetFt + other.geometricOffsetFt)
+            && !(hasOnlyQnhAltitude() && other.hasOnlyQnhAltitude())
         ? HeightBasis.MIXED
         : HeightBasis.GEOMETRIC;
   }
 
   /** Returns what must be added to this height to compare it with that of the other aircraft. */
   double heightOffsetToFt(AircraftSnapshot other) {
-    return heightBasisWith(other) == HeightBasis.GEOMETRIC
+    return heightBasisWith(other) == HeightBasis.GEOMETRIC && !hasOnlyQnhAltitude()
         ? geometricOffsetFt - other.geometricOffsetFt
         : 0;
   }
@@ -150,7 +156,7 @@ record AircraftSnapshot(
         Math.clamp(latDegrees, -90, 90),
         lngDegrees,
         geometricOnly ? Double.NaN : heightFt,
-        heightFt + geometricOffsetFt,
+        hasOnlyQnhAltitude() ? heightFt : heightFt + geometricOffsetFt,
         eastMps(),
         northMps(),
         filteredClimbFps);

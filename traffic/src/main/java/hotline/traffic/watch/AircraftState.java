@@ -1,6 +1,6 @@
 package hotline.traffic.watch;
 
-import hotline.traffic.track.Motion;
+import hotline.traffic.track.Kinematics;
 
 /**
  * The estimated position and motion of an airborne aircraft. At least one height is known.
@@ -22,8 +22,8 @@ public record AircraftState(
     double northMps,
     double climbFps) {
   /** Returns this state in the form in which tracks are compared for identity. */
-  public Motion toMotion() {
-    return new Motion(
+  public Kinematics toMotion() {
+    return new Kinematics(
         latDegrees, lngDegrees, pressureFt, geometricFt, eastMps, northMps, climbFps, 0);
   }
 }

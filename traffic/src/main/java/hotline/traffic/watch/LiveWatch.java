@@ -3,10 +3,12 @@ package hotline.traffic.watch;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Minima;
 import hotline.airspace.Position;
+import hotline.traffic.report.Place;
 import hotline.traffic.separation.RelativeMotion;
 import hotline.traffic.track.Contacts;
 import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.Track;
+import hotline.traffic.track.TrackAssessment;
 import hotline.traffic.watch.Predictor.Prediction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,12 +19,12 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * Tracker#EXTRAPOLATION_MAX_US}. At most {@link #SITUATIONS_MAX} situations are open at once, with
  * priority for those that begin soonest. The same number of ended situations is retained for {@link
  * #KEPT_US}, or for {@link Contacts#LOST_RETENTION_US} if contact was lost.
+ *
+ * <p>Every state that an aircraft may have is checked ({@link Reading}), and all states of two
+ * aircraft share one situation. Doubt about a position therefore only adds alerts.
  *
  * <p>This class is not thread-safe.
  */
@@ -190,23 +195,6 @@ public final class LiveWatch {
         minima, each -> new ProbabilisticPredictor(each, lookAheadS));
   }
 
-  /** The IDs of two tracks, in sorted order. */
-  private record TrackIdPair(String first, String second) implements Comparable<TrackIdPair> {
-    static TrackIdPair of(String one, String other) {
-      return one.compareTo(other) < 0 ? new TrackIdPair(one, other) : new TrackIdPair(other, one);
-    }
-
-    List<String> ids() {
-      return List.of(first, second);
-    }
-
-    @Override
-    public int compareTo(TrackIdPair other) {
-      int byFirst = first.compareTo(other.first);
-      return byFirst != 0 ? byFirst : second.compareTo(other.second);
-    }
-  }
-
   /**
    * Checks all pairs at the given time, which must be later than that of the previous update.
    *
@@ -214,70 +202,87 @@ public final class LiveWatch {
    *     tracks from each other
    */
   public void update(long nowUs, List<Track> tracks, Predicate<Track> own) {
-    List<Track> flying = new ArrayList<>(tracks.size());
-    List<AircraftSnapshot> now = new ArrayList<>(tracks.size());
+    List<Reading> readings = new ArrayList<>(tracks.size());
+    List<Reading> otherReadings = new ArrayList<>();
     Set<String> silent = new HashSet<>();
     int seen = 0;
     for (Track track : tracks) {
       if (track.isTooOldToPredict(nowUs)) {
         silent.add(track.id());
-        continue;
-      }
-      if (track.state() != Track.State.LIVE || track.onGround() || track.place() == null) {
-        continue;
-      }
-      seen++;
-      AircraftSnapshot known =
-          watchedTracks
-              .computeIfAbsent(
-                  track.id(),
-                  _ -> new WatchedTrack(pressureLevelStatistics, geometricLevelStatistics))
-              .snapshotAt(nowUs, track, track.place());
-      if (known != null) {
-        flying.add(track);
-        // Declared paths use pressure altitudes, so they do not apply to a track with only a
-        // geometric height.
-        now.add(
-            known.geometricOnly()
-                ? known
-                : known.withDeclaredPath(declarations.bestMatchingPath(track.id(), known, nowUs)));
+      } else if (track.state() == Track.State.LIVE && !track.onGround() && track.place() != null) {
+        seen++;
+        AircraftSnapshot shown = snapshotOf(track, track.place(), nowUs);
+        if (shown != null) {
+          readings.add(new Reading(track, Reading.Kind.SHOWN, shown, shown));
+        }
+        Reading.addOthers(track, shown, otherReadings);
       }
     }
     if (seen < watchedTracks.size()) {
       watchedTracks.values().removeIf(each -> !each.wasSeenAt(nowUs));
     }
-    watchedTrackCount = flying.size();
-    List<String> ids = flying.stream().map(Track::id).toList();
-    Set<String> doubtful =
-        flying.stream().filter(Track::isDoubtful).map(Track::id).collect(Collectors.toSet());
-    scene =
-        new Scene(
-            nowUs, ids, now, largestMinima, minimaLookup, lookAheadS, datumMarginFt, doubtful);
-    CandidatePairFinder.CandidatePairs pairs = candidateFinder.findPairs(now, datumMarginFt);
-    lastUpdateComplete = pairs.isComplete();
+    watchedTrackCount = readings.size();
+    List<String> ids = readings.stream().map(each -> each.track().id()).toList();
+    scene = toScene(readings, ids, nowUs);
+    readings.addAll(otherReadings);
+    lastUpdateComplete = true;
+    followMergedTracks(tracks);
     reviewSituations(tracks, ids, silent, nowUs);
     expireSituations(nowUs);
-    for (int[] pair : pairs.indexPairs()) {
-      Track one = flying.get(pair[0]);
-      Track other = flying.get(pair[1]);
-      if (pairFilter != null
-          && !pairFilter.test(
-              now.get(pair[0]).toAircraftState(one.id()),
-              now.get(pair[1]).toAircraftState(other.id()))) {
-        continue;
-      }
-      TrackIdPair names = TrackIdPair.of(one.id(), other.id());
-      // Two tracks that were seen to converge are distinct aircraft, however similar they look now.
-      if (DuplicateTrackDetector.haveSameIdentity(one, other)
-          && !openSituations.containsKey(names)
-          && DuplicateTrackDetector.areMovingTogether(
-              now.get(pair[0]), now.get(pair[1]), datumMarginFt)) {
-        continue;
-      }
-      checkPair(names, now.get(pair[0]), now.get(pair[1]), own.test(one) && own.test(other), nowUs);
-    }
+    checkPairs(readings, own, nowUs);
     expireSituations(nowUs);
     lastUpdateUs = nowUs;
+  }
+
+  private @Nullable AircraftSnapshot snapshotOf(Track track, Place place, long nowUs) {
+    AircraftSnapshot known =
+        watchedTracks
+            .computeIfAbsent(
+                track.id(),
+                _ -> new WatchedTrack(pressureLevelStatistics, geometricLevelStatistics))
+            .snapshotAt(nowUs, track, place);
+    // Declared paths use pressure altitudes, so they do not apply to a track with only a geometric
+    // height.
+    return known == null || known.geometricOnly()
+        ? known
+        : known.withDeclaredPath(declarations.bestMatchingPath(track.id(), known, nowUs));
+  }
+
+  private Scene toScene(List<Reading> shown, List<String> ids, long nowUs) {
+    Map<String, TrackAssessment> assessments = new HashMap<>();
+    for (Reading each : shown) {
+      if (each.track().isDoubtful() || !each.isMain()) {
+        assessments.put(each.track().id(), each.track().assessment());
+      }
+    }
+    List<AircraftSnapshot> states = shown.stream().map(Reading::state).toList();
+    return new Scene(
+        nowUs, ids, states, largestMinima, minimaLookup, lookAheadS, datumMarginFt, assessments);
+  }
+
+  /** Transfers the situations of a track that has merged into another, unless that has its own. */
+  private void followMergedTracks(List<Track> tracks) {
+    if (openSituations.isEmpty()) {
+      return;
+    }
+    Map<String, String> successors = new HashMap<>();
+    for (Track track : tracks) {
+      for (String mergedId : track.assessment().mergedIds()) {
+        successors.put(mergedId, track.mainId());
+      }
+    }
+    for (TrackIdPair pair :
+        successors.isEmpty() ? List.<TrackIdPair>of() : List.copyOf(openSituations.keySet())) {
+      TrackIdPair next =
+          TrackIdPair.of(
+              successors.getOrDefault(pair.first(), pair.first()),
+              successors.getOrDefault(pair.second(), pair.second()));
+      if (!next.first().equals(next.second()) && !openSituations.containsKey(next)) {
+        OpenSituation moved = Objects.requireNonNull(openSituations.remove(pair));
+        moved.tracks = next;
+        openSituations.put(next, moved);
+      }
+    }
   }
 
   private void reviewSituations(
@@ -285,39 +290,75 @@ public final class LiveWatch {
     Set<String> followed = new HashSet<>();
     openSituations.keySet().forEach(pair -> followed.addAll(pair.ids()));
     contacts.update(nowUs, followed, tracks, checkedIds);
-    openSituations.forEach((pair, each) ->
-        each.review(pair.ids(), contacts, pair.ids().stream().anyMatch(silent::contains), nowUs));
+    openSituations.forEach((pair, each) -> {
+      // An alert that a common point has caused is no conflict of which sight could be lost.
+      boolean isSpurious =
+          each.beganInDoubt && pair.ids().stream().allMatch(contacts::isAtCommonPoint);
+      each.review(
+          isSpurious ? List.of() : pair.ids(),
+          contacts,
+          pair.ids().stream().anyMatch(silent::contains),
+          nowUs);
+    });
   }
 
-  private void checkPair(
-      TrackIdPair pair,
-      AircraftSnapshot first,
-      AircraftSnapshot second,
-      boolean sameParty,
-      long nowUs) {
-    OpenSituation known = openSituations.get(pair);
-    boolean alertState = known != null && known.alertState.isRaised();
-    HeightBasis basis = first.heightBasisWith(second);
-    AircraftSnapshot one = first.withHeightAlignedTo(second);
-    AircraftSnapshot other = second.withHeightAlignedTo(first);
+  /** Checks the main readings first. The others count only for pairs that are not in conflict. */
+  private void checkPairs(List<Reading> readings, Predicate<Track> own, long nowUs) {
+    CandidatePairFinder.CandidatePairs pairs =
+        candidateFinder.findPairs(readings.stream().map(Reading::state).toList(), datumMarginFt);
+    lastUpdateComplete &= pairs.isComplete();
+    for (boolean isMainPass : new boolean[] {true, false}) {
+      for (int[] pair : pairs.indexPairs()) {
+        Reading one = readings.get(pair[0]);
+        Reading other = readings.get(pair[1]);
+        if ((one.isMain() && other.isMain()) == isMainPass
+            && one.isComparableWith(other)
+            && (pairFilter == null
+                || pairFilter.test(
+                    one.shown().toAircraftState(one.track().id()),
+                    other.shown().toAircraftState(other.track().id())))) {
+          checkPair(one, other, own.test(one.track()) && own.test(other.track()), nowUs);
+        }
+      }
+    }
+  }
+
+  private void checkPair(Reading first, Reading second, boolean sameParty, long nowUs) {
+    TrackIdPair aircraft = TrackIdPair.of(first.track().mainId(), second.track().mainId());
+    OpenSituation known = openSituations.get(aircraft);
+    if (known != null && known.hasAppliedAt(nowUs)) {
+      return;
+    }
+    boolean wasRaised = known != null && known.alertState.isRaised();
+    HeightBasis basis = first.state().heightBasisWith(second.state());
+    AircraftSnapshot one = first.state().withHeightAlignedTo(second.state());
+    AircraftSnapshot other = second.state().withHeightAlignedTo(first.state());
     RelativeMotion motion = one.relativeTo(other);
     double inS = motion.nearest(0, lookAheadS);
     Optional<Prediction> predicted =
         predictorFor(
                 basis.applyTo(
                     minimaAt(one.extrapolatedBy(inS), other.extrapolatedBy(inS)), datumMarginFt))
-            .predict(one, other, sameParty, alertState);
+            .predict(one, other, sameParty, wasRaised);
     double metres = motion.horizontalM(0);
     double feet = motion.vertical(0);
     boolean lost = basis.applyTo(minimaAt(one, other), datumMarginFt).areLost(metres * 1000, feet);
+    if (lost && (first.kind() != Reading.Kind.SHOWN || second.kind() != Reading.Kind.SHOWN)) {
+      // Only positions that are shown can establish a loss. Others can merely predict one.
+      lost = false;
+      predicted = Optional.of(new Prediction(0, Cause.STRAIGHT));
+    }
     if (predicted.isEmpty() && !lost) {
       return;
     }
+    TrackIdPair tracks = TrackIdPair.of(first.track().id(), second.track().id());
     if (known == null) {
-      known = new OpenSituation(nowUs);
-      openSituations.put(pair, known);
+      known =
+          new OpenSituation(
+              tracks, first.track().isDoubtful() && second.track().isDoubtful(), nowUs);
+      openSituations.put(aircraft, known);
     }
-    boolean before = known.alertState.isRaised();
+    known.tracks = tracks;
     if (predicted.isPresent()) {
       known.recordPrediction(predicted.get(), nowUs, lastUpdateUs);
     }
@@ -326,7 +367,7 @@ public final class LiveWatch {
     } else {
       known.state = Situation.State.PREDICTED;
     }
-    if (!before && known.alertState.isRaised()) {
+    if (!wasRaised && known.alertState.isRaised()) {
       known.alertNumber = ++raisedAlertCount;
     }
     known.recordDistance(metres, feet, basis);
@@ -348,8 +389,7 @@ public final class LiveWatch {
               && nowUs - alertState.lastPredictedUs() <= Contacts.LOST_RETENTION_US;
       if (alertState.hasExpired(nowUs) && !isAwaited) {
         if (alertState.isRaised()) {
-          endedSituations.addLast(
-              each.getValue().toSituation(each.getKey().first(), each.getKey().second()));
+          endedSituations.addLast(each.getValue().toSituation());
         }
         all.remove();
       }
@@ -377,11 +417,11 @@ public final class LiveWatch {
   /** Returns the situations for which an alert was raised, latest first. */
   public List<Situation> situations() {
     List<Situation> all = new ArrayList<>(endedSituations);
-    openSituations.forEach((pair, each) -> {
+    for (OpenSituation each : openSituations.values()) {
       if (each.alertState.isRaised()) {
-        all.add(each.toSituation(pair.first(), pair.second()));
+        all.add(each.toSituation());
       }
-    });
+    }
     all.sort(Comparator.comparingLong(Situation::number).reversed());
     return all;
   }

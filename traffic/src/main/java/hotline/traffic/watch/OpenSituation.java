@@ -17,6 +17,11 @@ final class OpenSituation {
   private static final double CLOSURE_MIN_FPS = 5;
 
   final PairAlertState alertState;
+  final boolean beganInDoubt;
+
+  /** The tracks for which the situation last applied. Either can be an alias of its aircraft. */
+  TrackIdPair tracks;
+
   long alertNumber;
   Situation.State state = Situation.State.PREDICTED;
   long lossStartUs;
@@ -32,7 +37,10 @@ final class OpenSituation {
   private double verticalDistanceAtClosestFt;
   private HeightBasis heightBasis = HeightBasis.PRESSURE;
 
-  OpenSituation(long timeUs) {
+  /** Creates a situation, and notes whether both positions are already doubtful. */
+  OpenSituation(TrackIdPair tracks, boolean beganInDoubt, long timeUs) {
+    this.tracks = tracks;
+    this.beganInDoubt = beganInDoubt;
     alertState = new PairAlertState(timeUs);
   }
 
@@ -44,6 +52,7 @@ final class OpenSituation {
    * Ends the alert if its prediction has lapsed. The alert remains active while an aircraft is
    * overdue, because silence does not mean that the conflict has ended.
    *
+   * @param ids the aircraft that must be seen for the alert to end
    * @param isSilent whether the position of either aircraft is too old for a prediction
    */
   void review(List<String> ids, Contacts contacts, boolean isSilent, long nowUs) {
@@ -70,6 +79,7 @@ final class OpenSituation {
 
   void recordPrediction(Predictor.Prediction predicted, long nowUs, long lastUpdateUs) {
     lastAppliedUs = nowUs;
+    lostContact = null;
     alertState.recordPrediction(predicted, nowUs, lastUpdateUs);
     if (state != Situation.State.CURRENT) {
       lossStartUs = nowUs + Math.round(predicted.secondsUntilLoss() * 1e6);
@@ -80,6 +90,7 @@ final class OpenSituation {
   /** Records that separation is lost, which raises the alert whatever was predicted. */
   void recordLoss(long nowUs) {
     lastAppliedUs = nowUs;
+    lostContact = null;
     if (state != Situation.State.CURRENT) {
       lossStartUs = nowUs;
     }
@@ -120,11 +131,15 @@ final class OpenSituation {
     }
   }
 
-  Situation toSituation(String first, String second) {
+  boolean hasAppliedAt(long nowUs) {
+    return lastAppliedUs == nowUs;
+  }
+
+  Situation toSituation() {
     return new Situation(
         alertNumber,
-        first,
-        second,
+        tracks.first(),
+        tracks.second(),
         state,
         cause,
         alertState.raisedAtUs(),

@@ -55,6 +55,12 @@ public final class PairAdvisor {
       return List.of();
     }
     List<AircraftAdvice> earlier = adviceByAlert.get(alert.number());
+    if (earlier != null
+        && !(earlier.getFirst().aircraft().equals(alert.first())
+            && earlier.getLast().aircraft().equals(alert.second()))) {
+      // The alert continues with another track of one of its aircraft.
+      earlier = null;
+    }
     AircraftAdvice earlierForSecond = earlier == null ? null : earlier.getLast();
     AircraftAdvice forFirst =
         review(

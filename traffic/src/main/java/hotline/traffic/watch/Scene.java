@@ -6,14 +6,15 @@ import hotline.airspace.Position;
 import hotline.traffic.report.Place;
 import hotline.traffic.separation.Interval;
 import hotline.traffic.separation.RelativeMotion;
+import hotline.traffic.track.TrackAssessment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +55,10 @@ public final class Scene {
   private final LiveWatch.MinimaByPlace minimaLookup;
   private final int lookAheadS;
   private final long datumMarginFt;
-  private final Set<String> doubtfulIds;
+
+  /** The assessments of the tracks that are doubtful or are aliases, by ID. */
+  private final Map<String, TrackAssessment> assessments;
+
   private final PathGenerator possiblePaths;
 
   /**
@@ -82,7 +86,7 @@ public final class Scene {
         minimaLookup,
         lookAheadS,
         LiveWatch.DEFAULT_DATUM_MARGIN_FT,
-        Set.of());
+        Map.of());
   }
 
   Scene(
@@ -93,8 +97,8 @@ public final class Scene {
       LiveWatch.MinimaByPlace minimaLookup,
       int lookAheadS,
       long datumMarginFt,
-      Set<String> doubtfulIds) {
-    this.doubtfulIds = doubtfulIds;
+      Map<String, TrackAssessment> assessments) {
+    this.assessments = assessments;
     this.datumMarginFt = datumMarginFt;
     this.nowUs = nowUs;
     this.trackIds = trackIds;
@@ -126,7 +130,12 @@ public final class Scene {
 
   /** Returns whether an aircraft's position is doubtful, in which case it gets no manoeuvre. */
   public boolean isDoubtful(String id) {
-    return doubtfulIds.contains(id);
+    return assessments.getOrDefault(id, TrackAssessment.TRUSTED).doubt() != null;
+  }
+
+  private String mainId(String id) {
+    return Objects.requireNonNullElse(
+        assessments.getOrDefault(id, TrackAssessment.TRUSTED).aliasOf(), id);
   }
 
   synchronized @Nullable AircraftSnapshot findAircraft(String id) {
@@ -356,8 +365,8 @@ public final class Scene {
       // Check the latitude first, because it is cheap. A degree of latitude is never shorter than
       // 110.5 km.
       if (Math.abs(each.latDegrees() - self.latDegrees()) * 110_500 > reachM * 1.01
-          || trackIds.get(i).equals(id)
-          || trackIds.get(i).equals(otherId)) {
+          || mainId(trackIds.get(i)).equals(mainId(id))
+          || mainId(trackIds.get(i)).equals(mainId(otherId))) {
         continue;
       }
       double[] apart = each.horizontalOffsetFrom(self);

@@ -1,6 +1,8 @@
 package hotline.traffic.watch;
 
+import hotline.airspace.Ellipsoid;
 import hotline.traffic.report.Place;
+import hotline.traffic.track.Doubt;
 import hotline.traffic.track.Track;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +11,13 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 final class WatchedTrack {
-  private final Tracker pressureTracker;
+  /** A larger step restarts the filters, if a change of source or a doubt explains it. */
+  private static final double STEP_MAX_M = 500;
+
+  private static final double STEP_MAX_FT = 300;
+
+  private final CruisingLevelStatistics levelStatistics;
+  private Tracker pressureTracker;
   private final CruisingLevelStatistics geometricLevelStatistics;
 
   /**
@@ -24,6 +32,8 @@ final class WatchedTrack {
   private long lastSeenUs;
 
   private @Nullable AircraftSnapshot latestSnapshot;
+  private String source = "";
+  private @Nullable Doubt doubt;
 
   /**
    * Creates the state of a track. Geometric heights are not flight levels, so they have separate
@@ -31,6 +41,7 @@ final class WatchedTrack {
    */
   WatchedTrack(
       CruisingLevelStatistics levelStatistics, CruisingLevelStatistics geometricLevelStatistics) {
+    this.levelStatistics = levelStatistics;
     pressureTracker = new Tracker(levelStatistics);
     this.geometricLevelStatistics = geometricLevelStatistics;
   }
@@ -40,6 +51,14 @@ final class WatchedTrack {
    */
   @Nullable AircraftSnapshot snapshotAt(long nowUs, Track track, Place place) {
     lastSeenUs = nowUs;
+    boolean hasChanged = !source.equals(track.source()) || doubt != track.doubt();
+    if ((hasChanged || doubt != null) && hasStepped(track, place)) {
+      pressureTracker = new Tracker(levelStatistics);
+      geometricTracker = null;
+      positionTimeUs = Long.MIN_VALUE;
+    }
+    source = track.source();
+    doubt = track.doubt();
     if (track.placeUs() > positionTimeUs) {
       positionTimeUs = track.placeUs();
       latestSnapshot = updateTrackers(track, place);
@@ -47,6 +66,24 @@ final class WatchedTrack {
     return latestSnapshot == null || nowUs - positionTimeUs > Tracker.EXTRAPOLATION_MAX_US
         ? null
         : latestSnapshot.extrapolatedBy((nowUs - positionTimeUs) / 1e6);
+  }
+
+  /** Returns whether a track is far from where its previous state has led. */
+  private boolean hasStepped(Track track, Place place) {
+    if (latestSnapshot == null) {
+      return false;
+    }
+    AircraftSnapshot expected =
+        latestSnapshot.extrapolatedBy((track.placeUs() - positionTimeUs) / 1e6);
+    double latDegrees = expected.latDegrees();
+    double northM =
+        (place.latNanodegrees() * 1e-9 - latDegrees) * Ellipsoid.northPerDegree(latDegrees);
+    double eastM =
+        AircraftSnapshot.wrapLongitude(place.lngNanodegrees() * 1e-9 - expected.lngDegrees())
+            * Ellipsoid.eastPerDegree(latDegrees);
+    Integer feet = expected.geometricOnly() ? track.geometricFt() : track.pressureFt();
+    return Math.hypot(eastM, northM) > STEP_MAX_M
+        || (feet != null && Math.abs(feet - expected.heightFt()) > STEP_MAX_FT);
   }
 
   boolean wasSeenAt(long nowUs) {
@@ -60,7 +97,7 @@ final class WatchedTrack {
         pressureTracker.update(toObservation(track, place, pressureFt, track.clearedFt()));
     if (pressureFt != null || geometricFt == null) {
       geometricTracker = null;
-      return byPressure == null || geometricFt == null
+      return byPressure == null || geometricFt == null || track.assessment().qnhAltitude()
           ? byPressure
           : byPressure.withHeight(
               byPressure.heightFt(), false, geometricFt - byPressure.heightFt());
@@ -70,7 +107,8 @@ final class WatchedTrack {
     }
     AircraftSnapshot found =
         geometricTracker.update(toObservation(track, place, geometricFt, null));
-    return found == null ? byPressure : found.withHeight(found.heightFt(), true, 0);
+    double offsetFt = track.assessment().qnhAltitude() ? Double.NaN : 0;
+    return found == null ? byPressure : found.withHeight(found.heightFt(), true, offsetFt);
   }
 
   private static Tracker.Observation toObservation(

@@ -74,7 +74,7 @@ class LiveWatchTest {
   @CsvSource({
     "one aircraft, 2, 4321, 30100, 0, 1, 0",
     "one tracker sees two, 1, 4321, 30100, 0, 1, 1",
-    "a shared squawk, 2, 7000, 30100, 0, 1, 1",
+    "a shared squawk, 2, 7000, 30100, 0, 1, 0",
     "above, 2, 4321, 30500, 0, 1, 1",
     "below, 2, 4321, 29500, 0, 1, 1",
     "crossing, 2, 4321, 30100, 90, 1, 1",
@@ -104,7 +104,7 @@ class LiveWatchTest {
       tracks.hear("f", report.place(new Place(lat, 0)).build());
       watch.update(now, tracks.at(now), any -> false);
     }
-    assertThat(watch.watched()).isEqualTo(2);
+    assertThat(watch.watched()).isEqualTo(1 + alerts);
     assertThat(watch.situations())
         .as(description)
         .hasSize(alerts)

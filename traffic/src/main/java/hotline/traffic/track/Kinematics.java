@@ -11,7 +11,7 @@ import hotline.traffic.report.Place;
  * @param climbFps the vertical rate in feet per second; 0 if unknown
  * @param scatterM by how much the source's positions ordinarily stray
  */
-public record Motion(
+public record Kinematics(
     double latDegrees,
     double lngDegrees,
     double pressureFt,
@@ -34,10 +34,10 @@ public record Motion(
   }
 
   /** Returns the state after straight flight for the given time. */
-  Motion after(double seconds) {
+  Kinematics after(double seconds) {
     double northM = hasVelocity() ? northMps * seconds : 0;
     double eastM = hasVelocity() ? eastMps * seconds : 0;
-    return new Motion(
+    return new Kinematics(
         Math.clamp(latDegrees + northM / METRES_PER_DEGREE, -90, 90),
         wrap(lngDegrees + eastM / eastMetresPerDegree(latDegrees)),
         pressureFt + climbFps * seconds,
@@ -48,7 +48,44 @@ public record Motion(
         scatterM);
   }
 
-  double distanceM(Motion other) {
+  /** Returns this state with a larger scatter, which allows for a further error. */
+  Kinematics widenedBy(double errorM) {
+    return new Kinematics(
+        latDegrees,
+        lngDegrees,
+        pressureFt,
+        geometricFt,
+        eastMps,
+        northMps,
+        climbFps,
+        scatterM + errorM);
+  }
+
+  Kinematics withHeights(double newPressureFt, double newGeometricFt) {
+    return new Kinematics(
+        latDegrees,
+        lngDegrees,
+        newPressureFt,
+        newGeometricFt,
+        eastMps,
+        northMps,
+        climbFps,
+        scatterM);
+  }
+
+  Kinematics withVelocity(double newEastMps, double newNorthMps) {
+    return new Kinematics(
+        latDegrees,
+        lngDegrees,
+        pressureFt,
+        geometricFt,
+        newEastMps,
+        newNorthMps,
+        climbFps,
+        scatterM);
+  }
+
+  double distanceM(Kinematics other) {
     return length(
         wrap(lngDegrees - other.lngDegrees)
             * eastMetresPerDegree((latDegrees + other.latDegrees) / 2),
@@ -56,7 +93,7 @@ public record Motion(
   }
 
   /** Returns the magnitude of the relative horizontal velocity, or NaN if either is unknown. */
-  double relativeSpeedMps(Motion other) {
+  double relativeSpeedMps(Kinematics other) {
     return length(eastMps - other.eastMps, northMps - other.northMps);
   }
 
@@ -64,7 +101,7 @@ public record Motion(
    * Returns the vertical distance, or NaN if either has no height. If the two have no common kind
    * of height, the distance is reduced by the margin.
    */
-  double heightDifferenceFt(Motion other, long datumMarginFt) {
+  double heightDifferenceFt(Kinematics other, long datumMarginFt) {
     if (!Double.isNaN(pressureFt - other.pressureFt)) {
       return Math.abs(pressureFt - other.pressureFt);
     }

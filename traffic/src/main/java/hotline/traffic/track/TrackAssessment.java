@@ -20,29 +20,30 @@ import org.jspecify.annotations.Nullable;
  *     the last trusted position
  * @param qnhAltitude whether {@link Track#geometricFt} is an altitude corrected for QNH
  */
-public record Assessment(
+public record TrackAssessment(
     @Nullable Doubt doubt,
     long delayUs,
     @Nullable String address,
     @Nullable String aliasOf,
     List<String> mergedIds,
-    List<Motion> alternatives,
+    List<Kinematics> alternatives,
     boolean qnhAltitude) {
   /** The assessment of a trusted and timely track about which nothing else is known. */
-  public static final Assessment TRUSTED = of(null);
+  public static final TrackAssessment TRUSTED = of(null);
 
   /** Makes unmodifiable copies of the lists. */
-  public Assessment {
+  public TrackAssessment {
     mergedIds = List.copyOf(mergedIds);
     alternatives = List.copyOf(alternatives);
   }
 
   /** Returns an assessment that consists only of the given doubt. */
-  public static Assessment of(@Nullable Doubt doubt) {
-    return new Assessment(doubt, 0, null, null, List.of(), List.of(), false);
+  public static TrackAssessment of(@Nullable Doubt doubt) {
+    return new TrackAssessment(doubt, 0, null, null, List.of(), List.of(), false);
   }
 
-  Assessment withDoubt(Doubt reason) {
-    return new Assessment(reason, delayUs, address, aliasOf, mergedIds, alternatives, qnhAltitude);
+  TrackAssessment withDoubt(Doubt reason) {
+    return new TrackAssessment(
+        reason, delayUs, address, aliasOf, mergedIds, alternatives, qnhAltitude);
   }
 }

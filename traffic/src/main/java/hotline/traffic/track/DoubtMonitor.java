@@ -1,0 +1,157 @@
+package hotline.traffic.track;
+
+import hotline.traffic.report.Quality;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the evidence against the positions of one aircraft in one source, and remembers the last
+ * state that was trusted. Doubt ends only with new positions, never by silence. This class is not
+ * thread-safe.
+ */
+final class DoubtMonitor {
+  /** The NIC (0.6 NM) or NACp (0.3 NM) from which satellite navigation counts as working. */
+  private static final int GOOD_CATEGORY_MIN = 6;
+
+  /** The NIC (4 NM) or NACp (2 NM) up to which it counts as failed, if it worked earlier. */
+  private static final int FAILED_CATEGORY_MAX = 3;
+
+  private static final int FAILED_POSITIONS_NEEDED = 2;
+
+  /** Only a balloon or a very light aircraft is slower than this at such a level. */
+  static final double SLOW_KNOTS = 100;
+
+  private static final double FAST_KNOTS = 250;
+  private static final double HIGH_FT = 25_000;
+  private static final double STEEP_FPM = 3_000;
+
+  /** How long doubt outlasts its evidence. */
+  private static final long HOLD_US = 15_000_000;
+
+  /** How long a jump is held against a source that neither returns nor is confirmed. */
+  private static final long JUMP_HOLD_US = 600_000_000;
+
+  private static final long CONTRADICTION_HOLD_US = 60_000_000;
+
+  /** How long the aircraft is assumed to fly on from its last trusted state. */
+  private static final long DEAD_RECKONING_MAX_US = 180_000_000;
+
+  private static final long NEVER = Long.MIN_VALUE / 2;
+
+  private boolean hadGoodNic;
+  private boolean hadGoodNacp;
+  private int failedPositions;
+  private boolean wasFastAndHigh;
+  private long positionUs;
+  private long integrityLostUs = NEVER;
+  private long tooSlowUs = NEVER;
+  private long falseVelocityUs = NEVER;
+  private long jumpUs = NEVER;
+  private long contradictedUs = NEVER;
+  private @Nullable Kinematics lastTrusted;
+  private long lastTrustedUs;
+
+  /**
+   * Judges a new position.
+   *
+   * @param knots the higher of the reported and the derived ground speed
+   */
+  void update(
+      Kinematics state, long timeUs, Quality quality, double knots, boolean isVelocityFalse) {
+    positionUs = timeUs;
+    updateIntegrity(quality);
+    if (state.pressureFt() > HIGH_FT) {
+      wasFastAndHigh |= knots > FAST_KNOTS;
+      if (wasFastAndHigh && knots < SLOW_KNOTS && Math.abs(state.climbFps()) * 60 < STEEP_FPM) {
+        tooSlowUs = timeUs;
+      }
+    } else if (knots > SLOW_KNOTS && state.pressureFt() < HIGH_FT) {
+      // The aircraft has descended, so it may land and then report a garbled height.
+      wasFastAndHigh = false;
+    }
+    if (isVelocityFalse) {
+      falseVelocityUs = timeUs;
+    }
+    if (failedPositions == 0 && doubt() == null && state.hasVelocity()) {
+      lastTrusted = state;
+      lastTrustedUs = timeUs;
+    }
+  }
+
+  /** A transponder that has never reported a good category is merely old. */
+  private void updateIntegrity(Quality quality) {
+    hadGoodNic |= isGood(quality.nic());
+    hadGoodNacp |= isGood(quality.nacp());
+    boolean hasFailed =
+        (hadGoodNic && isFailed(quality.nic()))
+            || (hadGoodNacp && isFailed(quality.nacp()))
+            || (quality.integrityLost() && !isGood(quality.nic()));
+    failedPositions = hasFailed ? Math.min(failedPositions + 1, FAILED_POSITIONS_NEEDED) : 0;
+    if (failedPositions == FAILED_POSITIONS_NEEDED) {
+      integrityLostUs = positionUs;
+    }
+  }
+
+  private static boolean isGood(@Nullable Integer category) {
+    return category != null && category >= GOOD_CATEGORY_MIN;
+  }
+
+  private static boolean isFailed(@Nullable Integer category) {
+    return category != null && category <= FAILED_CATEGORY_MAX;
+  }
+
+  /**
+   * Judges a jump, and returns whether it casts doubt. It does not if it ends a false position: the
+   * aircraft returns towards its last trusted path, or regains a possible speed.
+   *
+   * @param from where the aircraft would be without the jump
+   */
+  boolean judgeJump(Kinematics from, Kinematics to, double knots, long timeUs) {
+    boolean isRecovery = isHeld(tooSlowUs, HOLD_US) && knots > FAST_KNOTS;
+    if (lastTrusted != null && doubt() != null) {
+      Kinematics expected = lastTrusted.after((timeUs - lastTrustedUs) / 1e6);
+      isRecovery |= to.distanceM(expected) < from.distanceM(expected) / 2;
+    }
+    jumpUs = isRecovery ? NEVER : timeUs;
+    return !isRecovery;
+  }
+
+  /** Withdraws a jump, because another source or a second aircraft explains it. */
+  void excuseJump() {
+    jumpUs = NEVER;
+  }
+
+  void setContradicted(boolean isContradicted) {
+    contradictedUs = isContradicted ? positionUs : NEVER;
+  }
+
+  /** Returns the doubt that follows from this source's reports alone. */
+  @Nullable Doubt ownDoubt() {
+    if (isHeld(jumpUs, JUMP_HOLD_US)) {
+      return Doubt.JUMP;
+    }
+    if (isHeld(tooSlowUs, HOLD_US) || isHeld(falseVelocityUs, 0)) {
+      return Doubt.IMPOSSIBLE_MOTION;
+    }
+    return hasLostIntegrity() ? Doubt.INTEGRITY_LOST : null;
+  }
+
+  @Nullable Doubt doubt() {
+    Doubt own = ownDoubt();
+    return own == null && isHeld(contradictedUs, CONTRADICTION_HOLD_US) ? Doubt.CONTRADICTED : own;
+  }
+
+  boolean hasLostIntegrity() {
+    return isHeld(integrityLostUs, HOLD_US);
+  }
+
+  private boolean isHeld(long evidenceUs, long holdUs) {
+    return positionUs - evidenceUs <= holdUs;
+  }
+
+  /** Returns the last trusted state, extrapolated to the given time; null if it is too old. */
+  @Nullable Kinematics deadReckoned(long nowUs) {
+    return lastTrusted == null || nowUs - lastTrustedUs > DEAD_RECKONING_MAX_US
+        ? null
+        : lastTrusted.after((nowUs - lastTrustedUs) / 1e6);
+  }
+}

@@ -1,0 +1,329 @@
+package hotline.traffic.track;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fuses the source tracks of one target, for one snapshot, into one track for each place at which
+ * they show it.
+ *
+ * <p>If one source reports two places, they are two aircraft. Otherwise one of them may be false,
+ * and each is doubtful unless its sources outrank those of the other. The best place has the
+ * target's key as its ID. This class is not thread-safe.
+ */
+final class Fusion {
+  /**
+   * The codes that many aircraft share: those that end in 00, those for visual flight, and 7777.
+   */
+  private static final Pattern SHARED_SQUAWK = Pattern.compile("..00|70..|12..|7777");
+
+  /** Two places whose velocities differ by less than this move as one aircraft does. */
+  private static final double PARALLEL_MPS = 10;
+
+  private static final long ALIAS_HOLD_US = 20_000_000;
+
+  private final long nowUs;
+  private final FeedTimings timings;
+  private final Comparator<SourceTrack> preference;
+
+  Fusion(long nowUs, FeedTimings timings) {
+    this.nowUs = nowUs;
+    this.timings = timings;
+    preference =
+        Comparator.comparing((SourceTrack each) -> !each.isFresh(nowUs))
+            .thenComparing(each -> each.place() == null)
+            .thenComparing(each -> timings.delayUs(each, nowUs) > 0)
+            .thenComparing(each -> each.doubts.ownDoubt() != null)
+            .thenComparing(each -> !each.isPrimary);
+  }
+
+  /** Adds the tracks of a target, after releasing the guests that are other aircraft. */
+  void addTracks(Target target, List<Track> into) {
+    if (target.guests.isEmpty() && target.ownTracks().size() == 1) {
+      Cluster only = new Cluster(target.ownTracks().getFirst(), nowUs, timings);
+      only.id = target.key;
+      only.leader().shownId = target.key;
+      into.add(only.toTrack(null, formerKeys(target), target.discardedPositions()));
+      return;
+    }
+    List<SourceTrack> all;
+    List<Cluster> clusters;
+    do {
+      all = target.allTracks();
+      all.sort(preference);
+      clusters = clusterFreshTracks(all);
+    } while (releaseOtherAircraft(target, clusters));
+    weighEvidence(clusters);
+    assignIds(target.key, clusters, all);
+    addStaleTracks(target.key, clusters, all);
+    markAliases(target.key, clusters);
+    clusters.sort(Comparator.comparing(each -> !each.id.equals(target.key)));
+    for (Cluster each : clusters) {
+      boolean isMain = each.id.equals(target.key);
+      into.add(
+          each.toTrack(
+              isMain || !target.hasAddress() ? null : target.key,
+              mergedIds(target, each, clusters),
+              isMain ? target.discardedPositions() : 0));
+    }
+  }
+
+  private List<Cluster> clusterFreshTracks(List<SourceTrack> all) {
+    List<Cluster> clusters = new ArrayList<>(2);
+    for (SourceTrack track : all) {
+      if (!track.isFresh(nowUs)) {
+        break;
+      }
+      Cluster nearest = null;
+      for (Cluster each : clusters) {
+        if (!each.hasSourceOf(track)
+            && track.links.matches(each.leader(), nowUs, true)
+            && (nearest == null || distanceM(track, each) < distanceM(track, nearest))) {
+          nearest = each;
+        }
+      }
+      if (nearest == null) {
+        clusters.add(new Cluster(track, nowUs, timings));
+      } else {
+        nearest.members.add(track);
+        timings.compare(track, nearest.leader(), nowUs);
+        timings.compare(nearest.leader(), track, nowUs);
+      }
+    }
+    return clusters;
+  }
+
+  private double distanceM(SourceTrack track, Cluster cluster) {
+    return track.motionAt(nowUs).distanceM(cluster.leader().motionAt(nowUs));
+  }
+
+  /**
+   * Releases a guest that has parted from its host, and returns whether there was one. A guest
+   * stays if a false position explains the parting, so that a radar track keeps the identity of an
+   * aircraft whose broadcast is spoofed.
+   */
+  private boolean releaseOtherAircraft(Target target, List<Cluster> clusters) {
+    if (target.guests.isEmpty() || clusters.size() < 2) {
+      return false;
+    }
+    Cluster home =
+        clusters.stream()
+            .filter(each -> shows(each, target))
+            .findFirst()
+            .orElse(clusters.getFirst());
+    for (Cluster each : clusters) {
+      if (!each.equals(home) && (each.sharesSourceWith(home) || !isExplained(each, home))) {
+        for (Target guest : target.guests) {
+          if (shows(each, guest)) {
+            target.release(guest);
+            return true;
+          }
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean shows(Cluster cluster, Target target) {
+    return cluster.members.stream().anyMatch(target.ownTracks()::contains);
+  }
+
+  private static boolean isExplained(Cluster one, Cluster other) {
+    ReportedValues first = one.leader().values;
+    ReportedValues second = other.leader().values;
+    return one.leader().doubts.doubt() != null
+        || other.leader().doubts.doubt() != null
+        || (first.callsign != null && first.callsign.equals(second.callsign))
+        || (first.squawk != null
+            && first.squawk.equals(second.squawk)
+            && !SHARED_SQUAWK.matcher(first.squawk).matches());
+  }
+
+  /** Lets the sources confirm and contradict each other. */
+  private static void weighEvidence(List<Cluster> clusters) {
+    for (Cluster one : clusters) {
+      int standing = one.standing();
+      boolean isContradicted = false;
+      for (Cluster other : clusters) {
+        isContradicted |=
+            !other.equals(one)
+                && other.standing() >= Math.max(standing, 0)
+                && !one.sharesSourceWith(other);
+      }
+      boolean isConfirmed = one.members.size() > 1 && clusters.size() == 1;
+      for (SourceTrack each : one.members) {
+        if (isContradicted || isConfirmed) {
+          each.doubts.setContradicted(isContradicted);
+        }
+        if (isConfirmed && standing == SourceTrack.Rank.INDEPENDENT.weight) {
+          each.doubts.excuseJump();
+        }
+      }
+    }
+  }
+
+  private void assignIds(String key, List<Cluster> clusters, List<SourceTrack> all) {
+    Cluster main = chooseMain(key, clusters, all);
+    Set<String> taken = new HashSet<>(Set.of(key));
+    for (Cluster each : clusters) {
+      each.id = each.equals(main) ? key : keptId(each, taken);
+    }
+    for (Cluster each : clusters) {
+      if (each.id.isEmpty()) {
+        all.stream().map(track -> track.shownId).filter(Objects::nonNull).forEach(taken::add);
+        each.id = newId(key, each.leader().numberedId, taken);
+      }
+    }
+  }
+
+  /** Returns the cluster that gets the key, or null if that stays with a coasting aircraft. */
+  private @Nullable Cluster chooseMain(String key, List<Cluster> clusters, List<SourceTrack> all) {
+    Cluster holder = null;
+    Cluster best = null;
+    for (Cluster each : clusters) {
+      if (each.members.stream().anyMatch(member -> key.equals(member.shownId))
+          && (holder == null || each.standing() > holder.standing())) {
+        holder = each;
+      }
+      best = best == null || each.standing() > best.standing() ? each : best;
+    }
+    if (best == null) {
+      return null;
+    }
+    if (holder != null) {
+      return best.standing() > holder.standing() && !best.sharesSourceWith(holder) ? best : holder;
+    }
+    SourceTrack leader = best.leader();
+    boolean isTrustedPlace =
+        leader.aliasUs > nowUs - ALIAS_HOLD_US && leader.doubts.ownDoubt() == null;
+    for (SourceTrack each : all) {
+      if (key.equals(each.shownId)
+          && each.place() != null
+          && each.state(nowUs) != Track.State.LOST
+          && (leader.shownId == null ? leader.hasSameSource(each) : !isTrustedPlace)) {
+        return null;
+      }
+    }
+    return best;
+  }
+
+  /** Returns an ID that a member had and that is still free, or an empty string. */
+  private static String keptId(Cluster cluster, Set<String> taken) {
+    for (SourceTrack each : cluster.members) {
+      if (each.shownId != null && taken.add(each.shownId)) {
+        return each.shownId;
+      }
+    }
+    return "";
+  }
+
+  private static String newId(String key, @Nullable String numberedId, Set<String> taken) {
+    if (numberedId != null && taken.add(numberedId)) {
+      return numberedId;
+    }
+    // The suffix begins with a letter, so that the ID cannot equal one of a numbered track.
+    for (int i = 0; ; i++) {
+      String id = key + "/" + (i < 25 ? String.valueOf((char) ('b' + i)) : "z" + i);
+      if (taken.add(id)) {
+        return id;
+      }
+    }
+  }
+
+  /**
+   * Adds the tracks that have no fresh position. Each stays with the track in which it was shown. A
+   * second aircraft coasts on its own, whereas a false position just disappears.
+   */
+  private void addStaleTracks(String key, List<Cluster> clusters, List<SourceTrack> all) {
+    for (SourceTrack track : all) {
+      if (track.isFresh(nowUs)) {
+        continue;
+      }
+      String id = Objects.requireNonNullElse(track.shownId, key);
+      Cluster home = find(id, clusters);
+      boolean wasAlias = track.aliasUs >= track.lastSeenUs();
+      if (home != null) {
+        home.members.add(track);
+      } else if (clusters.isEmpty()
+          || (track.place() != null && track.state(nowUs) != Track.State.LOST && !wasAlias)) {
+        clusters.add(new Cluster(track, nowUs, timings));
+        clusters.getLast().id = id;
+      }
+    }
+  }
+
+  private static @Nullable Cluster find(String id, List<Cluster> clusters) {
+    for (Cluster each : clusters) {
+      if (each.id.equals(id)) {
+        return each;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Marks the places that show the main track's aircraft, so that they raise no alert against it.
+   * They were one with it earlier, or move in parallel with it at its height.
+   */
+  private void markAliases(String key, List<Cluster> clusters) {
+    Cluster main = find(key, clusters);
+    if (main == null || main.leader().place() == null) {
+      return;
+    }
+    for (Cluster each : clusters) {
+      SourceTrack leader = each.leader();
+      if (each.equals(main)) {
+        leader.aliasUs = Long.MIN_VALUE / 2;
+      } else if (leader.isFresh(nowUs) && !each.sharesSourceWith(main)) {
+        if (main.members.stream().anyMatch(leader.links::wasSameAs)
+            || areParallel(leader, main.leader())) {
+          each.members.forEach(member -> member.aliasUs = nowUs);
+        }
+        each.aliasOf = nowUs - leader.aliasUs <= ALIAS_HOLD_US ? key : null;
+      }
+    }
+  }
+
+  private boolean areParallel(SourceTrack first, SourceTrack second) {
+    Kinematics one = first.motionAt(nowUs);
+    Kinematics other = second.motionAt(nowUs);
+    return one.relativeSpeedMps(other) <= PARALLEL_MPS
+        && !PairIdentity.heightsDiffer(one, other, TrackLinks.DATUM_MARGIN_FT, 1);
+  }
+
+  /** Records the ID under which a cluster's members are shown, and returns their other IDs. */
+  private List<String> mergedIds(Target target, Cluster cluster, List<Cluster> clusters) {
+    List<String> ids =
+        new ArrayList<>(cluster.id.equals(target.key) ? formerKeys(target) : List.of());
+    for (SourceTrack each : cluster.members) {
+      if (!cluster.id.equals(each.shownId)) {
+        each.formerId = each.shownId;
+        each.shownId = cluster.id;
+      }
+      if (each.formerId != null
+          && !each.formerId.equals(target.key)
+          && find(each.formerId, clusters) == null
+          && !ids.contains(each.formerId)) {
+        ids.add(each.formerId);
+      }
+    }
+    for (Target guest : target.guests) {
+      if (shows(cluster, guest)) {
+        ids.add(guest.key);
+      }
+    }
+    return ids;
+  }
+
+  private List<String> formerKeys(Target target) {
+    return target.formerKey == null || nowUs - target.formerKeyUs > Tracks.HELD_US
+        ? List.of()
+        : List.of(target.formerKey);
+  }
+}

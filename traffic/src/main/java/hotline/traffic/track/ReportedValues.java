@@ -1,0 +1,119 @@
+package hotline.traffic.track;
+
+import hotline.traffic.report.AircraftLimits;
+import hotline.traffic.report.TargetReport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The identity, heights and velocity that one source has reported for one aircraft. Impossible
+ * values and implausible jumps in height are discarded. This class is not thread-safe.
+ */
+final class ReportedValues {
+  private static final int MAX_VERTICAL_RATE_FPS = 300;
+  private static final int HEIGHT_TOLERANCE_FT = 300;
+
+  /** The number of consecutive reports after which a jump in height is accepted. */
+  private static final int JUMP_CONFIRMATIONS_NEEDED = 3;
+
+  final TimedValue pressureFt = new TimedValue();
+  final TimedValue geometricFt = new TimedValue();
+  final TimedValue clearedFt = new TimedValue();
+  final TimedValue speedMilliknots = new TimedValue();
+  final TimedValue trackMillidegrees = new TimedValue();
+  final TimedValue climbFpm = new TimedValue();
+  @Nullable String callsign;
+  @Nullable String squawk;
+  long callsignUs = Long.MIN_VALUE;
+  long squawkUs = Long.MIN_VALUE;
+  long lastReportUs = Long.MIN_VALUE;
+  long discardedHeights;
+  boolean isQnhAltitude;
+
+  private int pressureJumps;
+  private int geometricJumps;
+  private double eastShare;
+  private double northShare;
+
+  void update(TargetReport report) {
+    long timeUs = report.timeUs();
+    lastReportUs = Math.max(lastReportUs, timeUs);
+    if (report.callsign() != null && timeUs >= callsignUs) {
+      callsign = report.callsign();
+      callsignUs = timeUs;
+    }
+    if (report.squawk() != null && timeUs >= squawkUs) {
+      squawk = report.squawk();
+      squawkUs = timeUs;
+    }
+    pressureJumps = updateHeight(pressureFt, pressureJumps, report.pressureFt(), timeUs);
+    geometricJumps = updateHeight(geometricFt, geometricJumps, report.geometricFt(), timeUs);
+    if (report.geometricFt() != null) {
+      isQnhAltitude = report.quality().qnhAltitude();
+    }
+    clearedFt.update(report.clearedFt(), timeUs);
+    if (report.trackMillidegrees() != null && timeUs >= trackMillidegrees.timeUs()) {
+      trackMillidegrees.update(report.trackMillidegrees(), timeUs);
+      double radians = Math.toRadians(report.trackMillidegrees() / 1000.0);
+      eastShare = Math.sin(radians);
+      northShare = Math.cos(radians);
+    }
+    if (report.speedMilliknots() != null
+        && AircraftLimits.isSpeed(report.speedMilliknots() / 1000.0)) {
+      speedMilliknots.update(report.speedMilliknots(), timeUs);
+    }
+    if (report.climbFpm() != null && AircraftLimits.isRate(report.climbFpm())) {
+      climbFpm.update(report.climbFpm(), timeUs);
+    }
+  }
+
+  /** Updates a height, and returns the new number of consecutive jumps. */
+  private int updateHeight(TimedValue height, int jumps, @Nullable Integer feet, long timeUs) {
+    if (feet == null || timeUs < height.timeUs()) {
+      return jumps;
+    }
+    if (!AircraftLimits.isHeight(feet)) {
+      discardedHeights++;
+      return jumps;
+    }
+    Integer before = height.valueIfFresh(timeUs);
+    boolean isJump =
+        before != null
+            && Math.abs(feet - before)
+                > HEIGHT_TOLERANCE_FT
+                    + MAX_VERTICAL_RATE_FPS * (timeUs - height.timeUs()) / 1_000_000;
+    if (isJump && jumps + 1 < JUMP_CONFIRMATIONS_NEEDED) {
+      discardedHeights++;
+      return jumps + 1;
+    }
+    height.update(feet, timeUs);
+    return 0;
+  }
+
+  /** Returns the ground speed in knots, or NaN if it is unknown. */
+  double knots(long nowUs) {
+    return speedMilliknots.orNaN(nowUs) / 1000;
+  }
+
+  double eastMps(long nowUs) {
+    return eastShare * speedAlongTrackMps(nowUs);
+  }
+
+  double northMps(long nowUs) {
+    return northShare * speedAlongTrackMps(nowUs);
+  }
+
+  /** Returns the speed, or NaN if the velocity is unknown. A hovering aircraft needs no track. */
+  private double speedAlongTrackMps(long nowUs) {
+    double knots = knots(nowUs);
+    return knots != 0 && trackMillidegrees.valueIfFresh(nowUs) == null
+        ? Double.NaN
+        : knots * AircraftLimits.MPS_PER_KNOT;
+  }
+
+  /** Forgets the velocity, because it may belong to another aircraft. */
+  void forgetVelocity() {
+    speedMilliknots.forget();
+    trackMillidegrees.forget();
+    climbFpm.forget();
+  }
+}

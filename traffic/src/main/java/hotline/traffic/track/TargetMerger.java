@@ -1,0 +1,164 @@
+package hotline.traffic.track;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the targets that show one aircraft without a common address, and makes one the guest of the
+ * other. Only a track that has just appeared can merge, so only those are indexed. Two ICAO
+ * addresses are never merged. This class is not thread-safe.
+ */
+final class TargetMerger {
+  /** How long a track is new. It outlasts the track that a renumbered one replaces. */
+  private static final long NEW_US = 30_000_000;
+
+  private static final int GUESTS_MAX = 8;
+  private static final double CELL_DEGREES = 0.1;
+  private static final int CELLS_PER_CIRCLE = 3_600;
+
+  /** A new track is entered in all cells within this distance, which exceeds any match. */
+  private static final double RADIUS_M = 6_000;
+
+  /** These limits bound the work near the poles, and under a flood of tracks at one point. */
+  private static final double RADIUS_MAX_DEGREES = 0.5;
+
+  private static final int ENTRIES_PER_CELL_MAX = 128;
+
+  private record Entry(Target target, SourceTrack track) {}
+
+  private record Match(Entry one, Entry other, double distanceM) {}
+
+  private final long nowUs;
+  private final Map<Integer, List<Entry>> newTracksByCell = new HashMap<>();
+  private final List<Match> matches = new ArrayList<>();
+
+  private TargetMerger(long nowUs) {
+    this.nowUs = nowUs;
+  }
+
+  /** Merges the targets that match at the given time, nearest first. */
+  static void merge(Collection<Target> targets, long nowUs) {
+    TargetMerger merger = new TargetMerger(nowUs);
+    targets.forEach(merger::indexNewTracks);
+    if (!merger.newTracksByCell.isEmpty()) {
+      targets.forEach(merger::findMatches);
+      merger.matches.sort(Comparator.comparingDouble(Match::distanceM));
+      merger.matches.forEach(merger::apply);
+    }
+  }
+
+  private void indexNewTracks(Target target) {
+    for (SourceTrack each : target.ownTracks()) {
+      if (nowUs - each.appearedUs() <= NEW_US && each.isFresh(nowUs)) {
+        Kinematics at = each.motionAt(nowUs);
+        index(new Entry(target, each), at);
+        if (each.delayUs() > 0) {
+          index(new Entry(target, each), at.after(each.delayUs() / 1e6));
+        }
+      }
+    }
+  }
+
+  private void index(Entry entry, Kinematics at) {
+    double north = RADIUS_M / Kinematics.METRES_PER_DEGREE;
+    double east =
+        Math.min(RADIUS_M / Kinematics.eastMetresPerDegree(at.latDegrees()), RADIUS_MAX_DEGREES);
+    for (int row = cell(at.latDegrees() - north); row <= cell(at.latDegrees() + north); row++) {
+      for (int column = cell(at.lngDegrees() - east);
+          column <= cell(at.lngDegrees() + east);
+          column++) {
+        List<Entry> entries =
+            newTracksByCell.computeIfAbsent(key(row, column), _ -> new ArrayList<>());
+        if (entries.size() < ENTRIES_PER_CELL_MAX) {
+          entries.add(entry);
+        }
+      }
+    }
+  }
+
+  private static int cell(double degrees) {
+    return (int) Math.floor(degrees / CELL_DEGREES);
+  }
+
+  private static int key(int row, int column) {
+    return row * CELLS_PER_CIRCLE + Math.floorMod(column, CELLS_PER_CIRCLE);
+  }
+
+  private void findMatches(Target target) {
+    for (SourceTrack each : target.ownTracks()) {
+      if (each.isFresh(nowUs)) {
+        Kinematics at = each.motionAt(nowUs);
+        findMatches(target, each, at);
+        if (each.delayUs() > 0) {
+          findMatches(target, each, at.after(each.delayUs() / 1e6));
+        }
+      }
+    }
+  }
+
+  private void findMatches(Target target, SourceTrack track, Kinematics at) {
+    int key = key(cell(at.latDegrees()), cell(at.lngDegrees()));
+    for (Entry each : newTracksByCell.getOrDefault(key, List.of())) {
+      SourceTrack other = each.track();
+      if (!track.hasSameSource(other)
+          && areMergeable(target.root(), each.target().root())
+          && track.links.matches(other, nowUs, false)) {
+        matches.add(new Match(new Entry(target, track), each, at.distanceM(other.motionAt(nowUs))));
+      }
+    }
+  }
+
+  private static boolean areMergeable(Target one, Target other) {
+    return !one.equals(other) && !(one.hasIcaoAddress() && other.hasIcaoAddress());
+  }
+
+  private void apply(Match match) {
+    Target one = match.one().target().root();
+    Target other = match.other().target().root();
+    if (!areMergeable(one, other) || isRefuted(one, other)) {
+      return;
+    }
+    boolean keepsFirst =
+        one.hasIcaoAddress()
+            || (!other.hasIcaoAddress()
+                && match.one().track().appearedUs() <= match.other().track().appearedUs());
+    Target host = keepsFirst ? one : other;
+    Target guest = keepsFirst ? other : one;
+    if (host.guests.size() + guest.guests.size() >= GUESTS_MAX) {
+      host.guests.stream().filter(each -> !each.isLive(nowUs)).toList().forEach(host::release);
+    }
+    if (host.guests.size() + guest.guests.size() < GUESTS_MAX) {
+      host.admit(guest);
+    }
+  }
+
+  /**
+   * Returns whether two targets must stay apart although they match: one source reports both, their
+   * call signs or squawks differ, or one has only jumped to where the other is.
+   */
+  private boolean isRefuted(Target one, Target other) {
+    for (SourceTrack first : one.allTracks()) {
+      for (SourceTrack second : other.allTracks()) {
+        if (first.isFresh(nowUs)
+            && second.isFresh(nowUs)
+            && (first.hasSameSource(second)
+                || differ(first.values.callsign, second.values.callsign)
+                || differ(first.values.squawk, second.values.squawk)
+                || first.doubts.ownDoubt() == Doubt.JUMP
+                || second.doubts.ownDoubt() == Doubt.JUMP)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean differ(@Nullable String one, @Nullable String other) {
+    return one != null && other != null && !one.equals(other);
+  }
+}

@@ -1,0 +1,138 @@
+package hotline.traffic.track;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The history of one source track's comparisons with the tracks of other sources. This class is not
+ * thread-safe.
+ */
+final class TrackLinks {
+  /** The margin between a pressure altitude and a geometric height, as in the default terms. */
+  static final long DATUM_MARGIN_FT = 3_000;
+
+  /** Sources whose delays differ by more than this do not show the same instant. */
+  static final long DELAY_DIFFERENCE_MIN_US = 5_000_000;
+
+  /** How long one aircraft's tracks may differ. It lets a single wrong position pass. */
+  private static final long MISMATCH_TOLERATED_US = 8_000_000;
+
+  /** The maximum number of partners. Further tracks count as other aircraft. */
+  private static final int PARTNERS_MAX = 64;
+
+  /** A pair needs no history until it is within this multiple of the distance for a match. */
+  private static final double NEIGHBOURHOOD_FACTOR = 2;
+
+  /** The error of a position that is extrapolated over a delay, as a share of the distance. */
+  private static final double DELAY_ERROR_SHARE = 0.1;
+
+  /** The same error for tracks of one aircraft, which remain one through any turn. */
+  private static final double DELAY_ERROR_SHARE_IN_TURN = 0.7;
+
+  private final SourceTrack owner;
+  private @Nullable Map<SourceTrack, PairIdentity> byPartner;
+
+  TrackLinks(SourceTrack owner) {
+    this.owner = owner;
+  }
+
+  /**
+   * Compares the owner with another fresh track, and returns whether they show one aircraft. If one
+   * has older timestamps, it may match either the present or the past of the other.
+   */
+  boolean matches(SourceTrack other, long nowUs, boolean sharesAddress) {
+    if (other.delayUs() > owner.delayUs()) {
+      return other.links.matches(owner, nowUs, sharesAddress);
+    }
+    Kinematics own = owner.motionAt(nowUs);
+    Kinematics theirs = other.motionAt(nowUs);
+    if (owner.values.isQnhAltitude != other.values.isQnhAltitude) {
+      own = withOneHeight(own);
+      theirs = withOneHeight(theirs);
+    }
+    long lagUs = owner.delayUs() - other.delayUs();
+    if (lagUs > DELAY_DIFFERENCE_MIN_US) {
+      Kinematics past = theirs.after(-lagUs / 1e6);
+      double errorM =
+          past.distanceM(theirs) * (sharesAddress ? DELAY_ERROR_SHARE_IN_TURN : DELAY_ERROR_SHARE);
+      if (sharesAddress) {
+        theirs = past.widenedBy(errorM).withHeights(own.pressureFt(), own.geometricFt());
+      } else if (own.distanceM(past) < own.distanceM(theirs)) {
+        theirs = past.widenedBy(errorM);
+      }
+    }
+    if (!sharesAddress
+        && own.distanceM(theirs) > NEIGHBOURHOOD_FACTOR * PairIdentity.toleranceM(own, theirs)) {
+      return false;
+    }
+    PairIdentity identity = identityWith(other, nowUs);
+    return identity != null && identity.update(nowUs, own, theirs, DATUM_MARGIN_FT, sharesAddress);
+  }
+
+  /** A QNH altitude is compared with the pressure altitude, because only that has a margin. */
+  private static Kinematics withOneHeight(Kinematics motion) {
+    return Double.isNaN(motion.pressureFt())
+        ? motion
+        : motion.withHeights(motion.pressureFt(), Double.NaN);
+  }
+
+  private @Nullable PairIdentity identityWith(SourceTrack other, long nowUs) {
+    PairIdentity identity = partners().get(other);
+    if (identity == null && hasRoom(nowUs) && other.links.hasRoom(nowUs)) {
+      identity = new PairIdentity(MISMATCH_TOLERATED_US);
+      partners().put(other, identity);
+      other.links.partners().put(owner, identity);
+    }
+    return identity;
+  }
+
+  /** Forgets the unrelated tracks that are no longer compared, and tests for room for another. */
+  private boolean hasRoom(long nowUs) {
+    partners()
+        .entrySet()
+        .removeIf(each -> {
+          boolean isObsolete =
+              !each.getValue().wasSame()
+                  && nowUs - each.getValue().lastComparedUs() > Tracks.LOST_US;
+          if (isObsolete) {
+            each.getKey().links.partners().remove(owner);
+          }
+          return isObsolete;
+        });
+    return partners().size() < PARTNERS_MAX;
+  }
+
+  private Map<SourceTrack, PairIdentity> partners() {
+    if (byPartner == null) {
+      byPartner = new LinkedHashMap<>(4);
+    }
+    return byPartner;
+  }
+
+  /** Returns whether the owner and another track have ever been one aircraft. */
+  boolean wasSameAs(SourceTrack other) {
+    PairIdentity identity = partners().get(other);
+    return identity != null && identity.wasSame();
+  }
+
+  boolean hasPartners() {
+    return byPartner != null && !byPartner.isEmpty();
+  }
+
+  void restartAll() {
+    partners().values().forEach(PairIdentity::restart);
+  }
+
+  void restartFormerMatches() {
+    partners().values().stream().filter(PairIdentity::wasSame).forEach(PairIdentity::restart);
+  }
+
+  /** Removes the owner from its partners, so that they do not keep it in memory. */
+  void clear() {
+    if (byPartner != null) {
+      byPartner.keySet().forEach(each -> each.links.partners().remove(owner));
+      byPartner = null;
+    }
+  }
+}
