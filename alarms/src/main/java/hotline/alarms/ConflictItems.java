@@ -1,9 +1,11 @@
 package hotline.alarms;
 
+import hotline.api.RecordUnavailableException;
 import hotline.api.alarm.TodoSection;
 import hotline.api.query.IfRecordOpen;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
+import hotline.api.view.Certainty;
 import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews;
 import hotline.api.view.FlightViews.Conflict;
@@ -22,10 +24,21 @@ final class ConflictItems {
   private ConflictItems() {}
 
   static List<TodoItem> of(RuleContext context) {
+    boolean restoring = isRestoring(context);
     return context.api().conflicts().conflicts(false).stream()
         .filter(conflict -> conflict.overlapEnd().isAfter(context.now()))
-        .map(conflict -> toItem(context, conflict))
+        .map(conflict -> toItem(context, conflict, restoring))
         .toList();
+  }
+
+  /** Returns whether the conflicts are being rebuilt, so that the absence of one proves nothing. */
+  static boolean isRestoring(RuleContext context) {
+    try {
+      return context.api().progress().isRestoringConflicts();
+    } catch (RecordUnavailableException _) {
+      // An evaluation is incomplete anyway while the record is closed.
+      return false;
+    }
   }
 
   /** Returns whether this party, rather than the other one, has to take the next step. */
@@ -36,10 +49,11 @@ final class ConflictItems {
             && conflict.state() != ConflictState.UNABLE);
   }
 
-  private static TodoItem toItem(RuleContext context, Conflict conflict) {
+  private static TodoItem toItem(RuleContext context, Conflict conflict, boolean restoring) {
     boolean soon = TodoSection.isImminent(conflict.overlapStart(), context.now());
     boolean due =
         !conflict.quiet()
+            && !(restoring && conflict.certainty() == Certainty.POSSIBLE)
             && (soon || conflict.toBeAnsweredHere() || conflict.offersMoveToThisParty());
     String stage = conflict.unresolvable() ? "UNRESOLVABLE" : conflict.state().name();
     TodoSection distant = isForThisParty(conflict) ? TodoSection.LATER : TodoSection.WAITING;

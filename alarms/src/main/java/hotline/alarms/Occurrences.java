@@ -40,9 +40,6 @@ final class Occurrences {
    */
   static final Duration RECORDING_GAP_MAX = Duration.ofMinutes(1);
 
-  /** How long a node may take to find its conflicts again after it has opened the record. */
-  static final Duration COMPARISON_TIME_MAX = Duration.ofSeconds(30);
-
   /** How long the acknowledgement of an ended occurrence can still be found by a pager. */
   private static final Duration ENDED_RETENTION = Duration.ofMinutes(1);
 
@@ -59,9 +56,6 @@ final class Occurrences {
   /** The key of the item that sounds for each cause. It stays the same for as long as possible. */
   private Map<String, String> soundingKeyByCause = Map.of();
 
-  /** When the record was last found closed, or else when the list was first read. */
-  private @Nullable Long recordOpenedNs;
-
   Occurrences(AcknowledgedItems acknowledged) {
     this.acknowledged = acknowledged;
   }
@@ -72,10 +66,6 @@ final class Occurrences {
    */
   List<TodoItem> update(Evaluation evaluation, long nowNs) {
     endedById.values().removeIf(each -> nowNs - each.atNs() > ENDED_RETENTION.toNanos());
-    if (recordOpenedNs == null
-        || !(evaluation.isComplete(Rule.CONFLICTS) || evaluation.hasFailed(Rule.CONFLICTS))) {
-      recordOpenedNs = nowNs;
-    }
     if (!acknowledged.isEmpty()) {
       endOccurrences(evaluation, nowNs);
     }
@@ -137,13 +127,7 @@ final class Occurrences {
   }
 
   /** Returns whether the absence of an item proves that its occurrence has ended. */
-  private boolean isOver(String id, @Nullable Sighting last, Evaluation evaluation, long nowNs) {
-    long openedNs = Objects.requireNonNullElse(recordOpenedNs, nowNs);
-    if (id.startsWith(TodoItem.idPrefixOf(PagingTopic.CONFLICT))
-        && (last == null || last.atNs() - openedNs < 0)
-        && nowNs - openedNs <= COMPARISON_TIME_MAX.toNanos()) {
-      return false;
-    }
+  private static boolean isOver(String id, @Nullable Sighting last, Evaluation evaluation, long nowNs) {
     if (last == null) {
       return possibleRulesOf(id).allMatch(evaluation::isComplete);
     }

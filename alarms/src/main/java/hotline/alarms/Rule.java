@@ -66,6 +66,12 @@ enum Rule {
     };
   }
 
+  /** Returns whether the rule's queries are ready to report every item. */
+  boolean isReady(RuleContext context) {
+    return context.api().urgentOnly().isEmpty()
+        && !(this == CONFLICTS && ConflictItems.isRestoring(context));
+  }
+
   /** Returns whether a delay of seconds matters, so that the rule is never given a pause. */
   boolean isTimeCritical() {
     return this == INCOMING_MESSAGES || this == CALLS || this == TRAFFIC || this == POSITIONS;

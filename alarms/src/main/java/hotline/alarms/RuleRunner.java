@@ -119,9 +119,9 @@ final class RuleRunner {
 
   private Result evaluate(RuleContext context) {
     try {
-      boolean recordWasOpen = context.api().urgentOnly().isEmpty();
+      boolean wasReady = rule.isReady(context);
       List<TodoItem> items = rule.evaluate(context);
-      return new Result(items, recordWasOpen && context.api().urgentOnly().isEmpty());
+      return new Result(items, wasReady && rule.isReady(context));
     } catch (RecordUnavailableException _) {
       // The item URGENT_ONLY reports this.
       return new Result(List.of(), false);

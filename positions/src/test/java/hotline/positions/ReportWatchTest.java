@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.airspace.Minima;
 import hotline.airspace.Position;
 import hotline.traffic.report.Place;
+import hotline.traffic.track.LostContact;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.LiveWatch;
 import hotline.traffic.watch.Situation;
@@ -12,6 +13,8 @@ import hotline.traffic.watch.Surroundings;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ReportWatchTest {
@@ -85,6 +88,30 @@ class ReportWatchTest {
     assertThat(run(10, 12, second -> List.of(flying("4b0001", 8, 90, second))))
         .extracting(ReportWatch.PairAlert::seenId)
         .containsExactly("4b0001");
+  }
+
+  @Test
+  void everyAlertOfAnOwnAircraftIsAdvised() {
+    List<ReportWatch.PairAlert> alerts = List.of();
+    for (int second = 0; second < 10; second++) {
+      int now = second;
+      List<Track> seen =
+          IntStream.range(0, 7).mapToObj(i -> flying("4b000" + i, 8 + i * 0.01, 90, now)).toList();
+      Set<String> ids = seen.stream().map(Track::id).collect(Collectors.toSet());
+      var own = new OwnPicture(START_US + second * 1_000_000L, seen, ids, List.of(), List.of(), 3_000);
+      alerts = watch.update(List.of(flying(REPORTED, 8.5, 270, second)), own).alerts();
+    }
+    assertThat(alerts).hasSize(7).allMatch(each -> each.advice().isPresent());
+  }
+
+  @Test
+  void reportsThatCeaseDuringAnAlertAreALostContactThatMustBeAcknowledgedAnew() {
+    int revision = run(0, 10, second -> List.of(flying("4b0001", 8, 90, second))).getFirst().revision();
+    var own =
+        new OwnPicture(START_US + 10_000_000, List.of(flying("4b0001", 8, 90, 10)), Set.of(), List.of(), List.of(), 3_000);
+    ReportWatch.PairAlert alert = watch.update(List.of(), own).alerts().getFirst();
+    assertThat(alert.situation().lostContact()).isNotNull().returns(List.of(REPORTED), LostContact::tracks);
+    assertThat(alert.revision()).isGreaterThan(revision);
   }
 
   @Test

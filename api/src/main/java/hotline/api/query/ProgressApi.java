@@ -9,6 +9,14 @@ public interface ProgressApi {
   @Query(value = "/progress", summary = "The progress of work that takes over two seconds")
   List<RunningTask> runningTasks();
 
+  /**
+   * Returns whether the node is still rebuilding its conflicts after it has opened the record.
+   * Meanwhile, a conflict can be missing, and a pair that is clear can appear as a possible one.
+   */
+  default boolean isRestoringConflicts() {
+    return false;
+  }
+
   enum TaskKind {
     DECLARING,
     COMPARING,

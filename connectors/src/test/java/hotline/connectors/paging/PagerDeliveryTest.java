@@ -82,6 +82,25 @@ class PagerDeliveryTest {
   }
 
   @Test
+  void reportedAlertsDoNotUseTheQuotaOfOtherAlarms() {
+    PagerSimulation simulation = ntfy();
+    for (int i = 0; i < 200; i++) {
+      simulation.raiseAlarm("reported" + i, PagedKind.TRAFFIC, "south");
+      simulation.runForSeconds(40);
+      simulation.acknowledgeAlarm("reported" + i);
+    }
+    simulation.runForSeconds(5);
+    assertThat(simulation.deliveryAttempts).hasSizeBetween(10, simulation.policy.dailyLimit() / 10);
+    simulation.deliveryAttempts.clear();
+    simulation.raiseAlarm("own", PagedKind.TRAFFIC, null);
+    simulation.raiseAlarm("area", PagedKind.PROXIMITY, null);
+    simulation.runForSeconds(40);
+    assertThat(simulation.deliveryAttempts)
+        .extracting(each -> each.message().queueKey())
+        .containsExactlyInAnyOrder("own", "area");
+  }
+
+  @Test
   void connectorsToOneServerShareItsBudget() {
     var counts = new MessageCounts(folder.resolve("c"), InstantSource.fixed(START_TIME), _ -> {});
     PagerMessage fault = page("f", PagedKind.FAULT);

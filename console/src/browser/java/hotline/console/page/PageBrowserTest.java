@@ -133,15 +133,27 @@ class PageBrowserTest extends BrowserTest {
     return line.receivedRequests.stream().filter(each -> each.startsWith(prefix)).count();
   }
 
-  /** The list changes between the two presses of an accidental double press. */
   @Test
-  void doublePressSendsOnceAndAcknowledgesOnlyOneAlarm() {
+  void twoQuickPressesOfF2AcknowledgeTwoAlarms() {
     line.addMessage(Samples.message(60, "STOP", "south", Samples.NOW, 4, "Stop all."));
+    Page page = openConsole(true, ColorScheme.DARK);
+    page.clock().setFixedTime(System.currentTimeMillis());
+    page.keyboard().press("F2");
+    page.keyboard().press("F2");
+    page.locator(".item.p1[data-state=accepted]").nth(1).waitFor();
+    assertThat(countCalls("Accept[")).isEqualTo(2);
+  }
+
+  /** A further STOP arrives between the two presses of an accidental double press. */
+  @Test
+  void doublePressSendsOnceAndAcknowledgesNoAlarmThatArrivedMeanwhile() {
     Page page = openConsole(true, ColorScheme.DARK);
     long now = System.currentTimeMillis();
     page.clock().setFixedTime(now);
     page.keyboard().press("F2");
     page.locator(".item.p1[data-state=accepted]").waitFor();
+    line.addMessage(Samples.message(60, "STOP", "south", Samples.NOW, 4, "Stop all."));
+    page.locator(".alarm-banner[data-key*='" + Samples.statementId(60) + "']").waitFor();
     page.keyboard().press("F2");
     page.locator(".urgent .stop").dblclick();
     page.waitForURL("**/messages/**");
@@ -150,7 +162,7 @@ class PageBrowserTest extends BrowserTest {
     page.clock().setFixedTime(now + 1_000);
     page.keyboard().press("F8");
     page.waitForURL(address -> address.contains("/messages/") && !address.equals(first));
-    assertThat(countCalls("Accept[")).isEqualTo(1);
+    assertThat(countCalls("Accept[message=" + Samples.statementId(60))).isZero();
     assertThat(countCalls("Send[kind=STOP")).isEqualTo(2);
   }
 

@@ -19,6 +19,7 @@ public final class RunningTasks implements ProgressApi {
   private final LongSupplier nanoTime;
   private final Runnable changeListener;
   private final Set<Reporter> reporters = new LinkedHashSet<>();
+  private volatile boolean restoringConflicts;
 
   public RunningTasks(LongSupplier nanoTime, Runnable changeListener) {
     this.nanoTime = nanoTime;
@@ -36,6 +37,15 @@ public final class RunningTasks implements ProgressApi {
         .filter(Reporter::isListed)
         .flatMap(each -> Stream.ofNullable(each.latest))
         .toList();
+  }
+
+  @Override
+  public boolean isRestoringConflicts() {
+    return restoringConflicts;
+  }
+
+  public void setRestoringConflicts(boolean restoring) {
+    restoringConflicts = restoring;
   }
 
   /** Reports the progress of a task. The task begins with its first report. */

@@ -198,6 +198,7 @@ class ApiContractTest {
               "{\"message\": \"00\", \"to\": \"aid\", \"state\": \"HANDED_ON\", \"words\": \"w\"}"),
           Map.entry(
               "post-alerts-accept", "{\"numbers\": [1], \"post\": \"p\", \"officer\": \"o\"}"),
+          Map.entry("post-todo-acknowledge", "{\"items\": [\"a:\"], \"post\": \"p\", \"officer\": \"o\"}"),
           Map.entry(
               "post-alerts-nuisance", "{\"nuisance\": true, \"post\": \"p\", \"officer\": \"o\"}"),
           Map.entry("post-alerts-warn", "{\"post\": \"p\", \"officer\": \"o\"}"),
@@ -289,7 +290,7 @@ class ApiContractTest {
               "get-alarms get-connectors get-floods-one get-health get-messages get-messages-one get-metrics"
                   + " get-open-items get-open-messages get-todo post-floods-accept post-messages"
                   + " post-messages-accept post-messages-answer post-messages-displayed"
-                  + " post-messages-lift post-stop post-tickets");
+                  + " post-messages-lift post-stop post-tickets post-todo-acknowledge");
     }
   }
 
@@ -314,6 +315,8 @@ class ApiContractTest {
       reached.add("pastSharedTraffic");
       // The node calls this method when it executes a TodoRequest.
       reached.add("acknowledge");
+      // Only the rules of the to-do list use this method.
+      reached.add("isRestoringConflicts");
       Set<String> all =
           Stream.concat(
                   Stream.of(LineApi.class),

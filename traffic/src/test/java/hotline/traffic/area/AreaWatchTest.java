@@ -15,7 +15,11 @@ import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.testkit.Chance;
 import hotline.testkit.GateTest;
+import hotline.traffic.report.Place;
+import hotline.traffic.track.LostContact;
+import hotline.traffic.track.Track;
 import hotline.traffic.watch.AircraftState;
+import hotline.traffic.watch.Situation;
 import hotline.traffic.watch.Situation.State;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +83,41 @@ class AreaWatchTest {
         areas,
         3_000);
     return watch.warnings();
+  }
+
+  /** Updates the watch with one aircraft whose track has the given state. */
+  private AreaWarning updateWithTrack(int second, long metres, Track.State state, boolean onGround) {
+    long nowUs = START_US + second * SECOND_US;
+    var track =
+        new Track("a", null, null, "mast", state, nowUs, new Place(0, 0), nowUs, 21_000, null, null, null, null, null, onGround, 0, 0);
+    boolean isChecked = state == Track.State.LIVE && !onGround;
+    watch.update(
+        new AreaWatch.Observation(
+            nowUs, isChecked ? List.of(northboundAircraft("a", metres)) : List.of(), Set.of(), Set.of(), List.of(track)),
+        List.of(ownArea("area", CIRCULAR_VOLUME)),
+        3_000);
+    return watch.warnings().getFirst();
+  }
+
+  @Test
+  void intruderThatIsLostNeedsANewAcknowledgementUntilItIsSeenOutside() {
+    int revision = updateWithTrack(0, 0, Track.State.LIVE, false).revision();
+    assertThat(updateWithTrack(30, 0, Track.State.COASTING, false).state()).isEqualTo(Situation.State.CURRENT);
+    AreaWarning lost = updateWithTrack(61, 0, Track.State.LOST, false);
+    assertThat(lost.state()).isEqualTo(Situation.State.PAST);
+    assertThat(lost.lostContact()).isNotNull().returns("mast", LostContact::source);
+    assertThat(lost.revision()).isEqualTo(revision + 1);
+    assertThat(updateWithTrack(900, 0, Track.State.LOST, false)).isEqualTo(lost);
+    assertThat(updateWithTrack(1_000, 20_000, Track.State.LIVE, false).lostContact()).isNull();
+  }
+
+  @Test
+  void intruderThatLandsIsNotLost() {
+    var _ = updateWithTrack(0, 0, Track.State.LIVE, false);
+    var _ = updateWithTrack(1, 0, Track.State.LIVE, true);
+    assertThat(updateWithTrack(70, 0, Track.State.LOST, true))
+        .returns(Situation.State.PAST, AreaWarning::state)
+        .returns(null, AreaWarning::lostContact);
   }
 
   private static Footprint randomFootprint(Chance chance, Position centre) {

@@ -4,7 +4,7 @@ import { refreshSoon } from "./page-updates.js";
 const TIMEOUT_MS = 15_000; // A routine statement waits for the record.
 const IN_PLACE = "#todo, #todo-all, #alarm-banner, #side-view, .stopbox";
 const SOUNDING = [".alarm-banner", "#todo .item[data-state=unaccepted]"];
-const QUICK_PRESS_MS = 1_000;
+const LIST_UPDATE_MS = 1_000; // The list shows an acknowledgement within this time.
 
 /**
  * The keys of the items that F2 has acknowledged, and that the list may still show as sounding.
@@ -13,8 +13,12 @@ const QUICK_PRESS_MS = 1_000;
  */
 const pendingKeys = new Set();
 
-/** When the latest series of quick presses began, and the keys of the items drawn at that time. */
-let lastPress = { at: -Infinity, drawnKeys: new Set() };
+/**
+ * The keys of the items that were drawn when the latest series of quick presses of F2 began.
+ *
+ * @type {Set<string | null>}
+ */
+let drawnKeys = new Set();
 
 /** Counts the pages, because the same button on the next page is not a double press. */
 let pageNumber = 0;
@@ -86,18 +90,17 @@ const keyOf = (item) => item.getAttribute("data-key");
  */
 function acknowledgeNext() {
   const items = SOUNDING.flatMap((selector) => [...document.querySelectorAll(selector)]);
-  const now = Date.now();
-  if (Math.abs(now - lastPress.at) >= QUICK_PRESS_MS)
-    lastPress = { at: now, drawnKeys: new Set(items.map(keyOf)) };
+  const isQuickPress = hotline.slips("F2");
+  if (!isQuickPress) drawnKeys = new Set(items.map(keyOf));
   for (const item of items) {
     const key = keyOf(item);
     const button = item.querySelector("form.accept button");
-    if (pendingKeys.has(key) || !lastPress.drawnKeys.has(key)) continue;
+    if (pendingKeys.has(key) || !drawnKeys.has(key)) continue;
     if (!(button instanceof HTMLButtonElement) || !button.form) continue;
     pendingKeys.add(key);
     sendInPlace(button.form, button)
       .catch(hotline.unanswered)
-      .finally(() => setTimeout(() => pendingKeys.delete(key), QUICK_PRESS_MS));
+      .finally(() => setTimeout(() => pendingKeys.delete(key), LIST_UPDATE_MS));
     return;
   }
 }

@@ -115,6 +115,7 @@ public final class NoticeFollowUp implements Closeable {
     conflictTracker = new ConflictTracker(conflictJournal::append);
     surroundingsIndex = new SurroundingsIndex(detailExchange.store());
     runningTasks = new RunningTasks(threads::nanoTime, changeCounter::increment);
+    runningTasks.setRestoringConflicts(true);
     this.detailLoop =
         new DetailLoop(
             detailExchange,
@@ -201,7 +202,11 @@ public final class NoticeFollowUp implements Closeable {
 
   private Duration processEffectsAndGetNextDelay() {
     if (getAndClearQueueOverflow() || detailExchange.pollExpiryUndone()) {
-      rescanLineState();
+      try {
+        rescanLineState();
+      } finally {
+        runningTasks.setRestoringConflicts(false);
+      }
     } else if (hasDeferredReceipts && context.outbox().size() < OUTBOX_SIZE_MAX_FOR_RECEIPTS / 2) {
       rescanMessages();
     }

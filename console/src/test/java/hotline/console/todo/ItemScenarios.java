@@ -1,0 +1,178 @@
+package hotline.console.todo;
+
+import static hotline.console.todo.ScriptedApi.checks;
+import static hotline.console.todo.ScriptedApi.line;
+import static hotline.console.todo.ScriptedApi.party;
+import static hotline.console.todo.ScriptedApi.sample;
+import static hotline.console.todo.ScriptedApi.with;
+
+import hotline.api.alarm.CheckName;
+import hotline.api.alarm.WarningId;
+import hotline.api.alarm.WarningKind;
+import hotline.api.query.FlightAttentionApi;
+import hotline.api.query.ItemKind;
+import hotline.api.query.UnrecordedStatementApi;
+import hotline.api.view.AnswerWord;
+import hotline.api.view.CallViews;
+import hotline.api.view.ConformanceState;
+import hotline.api.view.ConformanceViews;
+import hotline.api.view.FlightViews;
+import hotline.api.view.KeepOutViews;
+import hotline.api.view.MessageAlarm;
+import hotline.api.view.MessagingViews;
+import hotline.api.view.NoticeStatus;
+import hotline.api.view.OfferState;
+import hotline.api.view.OpenItems;
+import hotline.api.view.PartyState;
+import hotline.api.view.PlanViews;
+import hotline.api.view.SequencerState;
+import hotline.api.view.TermsViews;
+import hotline.api.view.UnrecordedState;
+import hotline.api.view.Views;
+import hotline.api.view.traffic.AlertAlarm;
+import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.PositionViews;
+import hotline.api.view.traffic.ProximityViews;
+import hotline.api.view.traffic.TrafficViews;
+import hotline.console.Samples;
+import hotline.text.Sentence;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The results of the queries that make the rules raise each kind of item. {@link OccurrenceTest}
+ * takes every kind through its life with them. A new kind needs one line in {@link #of}.
+ */
+final class ItemScenarios {
+  /**
+   * How one item is raised.
+   *
+   * @param raised the results of queries, by name, while the item's cause exists
+   * @param afterRequest the results once the item's source has received the acknowledgement; empty
+   *     if the list keeps the acknowledgement itself
+   */
+  record Scenario(Map<String, Object> raised, Map<String, Object> afterRequest) {
+    Scenario silencedBySource(Scenario after) {
+      return new Scenario(raised, after.raised());
+    }
+  }
+
+  /** Marks a kind that never sounds and cannot be acknowledged. */
+  static final Scenario ALWAYS_QUIET = new Scenario(Map.of(), Map.of());
+
+  private static final Instant NOW = Samples.NOW;
+  static final TrafficViews.ContactLoss LOSS = new TrafficViews.ContactLoss(List.of("SOUTH1"), "mast", NOW);
+  private static final TrafficViews.Life ACKNOWLEDGED = sample(TrafficViews.Life.class, "alarm", AlertAlarm.ACCEPTED);
+
+  private ItemScenarios() {}
+
+  static Scenario of(ItemKind kind) {
+    return switch (kind) {
+      case STOP -> alarmMessage("STOP");
+      case DISTRESS -> alarmMessage("DISTRESS");
+      case WARNING -> alarmMessage("WARNING");
+      case QUESTION -> messages(with(message("QUERY", "south", 4), "replyBy", NOW, "alarm", MessageAlarm.NONE));
+      case TEXT -> messages(message("TEXT", "south", 4));
+      case OWN_MESSAGE -> messages(with(message("STOP", "north", 4), "answers", List.of(new MessagingViews.PartyAnswer("south", AnswerWord.UNABLE, "", NOW))));
+      case ANSWER -> messages(with(message("QUERY", "north", 4), "delivery", sample(MessagingViews.Delivery.class, "answered", NOW)));
+      case KEEP_OUT_OVER -> listing("keepOutsInEffect", sample(KeepOutViews.KeepOut.class, "own", true, "period", KeepOutViews.KeepOutPeriod.OVER, "message", message("STOP", "north", 4)));
+      case INCOMING_CALL -> listing("currentCalls", sample(CallViews.VoiceCall.class, "state", CallViews.CallState.RINGING));
+      case ENDED_CALL -> listing("currentCalls", sample(CallViews.VoiceCall.class, "state", CallViews.CallState.ENDED));
+      case PREDICTED_SEPARATION_LOSS -> alert("state", AlertState.PREDICTED);
+      case SEPARATION_LOSS -> alert("state", AlertState.CURRENT);
+      case PAST_SEPARATION_LOSS -> alert("state", AlertState.PAST);
+      case CONTACT_LOST -> alert("state", AlertState.PAST, "contactLost", LOSS);
+      case REPORTED_ALERT -> reported(sample(PositionViews.ReportedAlert.class));
+      case PAST_REPORTED_ALERT -> reported(sample(PositionViews.ReportedAlert.class, "state", AlertState.PAST));
+      case REPORTED_CONTACT_LOST -> reported(sample(PositionViews.ReportedAlert.class, "state", AlertState.PAST, "contactLost", LOSS));
+      case PROXIMITY -> proximity("state", AlertState.CURRENT);
+      case PAST_PROXIMITY -> proximity("state", AlertState.PAST);
+      case PROXIMITY_CONTACT_LOST -> proximity("state", AlertState.PAST, "contactLost", LOSS);
+      // The page computes a batch from the conflicts, and acknowledges them one by one.
+      case CONFLICT, CONFLICT_BATCH -> listing("conflicts", conflict());
+      case OFF_PLAN_FLIGHT -> listing("offPlanFlights", sample(FlightAttentionApi.OffPlanFlight.class));
+      case OWN_AIRCRAFT_OFF_PLAN -> answering("line", warning(WarningKind.CONFORMANCE), "conformance", List.of(sample(ConformanceViews.Flight.class, "state", ConformanceState.OUTSIDE, "proposal", NoticeStatus.NONCONFORMING)));
+      case OUT_OF_TIME_FLIGHT -> listing("outOfTimeFlights", sample(FlightAttentionApi.OutOfTimeFlight.class, "urgent", true));
+      case OWN_CONFLICT -> listing("ownConflicts", sample(PlanViews.OwnConflict.class));
+      case UNDECLARED_FLIGHT -> listing("undeclaredFlights", sample(FlightAttentionApi.UndeclaredFlight.class)).silencedBySource(listing("undeclaredFlights"));
+      case SUSPENSION -> south("state", PartyState.SUSPENDED);
+      case RESTORATION -> south("restored", NOW);
+      case OFFER -> listing("offers", sample(Views.Offer.class, "state", OfferState.OPEN));
+      case UNRECORDED_SUSPENSION -> unrecorded("status", sample(TermsViews.ChannelWord.class, "state", PartyState.SUSPENDED));
+      case UNRECORDED_STATUS -> unrecorded("status", sample(TermsViews.ChannelWord.class, "state", party("south").state()));
+      case UNRECORDED_QUESTION -> unrecorded("text", "Is the range active?");
+      case UNRECORDED_ANSWER -> unrecorded("word", AnswerWord.UNABLE);
+      case UNRECORDED_ENDED -> unrecorded("state", UnrecordedState.REFUSED);
+      case NODE_WARNING -> answering("line", warning(WarningKind.NOT_REACHABLE.about("south")));
+      case URGENT_ONLY -> answering("line", warning(WarningKind.URGENT_ONLY), "urgentOnly", Optional.of(Sentence.verbatim("Closed.")));
+      case RECORD_STALLED -> answering("line", line("record", sample(Views.RecordState.class, "sequencer", SequencerState.STOPPED)));
+      case CHECK_FAILED -> answering("checks", checks(CheckName.PORT));
+      case RULE_FAILED -> answering("offPlanFlights", new IllegalStateException("a deliberate bug"));
+      case NO_FEED_CONFIGURED -> listing("feeds");
+      case KEEP_OUT, KEEP_OUTS_UNCHECKED, ACTIVE_CALL, POSITIONS_MISSING -> ALWAYS_QUIET;
+      case DISTANT_CONFLICT, UNSEEN_FLIGHTS, WAITING_OFFER, CASEWORK -> ALWAYS_QUIET;
+      case CHECK_PENDING, RULE_PENDING, NO_TERMS, NO_WATCH, NO_OWN_STATUS -> ALWAYS_QUIET;
+      case NO_OTHER_STATUS, LINE_UNTESTED, NO_FEED_RUNNING -> ALWAYS_QUIET;
+      case SIGN_IN_LAPSE, SOUND_TEST_FAILED -> ALWAYS_QUIET;
+    };
+  }
+
+  /** Returns a scenario in which one query returns a list of these elements. */
+  static Scenario listing(String query, Object... elements) {
+    return answering(query, List.of(elements));
+  }
+
+  static Scenario answering(Object... queriesAndResults) {
+    Map<String, Object> answers = new HashMap<>();
+    for (int i = 0; i < queriesAndResults.length; i += 2) {
+      answers.put((String) queriesAndResults[i], queriesAndResults[i + 1]);
+    }
+    return new Scenario(answers, Map.of());
+  }
+
+  static FlightViews.Conflict conflict() {
+    return sample(FlightViews.Conflict.class, "overlapEnd", NOW.plusSeconds(900));
+  }
+
+  /** Returns a line that has one warning, which is an alarm. */
+  static Views.Line warning(WarningId id) {
+    return line("troubles", List.of(new Views.Trouble(NOW, id, "A fault.", true)));
+  }
+
+  static Scenario reported(PositionViews.ReportedAlert... alerts) {
+    return answering("sharedTraffic", sample(PositionViews.SharedTraffic.class, "alerts", List.of(alerts)));
+  }
+
+  private static MessagingViews.Message message(String kind, String from, int completedSteps) {
+    return Samples.message(1, kind, from, NOW, completedSteps, "A text.");
+  }
+
+  private static Scenario messages(MessagingViews.Message message) {
+    return answering("openItems", new OpenItems(List.of(message), List.of()));
+  }
+
+  private static Scenario alarmMessage(String kind) {
+    return messages(message(kind, "south", 4)).silencedBySource(messages(message(kind, "south", 6)));
+  }
+
+  private static Scenario alert(Object... components) {
+    TrafficViews.Alert alert = sample(TrafficViews.Alert.class, components);
+    return listing("alerts", alert).silencedBySource(listing("alerts", with(alert, "life", ACKNOWLEDGED)));
+  }
+
+  private static Scenario proximity(Object... components) {
+    return listing("proximityWarnings", sample(ProximityViews.Warning.class, components))
+        .silencedBySource(listing("proximityWarnings"));
+  }
+
+  private static Scenario south(Object... components) {
+    return answering("line", line("parties", List.of(party("north"), party("south", components))));
+  }
+
+  private static Scenario unrecorded(Object... components) {
+    return listing("unrecorded", with(sample(UnrecordedStatementApi.Unrecorded.class, "open", true), components));
+  }
+}
