@@ -127,7 +127,8 @@ final class Occurrences {
   }
 
   /** Returns whether the absence of an item proves that its occurrence has ended. */
-  private static boolean isOver(String id, @Nullable Sighting last, Evaluation evaluation, long nowNs) {
+  private static boolean isOver(
+      String id, @Nullable Sighting last, Evaluation evaluation, long nowNs) {
     if (last == null) {
       return possibleRulesOf(id).allMatch(evaluation::isComplete);
     }

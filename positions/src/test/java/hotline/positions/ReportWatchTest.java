@@ -98,7 +98,8 @@ class ReportWatchTest {
       List<Track> seen =
           IntStream.range(0, 7).mapToObj(i -> flying("4b000" + i, 8 + i * 0.01, 90, now)).toList();
       Set<String> ids = seen.stream().map(Track::id).collect(Collectors.toSet());
-      var own = new OwnPicture(START_US + second * 1_000_000L, seen, ids, List.of(), List.of(), 3_000);
+      var own =
+          new OwnPicture(START_US + second * 1_000_000L, seen, ids, List.of(), List.of(), 3_000);
       alerts = watch.update(List.of(flying(REPORTED, 8.5, 270, second)), own).alerts();
     }
     assertThat(alerts).hasSize(7).allMatch(each -> each.advice().isPresent());
@@ -106,11 +107,20 @@ class ReportWatchTest {
 
   @Test
   void reportsThatCeaseDuringAnAlertAreALostContactThatMustBeAcknowledgedAnew() {
-    int revision = run(0, 10, second -> List.of(flying("4b0001", 8, 90, second))).getFirst().revision();
+    int revision =
+        run(0, 10, second -> List.of(flying("4b0001", 8, 90, second))).getFirst().revision();
     var own =
-        new OwnPicture(START_US + 10_000_000, List.of(flying("4b0001", 8, 90, 10)), Set.of(), List.of(), List.of(), 3_000);
+        new OwnPicture(
+            START_US + 10_000_000,
+            List.of(flying("4b0001", 8, 90, 10)),
+            Set.of(),
+            List.of(),
+            List.of(),
+            3_000);
     ReportWatch.PairAlert alert = watch.update(List.of(), own).alerts().getFirst();
-    assertThat(alert.situation().lostContact()).isNotNull().returns(List.of(REPORTED), LostContact::tracks);
+    assertThat(alert.situation().lostContact())
+        .isNotNull()
+        .returns(List.of(REPORTED), LostContact::tracks);
     assertThat(alert.revision()).isGreaterThan(revision);
   }
 

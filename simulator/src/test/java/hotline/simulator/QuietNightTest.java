@@ -22,7 +22,8 @@ class QuietNightTest {
   void idleNightAndCleanRestartsSoundNothing() {
     try (world) {
       new LineSetup(world).createLine();
-      assertSilentFor(Duration.ofMinutes(Suite.sizeForCurrentSuite(20, 20, 480)), Duration.ofSeconds(10));
+      assertSilentFor(
+          Duration.ofMinutes(Suite.sizeForCurrentSuite(20, 20, 480)), Duration.ofSeconds(10));
       for (Machine machine : world.machinesByParty()) {
         machine.close();
         assertThat(machine.boot()).isEmpty();

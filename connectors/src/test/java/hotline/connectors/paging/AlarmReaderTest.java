@@ -32,26 +32,48 @@ class AlarmReaderTest {
                 LineApi.class.getClassLoader(),
                 types,
                 (proxy, method, _) ->
-                    method.getName().equals("todo") ? proxy : new TodoApi.Listing(List.of(items), Set.of()));
-    return new AlarmReader(api, LineMode.LIVE, kinds, Languages.BUILT_IN.get("en")).read().sounding();
+                    method.getName().equals("todo")
+                        ? proxy
+                        : new TodoApi.Listing(List.of(items), Set.of()));
+    return new AlarmReader(api, LineMode.LIVE, kinds, Languages.BUILT_IN.get("en"))
+        .read()
+        .sounding();
   }
 
   private static TodoItem reported(ItemKind kind, AlertState state) {
     var aircraft = new TrafficViews.Aircraft("4b1805", "NORTH1", 30_000, true);
     var alert =
-        new ReportedAlert("1", state, "south", "ab", "N-AAAAA", aircraft, null, START_TIME, START_TIME, SECRET, SECRET, null, null);
-    return TodoItem.of(kind, "reported-south:1", alert, SECRET).withParty("south").withRaised(START_TIME);
+        new ReportedAlert(
+            "1",
+            state,
+            "south",
+            "ab",
+            "N-AAAAA",
+            aircraft,
+            null,
+            START_TIME,
+            START_TIME,
+            SECRET,
+            SECRET,
+            null,
+            null);
+    return TodoItem.of(kind, "reported-south:1", alert, SECRET)
+        .withParty("south")
+        .withRaised(START_TIME);
   }
 
   private static String titleOf(PagedAlarm alarm) {
-    return SampleAlarms.pagerText(LineMode.LIVE, "en", true).title(PagerMessage.of(EventType.ALARM_RAISED, START_TIME, alarm));
+    return SampleAlarms.pagerText(LineMode.LIVE, "en", true)
+        .title(PagerMessage.of(EventType.ALARM_RAISED, START_TIME, alarm));
   }
 
   @Test
   void reportedAlertIsPagedInAGroupOfItsOwnWithoutDetails() {
     PagedAlarm alarm =
-        read(EnumSet.of(PagedKind.TRAFFIC), reported(ItemKind.REPORTED_ALERT, AlertState.PREDICTED)).getFirst();
-    assertThat(titleOf(alarm)).isEqualTo("Loss of separation predicted (from positions reported by south)");
+        read(EnumSet.of(PagedKind.TRAFFIC), reported(ItemKind.REPORTED_ALERT, AlertState.PREDICTED))
+            .getFirst();
+    assertThat(titleOf(alarm))
+        .isEqualTo("Loss of separation predicted (from positions reported by south)");
     assertThat(alarm.details()).isEmpty();
     assertThat(alarm.groupId()).isEqualTo("flood-traffic-south");
   }
@@ -59,9 +81,13 @@ class AlarmReaderTest {
   @Test
   void causeIsPagedOnceWhicheverOfItsKindsThePagerTakes() {
     TodoItem fault =
-        TodoItem.of(ItemKind.URGENT_ONLY, "fault:", null, SECRET).withRaised(START_TIME).withCause("mast");
+        TodoItem.of(ItemKind.URGENT_ONLY, "fault:", null, SECRET)
+            .withRaised(START_TIME)
+            .withCause("mast");
     TodoItem lost =
-        reported(ItemKind.REPORTED_CONTACT_LOST, AlertState.PAST).withState(TodoItem.State.UNSEEN).withCause("mast");
+        reported(ItemKind.REPORTED_CONTACT_LOST, AlertState.PAST)
+            .withState(TodoItem.State.UNSEEN)
+            .withCause("mast");
     assertThat(read(EnumSet.of(PagedKind.TRAFFIC, PagedKind.FAULT), fault, lost))
         .extracting(PagedAlarm::kind)
         .containsExactly(PagedKind.FAULT);

@@ -34,6 +34,7 @@ import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews;
+import hotline.api.view.traffic.UnreliableTraffic;
 import hotline.console.Samples;
 import hotline.text.Sentence;
 import java.time.Instant;
@@ -64,8 +65,10 @@ final class ItemScenarios {
   static final Scenario ALWAYS_QUIET = new Scenario(Map.of(), Map.of());
 
   private static final Instant NOW = Samples.NOW;
-  static final TrafficViews.ContactLoss LOSS = new TrafficViews.ContactLoss(List.of("SOUTH1"), "mast", NOW);
-  private static final TrafficViews.Life ACKNOWLEDGED = sample(TrafficViews.Life.class, "alarm", AlertAlarm.ACCEPTED);
+  static final TrafficViews.ContactLoss LOSS =
+      new TrafficViews.ContactLoss(List.of("SOUTH1"), "mast", NOW);
+  private static final TrafficViews.Life ACKNOWLEDGED =
+      sample(TrafficViews.Life.class, "alarm", AlertAlarm.ACCEPTED);
 
   private ItemScenarios() {}
 
@@ -74,49 +77,119 @@ final class ItemScenarios {
       case STOP -> alarmMessage("STOP");
       case DISTRESS -> alarmMessage("DISTRESS");
       case WARNING -> alarmMessage("WARNING");
-      case QUESTION -> messages(with(message("QUERY", "south", 4), "replyBy", NOW, "alarm", MessageAlarm.NONE));
+      case QUESTION ->
+          messages(with(message("QUERY", "south", 4), "replyBy", NOW, "alarm", MessageAlarm.NONE));
       case TEXT -> messages(message("TEXT", "south", 4));
-      case OWN_MESSAGE -> messages(with(message("STOP", "north", 4), "answers", List.of(new MessagingViews.PartyAnswer("south", AnswerWord.UNABLE, "", NOW))));
-      case ANSWER -> messages(with(message("QUERY", "north", 4), "delivery", sample(MessagingViews.Delivery.class, "answered", NOW)));
-      case KEEP_OUT_OVER -> listing("keepOutsInEffect", sample(KeepOutViews.KeepOut.class, "own", true, "period", KeepOutViews.KeepOutPeriod.OVER, "message", message("STOP", "north", 4)));
-      case INCOMING_CALL -> listing("currentCalls", sample(CallViews.VoiceCall.class, "state", CallViews.CallState.RINGING));
-      case ENDED_CALL -> listing("currentCalls", sample(CallViews.VoiceCall.class, "state", CallViews.CallState.ENDED));
+      case OWN_MESSAGE ->
+          messages(
+              with(
+                  message("STOP", "north", 4),
+                  "answers",
+                  List.of(new MessagingViews.PartyAnswer("south", AnswerWord.UNABLE, "", NOW))));
+      case ANSWER ->
+          messages(
+              with(
+                  message("QUERY", "north", 4),
+                  "delivery",
+                  sample(MessagingViews.Delivery.class, "answered", NOW)));
+      case KEEP_OUT_OVER ->
+          listing(
+              "keepOutsInEffect",
+              sample(
+                  KeepOutViews.KeepOut.class,
+                  "own",
+                  true,
+                  "period",
+                  KeepOutViews.KeepOutPeriod.OVER,
+                  "message",
+                  message("STOP", "north", 4)));
+      case INCOMING_CALL ->
+          listing(
+              "currentCalls",
+              sample(CallViews.VoiceCall.class, "state", CallViews.CallState.RINGING));
+      case ENDED_CALL ->
+          listing(
+              "currentCalls",
+              sample(CallViews.VoiceCall.class, "state", CallViews.CallState.ENDED));
       case PREDICTED_SEPARATION_LOSS -> alert("state", AlertState.PREDICTED);
       case SEPARATION_LOSS -> alert("state", AlertState.CURRENT);
       case PAST_SEPARATION_LOSS -> alert("state", AlertState.PAST);
       case CONTACT_LOST -> alert("state", AlertState.PAST, "contactLost", LOSS);
       case REPORTED_ALERT -> reported(sample(PositionViews.ReportedAlert.class));
-      case PAST_REPORTED_ALERT -> reported(sample(PositionViews.ReportedAlert.class, "state", AlertState.PAST));
-      case REPORTED_CONTACT_LOST -> reported(sample(PositionViews.ReportedAlert.class, "state", AlertState.PAST, "contactLost", LOSS));
+      case PAST_REPORTED_ALERT ->
+          reported(sample(PositionViews.ReportedAlert.class, "state", AlertState.PAST));
+      case REPORTED_CONTACT_LOST ->
+          reported(
+              sample(
+                  PositionViews.ReportedAlert.class,
+                  "state",
+                  AlertState.PAST,
+                  "contactLost",
+                  LOSS));
       case PROXIMITY -> proximity("state", AlertState.CURRENT);
       case PAST_PROXIMITY -> proximity("state", AlertState.PAST);
       case PROXIMITY_CONTACT_LOST -> proximity("state", AlertState.PAST, "contactLost", LOSS);
       // The page computes a batch from the conflicts, and acknowledges them one by one.
       case CONFLICT, CONFLICT_BATCH -> listing("conflicts", conflict());
-      case OFF_PLAN_FLIGHT -> listing("offPlanFlights", sample(FlightAttentionApi.OffPlanFlight.class));
-      case OWN_AIRCRAFT_OFF_PLAN -> answering("line", warning(WarningKind.CONFORMANCE), "conformance", List.of(sample(ConformanceViews.Flight.class, "state", ConformanceState.OUTSIDE, "proposal", NoticeStatus.NONCONFORMING)));
-      case OUT_OF_TIME_FLIGHT -> listing("outOfTimeFlights", sample(FlightAttentionApi.OutOfTimeFlight.class, "urgent", true));
+      case UNRELIABLE_TRAFFIC ->
+          answering(
+              "unreliableTraffic",
+              sample(
+                  UnreliableTraffic.class,
+                  "affected",
+                  List.of(sample(UnreliableTraffic.AffectedAircraft.class))));
+      case OFF_PLAN_FLIGHT ->
+          listing("offPlanFlights", sample(FlightAttentionApi.OffPlanFlight.class));
+      case OWN_AIRCRAFT_OFF_PLAN ->
+          answering(
+              "line",
+              warning(WarningKind.CONFORMANCE),
+              "conformance",
+              List.of(
+                  sample(
+                      ConformanceViews.Flight.class,
+                      "state",
+                      ConformanceState.OUTSIDE,
+                      "proposal",
+                      NoticeStatus.NONCONFORMING)));
+      case OUT_OF_TIME_FLIGHT ->
+          listing(
+              "outOfTimeFlights", sample(FlightAttentionApi.OutOfTimeFlight.class, "urgent", true));
       case OWN_CONFLICT -> listing("ownConflicts", sample(PlanViews.OwnConflict.class));
-      case UNDECLARED_FLIGHT -> listing("undeclaredFlights", sample(FlightAttentionApi.UndeclaredFlight.class)).silencedBySource(listing("undeclaredFlights"));
+      case UNDECLARED_FLIGHT ->
+          listing("undeclaredFlights", sample(FlightAttentionApi.UndeclaredFlight.class))
+              .silencedBySource(listing("undeclaredFlights"));
       case SUSPENSION -> south("state", PartyState.SUSPENDED);
       case RESTORATION -> south("restored", NOW);
       case OFFER -> listing("offers", sample(Views.Offer.class, "state", OfferState.OPEN));
-      case UNRECORDED_SUSPENSION -> unrecorded("status", sample(TermsViews.ChannelWord.class, "state", PartyState.SUSPENDED));
-      case UNRECORDED_STATUS -> unrecorded("status", sample(TermsViews.ChannelWord.class, "state", party("south").state()));
+      case UNRECORDED_SUSPENSION ->
+          unrecorded("status", sample(TermsViews.ChannelWord.class, "state", PartyState.SUSPENDED));
+      case UNRECORDED_STATUS ->
+          unrecorded(
+              "status", sample(TermsViews.ChannelWord.class, "state", party("south").state()));
       case UNRECORDED_QUESTION -> unrecorded("text", "Is the range active?");
       case UNRECORDED_ANSWER -> unrecorded("word", AnswerWord.UNABLE);
       case UNRECORDED_ENDED -> unrecorded("state", UnrecordedState.REFUSED);
       case NODE_WARNING -> answering("line", warning(WarningKind.NOT_REACHABLE.about("south")));
-      case URGENT_ONLY -> answering("line", warning(WarningKind.URGENT_ONLY), "urgentOnly", Optional.of(Sentence.verbatim("Closed.")));
-      case RECORD_STALLED -> answering("line", line("record", sample(Views.RecordState.class, "sequencer", SequencerState.STOPPED)));
+      case URGENT_ONLY ->
+          answering(
+              "line",
+              warning(WarningKind.URGENT_ONLY),
+              "urgentOnly",
+              Optional.of(Sentence.verbatim("Closed.")));
+      case RECORD_STALLED ->
+          answering(
+              "line",
+              line("record", sample(Views.RecordState.class, "sequencer", SequencerState.STOPPED)));
       case CHECK_FAILED -> answering("checks", checks(CheckName.PORT));
-      case RULE_FAILED -> answering("offPlanFlights", new IllegalStateException("a deliberate bug"));
+      case RULE_FAILED ->
+          answering("offPlanFlights", new IllegalStateException("a deliberate bug"));
       case NO_FEED_CONFIGURED -> listing("feeds");
       case KEEP_OUT, KEEP_OUTS_UNCHECKED, ACTIVE_CALL, POSITIONS_MISSING -> ALWAYS_QUIET;
       case DISTANT_CONFLICT, UNSEEN_FLIGHTS, WAITING_OFFER, CASEWORK -> ALWAYS_QUIET;
       case CHECK_PENDING, RULE_PENDING, NO_TERMS, NO_WATCH, NO_OWN_STATUS -> ALWAYS_QUIET;
       case NO_OTHER_STATUS, LINE_UNTESTED, NO_FEED_RUNNING -> ALWAYS_QUIET;
-      case SIGN_IN_LAPSE, SOUND_TEST_FAILED -> ALWAYS_QUIET;
+      case PILOT_INSTRUCTION, SIGN_IN_LAPSE, SOUND_TEST_FAILED -> ALWAYS_QUIET;
     };
   }
 
@@ -143,7 +216,8 @@ final class ItemScenarios {
   }
 
   static Scenario reported(PositionViews.ReportedAlert... alerts) {
-    return answering("sharedTraffic", sample(PositionViews.SharedTraffic.class, "alerts", List.of(alerts)));
+    return answering(
+        "sharedTraffic", sample(PositionViews.SharedTraffic.class, "alerts", List.of(alerts)));
   }
 
   private static MessagingViews.Message message(String kind, String from, int completedSteps) {
@@ -155,12 +229,14 @@ final class ItemScenarios {
   }
 
   private static Scenario alarmMessage(String kind) {
-    return messages(message(kind, "south", 4)).silencedBySource(messages(message(kind, "south", 6)));
+    return messages(message(kind, "south", 4))
+        .silencedBySource(messages(message(kind, "south", 6)));
   }
 
   private static Scenario alert(Object... components) {
     TrafficViews.Alert alert = sample(TrafficViews.Alert.class, components);
-    return listing("alerts", alert).silencedBySource(listing("alerts", with(alert, "life", ACKNOWLEDGED)));
+    return listing("alerts", alert)
+        .silencedBySource(listing("alerts", with(alert, "life", ACKNOWLEDGED)));
   }
 
   private static Scenario proximity(Object... components) {
@@ -173,6 +249,8 @@ final class ItemScenarios {
   }
 
   private static Scenario unrecorded(Object... components) {
-    return listing("unrecorded", with(sample(UnrecordedStatementApi.Unrecorded.class, "open", true), components));
+    return listing(
+        "unrecorded",
+        with(sample(UnrecordedStatementApi.Unrecorded.class, "open", true), components));
   }
 }

@@ -53,7 +53,11 @@ class OccurrenceTest {
 
   private TodoService start() {
     return new TodoService(
-        node.api(), new AcknowledgedItems(stored, entries -> stored = entries), Runnable::run, () -> Samples.NOW, () -> nowNs);
+        node.api(),
+        new AcknowledgedItems(stored, entries -> stored = entries),
+        Runnable::run,
+        () -> Samples.NOW,
+        () -> nowNs);
   }
 
   private List<TodoItem> read() {
@@ -93,10 +97,14 @@ class OccurrenceTest {
     ItemKind listed = kind == ItemKind.CONFLICT_BATCH ? ItemKind.CONFLICT : kind;
     List<Step> steps =
         new ArrayList<>(
-            Stream.of("RAISE ACKNOWLEDGE CLEAR RAISE ACKNOWLEDGE RESTART FAIL CLOSE_RECORD CLEAR RESTART RAISE".split(" ", -1))
+            Stream.of(
+                    "RAISE ACKNOWLEDGE CLEAR RAISE ACKNOWLEDGE RESTART FAIL CLOSE_RECORD CLEAR RESTART RAISE"
+                        .split(" ", -1))
                 .map(Step::valueOf)
                 .toList());
-    new Random(kind.name().hashCode()).ints(10, 0, Step.values().length).forEach(i -> steps.add(Step.values()[i]));
+    new Random(kind.name().hashCode())
+        .ints(10, 0, Step.values().length)
+        .forEach(i -> steps.add(Step.values()[i]));
     boolean raised = false;
     boolean acknowledged = false;
     List<TodoItem> open = List.of();
@@ -139,7 +147,9 @@ class OccurrenceTest {
           .isEqualTo(raised && !acknowledged ? List.of(listed) : List.of());
       for (TodoItem item : open) {
         firstState = firstState == null ? item.state() : firstState;
-        assertThat(item.state()).as("a return sounds like the first occurrence").isEqualTo(firstState);
+        assertThat(item.state())
+            .as("a return sounds like the first occurrence")
+            .isEqualTo(firstState);
       }
     }
   }
@@ -175,7 +185,9 @@ class OccurrenceTest {
   void overdueFlightSoundsAgainWhenAnotherFlightComesNear() {
     show(ItemScenarios.of(ItemKind.OUT_OF_TIME_FLIGHT));
     var _ = acknowledge(sounding().getFirst().key());
-    show(ItemScenarios.listing("outOfTimeFlights", sample(FlightAttentionApi.OutOfTimeFlight.class)));
+    show(
+        ItemScenarios.listing(
+            "outOfTimeFlights", sample(FlightAttentionApi.OutOfTimeFlight.class)));
     assertThat(sounding()).isEmpty();
     show(ItemScenarios.of(ItemKind.OUT_OF_TIME_FLIGHT));
     assertThat(sounding()).hasSize(1);
@@ -202,7 +214,13 @@ class OccurrenceTest {
   void acknowledgedConflictStaysSilentWhileARestartedNodeComparesFlightsAgain() {
     show(ItemScenarios.of(ItemKind.CONFLICT));
     var _ = acknowledge(sounding().getFirst().key());
-    var possible = with(ItemScenarios.conflict(), "certainty", Certainty.POSSIBLE, "overlapStart", Instant.EPOCH);
+    var possible =
+        with(
+            ItemScenarios.conflict(),
+            "certainty",
+            Certainty.POSSIBLE,
+            "overlapStart",
+            Instant.EPOCH);
     show(ItemScenarios.answering("isRestoringConflicts", true, "conflicts", List.of(possible)));
     todo = start();
     assertThat(readAfter(120)).anyMatch(TodoItem::isConflict).noneMatch(TodoItem::sounds);
@@ -214,15 +232,23 @@ class OccurrenceTest {
   @Test
   void acknowledgementOfRelease040StillCounts() {
     var by = new TodoApi.Acknowledgement("Ann", Samples.NOW);
-    stored = List.of(new AcknowledgedItems.Entry("other-ab7b9647-8cde-315c-976e-a36a0f1209fb", Severity.MAJOR, true, by));
+    stored =
+        List.of(
+            new AcknowledgedItems.Entry(
+                "other-ab7b9647-8cde-315c-976e-a36a0f1209fb", Severity.MAJOR, true, by));
     show(ItemScenarios.of(ItemKind.OFFER));
     todo = start();
-    assertThat(readAfter(120)).filteredOn(item -> item.kind() == ItemKind.OFFER).extracting(TodoItem::state).containsExactly(TodoItem.State.ACCEPTED);
+    assertThat(readAfter(120))
+        .filteredOn(item -> item.kind() == ItemKind.OFFER)
+        .extracting(TodoItem::state)
+        .containsExactly(TodoItem.State.ACCEPTED);
   }
 
   @Test
   void failedFeedSoundsOnceAndItsLostContactsStayListed() {
-    var lost = sample(TrafficViews.Alert.class, "state", AlertState.PAST, "contactLost", ItemScenarios.LOSS);
+    var lost =
+        sample(
+            TrafficViews.Alert.class, "state", AlertState.PAST, "contactLost", ItemScenarios.LOSS);
     node.answers.put("alerts", List.of(with(lost, "number", 1L), with(lost, "number", 2L)));
     node.answers.put("line", ItemScenarios.warning(WarningKind.FEED_FAULT.about("mast")));
     assertThat(sounding()).extracting(TodoItem::key).containsExactly("contact-lost:1");
@@ -230,7 +256,10 @@ class OccurrenceTest {
     var _ = acknowledge("contact-lost:1");
     node.answers.put("alerts", List.of(with(lost, "number", 2L)));
     assertThat(sounding()).isEmpty();
-    assertThat(read()).filteredOn(TodoItem::canBeAcknowledged).extracting(TodoItem::kind).containsExactly(ItemKind.CONTACT_LOST, ItemKind.NODE_WARNING);
+    assertThat(read())
+        .filteredOn(TodoItem::canBeAcknowledged)
+        .extracting(TodoItem::kind)
+        .containsExactly(ItemKind.CONTACT_LOST, ItemKind.NODE_WARNING);
 
     var later = with(ItemScenarios.LOSS, "source", "radar");
     node.answers.put("alerts", List.of(with(lost, "number", 3L, "contactLost", later)));
@@ -254,17 +283,30 @@ class OccurrenceTest {
     var seen = sample(TrafficViews.Life.class, "alarm", AlertAlarm.ACCEPTED);
     var alert = sample(TrafficViews.Alert.class);
     Instant now = Samples.NOW;
-    show(ItemScenarios.reported(sample(PositionViews.ReportedAlert.class, "aircraft", ours, "closestApproach", now)));
-    node.answers.put("conflicts", List.of(with(ItemScenarios.conflict(), "overlapStart", now.minusSeconds(60))));
+    show(
+        ItemScenarios.reported(
+            sample(PositionViews.ReportedAlert.class, "aircraft", ours, "closestApproach", now)));
+    node.answers.put(
+        "conflicts", List.of(with(ItemScenarios.conflict(), "overlapStart", now.minusSeconds(60))));
     node.answers.put(
         "alerts",
         List.of(
             with(alert, "number", 4L, "first", ours, "state", AlertState.CURRENT, "life", seen),
             with(alert, "number", 3L, "state", AlertState.CURRENT, "closestApproach", now),
             with(alert, "number", 2L, "first", ours, "closestApproach", now.plusSeconds(90)),
-            with(alert, "number", 1L, "first", ours, "closestApproach", now.plusSeconds(40), "life", seen)));
+            with(
+                alert,
+                "number",
+                1L,
+                "first",
+                ours,
+                "closestApproach",
+                now.plusSeconds(40),
+                "life",
+                seen)));
     assertThat(read().subList(0, 6))
         .extracting(item -> item.isConflict() ? "conflict" : item.key())
-        .containsExactly("traffic:1", "traffic:2", "traffic:3", "reported-a:a", "traffic:4", "conflict");
+        .containsExactly(
+            "traffic:1", "traffic:2", "traffic:3", "reported-a:a", "traffic:4", "conflict");
   }
 }

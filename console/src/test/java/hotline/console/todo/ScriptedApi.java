@@ -51,7 +51,10 @@ final class ScriptedApi {
 
   private <T> T proxyOf(Class<T> type) {
     return type.cast(
-        Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> answer(method, arguments)));
+        Proxy.newProxyInstance(
+            type.getClassLoader(),
+            new Class<?>[] {type},
+            (_, method, arguments) -> answer(method, arguments)));
   }
 
   private @Nullable Object answer(Method method, Object[] arguments) {
@@ -85,10 +88,14 @@ final class ScriptedApi {
     return with(
         sample(
             Views.Line.class,
-            "party", "north",
-            "host", "north",
-            "parties", List.of(party("north"), party("south")),
-            "record", sample(Views.RecordState.class, "sequencer", SequencerState.RUNNING)),
+            "party",
+            "north",
+            "host",
+            "north",
+            "parties",
+            List.of(party("north"), party("south")),
+            "record",
+            sample(Views.RecordState.class, "sequencer", SequencerState.RUNNING)),
         namesAndValues);
   }
 
@@ -108,7 +115,12 @@ final class ScriptedApi {
     return Stream.of(CheckName.values())
         .map(name ->
             new HealthApi.HealthCheck(
-                name, "", List.of(failed).contains(name) ? CheckState.FAILED : CheckState.HEALTHY, null, null, null))
+                name,
+                "",
+                List.of(failed).contains(name) ? CheckState.FAILED : CheckState.HEALTHY,
+                null,
+                null,
+                null))
         .toList();
   }
 
@@ -116,7 +128,10 @@ final class ScriptedApi {
   static <T> T sample(Class<T> type, Object... namesAndValues) {
     return construct(
         type,
-        part -> part.getAnnotatedType().isAnnotationPresent(Nullable.class) ? null : emptyValueOf(part.getType()),
+        part ->
+            part.getAnnotatedType().isAnnotationPresent(Nullable.class)
+                ? null
+                : emptyValueOf(part.getType()),
         namesAndValues);
   }
 
@@ -136,7 +151,9 @@ final class ScriptedApi {
   }
 
   private static <T> T construct(
-      Class<T> type, Function<RecordComponent, @Nullable Object> defaults, Object... namesAndValues) {
+      Class<T> type,
+      Function<RecordComponent, @Nullable Object> defaults,
+      Object... namesAndValues) {
     Map<Object, Object> given = new HashMap<>();
     for (int i = 0; i < namesAndValues.length; i += 2) {
       given.put(namesAndValues[i], namesAndValues[i + 1]);
@@ -144,13 +161,17 @@ final class ScriptedApi {
     RecordComponent[] parts = type.getRecordComponents();
     Object[] values =
         Stream.of(parts)
-            .map(part -> given.containsKey(part.getName()) ? given.remove(part.getName()) : defaults.apply(part))
+            .map(part ->
+                given.containsKey(part.getName())
+                    ? given.remove(part.getName())
+                    : defaults.apply(part))
             .toArray();
     if (!given.isEmpty()) {
       throw new IllegalArgumentException(type + " has no component " + given.keySet());
     }
     try {
-      return type.getConstructor(Stream.of(parts).map(RecordComponent::getType).toArray(Class<?>[]::new))
+      return type.getConstructor(
+              Stream.of(parts).map(RecordComponent::getType).toArray(Class<?>[]::new))
           .newInstance(values);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("cannot create " + type, e);

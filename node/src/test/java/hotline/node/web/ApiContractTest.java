@@ -198,7 +198,9 @@ class ApiContractTest {
               "{\"message\": \"00\", \"to\": \"aid\", \"state\": \"HANDED_ON\", \"words\": \"w\"}"),
           Map.entry(
               "post-alerts-accept", "{\"numbers\": [1], \"post\": \"p\", \"officer\": \"o\"}"),
-          Map.entry("post-todo-acknowledge", "{\"items\": [\"a:\"], \"post\": \"p\", \"officer\": \"o\"}"),
+          Map.entry(
+              "post-todo-acknowledge",
+              "{\"items\": [\"a:\"], \"post\": \"p\", \"officer\": \"o\"}"),
           Map.entry(
               "post-alerts-nuisance", "{\"nuisance\": true, \"post\": \"p\", \"officer\": \"o\"}"),
           Map.entry("post-alerts-warn", "{\"post\": \"p\", \"officer\": \"o\"}"),

@@ -86,14 +86,36 @@ class AreaWatchTest {
   }
 
   /** Updates the watch with one aircraft whose track has the given state. */
-  private AreaWarning updateWithTrack(int second, long metres, Track.State state, boolean onGround) {
+  private AreaWarning updateWithTrack(
+      int second, long metres, Track.State state, boolean onGround) {
     long nowUs = START_US + second * SECOND_US;
     var track =
-        new Track("a", null, null, "mast", state, nowUs, new Place(0, 0), nowUs, 21_000, null, null, null, null, null, onGround, 0, 0);
+        new Track(
+            "a",
+            null,
+            null,
+            "mast",
+            state,
+            nowUs,
+            new Place(0, 0),
+            nowUs,
+            21_000,
+            null,
+            null,
+            null,
+            null,
+            null,
+            onGround,
+            0,
+            0);
     boolean isChecked = state == Track.State.LIVE && !onGround;
     watch.update(
         new AreaWatch.Observation(
-            nowUs, isChecked ? List.of(northboundAircraft("a", metres)) : List.of(), Set.of(), Set.of(), List.of(track)),
+            nowUs,
+            isChecked ? List.of(northboundAircraft("a", metres)) : List.of(),
+            Set.of(),
+            Set.of(),
+            List.of(track)),
         List.of(ownArea("area", CIRCULAR_VOLUME)),
         3_000);
     return watch.warnings().getFirst();
@@ -102,7 +124,8 @@ class AreaWatchTest {
   @Test
   void intruderThatIsLostNeedsANewAcknowledgementUntilItIsSeenOutside() {
     int revision = updateWithTrack(0, 0, Track.State.LIVE, false).revision();
-    assertThat(updateWithTrack(30, 0, Track.State.COASTING, false).state()).isEqualTo(Situation.State.CURRENT);
+    assertThat(updateWithTrack(30, 0, Track.State.COASTING, false).state())
+        .isEqualTo(Situation.State.CURRENT);
     AreaWarning lost = updateWithTrack(61, 0, Track.State.LOST, false);
     assertThat(lost.state()).isEqualTo(Situation.State.PAST);
     assertThat(lost.lostContact()).isNotNull().returns("mast", LostContact::source);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.airspace.Minima;
 import hotline.traffic.report.Place;
-import hotline.traffic.report.TargetReport.Builder;
+import hotline.traffic.report.TargetReport;
 import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.LostContact;
 import hotline.traffic.track.Tracks;
@@ -29,8 +29,11 @@ class LostContactTest {
   private final LiveWatch watch = new LiveWatch(new Minima(9_260_000, 800), 120);
   private int second;
 
-  /** Flies until a second. The second aircraft's report is edited, or omitted if that gives null. */
-  private Situation flyUntil(int until, Function<Builder, @Nullable Builder> edit) {
+  /**
+   * Flies until a second. The second aircraft's report is edited, or omitted if that gives null.
+   */
+  private Situation flyUntil(
+      int until, Function<TargetReport.Builder, TargetReport.@Nullable Builder> edit) {
     for (; second < until; second++) {
       long nowUs = START_US + second * 1_000_000L;
       long flown = second * LAT_STEP_NANODEGREES;
@@ -48,8 +51,8 @@ class LostContactTest {
     return flyUntil(until, report -> report.pressureFt(3_000));
   }
 
-  private static Builder report(int aircraft, long timeUs, long lat, double track) {
-    return new Builder(timeUs)
+  private static TargetReport.Builder report(int aircraft, long timeUs, long lat, double track) {
+    return new TargetReport.Builder(timeUs)
         .aircraft(aircraft)
         .place(new Place(lat, 7_000_000_000L))
         .motion(240 / 0.514444, track)
@@ -64,7 +67,8 @@ class LostContactTest {
 
   @Test
   void aircraftThatAreSeenToPartEndTheAlert() {
-    assertThat(flyUntil(100).closestApproachUs()).isBetween(START_US + 123_000_000, START_US + 127_000_000);
+    assertThat(flyUntil(100).closestApproachUs())
+        .isBetween(START_US + 123_000_000, START_US + 127_000_000);
     assertThat(flyUntil(135).closestApproachUs()).isNull();
     assertThat(flyUntil(155).state()).isEqualTo(Situation.State.PAST);
     assertThat(flyUntil(400, _ -> null).lostContact()).isNull();
@@ -101,7 +105,8 @@ class LostContactTest {
   void failedFeedLosesItsAircraftAtOnceAndTheAlertResumesWithThem() {
     long number = flyUntil(50).number();
     watch.setOutages(new FeedOutages(Map.of("g", 7L), Set.of()));
-    assertThat(flyUntil(68, _ -> null).lostContact()).isEqualTo(new LostContact(List.of("00000b"), "g", 7));
+    assertThat(flyUntil(68, _ -> null).lostContact())
+        .isEqualTo(new LostContact(List.of("00000b"), "g", 7));
     watch.setOutages(FeedOutages.NONE);
     assertThat(flyUntil(80))
         .returns(number, Situation::number)

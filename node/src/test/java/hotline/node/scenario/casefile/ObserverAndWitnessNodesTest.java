@@ -154,7 +154,15 @@ class ObserverAndWitnessNodesTest {
     }
     assertThat(allowed)
         .containsExactlyInAnyOrder(
-            "KeepSealed", "Test", "Create", "Revoke", "RunFeed", "Sequencer", "Accept", "Nuisance");
+            "KeepSealed",
+            "Test",
+            "Create",
+            "Revoke",
+            "RunFeed",
+            "Sequencer",
+            "Accept",
+            "Nuisance",
+            "AcknowledgeItems");
     assertThat(observer.submit(new TrafficRequest.RunFeed("none", true)).code())
         .isNotEqualTo("observer-silent");
   }

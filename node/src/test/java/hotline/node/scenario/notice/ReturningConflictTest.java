@@ -26,10 +26,15 @@ class ReturningConflictTest {
   void cleanRestartSoundsNothingButAReturningConflictDoes(@TempDir Path folder) throws IOException {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
       assertSucceeded(line.north().submit(line.circleNotice("47 N 8 E", "5 NM", 20_000, 5)));
-      assertSucceeded(line.south().submit(line.circleNotice("47 N 8 E", "5 NM", 20_000, 5)));
-      line.waitUntil(() -> hasExactConflict(line) && line.north().conflicts().conflicts(false).getFirst().messageId() != null, "South is asked to move");
+      assertSucceeded(line.south().submit(line.circleNotice("47 N 8 E", "5 NM", 22_000, 5)));
+      line.waitUntil(
+          () ->
+              hasExactConflict(line)
+                  && line.north().conflicts().conflicts(false).getFirst().messageId() != null,
+          "South is asked to move");
       String key = Objects.requireNonNull(sounding(line).getFirst().key());
-      assertSucceeded(line.north().submit(new TodoRequest.AcknowledgeItems(List.of(key), "duty", "Ann")));
+      assertSucceeded(
+          line.north().submit(new TodoRequest.AcknowledgeItems(List.of(key), "duty", "Ann")));
       assertThat(sounding(line)).isEmpty();
 
       line.stop(NORTH);
@@ -42,11 +47,13 @@ class ReturningConflictTest {
           },
           "North has compared the flights again");
 
-      shiftSouth(line, 5_000);
+      shiftSouth(line, 2_000);
       line.waitUntil(
-          () -> line.north().todo().todoItems().stream().noneMatch(each -> each.kind() == ItemKind.CONFLICT),
+          () ->
+              line.north().todo().todoItems().stream()
+                  .noneMatch(each -> each.kind() == ItemKind.CONFLICT),
           "the conflict has left the list");
-      shiftSouth(line, -5_000);
+      shiftSouth(line, -2_000);
       line.waitUntil(
           () -> sounding(line).stream().anyMatch(each -> key.equals(each.key())),
           "the same conflict sounds again");
@@ -55,12 +62,17 @@ class ReturningConflictTest {
 
   private static void shiftSouth(TwoNodes line, long feet) {
     FlightViews.Notice flight =
-        line.south().notices().notices(false).stream().filter(FlightViews.Notice::own).findAny().orElseThrow();
-    assertSucceeded(line.south().submit(new NoticeRequest.Shift(flight.entity(), feet, 0L, null, null, null)));
+        line.south().notices().notices(false).stream()
+            .filter(FlightViews.Notice::own)
+            .findAny()
+            .orElseThrow();
+    assertSucceeded(
+        line.south().submit(new NoticeRequest.Shift(flight.entity(), feet, 0L, null, null, null)));
   }
 
   private static boolean hasExactConflict(TwoNodes line) {
-    return line.north().conflicts().conflicts(false).stream().anyMatch(each -> each.certainty() == Certainty.EXACT);
+    return line.north().conflicts().conflicts(false).stream()
+        .anyMatch(each -> each.certainty() == Certainty.EXACT);
   }
 
   private static List<ListedItem> sounding(TwoNodes line) {
