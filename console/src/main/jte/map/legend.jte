@@ -11,7 +11,7 @@
   @endif
   @if(traffic)@template.map.sign("solid traffic", "M0-6.5L4.8 5.5L0 3L-4.8 5.5z", page.text("map.sign.traffic"))@endif
   @if(traffic && !page.isReplay() && page.api().traffic().unreliableTraffic().doubtful() > 0)
-    @template.map.sign("dashed conflict", "M-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0", page.text("script.map.track.doubtful"))
+    @template.map.sign("dashed conflict", "M-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0", page.text("map.sign.doubtful"))
   @endif
   @if(shared)@template.map.sign("solid traffic", "M0-8L5.5 0L0 8L-5.5 0z", page.text("map.sign.reported"))@endif
   @for(var party : page.otherParties())

@@ -98,7 +98,7 @@ public final class TrafficText {
     String priority = flight.state() == ConformanceState.OUTSIDE ? "p1" : "p2";
     return needsAttention(flight)
             || flight.state() == ConformanceState.SILENT
-            || flight.state() == ConformanceState.DOUBTFUL
+            
         ? AlarmShapes.renderLabelledShape(priority, word)
         : word;
   }
@@ -110,7 +110,7 @@ public final class TrafficText {
   public static boolean needsAttention(ConformanceViews.Flight flight) {
     return switch (flight.state()) {
       case OUTSIDE, LEAVING, NO_HEIGHT, SEVERAL_TRACKS -> true;
-      case SILENT -> flight.noticeState() != NoticeStatus.ACCEPTED;
+      case SILENT, DOUBTFUL -> flight.noticeState() != NoticeStatus.ACCEPTED;
       default -> false;
     };
   }

@@ -2,7 +2,7 @@
 //
 // Our aircraft are airplanes and all others are arrowheads, but a position that another party
 // reports is a diamond. A live track is filled and has a vector for the next minute; any other
-// position is hollow. A doubtful position has a dashed ring with a question mark.
+// position is hollow. A doubtful position has a dashed ring.
 import { paintLine, textWidth } from "./map-canvas.js";
 import { font, ink, sideColour } from "./map-ink.js";
 import { radians } from "./map-units.js";
@@ -77,20 +77,12 @@ const paintHalo = (pen, [x, y], radius) => {
 
 /** @type {(pen: Pen, pixel: Pixel) => void} */
 const paintDoubtMark = (pen, [x, y]) => {
-  Object.assign(pen, {
-    fillStyle: ink()["p2-text"],
-    strokeStyle: ink()["p2-edge"],
-    lineWidth: 1.5,
-    font: font(true),
-    textAlign: "center",
-    textBaseline: "middle",
-  });
+  Object.assign(pen, { strokeStyle: ink()["p2-edge"], lineWidth: 1.5 });
   pen.setLineDash([3, 3]);
   pen.beginPath();
   pen.arc(x, y, 11, 0, 2 * Math.PI);
   pen.stroke();
   pen.setLineDash([]);
-  pen.fillText("?", x - 17, y - 12);
 };
 
 /**
