@@ -91,6 +91,10 @@ public final class ReportWatch {
   private final AreaWatch areaWatch = new AreaWatch();
   private final PairAdvisor advisor;
   private final IdentityMatcher twins = new IdentityMatcher();
+
+  /** Compares the reports with the places at which seen aircraft are if their feed is late. */
+  private final IdentityMatcher lateTwins = new IdentityMatcher();
+
   private final Map<Long, Shown> shownByNumber = new HashMap<>();
   private long largestMinimumMm;
 
@@ -125,12 +129,17 @@ public final class ReportWatch {
                 || reported.stream().anyMatch(each -> isWithinReach(each, seen)))
         .forEach(all::add);
     twins.beginUpdate(own.nowUs());
+    lateTwins.beginUpdate(own.nowUs());
+    Map<String, Long> delaysUs = new HashMap<>();
+    all.stream()
+        .filter(each -> each.assessment().delayUs() > 0)
+        .forEach(each -> delaysUs.put(each.id(), each.assessment().delayUs()));
     watch.setDatumMarginFt(own.datumMarginFt());
     watch.setPairFilter((one, other) ->
         isReported(one.id()) != isReported(other.id())
             && (isReported(one.id())
-                ? areDistinct(one, other, own)
-                : areDistinct(other, one, own)));
+                ? areDistinct(one, other, own, delaysUs)
+                : areDistinct(other, one, own, delaysUs)));
     watch.update(own.nowUs(), all, _ -> false);
 
     List<AircraftState> checked =
@@ -142,7 +151,7 @@ public final class ReportWatch {
             .collect(Collectors.toSet());
     // The receiver's own area proximity warning covers an aircraft that a feed shows.
     List<AircraftState> unseen =
-        checked.stream().filter(each -> twins.matchesOf(each.id()).isEmpty()).toList();
+        checked.stream().filter(each -> twinsOf(each.id()).isEmpty()).toList();
     areaWatch.update(
         new AreaWatch.Observation(own.nowUs(), unseen, Set.of(), silent, List.copyOf(reported)),
         own.areas(),
@@ -158,10 +167,32 @@ public final class ReportWatch {
     return trackId.startsWith(reportedIdPrefix);
   }
 
-  private boolean areDistinct(AircraftState reported, AircraftState seen, OwnPicture own) {
-    return own.ownTrackIds().contains(seen.id())
-        || !twins.isSameAircraft(
-            reported.id(), reported.toMotion(), seen.id(), seen.toMotion(), own.datumMarginFt());
+  private boolean areDistinct(
+      AircraftState reported, AircraftState seen, OwnPicture own, Map<String, Long> delaysUs) {
+    if (own.ownTrackIds().contains(seen.id())) {
+      return true;
+    }
+    long marginFt = own.datumMarginFt();
+    Long delayUs = delaysUs.get(seen.id());
+    boolean matchesAsShown =
+        twins.isSameAircraft(
+            reported.id(), reported.toMotion(), seen.id(), seen.toMotion(), marginFt);
+    boolean matchesIfLate =
+        delayUs != null
+            && lateTwins.isSameAircraft(
+                reported.id(),
+                reported.toMotion(),
+                seen.id(),
+                seen.toMotion().after(delayUs / 1e6),
+                marginFt);
+    return !matchesAsShown && !matchesIfLate;
+  }
+
+  /** Returns the seen tracks that show a reported aircraft in the present update. */
+  private Set<String> twinsOf(String reportedId) {
+    Set<String> seenIds = new HashSet<>(twins.matchesOf(reportedId));
+    seenIds.addAll(lateTwins.matchesOf(reportedId));
+    return seenIds;
   }
 
   /** Excludes distant feed tracks by their latitude alone, which is cheap and never too strict. */
@@ -194,7 +225,7 @@ public final class ReportWatch {
       String seenId = isReported(situation.first()) ? situation.second() : situation.first();
       boolean isPast = situation.state() == Situation.State.PAST;
       boolean isRepetition =
-          twins.matchesOf(reportedId).stream()
+          twinsOf(reportedId).stream()
               .anyMatch(twin ->
                   twin.equals(seenId)
                       || ownAlertEndsUs.getOrDefault(Set.of(twin, seenId), Long.MIN_VALUE)

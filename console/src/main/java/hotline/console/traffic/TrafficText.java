@@ -96,9 +96,7 @@ public final class TrafficText {
   public static Html stateLabel(PageContext page, ConformanceViews.Flight flight) {
     Html word = page.word("traffic.flight-state", flight.state());
     String priority = flight.state() == ConformanceState.OUTSIDE ? "p1" : "p2";
-    return needsAttention(flight)
-            || flight.state() == ConformanceState.SILENT
-            
+    return needsAttention(flight) || flight.state() == ConformanceState.SILENT
         ? AlarmShapes.renderLabelledShape(priority, word)
         : word;
   }

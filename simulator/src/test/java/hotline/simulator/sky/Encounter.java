@@ -15,11 +15,14 @@ import java.util.random.RandomGenerator;
 final class Encounter {
   static final int COLLISION_MAX_S = 130;
 
-  /** A fault is either there from the start, or begins after this much truthful reporting. */
-  private static final int ONSET_MIN_S = 60;
+  /**
+   * How long a course must have been reported before it is judged. A fault is either there from the
+   * start, or begins after this time.
+   */
+  static final int STEADY_S = 60;
 
   private static final int COLLISION_MIN_S = 105;
-  private static final int AIRFIELD_MAX_FT = 16_000;
+
   private static final int TAXI_MAX_KNOTS = 80;
 
   final List<SkyFault> faults;
@@ -94,7 +97,7 @@ final class Encounter {
   }
 
   private double onsetS() {
-    return random.nextInt(3) == 0 ? ALWAYS : random.nextInt(ONSET_MIN_S, collisionS - 20);
+    return random.nextInt(3) == 0 ? ALWAYS : random.nextInt(STEADY_S, collisionS - 20);
   }
 
   private void inject(SkyFault fault, SkyAircraft aircraft) {
@@ -120,7 +123,7 @@ final class Encounter {
         addRadarSometimes(aircraft);
       }
       case DROPOUT -> {
-        aircraft.dropoutS = random.nextInt(ONSET_MIN_S, collisionS - 20);
+        aircraft.dropoutS = random.nextInt(STEADY_S, collisionS - 20);
         aircraft.dropoutEndS = aircraft.dropoutS + random.nextInt(5, 90);
       }
       case MULTILATERATION_JUMPS ->
@@ -219,10 +222,7 @@ final class Encounter {
     return looksLikeTaxiing(ours)
         || looksLikeTaxiing(other)
         || (other.isOnlyBroadcast() && isNeverLocated(other))
-        || (ours.isOnlyBroadcast()
-            && ours.jammedS > ALWAYS
-            && isNeverLocated(ours)
-            && !ours.showsLostIntegrity());
+        || (ours.isOnlyBroadcast() && ours.jammedS > ALWAYS && isNeverLocated(ours));
   }
 
   /** Returns whether an aircraft's broadcast has been false or absent from the start. */
@@ -232,11 +232,10 @@ final class Encounter {
             .anyMatch(each -> each.fromS() <= ALWAYS && each.kind() != SkyFault.FALSE_VELOCITY);
   }
 
+  /** The height is no evidence, because aircraft on the ground do send false heights. */
   private static boolean looksLikeTaxiing(SkyAircraft aircraft) {
     Fix fix = aircraft.truthAt(0);
-    return aircraft.groundFlagS < NEVER
-        && fix.knots() < TAXI_MAX_KNOTS
-        && fix.feet() < AIRFIELD_MAX_FT;
+    return aircraft.groundFlagS < NEVER && fix.knots() < TAXI_MAX_KNOTS;
   }
 
   @Override

@@ -69,7 +69,7 @@ final class EncounterCheck {
       require(Property.ALERTED, second, shown.alerts > 0 || !encounter.hasGoodSourcesUntil(second));
       require(Property.ONE_ALERT, second, shown.alerts <= 1 || !encounter.isClean());
     }
-    wasAlerted |= shown.alerts > 0;
+    wasAlerted |= shown.alerts > 0 && second >= Encounter.STEADY_S - 1;
     silentS = wasAlerted && !isWarned ? silentS + 1 : 0;
     require(Property.NO_SILENT_END, second, silentS <= GAP_MAX_S || encounter.isExempt());
     require(Property.NO_FALSE_DOUBT, second, !shown.hasDoubt || !encounter.isClean());

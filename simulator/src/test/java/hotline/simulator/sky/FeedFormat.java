@@ -34,10 +34,6 @@ enum FeedFormat {
     this.kind = kind;
   }
 
-  boolean carriesIntegrity() {
-    return this != SBS && this != CAT062;
-  }
-
   /**
    * Returns one chunk, file or datagram.
    *

@@ -40,9 +40,13 @@ final class SimulatedSky implements AutoCloseable {
   private final World world;
   private final List<SkyFeed> feeds;
   private final List<SkyAircraft> aircraft;
-  private final SplittableRandom noise;
+
   private final Map<String, FeedDriver.Session> sessions = new HashMap<>();
   private final Map<String, SkyAircraft> aircraftByFlightId = new HashMap<>();
+
+  /** Each aircraft has its own noise, so that it does not depend on the rest of the sky. */
+  private final Map<SkyAircraft, SplittableRandom> noise = new HashMap<>();
+
   private long startNs;
   private int tick;
 
@@ -50,7 +54,8 @@ final class SimulatedSky implements AutoCloseable {
   SimulatedSky(
       long seed, List<SkyFeed> feeds, List<SkyAircraft> aircraft, Map<String, Object> settings) {
     world = new World(new Seed(seed), 2);
-    noise = new SplittableRandom(~seed);
+    aircraft.forEach(
+        each -> noise.put(each, new SplittableRandom(seed << 32 ^ each.callsign.hashCode())));
     this.feeds = feeds;
     this.aircraft = aircraft;
     settings.forEach(world.machine("north")::setConfigValue);
@@ -171,7 +176,8 @@ final class SimulatedSky implements AutoCloseable {
       for (SkyAircraft.Source source : each.sources) {
         if (source.feed().equals(feed)
             && (tick + 2 * each.address) % feed.periodTicks(source.sensor()) == 0) {
-          Optional.ofNullable(each.plot(source, measuredS, noise)).ifPresent(plots::add);
+          Optional.ofNullable(each.plot(source, measuredS, Objects.requireNonNull(noise.get(each))))
+              .ifPresent(plots::add);
         }
       }
     }

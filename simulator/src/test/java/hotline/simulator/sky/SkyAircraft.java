@@ -117,13 +117,6 @@ final class SkyAircraft {
     return sources.stream().allMatch(each -> each.sensor() == Sensor.ADS_B);
   }
 
-  /** Returns whether any source can reveal that the aircraft has lost its integrity. */
-  boolean showsLostIntegrity() {
-    return reportsIntegrity
-        && integrityLostS < NEVER
-        && sources.stream().anyMatch(each -> each.feed().format().carriesIntegrity());
-  }
-
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder(callsign + " " + Integer.toHexString(address));

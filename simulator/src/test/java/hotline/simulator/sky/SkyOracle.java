@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,27 +31,31 @@ final class SkyOracle {
   /** Finds the address or the radar's track number in the id of a track. */
   private static final Pattern TRACK_ID = Pattern.compile("a10([0-9a-f]{3})|radar/(\\d+)");
 
-  /** The violations of one sky, and the number of its encounters that were exempt. */
-  record Result(List<String> violations, long exempt) {}
+  /** The violations of one sky, and the numbers of its encounters and of the exempt ones. */
+  record Result(List<String> violations, int encounters, long exempt) {}
 
   private final long seed;
   private final SkyFeed lateFeed;
   private final SkyFeed wrongClockFeed;
   private final List<Encounter> encounters = new ArrayList<>();
 
-  private SkyOracle(long seed) {
+  private SkyOracle(long seed, Predicate<List<SkyFault>> filter) {
     this.seed = seed;
     SplittableRandom random = new SplittableRandom(seed);
     lateFeed = SkyFeed.late(random);
     wrongClockFeed = SkyFeed.withWrongClock(random);
     for (int i = 0; i < ENCOUNTERS; i++) {
       List<SkyFault> faults = SkyFault.PAIRS.get(2 * i + Math.floorMod(seed, 2));
-      encounters.add(new Encounter(i, faults, lateFeed, wrongClockFeed, random.split()));
+      var encounter = new Encounter(i, faults, lateFeed, wrongClockFeed, random.split());
+      if (filter.test(faults)) {
+        encounters.add(encounter);
+      }
     }
   }
 
-  static Result run(long seed) {
-    return Simulator.withLoggingDisabled(() -> new SkyOracle(seed).play());
+  /** Plays those encounters of a sky whose pair of faults the filter accepts. */
+  static Result run(long seed, Predicate<List<SkyFault>> filter) {
+    return Simulator.withLoggingDisabled(() -> new SkyOracle(seed, filter).play());
   }
 
   private Result play() {
@@ -77,8 +82,8 @@ final class SkyOracle {
       for (int second = 1; second <= DURATION_S; second++) {
         sky.playUntil(second);
         List<Shown> shown = read(sky);
-        for (int i = 0; i < ENCOUNTERS; i++) {
-          checks.get(i).observe(second, shown.get(i));
+        for (int i = 0; i < encounters.size(); i++) {
+          checks.get(i).observe(second, shown.get(indexOf(encounters.get(i).ours.address & 0xfff)));
         }
       }
     }
@@ -90,6 +95,7 @@ final class SkyOracle {
             .flatMap(each -> each.violations().stream())
             .map(each -> each + origin)
             .toList(),
+        encounters.size(),
         encounters.stream().filter(Encounter::isExempt).count());
   }
 

@@ -34,7 +34,7 @@ public record Kinematics(
   }
 
   /** Returns the state after straight flight for the given time. */
-  Kinematics after(double seconds) {
+  public Kinematics after(double seconds) {
     double northM = hasVelocity() ? northMps * seconds : 0;
     double eastM = hasVelocity() ? eastMps * seconds : 0;
     return new Kinematics(
