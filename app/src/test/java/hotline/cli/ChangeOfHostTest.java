@@ -92,6 +92,45 @@ class ChangeOfHostTest {
         .contains("Only east would remain, and a line needs two parties");
   }
 
+  @Test
+  void keepOutsAreCheckedUntilTheyAreRepeatedOrDismissed() throws IOException {
+    declare("south", "S1", "46.9 N 9.5 E");
+    for (String party : List.of("north", "east")) {
+      line.run(party, "keep-out send --radius 20NM --at", singleArgument("46.9 N 9.5 E"));
+    }
+    line.await("south", "both keep-outs", api -> api.keepOuts().keepOutsInEffect().size() == 2);
+    awaitAllEntriesConfirmed();
+    line.stop("north");
+
+    String terms = switchSouth();
+    line.start("south");
+    awaitKeepOutsAtSouth("east former", "north former");
+    switchEast(terms);
+    line.start("east");
+    line.sign(terms, "east");
+    awaitKeepOutsAtSouth("east repeated", "north former");
+    line.await(
+        "south",
+        "the affected flight",
+        api -> api.keepOuts().keepOutsInEffect().stream().allMatch(each -> List.of("S1").equals(each.flights())));
+
+    line.await("south", "one warning", _ -> line.warnings("south", "former-stop").size() == 1);
+    line.run("south", "line dismiss", line.warnings("south", "former-stop").getFirst().code());
+    awaitKeepOutsAtSouth("east repeated");
+  }
+
+  private void awaitKeepOutsAtSouth(String... expected) {
+    line.await(
+        "south",
+        List.of(expected).toString(),
+        api ->
+            api.keepOuts().keepOutsInEffect().stream()
+                .map(each -> each.from() + (each.message() == null ? " former" : " repeated"))
+                .sorted()
+                .toList()
+                .equals(List.of(expected)));
+  }
+
   /** Fills the line, stops its host, and returns South's final view of it. */
   private Views.Line fillLineAndLoseHost() throws IOException {
     declare("north", "N1", "46.2 N 6.2 E");

@@ -24,7 +24,8 @@ public final class Scenarios {
           new Case14WrongLevel(),
           new Case15ListWithoutProtection(),
           new Case16DrillTakenAsReal(),
-          new Case17UnderReporting());
+          new Case17UnderReporting(),
+ new Case18KeepOut());
 
   private Scenarios() {}
 }

@@ -64,6 +64,21 @@ class PageScheduleTest {
   }
 
   @Test
+  void floodOfKeepOutsDoesNotAbsorbAPlainStop() {
+    PagerSimulation simulation = simulate(DEFAULT_POLICY);
+    for (int i = 0; i < 10; i++) {
+      simulation.raiseKeepOut("k" + i, "south");
+    }
+    simulation.raiseAlarm("s", PagedKind.STOP, "south");
+    simulation.runForSeconds(5);
+
+    assertThat(simulation.attemptLog())
+        .hasSize(2)
+        .contains("0 alarm.raised s")
+        .anyMatch(each -> each.contains("flood-keep-out-south"));
+  }
+
+  @Test
   void alarmAcknowledgedWithinThePagingDelayIsNeverPaged() {
     PagerSimulation simulation = simulate(policy(60, 30, null));
     simulation.raiseAlarm("s", PagedKind.STOP, "south");

@@ -72,6 +72,10 @@ final class PagerSimulation {
     soundingAlarms.put(id, SampleAlarms.alarm(id, kind, party, arrived));
   }
 
+  void raiseKeepOut(String id, String party) {
+    raiseAlarm(id + PagedAlarm.KEEP_OUT_FRAGMENT, PagedKind.STOP, party);
+  }
+
   void acknowledgeAlarm(String id) {
     soundingAlarms.remove(id);
     outcomesByAlarmId.put(id, AlarmOutcome.acknowledged("Ann", now()));

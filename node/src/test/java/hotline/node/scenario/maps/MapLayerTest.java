@@ -4,6 +4,7 @@ import static hotline.node.scenario.TwoNodes.NORTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.request.KeepOutRequest;
 import hotline.api.query.ImportApi;
 import hotline.api.query.LayerApi;
 import hotline.api.request.LayerRequest;
@@ -92,6 +93,17 @@ class MapLayerTest {
                     each.path("precision").asString(""))
                 .strip())
         .toList();
+  }
+
+  @Test
+  void layerShowsAKeepOutExactly() throws Exception {
+    try (TwoNodes line = startWithConflict()) {
+      var area = new KeepOutRequest.KeepOutVolume(List.of("46 N 7 E"), "9 NM", null, null, null, null, null);
+      assertSucceeded(line.north().submit(new KeepOutRequest.SendKeepOut(area, null)));
+
+      assertThat(summarise(get(create(line, "liaison", false) + LayerApi.GEOJSON_FILE).body()))
+          .contains("keep-out north exact");
+    }
   }
 
   @Test

@@ -4,6 +4,7 @@ import static hotline.node.scenario.TwoNodes.NORTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.request.KeepOutRequest;
 import hotline.api.query.ConnectorApi;
 import hotline.api.query.TrafficApi;
 import hotline.api.request.ConnectorRequest;
@@ -124,6 +125,27 @@ class TakTest {
           .isEqualTo(own.get("@uid"));
       var _ = server.await("u-d-f", other.get("@uid"));
       assertThat(server.received()).noneMatch(each -> each.hasType("b-a-o-tbl"));
+    }
+  }
+
+  @Test
+  void keepOutIsDrawnUntilItIsReplacedOrLifted() throws Exception {
+    try (FakeTakServer server = new FakeTakServer(folder);
+        TwoNodes line = start(server)) {
+      List<String> corridor = List.of("47 N 8 E to 47 N 11 E to 46 N 11 E");
+      var low = new KeepOutRequest.KeepOutVolume(corridor, null, null, "FL100", null, null, null);
+      var high = new KeepOutRequest.KeepOutVolume(corridor, null, null, null, null, null, null);
+      String id = assertSucceeded(line.south().submit(new KeepOutRequest.SendKeepOut(low, null))).id();
+      FakeTakServer.Event shape = server.await("u-d-f", "KEEP OUT south GND-FL100");
+      FakeTakServer.Event alert = server.await("b-a-o-tbl", "GND to FL100");
+
+      assertSucceeded(line.south().submit(new KeepOutRequest.ChangeKeepOut(id, high)));
+      FakeTakServer.Event next = server.await("u-d-f", "KEEP OUT south GND-UNL");
+      var _ = server.await("t-x-d-d", shape.get("@uid"));
+      var _ = server.await("b-a-o-can", alert.get("@uid"));
+
+      assertSucceeded(line.south().submit(new MessageRequest.Lift(id)));
+      var _ = server.await("t-x-d-d", next.get("@uid"));
     }
   }
 
