@@ -48,6 +48,7 @@ class RightsTest {
       """
       officer supervisor: stop urgent todo/accept todo/acknowledge messages/*/accept floods/*/accept messages/*/displayed alerts/accept proximity/*/accept undeclared-flights/*/accept watch/*/sounding
       officer supervisor: messages messages/*/answer messages/*/lift messages/*/hand-off alerts/*/* proximity/switch
+      officer supervisor: messages/*/details keep-out keep-outs/*/change keep-outs/*/checking
       officer supervisor: calls calls/*/answer calls/*/decline calls/*/hang-up calls/*/summaries
       supervisor working-group investigator: calls/*/attach
       officer supervisor: notices notices/** disputes import import/* stick
@@ -62,7 +63,7 @@ class RightsTest {
       officer supervisor working-group investigator: incidents/from
       supervisor working-group: cases
       file: incidents/*/* cases/*/* items/*/* dues/*/*
-      officer supervisor interpreter working-group investigator administrator viewer: check language key keys/requests
+      officer supervisor interpreter working-group investigator administrator viewer: keep-out/preview check language key keys/requests
       machine: keys tickets host/sequencer feeds/*/run
       """;
 

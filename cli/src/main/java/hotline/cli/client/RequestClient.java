@@ -1,5 +1,6 @@
 package hotline.cli.client;
 
+import hotline.api.request.KeepOutRequest;
 import hotline.api.Reply;
 import hotline.api.auth.Visitor;
 import hotline.api.query.Past;
@@ -54,6 +55,7 @@ public final class RequestClient {
 
   private static boolean isNewStopOrDistress(Request request) {
     return request instanceof MessageRequest.Stop
+ || request instanceof KeepOutRequest.SendKeepOut
         || (request instanceof MessageRequest.Send message
             && message.kind().isInEffectUntilLifted()
             && message.passed() == null);

@@ -1,5 +1,8 @@
 package hotline.line.message;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Position;
@@ -42,6 +45,22 @@ public final class KeepOutText {
               + " (?<points>[-\\d.NSEW ]{1,400}), (?<floor>[-\\w ]{1,20}) to"
               + " (?<ceiling>[-\\w ]{1,20}), from (?<start>\\S{20}) until (?<end>lifted|\\S{20})\\."
               + "(?: Replaces \\[(?<replaces>[0-9a-f]{64})]\\.)?");
+
+  private static final int CACHED_TEXTS_MAX = 4_096;
+
+  /**
+   * The latest results of parsing. Every query for the open messages parses each keep-out, and
+   * validating the areas of a flood each time would delay a plain STOP.
+   */
+  private static final Map<String, Optional<MessageMeaning.KeepOut>> CACHED_RESULTS =
+      Collections.synchronizedMap(
+          new LinkedHashMap<>(16, 0.75f, true) {
+            @Override
+            protected boolean removeEldestEntry(
+                Map.Entry<String, Optional<MessageMeaning.KeepOut>> eldest) {
+              return size() > CACHED_TEXTS_MAX;
+            }
+          });
 
   private KeepOutText() {}
 
@@ -127,9 +146,12 @@ public final class KeepOutText {
 
   /** Parses a text, which may end with the notes of a change of host; see {@link StopNotes}. */
   public static Optional<MessageMeaning.KeepOut> parse(String textWithNotes) {
-    if (!textWithNotes.startsWith(PREFIX)) {
-      return Optional.empty();
-    }
+    return textWithNotes.startsWith(PREFIX)
+        ? CACHED_RESULTS.computeIfAbsent(textWithNotes, KeepOutText::parseUncached)
+        : Optional.empty();
+  }
+
+  private static Optional<MessageMeaning.KeepOut> parseUncached(String textWithNotes) {
     String text = StopNotes.withoutRepetitionNotes(textWithNotes);
     Matcher parts = TEXT_PATTERN.matcher(text);
     if (!parts.matches()) {

@@ -96,6 +96,11 @@ class ApiContractTest {
           Map.entry("post-calls-attach", "{\"incident\": \"I-KQWM\"}"),
           Map.entry("post-stop", ""),
           Map.entry("post-messages-lift", ""),
+ Map.entry("post-messages-details", "{\"text\": \"t\"}"),
+ Map.entry("post-keep-out", "{\"volume\": {\"outline\": [\"Bern to Chur\"]}}"),
+ Map.entry("post-keep-out-preview", "{\"volume\": {\"outline\": [\"Bern to Chur\"]}}"),
+ Map.entry("post-keep-outs-change", "{\"volume\": {\"outline\": [\"Bern to Chur\"]}}"),
+ Map.entry("post-keep-outs-checking", "{\"checked\": false, \"officer\": \"o\"}"),
           Map.entry("post-watch-take", "{\"officer\": \"M. Okafor\"}"),
           Map.entry("post-watch-handover", "{\"toOfficer\": \"B\", \"openItems\": [\"00\"]}"),
           Map.entry("post-watch-sounding", ""),
@@ -289,9 +294,11 @@ class ApiContractTest {
       answered.removeIf(each -> each.contains("calls"));
       assertThat(String.join(" ", answered))
           .isEqualTo(
-              "get-alarms get-connectors get-floods-one get-health get-messages get-messages-one get-metrics"
-                  + " get-open-items get-open-messages get-todo post-floods-accept post-messages"
-                  + " post-messages-accept post-messages-answer post-messages-displayed"
+              "get-alarms get-connectors get-floods-one get-health get-keep-outs get-messages"
+                  + " get-messages-one get-metrics get-open-items get-open-messages get-todo"
+                  + " post-floods-accept post-keep-out post-keep-out-preview post-keep-outs-change"
+                  + " post-keep-outs-checking post-messages post-messages-accept"
+                  + " post-messages-answer post-messages-details post-messages-displayed"
                   + " post-messages-lift post-stop post-tickets post-todo-acknowledge");
     }
   }

@@ -63,18 +63,23 @@ final class KeepOutParser {
     return new KeepOutArea(points, radiusMm, parseHeights(volume, bands, ground), times);
   }
 
-  /** Returns the footprints of an area. Long edges are read in both ways, as for a flight. */
+  /**
+   * Returns the footprints of an area. Long edges are read in both ways, as for a flight. If that
+   * gives no valid outline, the result is a circle around the area, because one keep-out must not
+   * prevent the check of all others.
+   */
   static List<Footprint> footprintsOf(KeepOutArea area) {
-    List<Footprint> footprints = area.footprints();
-    if (area.isPolygon() && footprints.getFirst() instanceof Outline outline) {
-      try {
-        return List.of(LongEdges.enlarge(outline));
-      } catch (IllegalArgumentException _) {
-        // The second reading is not a valid outline, so only the first can have been meant.
-        return footprints;
-      }
+    try {
+      return area.isPolygon()
+          ? List.of(LongEdges.enlarge(new Outline(area.points())))
+          : area.footprints();
+    } catch (RuntimeException _) {
+      Position centre = area.points().getFirst();
+      long reachMm = area.points().stream().mapToLong(centre::distanceMm).max().orElseThrow();
+      return reachMm + area.radiusMm() <= Circle.RADIUS_MAX_MM || !area.isPolygon()
+          ? List.of(new Circle(centre, reachMm + area.radiusMm()))
+          : area.footprints();
     }
-    return footprints;
   }
 
   private static HeightBand parseHeights(

@@ -1,5 +1,6 @@
 package hotline.node.service.keepout;
 
+import hotline.node.service.common.SigningKeyCheck;
 import hotline.airspace.Circle;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
@@ -81,6 +82,11 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
 
   public Reply submit(KeepOutRequest request) {
     Services services = currentServices.get();
+    ServiceContext context = services.context();
+    // While the record is closed, the parties are not known for certain, and a STOP is never refused.
+    if (services.effects() != null && !context.isParty()) {
+      return SigningKeyCheck.notAPartyRefusal(context.keyring(), context.party());
+    }
     try {
       return switch (request) {
         case KeepOutRequest.SendKeepOut(var volume, var to) ->

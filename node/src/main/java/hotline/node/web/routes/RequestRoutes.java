@@ -1,5 +1,6 @@
 package hotline.node.web.routes;
 
+import hotline.api.request.KeepOutRequest;
 import hotline.api.query.LineApi;
 import hotline.api.request.Acting;
 import hotline.api.request.CallRequest;
@@ -40,6 +41,7 @@ final class RequestRoutes {
 
   private static boolean worksWithoutRecord(Operations.Endpoint endpoint) {
     return MessageRequest.class.isAssignableFrom(endpoint.type())
+ || KeepOutRequest.class.isAssignableFrom(endpoint.type())
         || (CallRequest.class.isAssignableFrom(endpoint.type())
             && endpoint.operation().right() == Right.URGENT);
   }

@@ -2,6 +2,7 @@ package hotline.node.service.keepout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.airspace.typed.Typed;
 import hotline.airspace.AgreedMinima;
 import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
@@ -81,6 +82,34 @@ class RandomAreasTest {
         areas, flights.size(), listed, required, faults.size());
     assertThat(faults).isEmpty();
     assertThat(required).isGreaterThan(areas);
+  }
+
+  @Test
+  void extremeAreasCoverTheirPointsAndCanBeChecked() throws IOException {
+    List<ExactVolume> flight = loadFlights().getFirst().volumes();
+    Random random = new Random(Long.getLong("seed", 1));
+    var always = new TimeInterval(0, TimeInterval.MAX_US);
+    var heights = new HeightBand(Datum.W84, Datum.W84.least(), Datum.W84.most());
+    for (int valid = 0; valid < 150; ) {
+      Position centre = Position.ofDegrees(45 * random.nextInt(-2, 3), 90 * random.nextInt(4));
+      long reachMm = (long) Math.pow(10, random.nextDouble(0, 9.7));
+      int count = 1 + random.nextInt(KeepOutArea.POINTS_MAX);
+      List<Position> points =
+          IntStream.range(0, count)
+              .mapToObj(i -> centre.toward(i * 360_000L / count, random.nextLong(reachMm + 1)))
+              .toList();
+      long radiusMm = List.of(0L, 0L, 1_000L, 100_000_000L, 5_000_000_000L).get(random.nextInt(5));
+      KeepOutArea area = Typed.of(() -> new KeepOutArea(points, radiusMm, heights, always)).asOptional().orElse(null);
+      if (area != null) {
+        valid++;
+        var volumes = new KeepOutRegister().volumesOf(area, always);
+        var blocks = new KeepOutObstacle("", "south", false, volumes).blocksUnder(MINIMA);
+        assertThat(points)
+            .as("%s", area)
+            .allMatch(point -> volumes.stream().anyMatch(each -> each.footprint().distanceMm(point) < 1_000));
+        assertThat(FlightCrossings.find(flight, blocks, MINIMA)).hasSizeLessThanOrEqualTo(flight.size());
+      }
+    }
   }
 
   private static List<Flight> loadFlights() throws IOException {
