@@ -1,5 +1,7 @@
 package hotline.node.service.message;
 
+import hotline.node.base.Micros;
+import hotline.api.view.MessagingViews;
 import hotline.api.view.AnswerWord;
 import hotline.line.body.MessageBody;
 import hotline.line.message.Addressees;
@@ -234,6 +236,35 @@ public record MessageStatus(
     }
     return new MessageStatus(
         id, party, body, lane, mode, signedAtUs, addressed, List.copyOf(all.values()), index);
+  }
+
+    /**
+   * Returns the addressees that are furthest behind in the sequence delivered, displayed,
+   * acknowledged. Parties that have answered the message are never included.
+   */
+  List<String> addresseesWithLeastProgress() {
+    int minProgress =
+        steps.stream()
+            .mapToInt(PartyProgress::furthestStepNumber)
+            .min()
+            .orElse(0);
+    return steps.stream()
+        .filter(each -> each.finalAnswer().isEmpty() && each.furthestStepNumber() == minProgress)
+        .map(PartyProgress::party)
+        .toList();
+  }
+
+  List<MessagingViews.PartyAnswer> answerViews() {
+    List<MessagingViews.PartyAnswer> all = new ArrayList<>();
+    for (PartyProgress each : steps) {
+      for (AnswerDetails answer : each.answers()) {
+        all.add(
+            new MessagingViews.PartyAnswer(
+                each.party(), answer.word(), answer.text(), Micros.toInstant(answer.timeUs())));
+      }
+    }
+    all.sort(Comparator.comparing(MessagingViews.PartyAnswer::said));
+    return all;
   }
 
   /** Returns a party's receipts and answers, or empty if the message is not addressed to it. */

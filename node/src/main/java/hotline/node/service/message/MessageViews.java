@@ -315,7 +315,7 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
         body.band().map(PlaceText::describeBand).orElse(null),
         body.notices().stream().map(each -> NoticeText.shortReference(each.entity())).toList(),
         toDeliveryView(message),
-        toAnswerViews(message),
+        message.answerViews(),
         successor != null || (late && liftedAt != null)
             ? MessageAlarm.NONE
             : alarmState(message, late),
@@ -334,7 +334,7 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
             acknowledgementDeadline(message, terms),
             messageFinder.findMessageLiftedBy(message).map(StatementId::toString).orElse(null),
             liftedAt,
-            addresseesWithLeastProgress(message),
+            message.addresseesWithLeastProgress(),
             body.displayNotes(message.signedAtUs()),
             CallMessages.linkOf(message).orElse(null),
             answerDeadlineOfStop(message, terms),
@@ -343,21 +343,6 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
             StopNotes.detailsOf(body).map(StatementId::toString).orElse(null)));
   }
 
-  /**
-   * Returns the addressees that are furthest behind in the sequence delivered, displayed,
-   * acknowledged. Parties that have answered the message are never included.
-   */
-  private static List<String> addresseesWithLeastProgress(MessageStatus message) {
-    int minProgress =
-        message.steps().stream()
-            .mapToInt(MessageStatus.PartyProgress::furthestStepNumber)
-            .min()
-            .orElse(0);
-    return message.steps().stream()
-        .filter(each -> each.finalAnswer().isEmpty() && each.furthestStepNumber() == minProgress)
-        .map(MessageStatus.PartyProgress::party)
-        .toList();
-  }
 
   /**
    * Returns the time by which the terms require an alarm to be acknowledged, which is shown to both
@@ -551,16 +536,4 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
     return all.isEmpty() ? null : String.join(", ", all);
   }
 
-  private static List<MessagingViews.PartyAnswer> toAnswerViews(MessageStatus message) {
-    List<MessagingViews.PartyAnswer> all = new ArrayList<>();
-    for (MessageStatus.PartyProgress each : message.steps()) {
-      for (MessageStatus.AnswerDetails answer : each.answers()) {
-        all.add(
-            new MessagingViews.PartyAnswer(
-                each.party(), answer.word(), answer.text(), Micros.toInstant(answer.timeUs())));
-      }
-    }
-    all.sort(Comparator.comparing(MessagingViews.PartyAnswer::said));
-    return all;
-  }
 }

@@ -39,7 +39,8 @@ import org.junit.jupiter.api.Test;
  * product. It uses two hours of Swiss traffic, or the recording in {@code hotline.recording}.
  *
  * <p>A flight is missed if its recorded aircraft comes within the minima during the period. It is
- * listed wrongly if none of its declared segments that overlap the period does so.
+ * listed wrongly if none of its declared segments that overlap the period does so. The declared
+ * volume of a turn includes the inside of that turn, as it does for every conflict check.
  */
 @GateTest
 class RandomAreasTest {
@@ -181,7 +182,7 @@ class RandomAreasTest {
       if (times.startUs() < area.times().endUs()
           && area.times().startUs() <= times.endUs()
           && verticalGapFt(heights.getMin(), heights.getMax(), area) < minimumFt
-          && closestDistanceM(path, area) < HORIZONTAL_M + TOLERANCE_M) {
+          && IntStream.range(1, path.size()).anyMatch(gap -> closestDistanceM(path, gap, area) < HORIZONTAL_M + TOLERANCE_M)) {
         return true;
       }
     }
@@ -192,12 +193,12 @@ class RandomAreasTest {
     return Math.max(lowFt - area.heights().ceiling(), area.heights().floor() - highFt);
   }
 
-  private static double closestDistanceM(List<PathPoint> path, KeepOutArea area) {
+  /** Returns the distance to the straight lines between the points that are {@code gap} apart. */
+ private static double closestDistanceM(List<PathPoint> path, int gap, KeepOutArea area) {
     double closestM = Double.POSITIVE_INFINITY;
-    for (int i = 1; i < path.size(); i++) {
-      Position from = path.get(i - 1).position();
+    for (int i = gap; i < path.size(); i++) { Position from = path.get(i - gap).position();
       Position to = path.get(i).position();
-      long steps = 1 + (path.get(i).timeUs() - path.get(i - 1).timeUs()) / 500_000;
+      long steps = 1 + (path.get(i).timeUs() - path.get(i - gap).timeUs()) / 500_000;
       for (long step = 0; step <= steps; step++) {
         long lat =
             from.latNanodegrees() + (to.latNanodegrees() - from.latNanodegrees()) * step / steps;
