@@ -35,10 +35,10 @@ class CasebookCommandsTest {
 
   @Test
   void unplayableCaseIsAUsageError() {
-    for (String command : List.of("casebook 0", "casebook 18", "casebook four", "drill 99")) {
+    for (String command : List.of("casebook 0", "casebook 19", "casebook four", "drill 99")) {
       Cli.CommandResult result = Cli.run(command);
       assertThat(result.code()).as(command).isEqualTo(ExitCode.USAGE);
-      assertThat(result.err()).as(command).contains("Give a number from 1 to 17.");
+      assertThat(result.err()).as(command).contains("Give a number from 1 to 18.");
     }
     assertThat(Cli.run("drill 16").err()).startsWith("Case 16 needs a live node");
   }

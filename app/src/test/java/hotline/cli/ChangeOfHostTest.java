@@ -112,7 +112,9 @@ class ChangeOfHostTest {
     line.await(
         "south",
         "the affected flight",
-        api -> api.keepOuts().keepOutsInEffect().stream().allMatch(each -> List.of("S1").equals(each.flights())));
+        api ->
+            api.keepOuts().keepOutsInEffect().stream()
+                .allMatch(each -> List.of("S1").equals(each.flights())));
 
     line.await("south", "one warning", _ -> line.warnings("south", "former-stop").size() == 1);
     line.run("south", "line dismiss", line.warnings("south", "former-stop").getFirst().code());

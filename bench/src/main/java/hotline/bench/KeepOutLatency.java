@@ -98,8 +98,7 @@ public final class KeepOutLatency {
 
   private static double secondsToAlarm(LinkedNodePair line, Request request) {
     var _ = line.submit(NORTH, request);
- return line.secondsUntil(() -> !line.api(SOUTH).messages().alarms().isEmpty());
-    
+    return line.secondsUntil(() -> !line.api(SOUTH).messages().alarms().isEmpty());
   }
 
   private static void print(String name, double[] seconds) {

@@ -50,7 +50,8 @@ final class Case18KeepOut implements Scenario {
     run.injectFaultBeforeMessageTo(south);
     String first = north.submit(new KeepOutRequest.SendKeepOut(area("for 1 h"), null));
     run.check(
-        "The keep-out sounds at South.", south.awaitMessage(first).alarm() == MessageAlarm.UNACCEPTED);
+        "The keep-out sounds at South.",
+        south.awaitMessage(first).alarm() == MessageAlarm.UNACCEPTED);
     run.check("Before it answers, South knows that only SOU1 is affected.", affects(south, first));
     south.acknowledge(first);
     south.answer(first, AnswerWord.WILCO);

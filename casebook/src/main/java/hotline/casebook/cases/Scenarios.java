@@ -25,7 +25,7 @@ public final class Scenarios {
           new Case15ListWithoutProtection(),
           new Case16DrillTakenAsReal(),
           new Case17UnderReporting(),
- new Case18KeepOut());
+          new Case18KeepOut());
 
   private Scenarios() {}
 }

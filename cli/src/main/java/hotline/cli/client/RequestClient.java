@@ -1,10 +1,10 @@
 package hotline.cli.client;
 
-import hotline.api.request.KeepOutRequest;
 import hotline.api.Reply;
 import hotline.api.auth.Visitor;
 import hotline.api.query.Past;
 import hotline.api.request.InQuery;
+import hotline.api.request.KeepOutRequest;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Operation;
@@ -55,7 +55,7 @@ public final class RequestClient {
 
   private static boolean isNewStopOrDistress(Request request) {
     return request instanceof MessageRequest.Stop
- || request instanceof KeepOutRequest.SendKeepOut
+        || request instanceof KeepOutRequest.SendKeepOut
         || (request instanceof MessageRequest.Send message
             && message.kind().isInEffectUntilLifted()
             && message.passed() == null);

@@ -1,8 +1,5 @@
 package hotline.line.message;
 
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Position;
@@ -16,8 +13,11 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -122,7 +122,7 @@ class KeepOutTextTest {
   private static KeepOutArea randomArea(Random random) {
     Position centre = Position.ofDegrees(random.nextDouble(-85, 85), random.nextDouble(-180, 180));
     int count = 1 + random.nextInt(KeepOutArea.POINTS_MAX);
-    Datum datum = Datum.values()[random.nextInt(2)];
+    Datum datum = random.nextBoolean() ? Datum.W84 : Datum.STANDARD_PRESSURE;
     long floor = random.nextLong(datum.least(), datum.most() / 2);
     long startUs = START_US + random.nextInt(1_000_000);
     return new KeepOutArea(

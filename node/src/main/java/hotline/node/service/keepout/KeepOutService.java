@@ -1,6 +1,5 @@
 package hotline.node.service.keepout;
 
-import hotline.node.service.common.SigningKeyCheck;
 import hotline.airspace.Circle;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
@@ -22,6 +21,7 @@ import hotline.node.keepout.KeepOutObstacle;
 import hotline.node.keepout.KeepOutObstacles;
 import hotline.node.service.common.PlaceText;
 import hotline.node.service.common.ServiceContext;
+import hotline.node.service.common.SigningKeyCheck;
 import hotline.node.service.keepout.KeepOutRegister.Entry;
 import hotline.node.service.keepout.KeepOutRegister.Standing;
 import hotline.node.service.message.KeepOutMessages;
@@ -83,7 +83,8 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
   public Reply submit(KeepOutRequest request) {
     Services services = currentServices.get();
     ServiceContext context = services.context();
-    // While the record is closed, the parties are not known for certain, and a STOP is never refused.
+    // While the record is closed, the parties are not known for certain, and a STOP is never
+    // refused.
     if (services.effects() != null && !context.isParty()) {
       return SigningKeyCheck.notAPartyRefusal(context.keyring(), context.party());
     }

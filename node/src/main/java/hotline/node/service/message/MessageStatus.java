@@ -1,12 +1,12 @@
 package hotline.node.service.message;
 
-import hotline.node.base.Micros;
-import hotline.api.view.MessagingViews;
 import hotline.api.view.AnswerWord;
+import hotline.api.view.MessagingViews;
 import hotline.line.body.MessageBody;
 import hotline.line.message.Addressees;
 import hotline.line.message.Delivery;
 import hotline.line.message.LineMessage;
+import hotline.node.base.Micros;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.statement.Header;
 import hotline.record.statement.Lane;
@@ -238,16 +238,12 @@ public record MessageStatus(
         id, party, body, lane, mode, signedAtUs, addressed, List.copyOf(all.values()), index);
   }
 
-    /**
+  /**
    * Returns the addressees that are furthest behind in the sequence delivered, displayed,
    * acknowledged. Parties that have answered the message are never included.
    */
   List<String> addresseesWithLeastProgress() {
-    int minProgress =
-        steps.stream()
-            .mapToInt(PartyProgress::furthestStepNumber)
-            .min()
-            .orElse(0);
+    int minProgress = steps.stream().mapToInt(PartyProgress::furthestStepNumber).min().orElse(0);
     return steps.stream()
         .filter(each -> each.finalAnswer().isEmpty() && each.furthestStepNumber() == minProgress)
         .map(PartyProgress::party)

@@ -343,7 +343,6 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
             StopNotes.detailsOf(body).map(StatementId::toString).orElse(null)));
   }
 
-
   /**
    * Returns the time by which the terms require an alarm to be acknowledged, which is shown to both
    * sender and recipient. Returns null if the message is not an alarm.
@@ -535,5 +534,4 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
     List<String> all = steps.stream().map(textOf).filter(Objects::nonNull).toList();
     return all.isEmpty() ? null : String.join(", ", all);
   }
-
 }

@@ -1,10 +1,10 @@
 package hotline.node.web.routes;
 
-import hotline.api.request.KeepOutRequest;
 import hotline.api.query.LineApi;
 import hotline.api.request.Acting;
 import hotline.api.request.CallRequest;
 import hotline.api.request.InQuery;
+import hotline.api.request.KeepOutRequest;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.Operation;
 import hotline.api.request.Operations;
@@ -41,7 +41,7 @@ final class RequestRoutes {
 
   private static boolean worksWithoutRecord(Operations.Endpoint endpoint) {
     return MessageRequest.class.isAssignableFrom(endpoint.type())
- || KeepOutRequest.class.isAssignableFrom(endpoint.type())
+        || KeepOutRequest.class.isAssignableFrom(endpoint.type())
         || (CallRequest.class.isAssignableFrom(endpoint.type())
             && endpoint.operation().right() == Right.URGENT);
   }

@@ -4,9 +4,9 @@ import static hotline.node.scenario.TwoNodes.NORTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.api.request.KeepOutRequest;
 import hotline.api.query.ImportApi;
 import hotline.api.query.LayerApi;
+import hotline.api.request.KeepOutRequest;
 import hotline.api.request.LayerRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;
@@ -98,7 +98,9 @@ class MapLayerTest {
   @Test
   void layerShowsAKeepOutExactly() throws Exception {
     try (TwoNodes line = startWithConflict()) {
-      var area = new KeepOutRequest.KeepOutVolume(List.of("46 N 7 E"), "9 NM", null, null, null, null, null);
+      var area =
+          new KeepOutRequest.KeepOutVolume(
+              List.of("46 N 7 E"), "9 NM", null, null, null, null, null);
       assertSucceeded(line.north().submit(new KeepOutRequest.SendKeepOut(area, null)));
 
       assertThat(summarise(get(create(line, "liaison", false) + LayerApi.GEOJSON_FILE).body()))

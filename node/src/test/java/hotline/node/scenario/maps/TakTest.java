@@ -4,10 +4,10 @@ import static hotline.node.scenario.TwoNodes.NORTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.api.request.KeepOutRequest;
 import hotline.api.query.ConnectorApi;
 import hotline.api.query.TrafficApi;
 import hotline.api.request.ConnectorRequest;
+import hotline.api.request.KeepOutRequest;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;
@@ -135,7 +135,8 @@ class TakTest {
       List<String> corridor = List.of("47 N 8 E to 47 N 11 E to 46 N 11 E");
       var low = new KeepOutRequest.KeepOutVolume(corridor, null, null, "FL100", null, null, null);
       var high = new KeepOutRequest.KeepOutVolume(corridor, null, null, null, null, null, null);
-      String id = assertSucceeded(line.south().submit(new KeepOutRequest.SendKeepOut(low, null))).id();
+      String id =
+          assertSucceeded(line.south().submit(new KeepOutRequest.SendKeepOut(low, null))).id();
       FakeTakServer.Event shape = server.await("u-d-f", "KEEP OUT south GND-FL100");
       FakeTakServer.Event alert = server.await("b-a-o-tbl", "GND to FL100");
 

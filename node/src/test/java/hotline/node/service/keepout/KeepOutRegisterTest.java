@@ -36,9 +36,17 @@ class KeepOutRegisterTest {
 
   @ParameterizedTest
   @CsvSource({
-    "0, 99, UPCOMING", "0, 100, CURRENT", "0, 140, OVER",
-    "30, 69, UPCOMING", "30, 70, CURRENT", "30, 139, CURRENT", "30, 140, OVER",
-    "-30, 99, UPCOMING", "-30, 100, CURRENT", "-30, 170, CURRENT", "-30, 171, OVER"
+    "0, 99, UPCOMING",
+    "0, 100, CURRENT",
+    "0, 140, OVER",
+    "30, 69, UPCOMING",
+    "30, 70, CURRENT",
+    "30, 139, CURRENT",
+    "30, 140, OVER",
+    "-30, 99, UPCOMING",
+    "-30, 100, CURRENT",
+    "-30, 170, CURRENT",
+    "-30, 171, OVER"
   })
   void periodLastsWhileEitherClockIsWithinIt(int leadMinutes, int minute, KeepOutPeriod expected) {
     List<Entry> entries =

@@ -2,13 +2,13 @@ package hotline.node.service.keepout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.airspace.typed.Typed;
 import hotline.airspace.AgreedMinima;
 import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
 import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
+import hotline.airspace.typed.Typed;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.message.KeepOutArea;
 import hotline.line.message.KeepOutText;
@@ -100,15 +100,20 @@ class RandomAreasTest {
               .mapToObj(i -> centre.toward(i * 360_000L / count, random.nextLong(reachMm + 1)))
               .toList();
       long radiusMm = List.of(0L, 0L, 1_000L, 100_000_000L, 5_000_000_000L).get(random.nextInt(5));
-      KeepOutArea area = Typed.of(() -> new KeepOutArea(points, radiusMm, heights, always)).asOptional().orElse(null);
+      KeepOutArea area =
+          Typed.of(() -> new KeepOutArea(points, radiusMm, heights, always))
+              .asOptional()
+              .orElse(null);
       if (area != null) {
         valid++;
         var volumes = new KeepOutRegister().volumesOf(area, always);
         var blocks = new KeepOutObstacle("", "south", false, volumes).blocksUnder(MINIMA);
         assertThat(points)
             .as("%s", area)
-            .allMatch(point -> volumes.stream().anyMatch(each -> each.footprint().distanceMm(point) < 1_000));
-        assertThat(FlightCrossings.find(flight, blocks, MINIMA)).hasSizeLessThanOrEqualTo(flight.size());
+            .allMatch(point ->
+                volumes.stream().anyMatch(each -> each.footprint().distanceMm(point) < 1_000));
+        assertThat(FlightCrossings.find(flight, blocks, MINIMA))
+            .hasSizeLessThanOrEqualTo(flight.size());
       }
     }
   }
@@ -118,7 +123,8 @@ class RandomAreasTest {
     Path file =
         given != null
             ? Path.of(given)
-            : ProjectRoot.resolve("demo/src/main/resources/hotline/demo/stage/swiss-two-hours.csv.gz");
+            : ProjectRoot.resolve(
+                "demo/src/main/resources/hotline/demo/stage/swiss-two-hours.csv.gz");
     List<Flight> flights = new ArrayList<>();
     try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
       String csv = new String(in.readAllBytes(), StandardCharsets.US_ASCII);
@@ -127,7 +133,10 @@ class RandomAreasTest {
             FlightPathConverter.toFlightPath(track)
                 .map(path ->
                     FlightPathConverter.toVolumes(
-                        path, TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS));
+                        path,
+                        TermsDefaults.SEPARATION,
+                        TermsDefaults.PLANNING,
+                        TermsDefaults.LIMITS));
         if (result.orElse(null) instanceof FlightPathConverter.Result.Volumes(var volumes)) {
           flights.add(new Flight(track, volumes));
         }
@@ -143,8 +152,8 @@ class RandomAreasTest {
     int count = shape == 0 ? 1 : random.nextInt(shape + 1, KeepOutArea.POINTS_MAX + 1);
     List<Position> points =
         IntStream.range(0, count)
-            .mapToObj(i ->
-                centre.toward(i * 360_000L / count, random.nextLong(5_000_000, 40_000_000)))
+            .mapToObj(
+                i -> centre.toward(i * 360_000L / count, random.nextLong(5_000_000, 40_000_000)))
             .toList();
     long radiusMm = shape == 2 ? 0 : random.nextLong(500_000, shape == 0 ? 50_000_000 : 10_000_000);
     long floor = random.nextBoolean() ? -6_000 : 100L * random.nextInt(250, 420);
@@ -153,7 +162,9 @@ class RandomAreasTest {
         points,
         radiusMm,
         new HeightBand(
-            Datum.STANDARD_PRESSURE, floor, Math.max(floor, 28_000) + 100L * random.nextInt(1, 150)),
+            Datum.STANDARD_PRESSURE,
+            floor,
+            Math.max(floor, 28_000) + 100L * random.nextInt(1, 150)),
         new TimeInterval(startUs, startUs + random.nextLong(MINUTE_US, 90 * MINUTE_US)));
   }
 
@@ -182,7 +193,8 @@ class RandomAreasTest {
       if (times.startUs() < area.times().endUs()
           && area.times().startUs() <= times.endUs()
           && verticalGapFt(heights.getMin(), heights.getMax(), area) < minimumFt
-          && IntStream.range(1, path.size()).anyMatch(gap -> closestDistanceM(path, gap, area) < HORIZONTAL_M + TOLERANCE_M)) {
+          && IntStream.range(1, path.size())
+              .anyMatch(gap -> closestDistanceM(path, gap, area) < HORIZONTAL_M + TOLERANCE_M)) {
         return true;
       }
     }
@@ -194,9 +206,10 @@ class RandomAreasTest {
   }
 
   /** Returns the distance to the straight lines between the points that are {@code gap} apart. */
- private static double closestDistanceM(List<PathPoint> path, int gap, KeepOutArea area) {
+  private static double closestDistanceM(List<PathPoint> path, int gap, KeepOutArea area) {
     double closestM = Double.POSITIVE_INFINITY;
-    for (int i = gap; i < path.size(); i++) { Position from = path.get(i - gap).position();
+    for (int i = gap; i < path.size(); i++) {
+      Position from = path.get(i - gap).position();
       Position to = path.get(i).position();
       long steps = 1 + (path.get(i).timeUs() - path.get(i - gap).timeUs()) / 500_000;
       for (long step = 0; step <= steps; step++) {

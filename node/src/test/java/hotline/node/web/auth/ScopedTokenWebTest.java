@@ -48,7 +48,8 @@ class ScopedTokenWebTest {
           TokenScope.DECLARE,
           "/notices(/batch|/draft|/check|/./(shift|state|lock|flown-by|find-shift|find-moves))?"
               + "|/import(/review|/declare)?",
-          TokenScope.URGENT, "/stop|/keep-out|/messages/./details",
+          TokenScope.URGENT,
+          "/stop|/keep-out|/messages/./details",
           TokenScope.ADMINISTER,
           "/feeds/./run|/host/sequencer|/keys|/connectors/./test");
 
