@@ -139,8 +139,12 @@ unused_entries() {
     /^(META-INF|org\/sqlite)\/native\/.*\.(so|dll|dylib|jnilib)$/ && $0 !~ ours
     /^META-INF\/native\/.*netty_tcnative_linux/ && $0 ~ ours
     /^org\/bouncycastle\/(cades|cbor|dvcs|eac|est|its|mime|mozilla|oer|pkix|tsp|voms)\//
-    /^com\/google\/(crypto\/tink\/(proto|jwt|hybrid)|common\/graph)\//
-    /^org\/apache\/commons\/compress\/harmony\//
+    /^com\/google\/crypto\/tink\/(proto|jwt|hybrid|daead|keyderivation|mac|prf|streamingaead)\//
+    /^(org\/apache\/ratis\/thirdparty\/)?com\/google\/(common\/(graph|reflect)|protobuf\/compiler|thirdparty)\//
+    /^com\/google\/common\/net\//
+    /^org\/apache\/commons\/(compress\/harmony|codec\/language)\//
+    /^org\/apache\/ratis\/(proto\/netty|test)\//
+    /^org\/apache\/ratis\/thirdparty\/io\/netty\/handler\/codec\/(compression|http\/(multipart|websocketx))\//
     /^org\/apache\/ratis\/thirdparty\/io\/netty\/(resolver\/dns|channel\/(kqueue|pool))\//
     /^org\/apache\/ratis\/thirdparty\/io\/netty\/handler\/(pcap|traffic|codec\/(dns|rtsp|serialization|spdy))\//
     /\/webjars\/ol\// && !/\/(dist\/ol\.js|ol\.css|LICENSE\.md)$/'
