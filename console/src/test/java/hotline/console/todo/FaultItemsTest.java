@@ -68,7 +68,7 @@ class FaultItemsTest {
   void faultThatDisablesAFunctionSoundsAndSaysWhatToDo(WarningKind kind) {
     raise(kind.subjectType() == WarningKind.Subject.NONE ? kind : kind.about("south"));
     if (kind.consequence().loss() != LostFunction.NOTHING) {
-      assertThat(soundingTitles()).singleElement().asString().containsPattern("\\. .+: .+");
+      assertThat(soundingTitles()).singleElement().asString().contains(". ", ": ");
     } else if (!kind.sounds(true)) {
       assertThat(faults()).isNotEmpty().noneMatch(TodoItem::sounds);
     }
@@ -80,8 +80,8 @@ class FaultItemsTest {
     line.warnings.add(new Views.Trouble(Samples.NOW, WarningKind.TWO_HISTORIES, "Two."));
     assertThat(soundingTitles())
         .containsExactly(
-            "The host has signed two contradictory records."
-                + " Flights are not being checked: telephone South");
+            "Flights are not being checked: telephone South."
+                + " The host has signed two contradictory records");
 
     line.todo()
         .acknowledgeItems(
