@@ -284,6 +284,11 @@ public record ModeS(
   }
 
   private static Content decodeSquitterContent(int typeCode, long messageField) {
+    if (typeCode == 0) {
+      // An aircraft that has lost its position still sends its pressure altitude.
+      Integer feet = AltitudeCode.decode12Bit((int) (messageField >> 36 & 0xfff));
+      return feet == null ? new Other() : new Height(feet);
+    }
     if (typeCode >= 1 && typeCode <= 4) {
       return new Identification(SixBit.text(messageField & (1L << 48) - 1));
     }

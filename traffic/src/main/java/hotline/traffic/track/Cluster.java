@@ -63,6 +63,11 @@ final class Cluster {
     return other.members.stream().anyMatch(each -> each.isFresh(nowUs) && hasSourceOf(each));
   }
 
+  /** Returns whether a member of each cluster has ever been one aircraft with the other. */
+  boolean wasSameAs(Cluster other) {
+    return members.stream().anyMatch(each -> other.members.stream().anyMatch(each.links::wasSameAs));
+  }
+
   /** Returns the highest rank of a timely member with no doubt of its own, or −1 without one. */
   int standing() {
     int highest = -1;

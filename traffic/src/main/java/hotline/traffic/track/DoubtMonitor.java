@@ -140,6 +140,13 @@ final class DoubtMonitor {
     return own == null && isHeld(contradictedUs, CONTRADICTION_HOLD_US) ? Doubt.CONTRADICTED : own;
   }
 
+  /** Returns whether a false position hides an aircraft that was in flight moments ago. */
+  boolean hasJustBeenDisplaced() {
+    return (isHeld(jumpUs, JUMP_HOLD_US) || isHeld(tooSlowUs, HOLD_US))
+        && lastTrusted != null
+        && isHeld(lastTrustedUs, DEAD_RECKONING_MAX_US);
+  }
+
   boolean hasLostIntegrity() {
     return isHeld(integrityLostUs, HOLD_US);
   }

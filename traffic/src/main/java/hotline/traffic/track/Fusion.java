@@ -26,6 +26,9 @@ final class Fusion {
   /** Two places whose velocities differ by less than this move as one aircraft does. */
   private static final double PARALLEL_MPS = 10;
 
+  /** How long an aircraft keeps its ID, once it is silent, against a second with its address. */
+  private static final long ID_RESERVED_US = 600_000_000;
+
   private static final long ALIAS_HOLD_US = 20_000_000;
 
   private final long nowUs;
@@ -62,8 +65,10 @@ final class Fusion {
     weighEvidence(clusters);
     assignIds(target.key, clusters, all);
     addStaleTracks(target.key, clusters, all);
-    markAliases(target.key, clusters);
-    clusters.sort(Comparator.comparing(each -> !each.id.equals(target.key)));
+    clusters.sort(
+        Comparator.comparing((Cluster each) -> !each.id.equals(target.key))
+            .thenComparingInt(each -> -each.standing()));
+    markAliases(clusters);
     for (Cluster each : clusters) {
       boolean isMain = each.id.equals(target.key);
       into.add(
@@ -112,22 +117,20 @@ final class Fusion {
     if (target.guests.isEmpty() || clusters.size() < 2) {
       return false;
     }
-    Cluster home =
-        clusters.stream()
-            .filter(each -> shows(each, target))
-            .findFirst()
-            .orElse(clusters.getFirst());
-    for (Cluster each : clusters) {
-      if (!each.equals(home) && (each.sharesSourceWith(home) || !isExplained(each, home))) {
-        for (Target guest : target.guests) {
-          if (shows(each, guest)) {
-            target.release(guest);
-            return true;
-          }
-        }
+    for (Cluster each : clusters.reversed()) {
+      if (!shows(each, target) && clusters.stream().anyMatch(other -> haveParted(each, other))) {
+        target.release(
+            target.guests.stream().filter(guest -> shows(each, guest)).findFirst().orElseThrow());
+        return true;
       }
     }
     return false;
+  }
+
+  private static boolean haveParted(Cluster one, Cluster other) {
+    return !one.equals(other)
+        && one.wasSameAs(other)
+        && (one.sharesSourceWith(other) || !isExplained(one, other));
   }
 
   private static boolean shows(Cluster cluster, Target target) {
@@ -137,8 +140,8 @@ final class Fusion {
   private static boolean isExplained(Cluster one, Cluster other) {
     ReportedValues first = one.leader().values;
     ReportedValues second = other.leader().values;
-    return one.leader().doubts.doubt() != null
-        || other.leader().doubts.doubt() != null
+    return one.leader().isQuestionable()
+        || other.leader().isQuestionable()
         || (first.callsign != null && first.callsign.equals(second.callsign))
         || (first.squawk != null
             && first.squawk.equals(second.squawk)
@@ -197,20 +200,32 @@ final class Fusion {
       return null;
     }
     if (holder != null) {
-      return best.standing() > holder.standing() && !best.sharesSourceWith(holder) ? best : holder;
+      return best.standing() > holder.standing() && isSameAircraft(best, holder) ? best : holder;
     }
-    SourceTrack leader = best.leader();
-    boolean isTrustedPlace =
-        leader.aliasUs > nowUs - ALIAS_HOLD_US && leader.doubts.ownDoubt() == null;
-    for (SourceTrack each : all) {
-      if (key.equals(each.shownId)
-          && each.place() != null
-          && each.state(nowUs) != Track.State.LOST
-          && (leader.shownId == null ? leader.hasSameSource(each) : !isTrustedPlace)) {
-        return null;
+    for (Cluster each : clusters) {
+      if (all.stream().allMatch(track -> !key.equals(track.shownId) || mayReplace(each, track))) {
+        return each;
       }
     }
-    return best;
+    return null;
+  }
+
+  /**
+   * Returns whether a cluster may take the ID of a silent track. A second aircraft must not,
+   * because the alerts of the silent one would then seem to have ended.
+   */
+  private boolean mayReplace(Cluster cluster, SourceTrack silent) {
+    SourceTrack leader = cluster.leader();
+    boolean isLost = silent.state(nowUs) == Track.State.LOST;
+    if (silent.place() == null) {
+      return true;
+    }
+    if (leader.shownId == null) {
+      return isLost || (!leader.hasSameSource(silent) && silent.canHaveReached(leader));
+    }
+    return leader.aliasUs > nowUs - ALIAS_HOLD_US
+        ? isLost || leader.doubts.ownDoubt() == null
+        : nowUs - silent.lastSeenUs() > ID_RESERVED_US;
   }
 
   /** Returns an ID that a member had and that is still free, or an empty string. */
@@ -268,26 +283,36 @@ final class Fusion {
   }
 
   /**
-   * Marks the places that show the main track's aircraft, so that they raise no alert against it.
-   * They were one with it earlier, or move in parallel with it at its height.
+   * Marks each place that shows the aircraft of an earlier one in the list, so that the two raise no
+   * alert against each other.
    */
-  private void markAliases(String key, List<Cluster> clusters) {
-    Cluster main = find(key, clusters);
-    if (main == null || main.leader().place() == null) {
-      return;
-    }
-    for (Cluster each : clusters) {
+  private void markAliases(List<Cluster> clusters) {
+    for (int i = 0; i < clusters.size(); i++) {
+      Cluster each = clusters.get(i);
       SourceTrack leader = each.leader();
-      if (each.equals(main)) {
-        leader.aliasUs = Long.MIN_VALUE / 2;
-      } else if (leader.isFresh(nowUs) && !each.sharesSourceWith(main)) {
-        if (main.members.stream().anyMatch(leader.links::wasSameAs)
-            || areParallel(leader, main.leader())) {
-          each.members.forEach(member -> member.aliasUs = nowUs);
+      for (Cluster better : clusters.subList(0, leader.isFresh(nowUs) ? i : 0)) {
+        if (better.aliasOf != null) {
+          continue;
         }
-        each.aliasOf = nowUs - leader.aliasUs <= ALIAS_HOLD_US ? key : null;
+        if (isSameAircraft(each, better)) {
+          each.members.forEach(member -> member.markAlias(better.id, nowUs));
+        }
+        if (better.id.equals(leader.aliasOf) && nowUs - leader.aliasUs <= ALIAS_HOLD_US) {
+          each.aliasOf = better.id;
+          break;
+        }
       }
     }
+  }
+
+  /**
+   * Returns whether two places are one aircraft: they were one earlier, or move in parallel at one
+   * height, and no source reports both.
+   */
+  private boolean isSameAircraft(Cluster one, Cluster other) {
+    return other.leader().place() != null
+        && !one.sharesSourceWith(other)
+        && (one.wasSameAs(other) || areParallel(one.leader(), other.leader()));
   }
 
   private boolean areParallel(SourceTrack first, SourceTrack second) {

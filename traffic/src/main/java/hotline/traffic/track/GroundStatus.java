@@ -27,12 +27,19 @@ final class GroundStatus {
 
   private static final double HIGH_FLIGHT_MIN_KNOTS = 200;
 
+  /** An aircraft that has moved up there without the flag cannot land without descending. */
+  private static final int HIGH_POSITIONS_NEEDED = 20;
+
+  private static final double HIGH_DRIFT_MIN_KNOTS = 10;
+
   final TimedValue flag = new TimedValue();
   private long flaggedSinceUs;
   private long lastPositionUs = Long.MIN_VALUE / 2;
   private long fastSinceUs;
   private long steadySinceUs;
   private double steadyKnots;
+  private double lastKnots;
+  private int highPositions;
   private boolean isStuck;
 
   void updateFlag(@Nullable Boolean onGround, long timeUs) {
@@ -45,12 +52,18 @@ final class GroundStatus {
     }
   }
 
-  boolean isFlagged(long timeUs) {
+  private boolean isFlagged(long timeUs) {
     return Objects.equals(flag.valueIfFresh(timeUs), 1);
   }
 
-  /** Records the ground speed at a new position; NaN if it is unknown. */
-  void updateSpeed(double knots, long timeUs) {
+  /** Records the pressure altitude and the ground speed at a new position; NaN if unknown. */
+  void updatePosition(double pressureFt, double knots, long timeUs) {
+    lastKnots = knots;
+    if (!(pressureFt > AIRFIELD_ELEVATION_MAX_FT)) {
+      highPositions = 0;
+    } else if (!isFlagged(timeUs) && knots >= HIGH_DRIFT_MIN_KNOTS) {
+      highPositions = Math.min(highPositions + 1, HIGH_POSITIONS_NEEDED);
+    }
     boolean isSlow = !(knots >= TAXI_MAX_KNOTS);
     boolean restarts = isSlow || timeUs - lastPositionUs > Tracks.LOST_US;
     lastPositionUs = timeUs;
@@ -72,12 +85,15 @@ final class GroundStatus {
 
   /** Returns whether the aircraft reports a height and moves in a way that proves flight. */
   boolean isFlying(ReportedValues values, long timeUs) {
-    if (Math.max(values.pressureFt.timeUs(), values.geometricFt.timeUs()) < flaggedSinceUs) {
+    long heightUs = Math.max(values.pressureFt.timeUs(), values.geometricFt.timeUs());
+    if (heightUs < Math.min(flaggedSinceUs, lastPositionUs)) {
       return false;
     }
+    double knots = Double.isNaN(values.knots(timeUs)) ? lastKnots : values.knots(timeUs);
     boolean isHigh = values.pressureFt.orNaN(timeUs) > AIRFIELD_ELEVATION_MAX_FT;
     return isStuck
         || isSteady()
-        || values.knots(timeUs) > (isHigh ? HIGH_FLIGHT_MIN_KNOTS : GROUND_ROLL_MAX_KNOTS);
+        || highPositions == HIGH_POSITIONS_NEEDED
+        || knots > (isHigh ? HIGH_FLIGHT_MIN_KNOTS : GROUND_ROLL_MAX_KNOTS);
   }
 }

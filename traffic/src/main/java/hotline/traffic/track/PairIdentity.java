@@ -28,14 +28,14 @@ final class PairIdentity {
   private static final double KNOWN_PAIR_FACTOR = 2;
 
   /** How long the velocity of a new track may take to settle. */
-  private static final long SETTLING_US = 15_000_000;
+  private static final long SETTLING_US = 22_000_000;
 
   /** How long tracks with one address must agree to become one again. */
   private static final long AGREEMENT_US = 5_000_000;
 
   private enum State {
     NEW,
-    /** The positions have always matched, but the velocities have not. */
+    /** The first comparisons were inconclusive, and the velocities must decide. */
     SETTLING,
     /** The positions have always matched, and a velocity is still unknown. */
     PROVISIONAL,
@@ -46,6 +46,10 @@ final class PairIdentity {
   private final long mismatchToleratedUs;
   private State state = State.NEW;
   private boolean wasSame;
+
+  /** Whether a track began without a velocity, as in multilateration, whose outliers are common. */
+  private boolean isWithoutVelocity;
+
   private long firstUs;
   private long lastUs;
 
@@ -62,6 +66,7 @@ final class PairIdentity {
       long nowUs, Kinematics one, Kinematics other, long datumMarginFt, boolean sharesAddress) {
     if (state == State.NEW) {
       firstUs = nowUs;
+      isWithoutVelocity = !one.hasVelocity() || !other.hasVelocity();
     }
     lastUs = nowUs;
     State next =
@@ -77,18 +82,22 @@ final class PairIdentity {
       supportedUs = nowUs;
     }
     state = next;
-    wasSame |= state == State.SAME;
-    return state == State.SAME || state == State.PROVISIONAL;
+    boolean isSame = state == State.SAME || state == State.PROVISIONAL;
+    wasSame |= isSame;
+    return isSame;
   }
 
   private State judgeNewPair(long nowUs, Kinematics one, Kinematics other, long datumMarginFt) {
-    if (!positionsMatch(one, other, datumMarginFt, 1) || nowUs - firstUs > SETTLING_US) {
+    if (nowUs - firstUs > SETTLING_US) {
       return State.DISTINCT;
+    }
+    if (!positionsMatch(one, other, datumMarginFt, 1)) {
+      return isWithoutVelocity ? State.SETTLING : State.DISTINCT;
     }
     if (one.hasVelocity() && other.hasVelocity()) {
       return velocitiesDiffer(one, other, 1) ? State.SETTLING : State.SAME;
     }
-    return Double.isNaN(one.anyHeightFt() + other.anyHeightFt())
+    return state == State.SETTLING || Double.isNaN(one.anyHeightFt() + other.anyHeightFt())
         ? State.SETTLING
         : State.PROVISIONAL;
   }
@@ -99,7 +108,7 @@ final class PairIdentity {
     }
     supportedUs = nowUs;
     if (state == State.PROVISIONAL && one.hasVelocity() && other.hasVelocity()) {
-      return velocitiesDiffer(one, other, KNOWN_PAIR_FACTOR) ? State.DISTINCT : State.SAME;
+      return velocitiesDiffer(one, other, KNOWN_PAIR_FACTOR) ? State.SETTLING : State.SAME;
     }
     return state;
   }

@@ -70,7 +70,9 @@ final class SourceTrack {
   /** Whether this source supplied the position of its track at the last snapshot. */
   boolean isPrimary;
 
-  /** The last time at which this track was known to be a second place of another's aircraft. */
+  /** The ID of the track whose aircraft this one last showed at a second place, and when. */
+  @Nullable String aliasOf;
+
   long aliasUs = Long.MIN_VALUE / 2;
 
   private final int tracker;
@@ -173,6 +175,7 @@ final class SourceTrack {
   /** Continues this track at the place of a successor, whose latest report is given. */
   void jumpTo(SourceTrack successor, TargetReport report) {
     long timeUs = report.timeUs();
+    boolean wasOnGround = isOnGround(lastSeenUs());
     Kinematics from = motionAt(timeUs);
     Kinematics to = successor.motionAt(timeUs);
     Trail before = Objects.requireNonNull(trail);
@@ -190,7 +193,7 @@ final class SourceTrack {
             + (sensor == Sensor.UNKNOWN ? 0 : MULTILATERATION_JUMP_M);
     if (before.length() < ESTABLISHED_LENGTH && doubts.doubt() == null) {
       appear(timeUs);
-    } else if (from.distanceM(to) > ordinaryM && !ground.isFlagged(timeUs)) {
+    } else if (from.distanceM(to) > ordinaryM && !wasOnGround) {
       if (doubts.judgeJump(from, to, highestKnots(after), timeUs)) {
         links.restartFormerMatches();
       } else {
@@ -221,7 +224,7 @@ final class SourceTrack {
             Double.isNaN(climbFpm) ? 0 : climbFpm / 60,
             positions.scatterM());
     state = now;
-    ground.updateSpeed(
+    ground.updatePosition(now.pressureFt(),
         isDerived ? now.speedMps() * AircraftLimits.KNOTS_PER_MPS : values.knots(timeUs), timeUs);
     // A radar may repeat the aircraft's false speed beside its own true position.
     boolean isVelocityFalse = velocityCheck.isImpossible() && rank.weight < Rank.TRACKER.weight;
@@ -283,6 +286,34 @@ final class SourceTrack {
     return other.after((nowUs - timeUs) / 1e6);
   }
 
+  /** Returns a state with the velocity that this track's positions imply, if that is known. */
+  Kinematics withDerivedVelocity(Kinematics motion) {
+    return trail != null && trail.isVelocitySettled()
+        ? motion.withVelocity(trail.eastMps(), trail.northMps())
+        : motion;
+  }
+
+  boolean reportsVelocity() {
+    return !Double.isNaN(values.eastMps(lastSeenUs()));
+  }
+
+  /** Returns whether there is doubt, or a lesser sign that the position or velocity is false. */
+  boolean isQuestionable() {
+    return doubts.doubt() != null || velocityCheck.isDrifting() || velocityCheck.isSuspect();
+  }
+
+  /** Returns whether this aircraft can have flown to the position of another track. */
+  boolean canHaveReached(SourceTrack other) {
+    long elapsedUs = Math.abs(other.lastSeenUs() - lastSeenUs()) + delayUs + other.delayUs;
+    return lastState().distanceM(other.lastState())
+        <= MULTILATERATION_JUMP_M + AircraftLimits.FASTEST_MPS * elapsedUs / 1e6;
+  }
+
+  void markAlias(String mainId, long nowUs) {
+    aliasOf = mainId;
+    aliasUs = nowUs;
+  }
+
   boolean hasSuspectVelocity() {
     return velocityCheck.isSuspect();
   }
@@ -303,6 +334,7 @@ final class SourceTrack {
 
   boolean isOnGround(long nowUs) {
     return Objects.equals(current(ground.flag, nowUs), 1)
+        && !doubts.hasJustBeenDisplaced()
         && !ground.isFlying(values, Math.min(nowUs, lastSeenUs()));
   }
 

@@ -229,7 +229,11 @@ final class Target {
     if (candidate.consecutivePositions++ == 0) {
       candidate.consecutiveSinceUs = timeUs;
     }
-    if (timeUs > rival.lastSeenUs()
+    SourceTrack stopped = stoppedTrack(candidate, timeUs);
+    if (stopped != null && !stopped.equals(rival)) {
+      candidates.remove(candidate);
+      stopped.jumpTo(candidate.track, report);
+    } else if (timeUs > rival.lastSeenUs()
         && (candidate.consecutivePositions >= CONFIRMATIONS_NEEDED
             || timeUs - candidate.consecutiveSinceUs >= SLOW_CONFIRMATION_US)) {
       candidates.remove(candidate);
@@ -240,6 +244,21 @@ final class Target {
       return add(candidate.track, timeUs);
     }
     return true;
+  }
+
+  /** Returns a track at a confirmed candidate's height that has stopped as the candidate began. */
+  private @Nullable SourceTrack stoppedTrack(Candidate candidate, long nowUs) {
+    for (SourceTrack each : tracks) {
+      if (candidate.positions >= CONFIRMATIONS_NEEDED
+          && each.hasSameSource(candidate.track)
+          && each.isFresh(nowUs)
+          && each.lastSeenUs() < candidate.track.appearedUs()
+          && !PairIdentity.heightsDiffer(
+              each.lastState(), candidate.track.lastState(), TrackLinks.DATUM_MARGIN_FT, 1)) {
+        return each;
+      }
+    }
+    return null;
   }
 
   private static boolean isSecondAircraft(Candidate candidate, SourceTrack rival, long timeUs) {

@@ -29,7 +29,14 @@ final class TargetMerger {
 
   private static final int ENTRIES_PER_CELL_MAX = 128;
 
-  private record Entry(Target target, SourceTrack track) {}
+  private record Entry(Target target, SourceTrack track) {
+    /** Omits the tracks of other aircraft with the same address. */
+    List<SourceTrack> tracksAtItsPlace() {
+      return target.root().allTracks().stream()
+          .filter(each -> each.shownId == null || track.shownId == null || each.shownId.equals(track.shownId))
+          .toList();
+    }
+  }
 
   private record Match(Entry one, Entry other, double distanceM) {}
 
@@ -120,7 +127,7 @@ final class TargetMerger {
   private void apply(Match match) {
     Target one = match.one().target().root();
     Target other = match.other().target().root();
-    if (!areMergeable(one, other) || isRefuted(one, other)) {
+    if (!areMergeable(one, other) || isRefuted(match)) {
       return;
     }
     boolean keepsFirst =
@@ -141,9 +148,9 @@ final class TargetMerger {
    * Returns whether two targets must stay apart although they match: one source reports both, their
    * call signs or squawks differ, or one has only jumped to where the other is.
    */
-  private boolean isRefuted(Target one, Target other) {
-    for (SourceTrack first : one.allTracks()) {
-      for (SourceTrack second : other.allTracks()) {
+  private boolean isRefuted(Match match) {
+    for (SourceTrack first : match.one().tracksAtItsPlace()) {
+      for (SourceTrack second : match.other().tracksAtItsPlace()) {
         if (first.isFresh(nowUs)
             && second.isFresh(nowUs)
             && (first.hasSameSource(second)

@@ -21,6 +21,9 @@ final class TrackLinks {
   /** The maximum number of partners. Further tracks count as other aircraft. */
   private static final int PARTNERS_MAX = 64;
 
+  /** Allows for the outliers of multilateration, which is known by its lack of a velocity. */
+  private static final double MULTILATERATION_ERROR_M = 1_000;
+
   /** A pair needs no history until it is within this multiple of the distance for a match. */
   private static final double NEIGHBOURHOOD_FACTOR = 2;
 
@@ -51,6 +54,14 @@ final class TrackLinks {
       own = withOneHeight(own);
       theirs = withOneHeight(theirs);
     }
+    if (PairIdentity.velocitiesDiffer(own, theirs, 1)) {
+      // A false velocity does not make a second aircraft of positions that move together.
+      own = nearerVelocity(own, owner.withDerivedVelocity(own), theirs);
+      theirs = nearerVelocity(theirs, other.withDerivedVelocity(theirs), own);
+    }
+    if (sharesAddress && !(owner.reportsVelocity() && other.reportsVelocity())) {
+      own = own.widenedBy(MULTILATERATION_ERROR_M);
+    }
     long lagUs = owner.delayUs() - other.delayUs();
     if (lagUs > DELAY_DIFFERENCE_MIN_US) {
       Kinematics past = theirs.after(-lagUs / 1e6);
@@ -68,6 +79,10 @@ final class TrackLinks {
     }
     PairIdentity identity = identityWith(other, nowUs);
     return identity != null && identity.update(nowUs, own, theirs, DATUM_MARGIN_FT, sharesAddress);
+  }
+
+  private static Kinematics nearerVelocity(Kinematics one, Kinematics other, Kinematics to) {
+    return other.relativeSpeedMps(to) < one.relativeSpeedMps(to) ? other : one;
   }
 
   /** A QNH altitude is compared with the pressure altitude, because only that has a margin. */

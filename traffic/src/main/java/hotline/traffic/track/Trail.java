@@ -14,6 +14,7 @@ final class Trail {
   /** By how much the time of a position may be wrong. */
   private static final double TIMING_ERROR_S = 2;
 
+  private static final double FAST_SOURCE_S = 5;
   private static final double ACCELERATION_MAX_MPS2 = 30;
   private static final double SPEED_GAIN_MAX_MPS = 50;
   private static final double SCATTER_MULTIPLE = 4;
@@ -79,8 +80,8 @@ final class Trail {
   }
 
   /**
-   * Returns whether a position continues the trail. Any aircraft must be able to reach it. If both
-   * velocities are known, this aircraft must also be able to reach it by manoeuvring.
+   * Returns whether a position continues the trail. Any aircraft must be able to reach it. If the
+   * velocity is known, this aircraft must also be able to reach it by manoeuvring.
    */
   boolean isContinuedBy(Place to, long atUs, double residualM, ReportedValues values) {
     double seconds = Math.abs(atUs - timeUs) / 1e6;
@@ -90,8 +91,14 @@ final class Trail {
     }
     if (residualM <= POSITION_TOLERANCE_M
         || seconds * 1e6 > Tracks.LOST_US
-        || Double.isNaN(eastMps + values.eastMps(timeUs))) {
+        || Double.isNaN(eastMps)) {
       return true;
+    }
+    if (Double.isNaN(values.eastMps(timeUs))) {
+      // The derived velocity lags in a turn, so it only reveals the outliers of a fast source.
+      return !isVelocitySettled()
+          || seconds > FAST_SOURCE_S
+          || residualM <= POSITION_TOLERANCE_M + 2 * scatterM + (seconds + 1) * speedMps() / 2;
     }
     double speedMps = Math.max(speedMps(), values.knots(timeUs) * AircraftLimits.MPS_PER_KNOT);
     double manoeuvreM =

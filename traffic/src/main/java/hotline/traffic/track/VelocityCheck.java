@@ -9,6 +9,11 @@ import hotline.traffic.report.Place;
  */
 final class VelocityCheck {
   private static final double WINDOW_S = 9.5;
+
+  /** A reported velocity that changes by more than these limits is suspect at once. */
+  private static final double VELOCITY_STEP_MPS = 20;
+
+  private static final double ACCELERATION_MAX_MPS2 = 30;
   private static final double ERROR_MAX_M = 300;
   private static final double ERROR_MAX_SHARE = 0.3;
   private static final double SCATTER_MULTIPLE = 2;
@@ -22,18 +27,24 @@ final class VelocityCheck {
   /** Lower speeds prove nothing, because that of the landing is often repeated while taxiing. */
   private static final double IMPOSSIBLE_SPEED_MIN_MPS = 100;
 
+  /** A smaller error than a failed window has is a drift, if it keeps its direction. */
+  private static final double DRIFT_MIN_MPS = 20;
+
+  private static final int DRIFTING_WINDOWS_NEEDED = 2;
+
   private double lastEastMps = Double.NaN;
   private double lastNorthMps = Double.NaN;
   private double eastErrorM;
   private double northErrorM;
-  private double failedEastErrorM;
-  private double failedNorthErrorM;
+  private double previousEastErrorM;
+  private double previousNorthErrorM;
   private double pathM;
   private double elapsedS;
   private double movedEastM;
   private double movedNorthM;
   private int failedWindows;
   private int impossibleWindows;
+  private int driftingWindows;
 
   /** Checks a position before it is added to the trail. */
   void update(Trail trail, Place place, long timeUs, ReportedValues values) {
@@ -44,6 +55,10 @@ final class VelocityCheck {
     double northM = seconds * (northMps + lastNorthMps) / 2;
     if (Double.isNaN(eastM) || seconds * 1e6 > Tracks.HELD_US) {
       reset();
+    } else if (Kinematics.length(eastMps - lastEastMps, northMps - lastNorthMps)
+        > VELOCITY_STEP_MPS + ACCELERATION_MAX_MPS2 * seconds) {
+      failedWindows = Math.max(failedWindows, 1);
+      beginWindow();
     } else {
       eastErrorM += trail.eastM(place) - eastM;
       northErrorM += trail.northM(place) - northM;
@@ -62,9 +77,15 @@ final class VelocityCheck {
   /** Counts a failed window, unless its error cancels that of the last, as a wrong time does. */
   private void endWindow(double scatterM) {
     double limitM = ERROR_MAX_M + ERROR_MAX_SHARE * pathM + SCATTER_MULTIPLE * scatterM;
-    if (Kinematics.length(eastErrorM, northErrorM) <= limitM) {
+    double errorM = Kinematics.length(eastErrorM, northErrorM);
+    boolean keepsDirection = eastErrorM * previousEastErrorM + northErrorM * previousNorthErrorM > 0;
+    driftingWindows =
+        errorM < DRIFT_MIN_MPS * elapsedS
+            ? 0
+            : keepsDirection ? Math.min(driftingWindows + 1, DRIFTING_WINDOWS_NEEDED) : 1;
+    if (errorM <= limitM) {
       failedWindows = 0;
-    } else if (eastErrorM * failedEastErrorM + northErrorM * failedNorthErrorM > 0) {
+    } else if (keepsDirection) {
       failedWindows = Math.min(failedWindows + 1, FAILED_WINDOWS_NEEDED);
     } else {
       failedWindows = Math.max(failedWindows, 1);
@@ -76,8 +97,8 @@ final class VelocityCheck {
                 IMPOSSIBLE_SPEED_MIN_MPS * elapsedS, SPEED_RATIO_MAX * Math.min(movedM, pathM));
     impossibleWindows =
         speedsDiffer ? Math.min(impossibleWindows + 1, IMPOSSIBLE_WINDOWS_NEEDED) : 0;
-    failedEastErrorM = eastErrorM;
-    failedNorthErrorM = northErrorM;
+    previousEastErrorM = eastErrorM;
+    previousNorthErrorM = northErrorM;
     beginWindow();
   }
 
@@ -94,7 +115,13 @@ final class VelocityCheck {
     beginWindow();
     failedWindows = 0;
     impossibleWindows = 0;
+    driftingWindows = 0;
     lastEastMps = Double.NaN;
+  }
+
+  /** Returns whether the positions steadily depart from the reported velocity, however slowly. */
+  boolean isDrifting() {
+    return driftingWindows == DRIFTING_WINDOWS_NEEDED;
   }
 
   /** Returns whether the last window failed. */

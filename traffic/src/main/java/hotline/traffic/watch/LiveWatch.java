@@ -260,7 +260,7 @@ public final class LiveWatch {
         nowUs, ids, states, largestMinima, minimaLookup, lookAheadS, datumMarginFt, assessments);
   }
 
-  /** Transfers the situations of a track that has merged into another, unless that has its own. */
+  /** Transfers the situations of a track that has merged into another, or ends the duplicates. */
   private void followMergedTracks(List<Track> tracks) {
     if (openSituations.isEmpty()) {
       return;
@@ -277,7 +277,9 @@ public final class LiveWatch {
           TrackIdPair.of(
               successors.getOrDefault(pair.first(), pair.first()),
               successors.getOrDefault(pair.second(), pair.second()));
-      if (!next.first().equals(next.second()) && !openSituations.containsKey(next)) {
+      if (!next.equals(pair) && (next.first().equals(next.second()) || openSituations.containsKey(next))) {
+        Objects.requireNonNull(openSituations.get(pair)).state = Situation.State.PAST;
+      } else if (!next.equals(pair)) {
         OpenSituation moved = Objects.requireNonNull(openSituations.remove(pair));
         moved.tracks = next;
         openSituations.put(next, moved);

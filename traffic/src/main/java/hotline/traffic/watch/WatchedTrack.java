@@ -15,6 +15,7 @@ final class WatchedTrack {
   private static final double STEP_MAX_M = 500;
 
   private static final double STEP_MAX_FT = 300;
+  private static final double TURN_MAX_DEGREES_PER_S = 10;
 
   private final CruisingLevelStatistics levelStatistics;
   private Tracker pressureTracker;
@@ -52,7 +53,8 @@ final class WatchedTrack {
   @Nullable AircraftSnapshot snapshotAt(long nowUs, Track track, Place place) {
     lastSeenUs = nowUs;
     boolean hasChanged = !source.equals(track.source()) || doubt != track.doubt();
-    if ((hasChanged || doubt != null) && hasStepped(track, place)) {
+    boolean isDisputed = hasChanged || !track.assessment().alternatives().isEmpty();
+    if (((hasChanged || doubt != null) && hasStepped(track, place)) || (isDisputed && hasSwerved(track))) {
       pressureTracker = new Tracker(levelStatistics);
       geometricTracker = null;
       positionTimeUs = Long.MIN_VALUE;
@@ -84,6 +86,17 @@ final class WatchedTrack {
     Integer feet = expected.geometricOnly() ? track.geometricFt() : track.pressureFt();
     return Math.hypot(eastM, northM) > STEP_MAX_M
         || (feet != null && Math.abs(feet - expected.heightFt()) > STEP_MAX_FT);
+  }
+
+  /** Returns whether a track's direction has changed faster than an aircraft turns. */
+  private boolean hasSwerved(Track track) {
+    if (latestSnapshot == null || track.trackMillidegrees() == null) {
+      return false;
+    }
+    double degrees =
+        Math.IEEEremainder(track.trackMillidegrees() / 1e3 - Math.toDegrees(latestSnapshot.trackRadians()), 360);
+    double seconds = Math.abs(track.placeUs() - positionTimeUs) / 1e6;
+    return Math.abs(degrees) > TURN_MAX_DEGREES_PER_S * (seconds + 1);
   }
 
   boolean wasSeenAt(long nowUs) {

@@ -101,7 +101,8 @@ class LiveWatchTest {
           START_LAT_NANODEGREES
               + (second + Math.max(1, stepsAhead - second / 2)) * LAT_STEP_NANODEGREES;
       report.tracker(tracker).trackNumber(8).pressureFt(feet).motion(466, course);
-      tracks.hear("f", report.place(new Place(lat, 0)).build());
+      Place crossing = new Place(START_LAT_NANODEGREES, second * 3_100_000L);
+      tracks.hear("f", report.place(course == 0 ? new Place(lat, 0) : crossing).build());
       watch.update(now, tracks.at(now), any -> false);
     }
     assertThat(watch.watched()).isEqualTo(1 + alerts);
