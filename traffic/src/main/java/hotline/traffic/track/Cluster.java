@@ -65,7 +65,8 @@ final class Cluster {
 
   /** Returns whether a member of each cluster has ever been one aircraft with the other. */
   boolean wasSameAs(Cluster other) {
-    return members.stream().anyMatch(each -> other.members.stream().anyMatch(each.links::wasSameAs));
+    return members.stream()
+        .anyMatch(each -> other.members.stream().anyMatch(each.links::wasSameAs));
   }
 
   /** Returns the highest rank of a timely member with no doubt of its own, or −1 without one. */
@@ -264,13 +265,18 @@ final class Cluster {
 
   /** Returns the other states that the aircraft may have, if they differ from the primary's. */
   private List<Kinematics> alternatives(SourceTrack primary, @Nullable Doubt doubt) {
-    if (!primary.isFresh(nowUs)
-        || (members.size() == 1 && doubt == null && !primary.hasSuspectVelocity())) {
+    if (!primary.isFresh(nowUs)) {
+      return List.of();
+    }
+    Kinematics byOtherVelocity = primary.motionByOtherVelocityAt(nowUs);
+    Kinematics beforeJump = doubt == null ? primary.motionBeforeJumpAt(nowUs) : null;
+    if (members.size() == 1 && doubt == null && byOtherVelocity == null && beforeJump == null) {
       return List.of();
     }
     Kinematics shown = primary.motionAt(nowUs);
     List<Kinematics> all = new ArrayList<>();
-    addIfDifferent(primary.motionByOtherVelocityAt(nowUs), shown, all);
+    addIfDifferent(byOtherVelocity, shown, all);
+    addIfDifferent(beforeJump, shown, all);
     if (doubt != null && aliasOf == null) {
       addIfDifferent(primary.doubts.deadReckoned(nowUs), shown, all);
     }

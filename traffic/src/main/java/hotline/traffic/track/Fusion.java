@@ -29,6 +29,7 @@ final class Fusion {
   /** How long an aircraft keeps its ID, once it is silent, against a second with its address. */
   private static final long ID_RESERVED_US = 600_000_000;
 
+  private static final double NAMESAKE_HEIGHT_FT = 2_000;
   private static final long ALIAS_HOLD_US = 20_000_000;
 
   private final long nowUs;
@@ -187,20 +188,12 @@ final class Fusion {
 
   /** Returns the cluster that gets the key, or null if that stays with a coasting aircraft. */
   private @Nullable Cluster chooseMain(String key, List<Cluster> clusters, List<SourceTrack> all) {
-    Cluster holder = null;
-    Cluster best = null;
-    for (Cluster each : clusters) {
-      if (each.members.stream().anyMatch(member -> key.equals(member.shownId))
-          && (holder == null || each.standing() > holder.standing())) {
-        holder = each;
+    clusters.sort(Comparator.comparingInt(each -> -each.standing()));
+    for (Cluster holder : clusters) {
+      if (holder.members.stream().anyMatch(member -> key.equals(member.shownId))) {
+        Cluster best = clusters.getFirst();
+        return best.standing() > holder.standing() && mayTakeOver(best, holder) ? best : holder;
       }
-      best = best == null || each.standing() > best.standing() ? each : best;
-    }
-    if (best == null) {
-      return null;
-    }
-    if (holder != null) {
-      return best.standing() > holder.standing() && isSameAircraft(best, holder) ? best : holder;
     }
     for (Cluster each : clusters) {
       if (all.stream().allMatch(track -> !key.equals(track.shownId) || mayReplace(each, track))) {
@@ -208,6 +201,12 @@ final class Fusion {
       }
     }
     return null;
+  }
+
+  /** A place that has been shown as another aircraft keeps its ID, and with it its alerts. */
+  private boolean mayTakeOver(Cluster better, Cluster holder) {
+    return isSameAircraft(better, holder)
+        || (better.leader().shownId == null && !better.sharesSourceWith(holder));
   }
 
   /**
@@ -263,7 +262,12 @@ final class Fusion {
       String id = Objects.requireNonNullElse(track.shownId, key);
       Cluster home = find(id, clusters);
       boolean wasAlias = track.aliasUs >= track.lastSeenUs();
-      if (home != null) {
+      if (isUnlocatedNamesake(track, clusters)) {
+        Set<String> taken = new HashSet<>(Set.of(key));
+        clusters.forEach(each -> taken.add(each.id));
+        clusters.add(new Cluster(track, nowUs, timings));
+        clusters.getLast().id = taken.add(id) ? id : newId(key, null, taken);
+      } else if (home != null) {
         home.members.add(track);
       } else if (clusters.isEmpty()
           || (track.place() != null && track.state(nowUs) != Track.State.LOST && !wasAlias)) {
@@ -271,6 +275,18 @@ final class Fusion {
         clusters.getLast().id = id;
       }
     }
+  }
+
+  /** Returns whether a track without a position reports a height at which no place is. */
+  private boolean isUnlocatedNamesake(SourceTrack track, List<Cluster> clusters) {
+    double feet = track.values.pressureFt.orNaN(nowUs);
+    return track.place() == null
+        && !clusters.isEmpty()
+        && clusters.stream()
+            .allMatch(each ->
+                timings.delayUs(each.leader(), nowUs) == 0
+                    && Math.abs(each.leader().values.pressureFt.orNaN(nowUs) - feet)
+                        > NAMESAKE_HEIGHT_FT);
   }
 
   private static @Nullable Cluster find(String id, List<Cluster> clusters) {
@@ -283,8 +299,8 @@ final class Fusion {
   }
 
   /**
-   * Marks each place that shows the aircraft of an earlier one in the list, so that the two raise no
-   * alert against each other.
+   * Marks each place that shows the aircraft of an earlier one in the list, so that the two raise
+   * no alert against each other.
    */
   private void markAliases(List<Cluster> clusters) {
     for (int i = 0; i < clusters.size(); i++) {

@@ -86,7 +86,7 @@ final class GroundStatus {
   /** Returns whether the aircraft reports a height and moves in a way that proves flight. */
   boolean isFlying(ReportedValues values, long timeUs) {
     long heightUs = Math.max(values.pressureFt.timeUs(), values.geometricFt.timeUs());
-    if (heightUs < Math.min(flaggedSinceUs, lastPositionUs)) {
+    if (heightUs < flaggedSinceUs) {
       return false;
     }
     double knots = Double.isNaN(values.knots(timeUs)) ? lastKnots : values.knots(timeUs);

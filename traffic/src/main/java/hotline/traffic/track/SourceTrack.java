@@ -41,6 +41,8 @@ final class SourceTrack {
   private static final double STALE_JUMP_MAX_M = 3 * 1852;
   private static final double MULTILATERATION_JUMP_M = 3 * 1852;
 
+  private static final long JUMP_PROBATION_US = 30_000_000;
+
   /** A trail with fewer positions is no evidence against the position that replaces it. */
   private static final int ESTABLISHED_LENGTH = 3;
 
@@ -82,6 +84,8 @@ final class SourceTrack {
   private @Nullable Kinematics state;
   private @Nullable Integer trackNumber;
   private Rank rank = Rank.ORDINARY;
+  private @Nullable Kinematics beforeJump;
+  private long beforeJumpUs;
   private long appearedUs;
   private long delayUs;
   private long repeatedPositions;
@@ -185,6 +189,10 @@ final class SourceTrack {
     values.geometricFt.copy(successor.values.geometricFt);
     updateValues(report);
     velocityCheck.reset();
+    if (motionBeforeJumpAt(timeUs) == null) {
+      beforeJump = from;
+      beforeJumpUs = timeUs;
+    }
     double ordinaryM =
         ORDINARY_JUMP_M
             + ORDINARY_JUMP_S * Math.max(from.speedMps(), to.speedMps())
@@ -192,11 +200,13 @@ final class SourceTrack {
             + ORDINARY_JUMP_SCATTER_MULTIPLE * before.scatterM()
             + (sensor == Sensor.UNKNOWN ? 0 : MULTILATERATION_JUMP_M);
     if (before.length() < ESTABLISHED_LENGTH && doubts.doubt() == null) {
+      beforeJump = null;
       appear(timeUs);
     } else if (from.distanceM(to) > ordinaryM && !wasOnGround) {
       if (doubts.judgeJump(from, to, highestKnots(after), timeUs)) {
         links.restartFormerMatches();
       } else {
+        beforeJump = null;
         appear(timeUs);
       }
     }
@@ -224,8 +234,10 @@ final class SourceTrack {
             Double.isNaN(climbFpm) ? 0 : climbFpm / 60,
             positions.scatterM());
     state = now;
-    ground.updatePosition(now.pressureFt(),
-        isDerived ? now.speedMps() * AircraftLimits.KNOTS_PER_MPS : values.knots(timeUs), timeUs);
+    ground.updatePosition(
+        now.pressureFt(),
+        isDerived ? now.speedMps() * AircraftLimits.KNOTS_PER_MPS : values.knots(timeUs),
+        timeUs);
     // A radar may repeat the aircraft's false speed beside its own true position.
     boolean isVelocityFalse = velocityCheck.isImpossible() && rank.weight < Rank.TRACKER.weight;
     doubts.update(now, timeUs, quality, highestKnots(positions), isVelocityFalse);
@@ -293,6 +305,16 @@ final class SourceTrack {
         : motion;
   }
 
+  /**
+   * Returns where the aircraft is if its last jump was a run of outliers, until the new trail has
+   * proved itself. Otherwise the result is null.
+   */
+  @Nullable Kinematics motionBeforeJumpAt(long nowUs) {
+    return beforeJump == null || nowUs - beforeJumpUs > JUMP_PROBATION_US
+        ? null
+        : beforeJump.after((nowUs - beforeJumpUs) / 1e6);
+  }
+
   boolean reportsVelocity() {
     return !Double.isNaN(values.eastMps(lastSeenUs()));
   }
@@ -312,10 +334,6 @@ final class SourceTrack {
   void markAlias(String mainId, long nowUs) {
     aliasOf = mainId;
     aliasUs = nowUs;
-  }
-
-  boolean hasSuspectVelocity() {
-    return velocityCheck.isSuspect();
   }
 
   boolean hasFalseVelocity() {

@@ -33,7 +33,8 @@ final class TargetMerger {
     /** Omits the tracks of other aircraft with the same address. */
     List<SourceTrack> tracksAtItsPlace() {
       return target.root().allTracks().stream()
-          .filter(each -> each.shownId == null || track.shownId == null || each.shownId.equals(track.shownId))
+          .filter(each ->
+              each.shownId == null || track.shownId == null || each.shownId.equals(track.shownId))
           .toList();
     }
   }

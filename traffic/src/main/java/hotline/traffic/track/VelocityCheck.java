@@ -78,7 +78,8 @@ final class VelocityCheck {
   private void endWindow(double scatterM) {
     double limitM = ERROR_MAX_M + ERROR_MAX_SHARE * pathM + SCATTER_MULTIPLE * scatterM;
     double errorM = Kinematics.length(eastErrorM, northErrorM);
-    boolean keepsDirection = eastErrorM * previousEastErrorM + northErrorM * previousNorthErrorM > 0;
+    boolean keepsDirection =
+        eastErrorM * previousEastErrorM + northErrorM * previousNorthErrorM > 0;
     driftingWindows =
         errorM < DRIFT_MIN_MPS * elapsedS
             ? 0

@@ -277,7 +277,8 @@ public final class LiveWatch {
           TrackIdPair.of(
               successors.getOrDefault(pair.first(), pair.first()),
               successors.getOrDefault(pair.second(), pair.second()));
-      if (!next.equals(pair) && (next.first().equals(next.second()) || openSituations.containsKey(next))) {
+      if (!next.equals(pair)
+          && (next.first().equals(next.second()) || openSituations.containsKey(next))) {
         Objects.requireNonNull(openSituations.get(pair)).state = Situation.State.PAST;
       } else if (!next.equals(pair)) {
         OpenSituation moved = Objects.requireNonNull(openSituations.remove(pair));

@@ -54,7 +54,8 @@ final class WatchedTrack {
     lastSeenUs = nowUs;
     boolean hasChanged = !source.equals(track.source()) || doubt != track.doubt();
     boolean isDisputed = hasChanged || !track.assessment().alternatives().isEmpty();
-    if (((hasChanged || doubt != null) && hasStepped(track, place)) || (isDisputed && hasSwerved(track))) {
+    if (((hasChanged || doubt != null) && hasStepped(track, place))
+        || (isDisputed && hasSwerved(track))) {
       pressureTracker = new Tracker(levelStatistics);
       geometricTracker = null;
       positionTimeUs = Long.MIN_VALUE;
@@ -94,7 +95,8 @@ final class WatchedTrack {
       return false;
     }
     double degrees =
-        Math.IEEEremainder(track.trackMillidegrees() / 1e3 - Math.toDegrees(latestSnapshot.trackRadians()), 360);
+        Math.IEEEremainder(
+            track.trackMillidegrees() / 1e3 - Math.toDegrees(latestSnapshot.trackRadians()), 360);
     double seconds = Math.abs(track.placeUs() - positionTimeUs) / 1e6;
     return Math.abs(degrees) > TURN_MAX_DEGREES_PER_S * (seconds + 1);
   }

@@ -1,0 +1,130 @@
+package hotline.bench;
+
+import hotline.airspace.Minima;
+import hotline.traffic.report.Place;
+import hotline.traffic.report.TargetReport;
+import hotline.traffic.track.Tracks;
+import hotline.traffic.watch.LiveWatch;
+import java.io.File;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntSupplier;
+
+/**
+ * Compares the processor time of the tracker and the watch with that of another release. Both
+ * versions run in one process, each in its own class loader, and take turns with the same traffic.
+ *
+ * <p>Each aircraft is reported once a second by every feed, and the watch runs twice a second, as
+ * in a node. The aircraft fly in all directions, at 20 levels over an area of the size of Europe.
+ */
+public final class LiveWatchCost {
+  private static final int WARM_UP_S = 60;
+  private static final int MEASURED_S = 60;
+
+  private LiveWatchCost() {}
+
+  /**
+   * Runs the benchmark. Usage: {@code LiveWatchCost JAR [TRACKS [FEEDS]]}, where {@code JAR} is the
+   * other release's {@code hotline-traffic} library. The defaults are 10,000 tracks and one feed.
+   */
+  public static void main(String[] args) throws IOException, ReflectiveOperationException {
+    if (args.length == 0 || !Files.exists(Path.of(args[0]))) {
+      throw new IllegalArgumentException("give the hotline-traffic jar of the other release");
+    }
+    int tracks = args.length > 1 ? Integer.parseInt(args[1]) : 10_000;
+    int feeds = args.length > 2 ? Integer.parseInt(args[2]) : 1;
+    IntSupplier[] versions = {
+      load(List.of(args[0]), tracks, feeds), load(List.of(), tracks, feeds)
+    };
+    long[][] cpuNs = new long[2][MEASURED_S];
+    int[] alerts = new int[2];
+    for (int second = -WARM_UP_S; second < MEASURED_S; second++) {
+      for (int turn = 0; turn < 2; turn++) {
+        int version = Math.floorMod(second + turn, 2);
+        long startNs = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        alerts[version] = versions[version].getAsInt();
+        cpuNs[version][Math.max(0, second)] =
+            ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - startNs;
+      }
+    }
+    double otherMs = Arrays.stream(cpuNs[0]).average().orElseThrow() / 1e6;
+    double thisMs = Arrays.stream(cpuNs[1]).average().orElseThrow() / 1e6;
+    System.out.printf(
+        "%,d tracks in %d feeds, processor time per second: other release %.1f ms (%d alerts),"
+            + " this one %.1f ms (%d alerts), ratio %.2f%n",
+        tracks, feeds, otherMs, alerts[0], thisMs, alerts[1], thisMs / otherMs);
+  }
+
+  /** Loads the workload with the given libraries ahead of the class path. */
+  private static IntSupplier load(List<String> first, int tracks, int feeds)
+      throws IOException, ReflectiveOperationException {
+    List<String> paths = new ArrayList<>(first);
+    paths.addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1)));
+    List<URL> urls = new ArrayList<>();
+    for (String each : paths) {
+      urls.add(Path.of(each).toUri().toURL());
+    }
+    return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())
+        .loadClass(Workload.class.getName())
+        .asSubclass(IntSupplier.class)
+        .getConstructor(int.class, int.class)
+        .newInstance(tracks, feeds);
+  }
+
+  /** Plays the traffic second by second. It uses only what every release since 0.3.0 has. */
+  public static final class Workload implements IntSupplier {
+    private static final double KNOTS = 450;
+    private static final double DEGREES_PER_S = KNOTS / 3_600 / 60;
+
+    private final Tracks tracks = new Tracks();
+    private final LiveWatch watch = new LiveWatch(new Minima(9_260_000, 800), 120);
+    private final int trackCount;
+    private final String[] feeds;
+    private int second;
+
+    /** Creates the traffic of the given number of aircraft and feeds. */
+    public Workload(int trackCount, int feedCount) {
+      this.trackCount = trackCount;
+      feeds = new String[feedCount];
+      Arrays.setAll(feeds, i -> "feed" + i);
+    }
+
+    /** Plays one second, and returns the number of alerts so far. */
+    @Override
+    public int getAsInt() {
+      long nowUs = 1_800_000_000_000_000L + ++second * 1_000_000L;
+      for (int i = 0; i < trackCount; i++) {
+        TargetReport report = report(i, nowUs);
+        for (String feed : feeds) {
+          tracks.hear(feed, report);
+        }
+      }
+      watch.update(nowUs, tracks.at(nowUs), _ -> false);
+      watch.update(nowUs + 500_000, tracks.at(nowUs + 500_000), _ -> false);
+      return watch.situations().size();
+    }
+
+    /** Spreads the aircraft evenly, by the fractions of multiples of irrational numbers. */
+    private TargetReport report(int index, long nowUs) {
+      double radians = 2 * Math.PI * (index * Math.sqrt(5) % 1);
+      double lat = 35 + 25 * (index * Math.sqrt(2) % 1);
+      double lng = -10 + 45 * (index * Math.sqrt(3) % 1);
+      lng += second * DEGREES_PER_S * Math.sin(radians) / Math.cos(Math.toRadians(lat));
+      lat += second * DEGREES_PER_S * Math.cos(radians);
+      return new TargetReport.Builder(nowUs)
+          .aircraft(index + 1)
+          .place(new Place(Math.round(lat * 1e9), Math.round(lng * 1e9)))
+          .pressureFt(21_000 + index % 20 * 1_000)
+          .motion(KNOTS, Math.toDegrees(radians))
+          .climbFpm(0)
+          .build();
+    }
+  }
+}
