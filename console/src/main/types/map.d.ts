@@ -72,7 +72,8 @@ interface MarkerSource {
 }
 
 interface MapShape {
-  style: "selected" | "planned" | "route" | "active" | "soon" | "cells" | "keep-out" | "keep-out-faint";
+  style:
+    "selected" | "planned" | "route" | "active" | "soon" | "cells" | "keep-out" | "keep-out-faint";
   flight: MapFlight;
   ring: MapPoint[];
   /** The centre line of a corridor. */

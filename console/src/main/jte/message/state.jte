@@ -12,7 +12,7 @@
   ${page.text("message.lifts", text.liftedMessage().kindName(), text.liftedMessage().firstPassedAt())}
 @elseif(text.isInEffect() && text.hasSenderLeft())
   <b>${page.text("message.sender-left.why", text.kindName(), text.firstPassedAt())}</b>
-@elseif(text.isInEffect())
+@elseif(text.isInEffect() && message.understood().keepOut() == null)
   !{var since = page.text(message.own() ? "message.stands.own" : "message.stands", text.kindName(), text.firstPassedAt());}
   @if(brief)${since}@else<b>${since}</b>@endif
 @elseif(showsSent || message.late() || message.passed() != null)

@@ -6,8 +6,11 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.WaitForSelectorState;
+import hotline.testkit.Await;
 import hotline.testkit.InBrowser;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,14 +41,21 @@ class KeepOutBrowserTest {
         change(south, north);
         south.click(south.locateAll("#stopbox summary")).pressButton("Yes, lift it");
         north.navigateTo("/").awaitText("#todo", "has lifted");
-        north
-            .page()
-            .waitForFunction(
-                "document.getElementById('chart').airPicture?.scene()?.shapes.every((each) => !each.style.startsWith('keep-out'))");
+        awaitKeepOutsOnMap(north, 0);
         assertThat(north.takeErrors()).isEmpty();
         assertThat(south.takeErrors()).isEmpty();
       }
     }
+  }
+
+  private static void awaitKeepOutsOnMap(OfficerBrowser desk, int count) {
+    String script =
+        """
+        () => document.querySelector("#chart[data-drawn]")?.airPicture.shapes()
+            .filter((each) => each.style === "keep-out").length
+        """;
+    Await.atMost(Duration.ofSeconds(40))
+        .until(() -> Objects.equals(desk.page().evaluate(script), count), "the map is drawn");
   }
 
   private static void declareRoute(OfficerBrowser north) {
@@ -77,10 +87,7 @@ class KeepOutBrowserTest {
 
   private static void receive(OfficerBrowser north) {
     north.awaitText("#alarm-title", TITLE).awaitText("#todo .affected", "NOR3");
-    north
-        .page()
-        .waitForFunction(
-            "document.getElementById('chart').airPicture?.shapes().some((each) => each.style === 'keep-out')");
+    awaitKeepOutsOnMap(north, 1);
     north.screenshot("keep-out-received");
     north
         .pressKey("F2")
@@ -89,7 +96,7 @@ class KeepOutBrowserTest {
     north.pressButton(TITLE, "WILCO");
     north.pressButton("Tell NOR3 to keep out", "Pilot told");
     north.navigateTo("/paper").awaitText(".sheet td", "NOR3");
-    north.navigateTo("/watch").pressButton("Take the watch here");
+    north.navigateTo("/watch").fillField("officer", "Ann").pressButton("Take the watch here");
     north.navigateTo("/watch").awaitText("main .rules", "FL250").screenshot("keep-out-handover");
   }
 
@@ -100,6 +107,18 @@ class KeepOutBrowserTest {
     north.awaitText("#flight", "The suspension will refuse").screenshot("keep-out-amend");
     assertThat(north.locateAll("[name=levels]").first().inputValue()).isEqualTo("FL260");
     assertThat(north.locateAll("#draw-pane").getAttribute("data-obstacles")).startsWith("[[");
+
+    north
+        .navigateTo("/notices/new")
+        .fillField("where", "Zurich to 46.22 N 7.33 E")
+        .fillField("levels", "FL180")
+        .fillField("when", "+5")
+        .fillField("speed", "250 kt")
+        .awaitText("#check-said", "Crosses 1 keep-out")
+        .pressButton("Avoid it with a start")
+        .awaitText("#check-said", "No conflict");
+    assertThat(north.locateAll("#flight [name=when]").inputValue())
+        .matches("[-0-9]+ \\d\\d:\\d\\dZ");
   }
 
   private static void change(OfficerBrowser south, OfficerBrowser north) {
@@ -117,6 +136,14 @@ class KeepOutBrowserTest {
         .navigateTo("/keep-out")
         .fillField("where", "8 NM along 47 N 8 E to 47.2 N 8.6 E to 47 N 9 E");
     south.awaitText("#check-said", "to each side").screenshot("keep-out-phone");
+    south
+        .fillField("levels", "FL200-100")
+        .fillField("when", "until soon")
+        .pressButton("Send the keep-out");
+    assertThat(south.locateAll("#keep-out output.bad").all())
+        .extracting(each -> each.getAttribute("data-note"))
+        .containsExactly("levels", "when");
+    assertThat(south.takeErrors()).allMatch(error -> error.contains("422"));
     south.page().setViewportSize(1_440, 900);
     south.navigateTo("/").pressButton("Keep-out", "Details");
   }

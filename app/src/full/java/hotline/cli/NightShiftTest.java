@@ -166,6 +166,7 @@ class NightShiftTest {
                     .pressButton(southTitle, "Find a move")
                     .click(south.locateAll("button:has-text('Move it')"))))
         .isEqualTo(2);
+    south.pressButton("Tell HAWK2", "Pilot told");
     assertNothingToDo();
   }
 

@@ -33,7 +33,7 @@ class UrgentOnlyTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/messages/new?kind=WARNING", "/paper"})
+  @ValueSource(strings = {"/messages/new?kind=WARNING", "/keep-out", "/paper"})
   void urgentMessageAndPaperFormsStillWork(String address) {
     line.recordClosedReason = CLOSURE_REASON;
     screen.assertSelfContained(address);

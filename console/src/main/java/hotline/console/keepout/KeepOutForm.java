@@ -31,6 +31,7 @@ import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -152,7 +153,7 @@ public final class KeepOutForm {
                     "notice.form.times",
                     start,
                     Format.weekdayTime(end, now),
-                    Duration.between(area.start(), end)));
+                    Duration.between(area.start(), end).truncatedTo(ChronoUnit.MINUTES)));
   }
 
   private KeepOutVolume volume(TypedRange levels, TypedRange times) {

@@ -4,6 +4,7 @@ import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.request.AlertRequest;
+import hotline.api.request.KeepOutRequest;
 import hotline.api.request.TrafficRequest;
 import hotline.api.view.traffic.AlertAlarm;
 import hotline.api.view.traffic.AlertViews;
@@ -63,6 +64,26 @@ class CoordinatedAdviceTest {
 
   private static AlertViews.Detail detail(TwoNodes line) {
     return line.north().alerts().alert(1).orElseThrow();
+  }
+
+  /** Without the keep-out, the first advice is to descend, as the next test shows. */
+  @Test
+  void adviceAvoidsAKeepOut() throws IOException {
+    try (TwoNodes line = startLine()) {
+      var below =
+          new KeepOutRequest.KeepOutVolume(
+              List.of("46.3 N 7 E"), "60 NM", "GND", "FL295", null, null, null);
+      assertSucceeded(line.south().submit(new KeepOutRequest.SendKeepOut(below, null)));
+      line.waitUntil(
+          () -> !line.north().keepOuts().keepOutsInEffect().isEmpty(), "North has the keep-out");
+      assertSucceeded(line.north().submit(new TrafficRequest.RunFeed("near", true)));
+      line.waitUntil(() -> !line.north().alerts().alerts(false).isEmpty(), "an alert is raised");
+
+      assertThat(detail(line).coordinated())
+          .extracting(each -> each.advice() == null ? "" : each.advice().words().toString())
+          .hasSize(2)
+          .allMatch(words -> words.startsWith("TURN") || words.startsWith("CLIMB"));
+    }
   }
 
   @Test
