@@ -35,10 +35,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Occurrences {
   /**
-   * How long a suspension may be missing while it passes from the rule for unrecorded statements to
-   * the rule for the line. The two are not evaluated at the same instant.
+   * How long a suspension or a cause may be missing while it passes from one rule to another. Rules
+   * are not evaluated at the same instant.
    */
-  static final Duration RECORDING_GAP_MAX = Duration.ofMinutes(1);
+  static final Duration HANDOVER_GAP_MAX = Duration.ofMinutes(1);
 
   /** How long the acknowledgement of an ended occurrence can still be found by a pager. */
   private static final Duration ENDED_RETENTION = Duration.ofMinutes(1);
@@ -133,14 +133,16 @@ final class Occurrences {
       return possibleRulesOf(id).allMatch(evaluation::isComplete);
     }
     ItemKind kind = last.item().kind();
+    boolean passesBetweenRules =
+        kind == ItemKind.UNRECORDED_SUSPENSION || id.equals(causeIdOf(last.item()));
     if (kind.endsWithProcess()) {
       // These faults do not depend on the record, so they can end while it is closed.
       return last.rules().stream().noneMatch(evaluation::hasFailed);
     }
     return last.rules().stream().allMatch(evaluation::isComplete)
         && !mayBeInFlood(last.item(), evaluation)
-        && (kind != ItemKind.UNRECORDED_SUSPENSION
-            || nowNs - last.atNs() > RECORDING_GAP_MAX.toNanos());
+        && (!passesBetweenRules
+            || nowNs - last.atNs() > HANDOVER_GAP_MAX.toNanos());
   }
 
   /** Returns whether a row that stands for many statements may have absorbed a missing item. */

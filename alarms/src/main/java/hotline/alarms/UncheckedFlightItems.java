@@ -15,11 +15,15 @@ import hotline.text.Sentence;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Creates one item for each flight that the conflict check does not cover. */
 final class UncheckedFlightItems {
 
   private static final Duration EXPECTED_LOSS_BEFORE_END = Duration.ofMinutes(2);
+
+  /** How far apart the failure of a feed and the silence of its aircraft may be dated. */
+  private static final Duration OUTAGE_SPREAD_MAX = Duration.ofSeconds(90);
 
   private UncheckedFlightItems() {}
 
@@ -64,10 +68,22 @@ final class UncheckedFlightItems {
             each.proposal() == NoticeStatus.NONCONFORMING
                 || each.proposal() == NoticeStatus.CONTINGENT)
         .map(each -> {
-          TodoItem item = toItem(each).withParty(context.line().party());
+          TodoItem item = toItem(each).withParty(context.line().party()).withCause(findOutage(context, each));
           return isLostAtItsEnd(context, each) ? item.withState(State.QUIET) : item;
         })
         .toList();
+  }
+
+  /** Returns the outage of a feed with which an aircraft fell silent, or null if there is none. */
+  private static @Nullable String findOutage(RuleContext context, ConformanceViews.Flight flight) {
+    return context.line().troubles().stream()
+        .filter(each -> each.alarm() && each.id().kind() == WarningKind.FEED_FAULT)
+        .filter(each ->
+            flight.state() == ConformanceState.SILENT
+                && Duration.between(each.since(), flight.since()).abs().compareTo(OUTAGE_SPREAD_MAX) <= 0)
+        .map(each -> ContactLossItems.causeOf(each.id().subject(), each.since()))
+        .findFirst()
+        .orElse(null);
   }
 
   /** A track is expected to end with its flight, when the aircraft lands or leaves the coverage. */

@@ -64,7 +64,6 @@ public final class LiveTraffic implements Closeable {
   public static final long ALERT_EXPIRY_US = 86_400_000_000L;
 
   private final TrafficConfig config;
-  private final InstantSource clock;
   private final Feeds feeds;
   private final Warnings warnings;
   private final Runnable changeListener;
@@ -76,12 +75,7 @@ public final class LiveTraffic implements Closeable {
    */
   private Tracks tracks;
 
-  /**
-   * The time at which each feed's current fault began, by feed name. The feed's warning keeps this
-   * start time even when its text changes.
-   */
-  private final Map<String, Instant> faultStartByFeed = new HashMap<>();
-
+  private final OutageTracker outageTracker;
   private long clockStepWarningEndUs = Long.MIN_VALUE;
 
   private final LiveWatch separationWatch;
@@ -174,7 +168,7 @@ public final class LiveTraffic implements Closeable {
       Runnable changeListener) {
     feeds = new Feeds(config.feeds(), clock, threads, driver, trackRelays);
     tracks = feeds.newTracks();
-    this.clock = clock;
+    outageTracker = new OutageTracker(clock);
     this.warnings = warnings;
     this.changeListener = changeListener;
     separationWatch =
@@ -315,7 +309,7 @@ public final class LiveTraffic implements Closeable {
     applyMinimaFromTerms();
     separationWatch.declarations(declarationsSource.get());
     List<TrafficViews.Feed> feedStates = feeds.feedStatusViews();
-    outages = findOutages(feedStates);
+    outages = outageTracker.update(feeds, feedStates);
     separationWatch.setOutages(outages);
     separationWatch.update(nowUs, allTracks, ownTrackPredicate);
     scene = separationWatch.scene();
@@ -333,23 +327,6 @@ public final class LiveTraffic implements Closeable {
     publishState(feedStates);
     warnings.heartbeats().recordSuccess(CheckName.TRAFFIC, "");
     updateListener.run();
-  }
-
-  private FeedOutages findOutages(List<TrafficViews.Feed> feedStates) {
-    Map<String, Long> failed = new HashMap<>();
-    Set<String> finished = new HashSet<>();
-    for (TrafficViews.Feed feed : feedStates) {
-      if (feed.trouble() != null && feeds.hasLostAircraft(feed)) {
-        failed.put(feed.name(), Micros.fromInstant(faultStartOf(feed)));
-      } else if (feed.kind().isRecorded() && feed.state() != FeedState.RUNNING) {
-        finished.add(feed.name());
-      }
-    }
-    return new FeedOutages(failed, finished);
-  }
-
-  private Instant faultStartOf(TrafficViews.Feed feed) {
-    return faultStartByFeed.computeIfAbsent(feed.name(), _ -> clock.instant());
   }
 
   /** Returns the feeds that had stopped at the latest update. */
@@ -371,12 +348,11 @@ public final class LiveTraffic implements Closeable {
       if (feed.trouble() != null) {
         warnings.raise(
             new Views.Trouble(
-                faultStartOf(feed),
+                outageTracker.faultStartOf(feed.name()),
                 warning,
                 Sentence.of("feed.warning", feed.name(), feed.trouble()),
                 outages.failedSinceUs().containsKey(feed.name())));
       } else if (feed.state() != FeedState.CONNECTING) {
-        faultStartByFeed.remove(feed.name());
         warnings.clear(warning);
       }
     }

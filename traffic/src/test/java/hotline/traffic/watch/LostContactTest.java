@@ -104,7 +104,7 @@ class LostContactTest {
   @Test
   void failedFeedLosesItsAircraftAtOnceAndTheAlertResumesWithThem() {
     long number = flyUntil(50).number();
-    watch.setOutages(new FeedOutages(Map.of("g", 7L), Set.of()));
+    watch.setOutages(new FeedOutages(Map.of("g", 7L), Map.of(), Set.of()));
     assertThat(flyUntil(68, _ -> null).lostContact())
         .isEqualTo(new LostContact(List.of("00000b"), "g", 7));
     watch.setOutages(FeedOutages.NONE);
@@ -117,7 +117,7 @@ class LostContactTest {
   @Test
   void endOfARecordingIsNoLoss() {
     var _ = flyUntil(50);
-    watch.setOutages(new FeedOutages(Map.of(), Set.of("g")));
+    watch.setOutages(new FeedOutages(Map.of(), Map.of(), Set.of("g")));
     assertThat(flyUntil(130, _ -> null))
         .returns(Situation.State.PAST, Situation::state)
         .returns(null, Situation::lostContact);
