@@ -6,6 +6,7 @@ import hotline.api.query.LineApi;
 import hotline.api.query.Past;
 import hotline.api.request.RecordRequest;
 import hotline.api.request.StatusRequest;
+import hotline.api.request.TodoRequest;
 import hotline.api.view.PartyState;
 import hotline.api.view.TermsViews;
 import hotline.api.view.Views;
@@ -60,6 +61,18 @@ public final class StatusCommand {
       footer = "hotline status todo --data north")
   int todo(@Mixin NodeOptions node) {
     return node.queryAndPrint(line -> line.todo().todoItems(), StatusPrinter::printTodoList);
+  }
+
+  @Command(
+      description = "Acknowledges items of the to-do list, so that they stop sounding.",
+      footer = "hotline status acknowledge --data north traffic-7")
+  int acknowledge(
+      @Mixin NodeOptions node,
+      @Option(names = "--post", defaultValue = "duty", paramLabel = "POST") String post,
+      @Option(names = "--officer", defaultValue = "", paramLabel = "NAME") String officer,
+      @Parameters(arity = "1..*", paramLabel = "ITEM", description = "An item's id or key, from status todo --json.")
+          List<String> items) {
+    return node.submit(new TodoRequest.AcknowledgeItems(items, post, officer));
   }
 
   private static PastStatusView readPastStatus(LineClient line, Instant at) {
