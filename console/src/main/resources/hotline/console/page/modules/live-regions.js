@@ -30,8 +30,7 @@ for (const type of ["pointerup", "pointercancel"]) {
   );
 }
 
-const firstUnacknowledged = () =>
-  document.querySelector("#todo .item[data-state=unaccepted]");
+const firstUnacknowledged = () => document.querySelector("#todo .item[data-state=unaccepted]");
 
 /** Numbers an update when it is requested, so that a late one cannot replace a newer one. */
 export const nextUpdateNumber = () => (latestNumber += 1);
