@@ -141,8 +141,7 @@ final class Occurrences {
     }
     return last.rules().stream().allMatch(evaluation::isComplete)
         && !mayBeInFlood(last.item(), evaluation)
-        && (!passesBetweenRules
-            || nowNs - last.atNs() > HANDOVER_GAP_MAX.toNanos());
+        && (!passesBetweenRules || nowNs - last.atNs() > HANDOVER_GAP_MAX.toNanos());
   }
 
   /** Returns whether a row that stands for many statements may have absorbed a missing item. */

@@ -7,6 +7,7 @@ import hotline.api.query.TodoItem;
 import hotline.api.query.TodoItem.State;
 import hotline.api.view.traffic.AlertAlarm;
 import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.ProximityViews.Warning;
 import hotline.api.view.traffic.TrafficViews.ContactLoss;
 import hotline.text.Sentence;
@@ -41,7 +42,11 @@ public final class ProximityItems {
             .withRaised(warning.raised())
             .withTime(past ? null : warning.entry().plus(timeOffset));
     if (loss != null) {
-      return ContactLossItems.withOutage(item, loss);
+      // A coarse extent is so large that ordinary flights leave the coverage of a feed inside it.
+      boolean isOnlyPossible =
+          warning.aircraft().stream().noneMatch(ProximityViews.Intruder::exact);
+      return ContactLossItems.withOutage(
+          isOnlyPossible ? item.withState(State.UNSEEN) : item, loss);
     }
     if (warning.quiet() && !past) {
       return item.withState(State.QUIET)

@@ -68,7 +68,8 @@ final class UncheckedFlightItems {
             each.proposal() == NoticeStatus.NONCONFORMING
                 || each.proposal() == NoticeStatus.CONTINGENT)
         .map(each -> {
-          TodoItem item = toItem(each).withParty(context.line().party()).withCause(findOutage(context, each));
+          TodoItem item =
+              toItem(each).withParty(context.line().party()).withCause(findOutage(context, each));
           return isLostAtItsEnd(context, each) ? item.withState(State.QUIET) : item;
         })
         .toList();
@@ -80,7 +81,8 @@ final class UncheckedFlightItems {
         .filter(each -> each.alarm() && each.id().kind() == WarningKind.FEED_FAULT)
         .filter(each ->
             flight.state() == ConformanceState.SILENT
-                && Duration.between(each.since(), flight.since()).abs().compareTo(OUTAGE_SPREAD_MAX) <= 0)
+                && Duration.between(each.since(), flight.since()).abs().compareTo(OUTAGE_SPREAD_MAX)
+                    <= 0)
         .map(each -> ContactLossItems.causeOf(each.id().subject(), each.since()))
         .findFirst()
         .orElse(null);

@@ -80,11 +80,21 @@ class FailedFeedTest {
     var start = north.clock().instant().truncatedTo(ChronoUnit.SECONDS);
     var circle =
         new NoticeRequest.Volume(
-            List.of("47 N 8 E"), "15 NM", "FL240", "FL260", start.toString(), start.plusSeconds(900).toString(), null);
-    assertThat(api.submit(new NoticeRequest.Declare(null, "transit", "OURS", List.of(circle), null)).done()).isTrue();
+            List.of("47 N 8 E"),
+            "15 NM",
+            "FL240",
+            "FL260",
+            start.toString(),
+            start.plusSeconds(900).toString(),
+            null);
+    assertThat(
+            api.submit(new NoticeRequest.Declare(null, "transit", "OURS", List.of(circle), null))
+                .done())
+        .isTrue();
     boolean _ = world.runUntil(Duration.ofSeconds(3), () -> false, _ -> {});
     String flight = api.notices().notices(false).getFirst().entity();
-    assertThat(api.submit(new NoticeRequest.ChangeState(flight, NoticeStatus.ACTIVATED)).done()).isTrue();
+    assertThat(api.submit(new NoticeRequest.ChangeState(flight, NoticeStatus.ACTIVATED)).done())
+        .isTrue();
   }
 
   /** Returns the reports of two pairs that fly head-on, one of them in North's airspace. */
@@ -105,6 +115,11 @@ class FailedFeedTest {
         "MSG,1,,,%s,,,,,,%s,,,,,,,,,,,".formatted(address, callsign),
         "MSG,4,,,%s,,,,,,,,240,%d,,,0,,,,,".formatted(address, track),
         String.format(
-            Locale.ROOT, "MSG,3,,,%s,,,,,,,%d,,,%.5f,%.5f,,,0,0,0,0", address, LEVEL_FT, at.latNanodegrees() * 1e-9, at.lngNanodegrees() * 1e-9));
+            Locale.ROOT,
+            "MSG,3,,,%s,,,,,,,%d,,,%.5f,%.5f,,,0,0,0,0",
+            address,
+            LEVEL_FT,
+            at.latNanodegrees() * 1e-9,
+            at.lngNanodegrees() * 1e-9));
   }
 }

@@ -70,7 +70,10 @@ public final class StatusCommand {
       @Mixin NodeOptions node,
       @Option(names = "--post", defaultValue = "duty", paramLabel = "POST") String post,
       @Option(names = "--officer", defaultValue = "", paramLabel = "NAME") String officer,
-      @Parameters(arity = "1..*", paramLabel = "ITEM", description = "An item's id or key, from status todo --json.")
+      @Parameters(
+              arity = "1..*",
+              paramLabel = "ITEM",
+              description = "An item's id or key, from status todo --json.")
           List<String> items) {
     return node.submit(new TodoRequest.AcknowledgeItems(items, post, officer));
   }

@@ -128,7 +128,14 @@ final class ItemScenarios {
                   LOSS));
       case PROXIMITY -> proximity("state", AlertState.CURRENT);
       case PAST_PROXIMITY -> proximity("state", AlertState.PAST);
-      case PROXIMITY_CONTACT_LOST -> proximity("state", AlertState.PAST, "contactLost", LOSS);
+      case PROXIMITY_CONTACT_LOST ->
+          proximity(
+              "state",
+              AlertState.PAST,
+              "contactLost",
+              LOSS,
+              "aircraft",
+              List.of(sample(ProximityViews.Intruder.class, "exact", true)));
       // The page computes a batch from the conflicts, and acknowledges them one by one.
       case CONFLICT, CONFLICT_BATCH -> listing("conflicts", conflict());
       case UNRELIABLE_TRAFFIC ->

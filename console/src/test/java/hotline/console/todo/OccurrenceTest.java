@@ -22,6 +22,7 @@ import hotline.api.view.Views;
 import hotline.api.view.traffic.AlertAlarm;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.PositionViews;
+import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.console.Samples;
 import hotline.text.Sentence;
@@ -264,6 +265,16 @@ class OccurrenceTest {
     var later = with(ItemScenarios.LOSS, "source", "radar");
     node.answers.put("alerts", List.of(with(lost, "number", 3L, "contactLost", later)));
     assertThat(sounding()).extracting(TodoItem::key).containsExactly("contact-lost:3");
+  }
+
+  @Test
+  void contactLostInsideACoarseExtentIsListedSilently() {
+    ItemScenarios.Scenario exact = ItemScenarios.of(ItemKind.PROXIMITY_CONTACT_LOST);
+    show(exact);
+    ProximityViews.Warning warning = sounding().getFirst().subjectAs(ProximityViews.Warning.class);
+    var coarse = List.of(sample(ProximityViews.Intruder.class));
+    show(ItemScenarios.listing("proximityWarnings", with(warning, "aircraft", coarse)));
+    assertThat(read()).anyMatch(TodoItem::canBeAcknowledged).noneMatch(TodoItem::sounds);
   }
 
   @Test

@@ -163,7 +163,8 @@ public final class Contacts {
             .map(id -> Objects.requireNonNull(lastKnown.get(id)).source())
             .toList();
     for (String source : sources) {
-      Long sinceUs = outages.failedSinceUs().getOrDefault(source, outages.silentSinceUs().get(source));
+      Long sinceUs =
+          outages.failedSinceUs().getOrDefault(source, outages.silentSinceUs().get(source));
       if (sinceUs != null) {
         return new LostContact(lost, source, sinceUs);
       }

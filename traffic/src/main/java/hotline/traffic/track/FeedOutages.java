@@ -12,7 +12,8 @@ import java.util.Set;
  *     noticed. If such a feed is then found to have failed, its failure has the same time.
  * @param finished the recordings that are not being played. Their aircraft never count as lost.
  */
-public record FeedOutages(Map<String, Long> failedSinceUs, Map<String, Long> silentSinceUs, Set<String> finished) {
+public record FeedOutages(
+    Map<String, Long> failedSinceUs, Map<String, Long> silentSinceUs, Set<String> finished) {
   /** No feed has stopped. */
   public static final FeedOutages NONE = new FeedOutages(Map.of(), Map.of(), Set.of());
 
