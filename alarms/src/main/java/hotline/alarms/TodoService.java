@@ -25,6 +25,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,7 @@ public final class TodoService implements TodoApi {
   private final List<RuleRunner> runners;
   private final FaultConsolidator faults;
   private final LongSupplier nanoTime;
+  private final UnaryOperator<Duration> allowedWait;
   private final Executor executor;
   private final AtomicBoolean persistPending = new AtomicBoolean();
 
@@ -68,13 +70,16 @@ public final class TodoService implements TodoApi {
    * Creates the list.
    *
    * @param executor runs the rules; it needs one thread for each rule to isolate them
+   * @param allowedWait returns how much of a requested time a reader may wait for the rules
    */
   public TodoService(
       LineApi api,
       AcknowledgedItems acknowledgedItems,
       Executor executor,
       InstantSource clock,
-      LongSupplier nanoTime) {
+      LongSupplier nanoTime,
+      UnaryOperator<Duration> allowedWait) {
+    this.allowedWait = allowedWait;
     this.api = api;
     this.clock = clock;
     this.acknowledgedItems = acknowledgedItems;
@@ -142,10 +147,10 @@ public final class TodoService implements TodoApi {
     await(messages.stream().toList(), LONG_WAIT.toNanos());
   }
 
-  private static void await(List<CompletableFuture<Boolean>> evaluations, long timeoutNs) {
+  private void await(List<CompletableFuture<Boolean>> evaluations, long timeoutNs) {
     try {
       CompletableFuture.allOf(evaluations.toArray(CompletableFuture<?>[]::new))
-          .get(timeoutNs, TimeUnit.NANOSECONDS);
+          .get(allowedWait.apply(Duration.ofNanos(timeoutNs)).toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (TimeoutException | ExecutionException _) {

@@ -198,7 +198,8 @@ public abstract class FakeFeatures
               new AcknowledgedItems(List.of(), _ -> {}),
               Runnable::run,
               () -> line().now(),
-              () -> 0);
+              () -> 0,
+              wait -> wait);
     }
     return todo;
   }

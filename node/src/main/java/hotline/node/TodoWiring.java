@@ -50,9 +50,12 @@ final class TodoWiring {
             api,
             acknowledged,
             // A node without ports is being simulated or only read, and must start no threads.
-            environment.opensPorts() ? startRuleThreads(resources) : Runnable::run,
+            environment.opensPorts()
+                ? startRuleThreads(resources)
+                : environment.threads().threadlessExecutor(),
             environment.clock(),
-            environment.threads()::nanoTime);
+            environment.threads()::nanoTime,
+            environment.threads()::allowedBlockingTime);
     if (environment.opensPorts()) {
       watchForEnds(todo, acknowledged, resources);
     }

@@ -3,10 +3,15 @@ package hotline.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.query.LineApi;
+import hotline.api.query.TodoApi;
+import hotline.api.query.TodoItem;
+import hotline.api.request.MessageRequest;
 import hotline.api.view.DisclosureDirection;
+import hotline.api.view.MessageKind;
 import hotline.node.peer.PeerEndpoints;
 import hotline.simulator.duty.PlannedFlight;
 import hotline.simulator.world.LineSetup;
+import hotline.simulator.world.Machine;
 import hotline.simulator.world.Seed;
 import hotline.simulator.world.World;
 import hotline.testkit.GateTest;
@@ -17,7 +22,9 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Tests that simulated nodes overlap their requests for details, as real nodes do. */
+/**
+ * Tests that simulated nodes overlap their requests for details and their rules, as real nodes do.
+ */
 @GateTest
 class OverlappingCallsTest {
   private static final int FLIGHT_COUNT = 8;
@@ -52,6 +59,27 @@ class OverlappingCallsTest {
       assertThat(south.conflicts().conflicts(false)).hasSize(FLIGHT_COUNT);
       assertThat(Set.copyOf(storedAnswersAtEachCall))
           .hasSizeLessThan(storedAnswersAtEachCall.size());
+    }
+  }
+
+  @Test
+  void rulesOfTheListCanRunAfterItsReaderHasLeft() {
+    try (World world = new World(new Seed(0), 2)) {
+      new LineSetup(world).createLine();
+      runFor(world, 5);
+      Machine north = world.machine("north");
+      var _ = north.api().todo().readList(TodoApi.Patience.LONG);
+      var _ =
+          world
+              .machine("south")
+              .api()
+              .submit(MessageRequest.Send.toAll(MessageKind.STOP, null, null));
+      runFor(world, 1);
+
+      assertThat(north.readListBeforeRulesHaveRun().items()).noneMatch(TodoItem::isAlarm);
+      runFor(world, 1);
+      assertThat(north.readListBeforeRulesHaveRun().items()).anyMatch(TodoItem::isAlarm);
+      assertThat(world.violations()).isEmpty();
     }
   }
 

@@ -36,7 +36,8 @@ class FaultItemsTest {
           new AcknowledgedItems(List.of(), _ -> {}),
           Runnable::run,
           () -> Samples.NOW,
-          () -> nowNs);
+          () -> nowNs,
+          wait -> wait);
 
   private void raise(WarningId id) {
     line.warnings.add(

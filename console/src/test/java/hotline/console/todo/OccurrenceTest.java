@@ -58,7 +58,8 @@ class OccurrenceTest {
         new AcknowledgedItems(stored, entries -> stored = entries),
         Runnable::run,
         () -> Samples.NOW,
-        () -> nowNs);
+        () -> nowNs,
+        wait -> wait);
   }
 
   private List<TodoItem> read() {

@@ -57,7 +57,8 @@ class RuleIsolationTest {
           new AcknowledgedItems(List.of(), _ -> {}),
           threads,
           () -> Samples.NOW,
-          nanoTime::get);
+          nanoTime::get,
+          wait -> wait);
 
   @AfterEach
   void stopThreads() {

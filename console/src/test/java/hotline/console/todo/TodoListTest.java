@@ -417,7 +417,12 @@ class TodoListTest {
     var now = new AtomicReference<>(conflict.overlapStart().minusSeconds(3_600));
     var todo =
         new TodoService(
-            line, new AcknowledgedItems(List.of(), _ -> {}), Runnable::run, now::get, () -> 0);
+            line,
+            new AcknowledgedItems(List.of(), _ -> {}),
+            Runnable::run,
+            now::get,
+            () -> 0,
+            wait -> wait);
     Supplier<TodoItem> item =
         () ->
             todo.readList(TodoApi.Patience.LONG).items().stream()

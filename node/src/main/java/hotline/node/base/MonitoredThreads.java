@@ -3,6 +3,7 @@ package hotline.node.base;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /** Wraps every loop in a {@link MonitoredLoop}, so that no loop can be left unmonitored. */
@@ -59,6 +60,11 @@ final class MonitoredThreads implements Threads {
   public void runConcurrently(String name, List<? extends Runnable> calls)
       throws InterruptedException {
     delegate.runConcurrently(name, calls);
+  }
+
+  @Override
+  public Executor threadlessExecutor() {
+    return delegate.threadlessExecutor();
   }
 
   @Override

@@ -2,6 +2,7 @@ package hotline.node.base;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executor;
 
 /**
  * Creates a node's background loops and measures elapsed time. The simulator replaces it with an
@@ -74,6 +75,14 @@ public interface Threads {
     for (Thread each : others) {
       each.join();
     }
+  }
+
+  /**
+   * Returns the executor for a node that must start no threads. It runs each task at once, but the
+   * simulator can let other events come first.
+   */
+  default Executor threadlessExecutor() {
+    return Runnable::run;
   }
 
   /** Creates a loop that has no batching delay, without starting it. */

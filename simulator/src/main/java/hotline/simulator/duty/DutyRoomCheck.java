@@ -22,6 +22,7 @@ import java.util.Set;
  */
 public final class DutyRoomCheck {
   private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
+  private static final int SLOW_RULES_PERMILLE = 100;
 
   /**
    * The time within which every recorded statement must appear in every party's to-do list, once
@@ -144,6 +145,11 @@ public final class DutyRoomCheck {
       if (each.isUp() && isHonest(each)) {
         each.runAndHandleFailures(
             "the list of " + each.party(), () -> compareTodoListWithModel(each));
+      }
+      if (each.isUp()
+          && world.seed().stream("slow rules").occursWithPermille(SLOW_RULES_PERMILLE)) {
+        // The rules finish before the next tick, whose check finds any harm that they have done.
+        each.runAndHandleFailures("a page of " + each.party(), each::readListBeforeRulesHaveRun);
       }
     }
     scheduleNextTick();

@@ -1,6 +1,7 @@
 package hotline.simulator.world;
 
 import hotline.api.query.LineApi;
+import hotline.api.query.TodoApi;
 import hotline.node.Environment;
 import hotline.node.Node;
 import hotline.node.config.NodeConfig;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +58,7 @@ public final class Machine implements AutoCloseable {
   private final String databaseUrl;
   private final List<Connection> nodeDatabaseConnections = new ArrayList<>();
   private @Nullable Node node;
+  private @Nullable SimThreads threads;
   private int bootCount;
   private long upSinceNs;
   private long downSinceNs;
@@ -258,6 +261,15 @@ public final class Machine implements AutoCloseable {
     return runningNode;
   }
 
+  /**
+   * Reads the to-do list as a page does whose rules are slow. The read returns their previous
+   * results, and each rule then runs as an event of its own, among the node's other work.
+   */
+  public TodoApi.Listing readListBeforeRulesHaveRun() {
+    return Objects.requireNonNull(threads)
+        .runWithDelayedTasks(() -> api().todo().readList(TodoApi.Patience.BRIEF));
+  }
+
   /** Schedules an action to run once before the node next starts. */
   public void runBeforeNextStart(MaintenanceTask task) {
     pendingMaintenance = Optional.of(task);
@@ -277,7 +289,7 @@ public final class Machine implements AutoCloseable {
         pendingMaintenance.get().run();
         pendingMaintenance = Optional.empty();
       }
-      SimThreads threads =
+      threads =
           new SimThreads(
               world.eventQueue(), this, bootCount, world.seed().stream(party + " calls"));
       PeerTransport transport = world.network().transportFor(this);

@@ -5,6 +5,7 @@ import hotline.node.base.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
@@ -18,6 +19,7 @@ final class SimThreads implements Threads {
   private final Machine machine;
   private final int bootCount;
   private final Seed.RandomStream delayRandom;
+  private boolean delayingTasks;
 
   /**
    * Creates the simulated threads of a node. They run only while the machine's boot count equals
@@ -65,6 +67,36 @@ final class SimThreads implements Threads {
       waiting.remove(delayRandom.nextIntBelow(waiting.size())).run();
     }
     waiting.getFirst().run();
+  }
+
+  /** Runs each task at once or, during {@link #runWithDelayedTasks}, as an event of its own. */
+  @Override
+  public Executor threadlessExecutor() {
+    return task -> {
+      if (!delayingTasks) {
+        task.run();
+        return;
+      }
+      String name = machine.party() + ": delayed task";
+      eventQueue.schedule(
+          Duration.ofMillis(delayRandom.nextIntBelow(CALL_DELAY_MS_MAX)),
+          name,
+          () -> {
+            if (machine.isCurrentBoot(bootCount)) {
+              machine.runAndHandleFailures(name, task);
+            }
+          });
+    };
+  }
+
+  /** Runs an action that does not wait for the tasks which it passes to the executor. */
+  <T> T runWithDelayedTasks(Supplier<T> action) {
+    delayingTasks = true;
+    try {
+      return action.get();
+    } finally {
+      delayingTasks = false;
+    }
   }
 
   @Override
