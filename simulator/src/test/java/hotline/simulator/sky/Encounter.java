@@ -225,6 +225,21 @@ final class Encounter {
         || (ours.isOnlyBroadcast() && ours.jammedS > ALWAYS && isNeverLocated(ours));
   }
 
+  /**
+   * Returns when the only source of our aircraft jumps or loses its integrity, if nothing else is
+   * wrong in the encounter. Otherwise, returns a time that never comes.
+   */
+  double evidentlyFalseS() {
+    if (faults.stream().filter(each -> !each.isHarmless).count() != 1 || ours.sources.size() != 1 || ours.spoofs.isEmpty()) {
+      return NEVER;
+    }
+    Spoof spoof = ours.spoofs.getFirst();
+    boolean jumps = spoof.kind() == SkyFault.SPOOFED_OFFSET || spoof.kind() == SkyFault.SPOOFED_CIRCLE;
+    boolean losesIntegrity =
+        ours.reportsIntegrity && ours.integrityLostS < NEVER && ours.sources.getFirst().feed().format() != FeedFormat.SBS;
+    return spoof.fromS() > ALWAYS && (jumps || losesIntegrity) ? spoof.fromS() : NEVER;
+  }
+
   /** Returns whether an aircraft's broadcast has been false or absent from the start. */
   static boolean isNeverLocated(SkyAircraft aircraft) {
     return aircraft.jammedS <= ALWAYS

@@ -10,7 +10,9 @@ final class EncounterCheck {
   /** How long an alert of an aircraft against itself may last. */
   private static final int SELF_ALERT_MAX_S = 15;
 
-  /** The gap between an alert and the item that replaces it, which two loops produce. */
+  private static final int DOUBT_DELAY_MAX_S = 15;
+
+/** The gap between an alert and the item that replaces it, which two loops produce. */
   private static final int GAP_MAX_S = 2;
 
   /** The properties of the watch. A violation begins with the text of its property. */
@@ -18,7 +20,8 @@ final class EncounterCheck {
     WARNED("no warning"),
     ALERTED("no alert despite good sources"),
     NO_SILENT_END("an alert ended in silence"),
-    NO_FALSE_DOUBT("doubt in clean input"),
+    DOUBTED("no doubt about our falsified aircraft"),
+NO_FALSE_DOUBT("doubt in clean input"),
     NO_SELF_ALERT("an alert against itself"),
     ONE_ALERT("several alerts for one encounter");
 
@@ -72,6 +75,9 @@ final class EncounterCheck {
     wasAlerted |= shown.alerts > 0 && second >= Encounter.STEADY_S - 1;
     silentS = wasAlerted && !isWarned ? silentS + 1 : 0;
     require(Property.NO_SILENT_END, second, silentS <= GAP_MAX_S || encounter.isExempt());
+    if (second == encounter.evidentlyFalseS() + DOUBT_DELAY_MAX_S) {
+      require(Property.DOUBTED, second, shown.namesOurs);
+    }
     require(Property.NO_FALSE_DOUBT, second, !shown.hasDoubt || !encounter.isClean());
     // Nothing links a broadcast that was always false to a radar track without an address.
     boolean hasSelfAlert =
