@@ -23,7 +23,7 @@ final class Encounter {
 
   private static final int COLLISION_MIN_S = 105;
 
-  private static final int TAXI_MAX_KNOTS = 80;
+  private static final int TAXI_MAX_KNOTS = 50;
 
   final List<SkyFault> faults;
   final int collisionS;
