@@ -1,5 +1,6 @@
 package hotline.positions;
 
+import hotline.traffic.report.AircraftLimits;
 import hotline.airspace.Cells;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
@@ -85,16 +86,34 @@ public final class PositionSelector {
         || ageMs > PositionBatch.AGE_MAX_MS) {
       return null;
     }
-    return new Report(
+    boolean hasOneVelocity = !hasDisputedVelocity(track);
+return new Report(
         flight,
         (int) ageMs,
         rounded(place.latNanodegrees(), PositionBatch.COORDINATE_UNIT_NANODEGREES),
         rounded(place.lngNanodegrees(), PositionBatch.COORDINATE_UNIT_NANODEGREES),
         Optional.ofNullable(track.pressureFt()),
         Optional.ofNullable(track.geometricFt()),
-        Optional.ofNullable(track.trackMillidegrees()).map(each -> rounded(each, 100) % 3_600),
-        Optional.ofNullable(track.speedMilliknots()).map(each -> rounded(each, 1_000)),
+        Optional.ofNullable(track.trackMillidegrees()).filter(_ -> hasOneVelocity).map(each -> rounded(each, 100) % 3_600),
+        Optional.ofNullable(track.speedMilliknots()).filter(_ -> hasOneVelocity).map(each -> rounded(each, 1_000)),
         Optional.ofNullable(track.climbFpm()));
+  }
+
+  /**
+   * Returns whether the sender also checks the aircraft with a very different velocity. A report has
+   * room for only one, so it then gives none, and the receiver derives it from the positions.
+   */
+  private static boolean hasDisputedVelocity(Track track) {
+    Integer speed = track.speedMilliknots();
+    Integer direction = track.trackMillidegrees();
+    if (speed == null || direction == null) {
+      return false;
+    }
+    double mps = speed / 1_000.0 / AircraftLimits.KNOTS_PER_MPS;
+    double eastMps = mps * Math.sin(Math.toRadians(direction / 1_000.0));
+    double northMps = mps * Math.cos(Math.toRadians(direction / 1_000.0));
+    return track.assessment().alternatives().stream()
+        .anyMatch(each -> Math.hypot(each.eastMps() - eastMps, each.northMps() - northMps) > mps / 2);
   }
 
   static int rounded(long value, long unit) {

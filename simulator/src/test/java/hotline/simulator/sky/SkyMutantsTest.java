@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 
 /**
  * Tests that the sky oracle finds each deliberate fault in {@code sky-mutants.tsv}. A mutant gets
- * only the encounters that have the listed fault, from seeds that {@link SkyOracleTest} passes.
+ * only the encounters that have the listed fault.
  */
 @LongTest(slice = 2)
 class SkyMutantsTest {

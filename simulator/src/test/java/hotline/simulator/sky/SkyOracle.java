@@ -101,18 +101,22 @@ final class SkyOracle {
 
   private static List<Shown> read(SimulatedSky sky) {
     List<Shown> shown = Stream.generate(Shown::new).limit(ENCOUNTERS).toList();
-    for (TodoItem item : sky.northsList()) {
+    List<TodoItem> items = sky.northsList();
+    for (TodoItem item : items) {
+      // The contacts that one feed loses together share one sound.
+      String cause = item.facts().cause();
+      boolean sounds =
+          item.sounds()
+              || (cause != null && items.stream().anyMatch(each -> each.sounds() && cause.equals(each.facts().cause())));
       switch (item.subject()) {
         case TrafficViews.Alert alert ->
-            note(
-                item,
+            note(sounds,
                 alert.state(),
                 numberOf(alert.first().id()),
                 numberOf(alert.second().id()),
                 shown);
         case PositionViews.ReportedAlert alert when alert.aircraft() != null ->
-            note(
-                item,
+            note(sounds,
                 alert.state(),
                 numberOf(alert.aircraft().id()),
                 sky.aircraftOf(alert.entity()).address & 0xfff,
@@ -135,14 +139,14 @@ final class SkyOracle {
     return shown;
   }
 
-  private static void note(TodoItem item, AlertState state, int one, int other, List<Shown> all) {
+  private static void note(boolean sounds, AlertState state, int one, int other, List<Shown> all) {
     if (indexOf(one) != indexOf(other)) {
       return;
     }
     Shown shown = all.get(indexOf(one));
     if (state == AlertState.PAST) {
       // An ended alert sounds only if the node has lost contact with one of its aircraft.
-      shown.namesOurs |= item.sounds() && one != other;
+      shown.namesOurs |= sounds && one != other;
     } else if (one != other) {
       shown.alerts++;
     } else if (isOurs(one)) {
