@@ -1,6 +1,5 @@
 package hotline.positions;
 
-import hotline.traffic.report.AircraftLimits;
 import hotline.airspace.Cells;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
@@ -9,6 +8,7 @@ import hotline.line.base.EntityId;
 import hotline.line.disclosure.PositionBatch;
 import hotline.line.disclosure.PositionBatch.Report;
 import hotline.line.terms.PositionSharing;
+import hotline.traffic.report.AircraftLimits;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
 import java.util.ArrayList;
@@ -87,21 +87,25 @@ public final class PositionSelector {
       return null;
     }
     boolean hasOneVelocity = !hasDisputedVelocity(track);
-return new Report(
+    return new Report(
         flight,
         (int) ageMs,
         rounded(place.latNanodegrees(), PositionBatch.COORDINATE_UNIT_NANODEGREES),
         rounded(place.lngNanodegrees(), PositionBatch.COORDINATE_UNIT_NANODEGREES),
         Optional.ofNullable(track.pressureFt()),
         Optional.ofNullable(track.geometricFt()),
-        Optional.ofNullable(track.trackMillidegrees()).filter(_ -> hasOneVelocity).map(each -> rounded(each, 100) % 3_600),
-        Optional.ofNullable(track.speedMilliknots()).filter(_ -> hasOneVelocity).map(each -> rounded(each, 1_000)),
+        Optional.ofNullable(track.trackMillidegrees())
+            .filter(_ -> hasOneVelocity)
+            .map(each -> rounded(each, 100) % 3_600),
+        Optional.ofNullable(track.speedMilliknots())
+            .filter(_ -> hasOneVelocity)
+            .map(each -> rounded(each, 1_000)),
         Optional.ofNullable(track.climbFpm()));
   }
 
   /**
-   * Returns whether the sender also checks the aircraft with a very different velocity. A report has
-   * room for only one, so it then gives none, and the receiver derives it from the positions.
+   * Returns whether the sender also checks the aircraft with a very different velocity. A report
+   * has room for only one, so it then gives none, and the receiver derives it from the positions.
    */
   private static boolean hasDisputedVelocity(Track track) {
     Integer speed = track.speedMilliknots();
@@ -113,7 +117,8 @@ return new Report(
     double eastMps = mps * Math.sin(Math.toRadians(direction / 1_000.0));
     double northMps = mps * Math.cos(Math.toRadians(direction / 1_000.0));
     return track.assessment().alternatives().stream()
-        .anyMatch(each -> Math.hypot(each.eastMps() - eastMps, each.northMps() - northMps) > mps / 2);
+        .anyMatch(
+            each -> Math.hypot(each.eastMps() - eastMps, each.northMps() - northMps) > mps / 2);
   }
 
   static int rounded(long value, long unit) {

@@ -230,13 +230,18 @@ final class Encounter {
    * wrong in the encounter. Otherwise, returns a time that never comes.
    */
   double evidentlyFalseS() {
-    if (faults.stream().filter(each -> !each.isHarmless).count() != 1 || ours.sources.size() != 1 || ours.spoofs.isEmpty()) {
+    if (faults.stream().filter(each -> !each.isHarmless).count() != 1
+        || ours.sources.size() != 1
+        || ours.spoofs.isEmpty()) {
       return NEVER;
     }
     Spoof spoof = ours.spoofs.getFirst();
-    boolean jumps = spoof.kind() == SkyFault.SPOOFED_OFFSET || spoof.kind() == SkyFault.SPOOFED_CIRCLE;
+    boolean jumps =
+        spoof.kind() == SkyFault.SPOOFED_OFFSET || spoof.kind() == SkyFault.SPOOFED_CIRCLE;
     boolean losesIntegrity =
-        ours.reportsIntegrity && ours.integrityLostS < NEVER && ours.sources.getFirst().feed().format() != FeedFormat.SBS;
+        ours.reportsIntegrity
+            && ours.integrityLostS < NEVER
+            && ours.sources.getFirst().feed().format() != FeedFormat.SBS;
     return spoof.fromS() > ALWAYS && (jumps || losesIntegrity) ? spoof.fromS() : NEVER;
   }
 

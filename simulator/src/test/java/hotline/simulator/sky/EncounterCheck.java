@@ -12,7 +12,7 @@ final class EncounterCheck {
 
   private static final int DOUBT_DELAY_MAX_S = 15;
 
-/** The gap between an alert and the item that replaces it, which two loops produce. */
+  /** The gap between an alert and the item that replaces it, which two loops produce. */
   private static final int GAP_MAX_S = 2;
 
   /** The properties of the watch. A violation begins with the text of its property. */
@@ -21,7 +21,7 @@ final class EncounterCheck {
     ALERTED("no alert despite good sources"),
     NO_SILENT_END("an alert ended in silence"),
     DOUBTED("no doubt about our falsified aircraft"),
-NO_FALSE_DOUBT("doubt in clean input"),
+    NO_FALSE_DOUBT("doubt in clean input"),
     NO_SELF_ALERT("an alert against itself"),
     ONE_ALERT("several alerts for one encounter");
 

@@ -23,11 +23,18 @@ class SkyMutantsTest {
   @ParameterizedTest(name = "{0}")
   @CsvFileSource(resources = "sky-mutants.tsv", delimiter = '\t', numLinesToSkip = 1)
   void oracleKillsTheMutant(
-      String name, String mutatedMethod, String change, String fault, String violation, long firstSeed)
+      String name,
+      String mutatedMethod,
+      String change,
+      String fault,
+      String violation,
+      long firstSeed)
       throws ReflectiveOperationException {
     MutantLoader loader = new MutantLoader(mutatedMethod, change, Faults.class);
     Method find =
-        loader.loadClass(getClass().getName()).getDeclaredMethod("findViolation", String.class, String.class, long.class);
+        loader
+            .loadClass(getClass().getName())
+            .getDeclaredMethod("findViolation", String.class, String.class, long.class);
     find.setAccessible(true);
 
     Object found = find.invoke(null, fault, violation, firstSeed);
@@ -40,7 +47,8 @@ class SkyMutantsTest {
   /** Runs the oracle. The test calls this by reflection, so that it runs on the mutated classes. */
   static String findViolation(String fault, String violation, long firstSeed) {
     for (long seed = firstSeed; seed < firstSeed + SEEDS_TRIED; seed++) {
-      List<String> violations = SkyOracle.run(seed, each -> each.contains(SkyFault.valueOf(fault))).violations();
+      List<String> violations =
+          SkyOracle.run(seed, each -> each.contains(SkyFault.valueOf(fault))).violations();
       for (String each : violations) {
         if (each.startsWith(violation)) {
           return each;
@@ -59,7 +67,12 @@ class SkyMutantsTest {
     }
 
     public static boolean matchWithoutHistory(
-        IdentityMatcher matcher, String firstId, Kinematics first, String secondId, Kinematics second, long marginFt) {
+        IdentityMatcher matcher,
+        String firstId,
+        Kinematics first,
+        String secondId,
+        Kinematics second,
+        long marginFt) {
       return new IdentityMatcher().isSameAircraft(firstId, first, secondId, second, marginFt);
     }
   }

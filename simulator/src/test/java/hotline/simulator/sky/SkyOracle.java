@@ -107,16 +107,20 @@ final class SkyOracle {
       String cause = item.facts().cause();
       boolean sounds =
           item.sounds()
-              || (cause != null && items.stream().anyMatch(each -> each.sounds() && cause.equals(each.facts().cause())));
+              || (cause != null
+                  && items.stream()
+                      .anyMatch(each -> each.sounds() && cause.equals(each.facts().cause())));
       switch (item.subject()) {
         case TrafficViews.Alert alert ->
-            note(sounds,
+            note(
+                sounds,
                 alert.state(),
                 numberOf(alert.first().id()),
                 numberOf(alert.second().id()),
                 shown);
         case PositionViews.ReportedAlert alert when alert.aircraft() != null ->
-            note(sounds,
+            note(
+                sounds,
                 alert.state(),
                 numberOf(alert.aircraft().id()),
                 sky.aircraftOf(alert.entity()).address & 0xfff,

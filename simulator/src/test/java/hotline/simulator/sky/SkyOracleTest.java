@@ -11,21 +11,23 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests the whole path from the bytes of faulty feeds to the to-do list, against skies whose truth
- * is known. {@code -Dhotline.skies=FIRST,COUNT} selects other seeds, and {@code -Dhotline.sky.fault=NAME} only the encounters with one {@link SkyFault}.
+ * is known. {@code -Dhotline.skies=FIRST,COUNT} selects other seeds, and {@code
+ * -Dhotline.sky.fault=NAME} only the encounters with one {@link SkyFault}.
  */
 @GateTest
 class SkyOracleTest {
-  /** The suites use seeds that meet none of the open faults in docs/internals/testing.md. */
+  /** The suites use seeds that meet none of the open faults in docs/reference/sensors.md. */
   private static final long FIRST_SEED = 2;
 
   @Test
   void everyCollisionCourseIsWarnedOfUnderEveryPairOfFaults() {
     List<String> violations = new ArrayList<>();
     String fault = System.getProperty("hotline.sky.fault");
-long encounters = 0;
+    long encounters = 0;
     long exempt = 0;
     for (long seed : seeds().toArray()) {
-      SkyOracle.Result result = SkyOracle.run(seed, faults -> fault == null || faults.contains(SkyFault.valueOf(fault)));
+      SkyOracle.Result result =
+          SkyOracle.run(seed, faults -> fault == null || faults.contains(SkyFault.valueOf(fault)));
       result.violations().forEach(System.out::println);
       violations.addAll(result.violations());
       encounters += result.encounters();
@@ -41,7 +43,9 @@ long encounters = 0;
   private static LongStream seeds() {
     String[] range = System.getProperty("hotline.skies", "").split(",", -1);
     return range.length == 2
-        ? LongStream.iterate(Long.parseLong(range[0]), each -> each + 1).limit(Long.parseLong(range[1]))
-        : Suite.selectSeeds(2, 14).map(each -> Long.getLong("seed") == null ? each + FIRST_SEED : each);
+        ? LongStream.iterate(Long.parseLong(range[0]), each -> each + 1)
+            .limit(Long.parseLong(range[1]))
+        : Suite.selectSeeds(2, 14)
+            .map(each -> Long.getLong("seed") == null ? each + FIRST_SEED : each);
   }
 }
