@@ -10,6 +10,7 @@ import hotline.api.request.Operation;
 import hotline.api.request.Operations;
 import hotline.api.request.Request;
 import hotline.api.request.Right;
+import hotline.api.request.TodoRequest;
 import hotline.api.view.FlightViews;
 import hotline.node.web.http.Route;
 import hotline.node.web.http.Route.Body;
@@ -42,6 +43,7 @@ final class RequestRoutes {
   private static boolean worksWithoutRecord(Operations.Endpoint endpoint) {
     return MessageRequest.class.isAssignableFrom(endpoint.type())
         || KeepOutRequest.class.isAssignableFrom(endpoint.type())
+        || TodoRequest.class.isAssignableFrom(endpoint.type())
         || (CallRequest.class.isAssignableFrom(endpoint.type())
             && endpoint.operation().right() == Right.URGENT);
   }
