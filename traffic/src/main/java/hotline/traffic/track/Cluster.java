@@ -140,7 +140,7 @@ final class Cluster {
   /**
    * Returns the fused track.
    *
-   * @param address the address, if it differs from the ID
+   * @param address the address, if it is or was shown at several places
    */
   Track toTrack(@Nullable String address, List<String> mergedIds, long discardedPositions) {
     SourceTrack primary = choosePrimary();

@@ -74,7 +74,7 @@ final class Fusion {
       boolean isMain = each.id.equals(target.key);
       into.add(
           each.toTrack(
-              isMain || !target.hasAddress() ? null : target.key,
+              target.hasAddress() && (!isMain || clusters.size() > 1) ? target.key : null,
               mergedIds(target, each, clusters),
               isMain ? target.discardedPositions() : 0));
     }

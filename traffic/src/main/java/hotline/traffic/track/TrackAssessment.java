@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param doubt why the position may be false; null if it is trusted
  * @param delayUs how much older than {@link Track#placeUs} the measurement is or may be, because
  *     its feed has old timestamps; 0 if the feed is timely or is known to have a wrong clock
- * @param address the transponder address, if it is not the track's ID because another track has it
- *     too; otherwise null
+ * @param address the transponder address, if another track has or had it too; otherwise null
  * @param aliasOf the ID of the track that shows the same aircraft at another place; null if this is
  *     the aircraft's main track
  * @param mergedIds the other IDs under which this aircraft has been shown, or would be shown if its

@@ -14,7 +14,7 @@ final class Trail {
   /** By how much the time of a position may be wrong. */
   private static final double TIMING_ERROR_S = 2;
 
-  private static final double FAST_SOURCE_S = 5;
+  private static final double FAST_SOURCE_S = 7;
   private static final double ACCELERATION_MAX_MPS2 = 30;
   private static final double SPEED_GAIN_MAX_MPS = 50;
   private static final double SCATTER_MULTIPLE = 4;

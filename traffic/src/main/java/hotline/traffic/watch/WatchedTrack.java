@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 final class WatchedTrack {
-  /** A larger step restarts the filters, if a change of source or a doubt explains it. */
+  /** A larger step restarts the filters, if a change of source, a doubt or a second place explains it. */
   private static final double STEP_MAX_M = 500;
 
   private static final double STEP_MAX_FT = 300;
@@ -54,7 +54,7 @@ final class WatchedTrack {
     lastSeenUs = nowUs;
     boolean hasChanged = !source.equals(track.source()) || doubt != track.doubt();
     boolean isDisputed = hasChanged || !track.assessment().alternatives().isEmpty();
-    if (((hasChanged || doubt != null) && hasStepped(track, place))
+    if (((hasChanged || doubt != null || track.assessment().address() != null) && hasStepped(track, place))
         || (isDisputed && hasSwerved(track))) {
       pressureTracker = new Tracker(levelStatistics);
       geometricTracker = null;
