@@ -7,7 +7,6 @@ import hotline.traffic.track.Tracks;
 import hotline.traffic.watch.LiveWatch;
 import java.io.File;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
 
 /**
@@ -26,7 +26,7 @@ import java.util.function.IntSupplier;
  */
 public final class LiveWatchCost {
   private static final int WARM_UP_S = 60;
-  private static final int MEASURED_S = 60;
+  private static final int MEASURED_S = 120;
 
   private LiveWatchCost() {}
 
@@ -48,10 +48,9 @@ public final class LiveWatchCost {
     for (int second = -WARM_UP_S; second < MEASURED_S; second++) {
       for (int turn = 0; turn < 2; turn++) {
         int version = Math.floorMod(second + turn, 2);
-        long startNs = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        long startNs = processCpuNs();
         alerts[version] = versions[version].getAsInt();
-        cpuNs[version][Math.max(0, second)] =
-            ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - startNs;
+        cpuNs[version][Math.max(0, second)] = processCpuNs() - startNs;
       }
     }
     double otherMs = Arrays.stream(cpuNs[0]).average().orElseThrow() / 1e6;
@@ -60,6 +59,11 @@ public final class LiveWatchCost {
         "%,d tracks in %d feeds, processor time per second: other release %.1f ms (%d alerts),"
             + " this one %.1f ms (%d alerts), ratio %.2f%n",
         tracks, feeds, otherMs, alerts[0], thisMs, alerts[1], thisMs / otherMs);
+  }
+
+  /** Includes the time of the garbage collector. */
+  private static long processCpuNs() {
+    return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
   }
 
   /** Loads the workload with the given libraries ahead of the class path. */
@@ -111,11 +115,11 @@ public final class LiveWatchCost {
       return watch.situations().size();
     }
 
-    /** Spreads the aircraft evenly, by the fractions of multiples of irrational numbers. */
     private TargetReport report(int index, long nowUs) {
-      double radians = 2 * Math.PI * (index * Math.sqrt(5) % 1);
-      double lat = 35 + 25 * (index * Math.sqrt(2) % 1);
-      double lng = -10 + 45 * (index * Math.sqrt(3) % 1);
+      SplittableRandom random = new SplittableRandom(index);
+      double radians = random.nextDouble(2 * Math.PI);
+      double lat = random.nextDouble(35, 60);
+      double lng = random.nextDouble(-10, 35);
       lng += second * DEGREES_PER_S * Math.sin(radians) / Math.cos(Math.toRadians(lat));
       lat += second * DEGREES_PER_S * Math.cos(radians);
       return new TargetReport.Builder(nowUs)

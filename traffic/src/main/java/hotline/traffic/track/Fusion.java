@@ -30,40 +30,75 @@ final class Fusion {
   private static final long ID_RESERVED_US = 600_000_000;
 
   private static final double NAMESAKE_HEIGHT_FT = 2_000;
+
+  /** How long sources that agree are not compared again, unless one of them reports. */
+  private static final long SETTLED_REUSE_US = 900_000;
+
   private static final long ALIAS_HOLD_US = 20_000_000;
 
   private final long nowUs;
   private final FeedTimings timings;
-  private final Comparator<SourceTrack> preference;
 
   Fusion(long nowUs, FeedTimings timings) {
     this.nowUs = nowUs;
     this.timings = timings;
-    preference =
-        Comparator.comparing((SourceTrack each) -> !each.isFresh(nowUs))
-            .thenComparing(each -> each.place() == null)
-            .thenComparing(each -> timings.delayUs(each, nowUs) > 0)
-            .thenComparing(each -> each.doubts.ownDoubt() != null)
-            .thenComparing(each -> !each.isPrimary);
+  }
+
+  /** Returns a track's place in the order in which tracks lead a cluster; 0 is the best. */
+  private int preference(SourceTrack track) {
+    return (track.isFresh(nowUs) ? 0 : 16)
+        + (track.place() == null ? 8 : 0)
+        + (timings.delayUs(track, nowUs) > 0 ? 4 : 0)
+        + (track.doubts.ownDoubt() == null ? 0 : 2)
+        + (track.isPrimary ? 0 : 1);
+  }
+
+  /**
+   * Returns the track of a target that has one source. A plain track is kept until a report or the
+   * expiry of a value changes it.
+   */
+  Track fuseOneSource(Target target) {
+    SourceTrack source = target.ownTracks().getFirst();
+    Cluster only = new Cluster(source, nowUs, timings);
+    only.id = target.key;
+    source.shownId = target.key;
+    Track track = only.toTrack(null, formerKeys(target), target.discardedPositions());
+    if (track.state() == Track.State.LOST && nowUs - track.lastUs() > source.limits.lostUs()) {
+      target.keep(track, nowUs, Long.MAX_VALUE);
+    } else if (source.isFresh(nowUs)
+        && source.isSteady(nowUs)
+        && track.assessment().equals(TrackAssessment.TRUSTED)) {
+      target.keep(track, nowUs, source.unchangedUntilUs(nowUs));
+    }
+    return track;
   }
 
   /** Adds the tracks of a target, after releasing the guests that are other aircraft. */
   void addTracks(Target target, List<Track> into) {
-    if (target.guests.isEmpty() && target.ownTracks().size() == 1) {
-      Cluster only = new Cluster(target.ownTracks().getFirst(), nowUs, timings);
-      only.id = target.key;
-      only.leader().shownId = target.key;
-      into.add(only.toTrack(null, formerKeys(target), target.discardedPositions()));
+    Track kept = target.keptTrack(nowUs);
+    if (kept != null || target.hasOneSource()) {
+      into.add(kept == null ? fuseOneSource(target) : kept);
       return;
     }
     List<SourceTrack> all;
     List<Cluster> clusters;
     do {
       all = target.allTracks();
-      all.sort(preference);
+      all.sort(Comparator.comparingInt(this::preference));
       clusters = clusterFreshTracks(all);
     } while (releaseOtherAircraft(target, clusters));
     weighEvidence(clusters);
+    if (isSettled(target.key, clusters, all)) {
+      Cluster only = clusters.getFirst();
+      only.id = target.key;
+      Track track =
+          only.toTrack(null, mergedIds(target, only, clusters), target.discardedPositions());
+      if (!track.isDoubtful() && track.assessment().alternatives().isEmpty()) {
+        target.keep(track, nowUs, nowUs + SETTLED_REUSE_US);
+      }
+      into.add(track);
+      return;
+    }
     assignIds(target.key, clusters, all);
     addStaleTracks(target.key, clusters, all);
     clusters.sort(
@@ -78,6 +113,13 @@ final class Fusion {
               mergedIds(target, each, clusters),
               isMain ? target.discardedPositions() : 0));
     }
+  }
+
+  /** Returns whether all sources agree on the place that already has the key, as is usual. */
+  private static boolean isSettled(String key, List<Cluster> clusters, List<SourceTrack> all) {
+    return clusters.size() == 1
+        && clusters.getFirst().members.size() == all.size()
+        && key.equals(clusters.getFirst().leader().shownId);
   }
 
   private List<Cluster> clusterFreshTracks(List<SourceTrack> all) {

@@ -1,6 +1,5 @@
 package hotline.traffic.track;
 
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +52,7 @@ final class GroundStatus {
   }
 
   private boolean isFlagged(long timeUs) {
-    return Objects.equals(flag.valueIfFresh(timeUs), 1);
+    return flag.orNaN(timeUs) == 1;
   }
 
   /** Records the pressure altitude and the ground speed at a new position; NaN if unknown. */

@@ -75,12 +75,10 @@ final class ReportedValues {
       discardedHeights++;
       return jumps;
     }
-    Integer before = height.valueIfFresh(timeUs);
     boolean isJump =
-        before != null
-            && Math.abs(feet - before)
-                > HEIGHT_TOLERANCE_FT
-                    + MAX_VERTICAL_RATE_FPS * (timeUs - height.timeUs()) / 1_000_000;
+        height.isFresh(timeUs)
+            && Math.abs(feet - height.orNaN(timeUs))
+                > HEIGHT_TOLERANCE_FT + MAX_VERTICAL_RATE_FPS * (timeUs - height.timeUs()) / 1e6;
     if (isJump && jumps + 1 < JUMP_CONFIRMATIONS_NEEDED) {
       discardedHeights++;
       return jumps + 1;
@@ -105,9 +103,19 @@ final class ReportedValues {
   /** Returns the speed, or NaN if the velocity is unknown. A hovering aircraft needs no track. */
   private double speedAlongTrackMps(long nowUs) {
     double knots = knots(nowUs);
-    return knots != 0 && trackMillidegrees.valueIfFresh(nowUs) == null
+    return knots != 0 && !trackMillidegrees.isFresh(nowUs)
         ? Double.NaN
         : knots * AircraftLimits.MPS_PER_KNOT;
+  }
+
+  /** Returns the earlier of a time and that at which the first fresh value expires. */
+  long limitToExpiry(long untilUs, long nowUs) {
+    long firstUs = pressureFt.limitToExpiry(untilUs, nowUs);
+    firstUs = geometricFt.limitToExpiry(firstUs, nowUs);
+    firstUs = clearedFt.limitToExpiry(firstUs, nowUs);
+    firstUs = speedMilliknots.limitToExpiry(firstUs, nowUs);
+    firstUs = trackMillidegrees.limitToExpiry(firstUs, nowUs);
+    return climbFpm.limitToExpiry(firstUs, nowUs);
   }
 
   /** Forgets the velocity, because it may belong to another aircraft. */

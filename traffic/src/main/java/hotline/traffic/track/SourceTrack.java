@@ -113,7 +113,7 @@ final class SourceTrack {
 
   /** Returns how badly a position fits this track, or infinity if it cannot continue it. */
   double misfitM(Place place, TargetReport report) {
-    if (trail == null || trail.place().equals(place)) {
+    if (trail == null || trail.endsAt(place)) {
       return 0;
     }
     double residualM = trail.residualM(place, report.timeUs(), values);
@@ -134,10 +134,10 @@ final class SourceTrack {
   }
 
   private double heightMisfitM(TargetReport report) {
-    Integer known = values.pressureFt.valueIfFresh(report.timeUs());
-    return known == null || report.pressureFt() == null
+    double knownFt = values.pressureFt.orNaN(report.timeUs());
+    return Double.isNaN(knownFt) || report.pressureFt() == null
         ? 0
-        : METRES_PER_FOOT_OF_MISFIT * Math.abs((double) known - report.pressureFt());
+        : METRES_PER_FOOT_OF_MISFIT * Math.abs(knownFt - report.pressureFt());
   }
 
   /** Applies a report whose position, if it has one, continues this track. */
@@ -152,7 +152,7 @@ final class SourceTrack {
     if (trail == null) {
       trail = new Trail(place, timeUs);
       appearedUs = timeUs;
-    } else if (trail.place().equals(place) && values.knots(timeUs) > MOVING_THRESHOLD_KNOTS) {
+    } else if (trail.endsAt(place) && values.knots(timeUs) > MOVING_THRESHOLD_KNOTS) {
       repeatedPositions++;
       return;
     } else {
@@ -234,10 +234,11 @@ final class SourceTrack {
             Double.isNaN(climbFpm) ? 0 : climbFpm / 60,
             positions.scatterM());
     state = now;
+    double knots = now.speedMps() * AircraftLimits.KNOTS_PER_MPS;
+    boolean isReportedSpeedUsable =
+        !isDerived || (knots >= GroundStatus.TAXI_MAX_KNOTS && !Double.isNaN(values.knots(timeUs)));
     ground.updatePosition(
-        now.pressureFt(),
-        isDerived ? now.speedMps() * AircraftLimits.KNOTS_PER_MPS : values.knots(timeUs),
-        timeUs);
+        now.pressureFt(), isReportedSpeedUsable ? values.knots(timeUs) : knots, timeUs);
     // A radar may repeat the aircraft's false speed beside its own true position.
     boolean isVelocityFalse = velocityCheck.isImpossible() && rank.weight < Rank.TRACKER.weight;
     doubts.update(now, timeUs, quality, highestKnots(positions), isVelocityFalse);
@@ -315,6 +316,11 @@ final class SourceTrack {
         : beforeJump.after((nowUs - beforeJumpUs) / 1e6);
   }
 
+  /** Returns whether the track has no other state that could come to differ from its own. */
+  boolean isSteady(long nowUs) {
+    return !velocityCheck.isSuspect() && delayUs == 0 && motionBeforeJumpAt(nowUs) == null;
+  }
+
   boolean reportsVelocity() {
     return !Double.isNaN(values.eastMps(lastSeenUs()));
   }
@@ -367,6 +373,12 @@ final class SourceTrack {
       return Track.State.LOST;
     }
     return agoUs <= limits.coastingUs() ? Track.State.LIVE : Track.State.COASTING;
+  }
+
+  /** Returns until when a fresh track stays as it is now, if no report arrives. */
+  long unchangedUntilUs(long nowUs) {
+    long untilUs = lastSeenUs() + Math.min(Tracks.HELD_US, limits.coastingUs());
+    return values.limitToExpiry(ground.flag.limitToExpiry(untilUs, nowUs), nowUs);
   }
 
   /** Returns whether the position is recent enough to be compared with another. */

@@ -60,6 +60,12 @@ final class Target {
 
   long formerKeyUs;
 
+  /** The last fused track, if it may be used again, and the period in which it is valid. */
+  private @Nullable Track reusable;
+
+  private long reusableFromUs;
+  private long reusableUntilUs;
+
   private final List<SourceTrack> tracks = new ArrayList<>(1);
   private final List<Candidate> candidates = new ArrayList<>(0);
   private long discardedPositions;
@@ -80,6 +86,8 @@ final class Target {
       TargetReport report,
       @Nullable String numberedId,
       boolean mayGrow) {
+    root().reusable = null;
+    reusable = null;
     Place place = report.place();
     SourceTrack numbered = null;
     SourceTrack latest = null;
@@ -276,6 +284,26 @@ final class Target {
         && one.distanceM(other) > 2 * PairIdentity.toleranceM(one, other);
   }
 
+  /** Keeps the target's only track for the given period, unless the target changes. */
+  void keep(Track track, long fromUs, long untilUs) {
+    reusable = track;
+    reusableFromUs = fromUs;
+    reusableUntilUs = untilUs;
+  }
+
+  @Nullable Track keptTrack(long nowUs) {
+    return nowUs >= reusableFromUs && nowUs <= reusableUntilUs ? reusable : null;
+  }
+
+  boolean hasOneSource() {
+    return tracks.size() == 1 && guests.isEmpty() && host == null;
+  }
+
+  void markEnded() {
+    root().reusable = null;
+    tracks.forEach(SourceTrack::markEnded);
+  }
+
   /** Returns the tracks of this target's own sources. The list must not be modified. */
   List<SourceTrack> ownTracks() {
     return tracks;
@@ -306,6 +334,8 @@ final class Target {
     List<Target> all = new ArrayList<>(guest.guests);
     all.addFirst(guest);
     guest.guests.clear();
+    guest.reusable = null;
+    reusable = null;
     for (Target each : all) {
       each.host = this;
       each.tracks.forEach(track -> track.shownId = null);
@@ -315,6 +345,8 @@ final class Target {
 
   /** Makes a guest a target of its own again. */
   void release(Target guest) {
+    reusable = null;
+    guest.reusable = null;
     guests.remove(guest);
     guest.host = null;
     for (SourceTrack each : guest.tracks) {
@@ -326,6 +358,7 @@ final class Target {
 
   /** Gives up the ID that a second aircraft has from its track number, which is to be reused. */
   void releaseId(String numberedId) {
+    reusable = null;
     for (SourceTrack each : allTracks()) {
       if (numberedId.equals(each.numberedId)) {
         each.numberedId = null;

@@ -4,22 +4,24 @@ import org.jspecify.annotations.Nullable;
 
 /** A number and when it was reported. This class is not thread-safe. */
 final class TimedValue {
-  private @Nullable Integer value;
+  private int value;
+  private boolean isKnown;
   private long timeUs = Long.MIN_VALUE;
 
   void update(@Nullable Integer reported, long atUs) {
     if (reported != null && atUs >= timeUs) {
       value = reported;
+      isKnown = true;
       timeUs = atUs;
     }
   }
 
   void copy(TimedValue other) {
-    update(other.value, other.timeUs);
+    update(other.isKnown ? other.value : null, other.timeUs);
   }
 
   void forget() {
-    value = null;
+    isKnown = false;
   }
 
   long timeUs() {
@@ -28,12 +30,20 @@ final class TimedValue {
 
   /** Returns the value, unless it is older than {@link Tracks#HELD_US}. */
   @Nullable Integer valueIfFresh(long nowUs) {
-    return value == null || nowUs - timeUs > Tracks.HELD_US ? null : value;
+    return isFresh(nowUs) ? value : null;
+  }
+
+  boolean isFresh(long nowUs) {
+    return isKnown && nowUs - timeUs <= Tracks.HELD_US;
+  }
+
+  /** Returns the earlier of a time and that at which the value expires, if it is fresh now. */
+  long limitToExpiry(long untilUs, long nowUs) {
+    return isFresh(nowUs) ? Math.min(untilUs, timeUs + Tracks.HELD_US) : untilUs;
   }
 
   /** Returns the value like {@link #valueIfFresh}, with NaN in place of null. */
   double orNaN(long nowUs) {
-    Integer fresh = valueIfFresh(nowUs);
-    return fresh == null ? Double.NaN : fresh;
+    return isFresh(nowUs) ? value : Double.NaN;
   }
 }

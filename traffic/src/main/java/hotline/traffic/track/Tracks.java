@@ -168,6 +168,10 @@ public final class Tracks {
       target.formerKeyUs = report.timeUs();
     }
     noteSource(target.ownTracks().getLast());
+    if (report.place() != null && target.hasOneSource()) {
+      // Fusing now, while the state is in the processor's cache, is much cheaper than later.
+      new Fusion(report.timeUs(), timings).fuseOneSource(target);
+    }
   }
 
   private void noteSource(SourceTrack track) {
@@ -194,7 +198,7 @@ public final class Tracks {
     releaseId(assignments.remove(number));
     Target unnamed = targetsByKey.get(idWithoutAddress(number));
     if (unnamed != null) {
-      unnamed.ownTracks().forEach(SourceTrack::markEnded);
+      unnamed.markEnded();
     }
   }
 
@@ -287,7 +291,7 @@ public final class Tracks {
     }
     List<Track> all = new ArrayList<>(targetsByKey.size());
     for (Target each : targetsByKey.values()) {
-      List<Track> fused = tracksOfHosts.get(each);
+      List<Track> fused = tracksOfHosts.isEmpty() ? null : tracksOfHosts.get(each);
       if (fused != null) {
         all.addAll(fused);
       } else if (each.host == null) {

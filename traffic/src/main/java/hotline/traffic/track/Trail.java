@@ -2,7 +2,6 @@ package hotline.traffic.track;
 
 import hotline.traffic.report.AircraftLimits;
 import hotline.traffic.report.Place;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The recent positions of one aircraft in one source, with the velocity and the scatter that they
@@ -28,13 +27,20 @@ final class Trail {
   private static final long BASELINE_SETTLED_US = 8_000_000;
   private static final long BASELINE_MAX_US = 40_000_000;
 
-  private record Fix(Place place, long timeUs) {}
-
   private Place place;
+  private double latDegrees;
+  private double lngDegrees;
   private long timeUs;
   private double eastMetresPerDegree;
-  private @Nullable Fix reference;
-  private Fix nextReference;
+
+  // The start of the baseline, and the position that replaces it once it is old enough.
+  private double referenceLat;
+  private double referenceLng;
+  private long referenceUs;
+  private double nextReferenceLat;
+  private double nextReferenceLng;
+  private long nextReferenceUs;
+
   private long baselineUs;
   private double eastMps = Double.NaN;
   private double northMps = Double.NaN;
@@ -46,19 +52,41 @@ final class Trail {
     place = first;
     timeUs = firstUs;
     movedUs = firstUs;
-    eastMetresPerDegree = Kinematics.eastMetresPerDegree(first.latNanodegrees() * 1e-9);
-    nextReference = new Fix(first, firstUs);
+    moveTo(first);
+    shiftReferences();
+    shiftReferences();
+  }
+
+  private void moveTo(Place to) {
+    place = to;
+    latDegrees = to.latNanodegrees() * 1e-9;
+    lngDegrees = to.lngNanodegrees() * 1e-9;
+    eastMetresPerDegree = Kinematics.eastMetresPerDegree(latDegrees);
+  }
+
+  private void shiftReferences() {
+    referenceLat = nextReferenceLat;
+    referenceLng = nextReferenceLng;
+    referenceUs = nextReferenceUs;
+    nextReferenceLat = latDegrees;
+    nextReferenceLng = lngDegrees;
+    nextReferenceUs = timeUs;
+  }
+
+  /** Returns whether a position exactly repeats the last one. */
+  boolean endsAt(Place other) {
+    return other.latNanodegrees() * 1e-9 == latDegrees
+        && other.lngNanodegrees() * 1e-9 == lngDegrees;
   }
 
   /** Returns how far a position lies east of the last one. */
   double eastM(Place to) {
-    return Kinematics.wrap((to.lngNanodegrees() - place.lngNanodegrees()) * 1e-9)
-        * eastMetresPerDegree;
+    return Kinematics.wrap(to.lngNanodegrees() * 1e-9 - lngDegrees) * eastMetresPerDegree;
   }
 
   /** Returns how far a position lies north of the last one. */
   double northM(Place to) {
-    return (to.latNanodegrees() - place.latNanodegrees()) * 1e-9 * Kinematics.METRES_PER_DEGREE;
+    return (to.latNanodegrees() * 1e-9 - latDegrees) * Kinematics.METRES_PER_DEGREE;
   }
 
   /**
@@ -115,20 +143,20 @@ final class Trail {
     if (isVelocitySettled() && atUs - timeUs <= Tracks.HELD_US) {
       scatterM += SCATTER_SMOOTHING * (Math.min(residualM, SCATTER_MAX_M) - scatterM);
     }
-    if (atUs - nextReference.timeUs() >= BASELINE_US) {
-      reference = atUs - nextReference.timeUs() > BASELINE_MAX_US ? null : nextReference;
-      nextReference = new Fix(to, atUs);
-    }
-    movedUs = to.equals(place) ? movedUs : atUs;
-    place = to;
+    movedUs = endsAt(to) ? movedUs : atUs;
     timeUs = atUs;
-    eastMetresPerDegree = Kinematics.eastMetresPerDegree(to.latNanodegrees() * 1e-9);
+    moveTo(to);
     length++;
-    Fix from = reference == null ? nextReference : reference;
-    baselineUs = atUs - from.timeUs();
+    if (atUs - nextReferenceUs >= BASELINE_US) {
+      shiftReferences();
+      if (atUs - referenceUs > BASELINE_MAX_US) {
+        shiftReferences();
+      }
+    }
+    baselineUs = atUs - referenceUs;
     double seconds = baselineUs < BASELINE_MIN_US ? Double.NaN : baselineUs / 1e6;
-    eastMps = -eastM(from.place()) / seconds;
-    northMps = -northM(from.place()) / seconds;
+    eastMps = Kinematics.wrap(lngDegrees - referenceLng) * eastMetresPerDegree / seconds;
+    northMps = (latDegrees - referenceLat) * Kinematics.METRES_PER_DEGREE / seconds;
   }
 
   Place place() {

@@ -64,12 +64,10 @@ public final class LiveWatch {
 
   private final int lookAheadS;
   private final Map<Minima, Predictor> predictorsByMinima = new HashMap<>();
-  private final CruisingLevelStatistics pressureLevelStatistics = new CruisingLevelStatistics();
-  private final CruisingLevelStatistics geometricLevelStatistics = new CruisingLevelStatistics();
   private long datumMarginFt = DEFAULT_DATUM_MARGIN_FT;
   private CandidatePairFinder candidateFinder;
   private MinimaByPlace minimaLookup;
-  private final Map<String, WatchedTrack> watchedTracks = new HashMap<>();
+  private final WatchedTracks watchedTracks = new WatchedTracks();
   private final Map<TrackIdPair, OpenSituation> openSituations = new TreeMap<>();
   private final Deque<Situation> endedSituations = new ArrayDeque<>();
   private final Contacts contacts = new Contacts();
@@ -205,12 +203,10 @@ public final class LiveWatch {
     List<Reading> readings = new ArrayList<>(tracks.size());
     List<Reading> otherReadings = new ArrayList<>();
     Set<String> silent = new HashSet<>();
-    int seen = 0;
     for (Track track : tracks) {
       if (track.isTooOldToPredict(nowUs)) {
         silent.add(track.id());
       } else if (track.state() == Track.State.LIVE && !track.onGround() && track.place() != null) {
-        seen++;
         AircraftSnapshot shown = snapshotOf(track, track.place(), nowUs);
         if (shown != null) {
           readings.add(new Reading(track, Reading.Kind.SHOWN, shown, shown));
@@ -218,9 +214,7 @@ public final class LiveWatch {
         Reading.addOthers(track, shown, otherReadings);
       }
     }
-    if (seen < watchedTracks.size()) {
-      watchedTracks.values().removeIf(each -> !each.wasSeenAt(nowUs));
-    }
+    watchedTracks.endUpdate(nowUs);
     watchedTrackCount = readings.size();
     List<String> ids = readings.stream().map(each -> each.track().id()).toList();
     scene = toScene(readings, ids, nowUs);
@@ -235,12 +229,7 @@ public final class LiveWatch {
   }
 
   private @Nullable AircraftSnapshot snapshotOf(Track track, Place place, long nowUs) {
-    AircraftSnapshot known =
-        watchedTracks
-            .computeIfAbsent(
-                track.id(),
-                _ -> new WatchedTrack(pressureLevelStatistics, geometricLevelStatistics))
-            .snapshotAt(nowUs, track, place);
+    AircraftSnapshot known = watchedTracks.next(track.id()).snapshotAt(nowUs, track, place);
     // Declared paths use pressure altitudes, so they do not apply to a track with only a geometric
     // height.
     return known == null || known.geometricOnly()

@@ -29,11 +29,16 @@ final class RecentMotion {
 
   private static final int INITIAL_CAPACITY = 16;
 
-  /** Ring buffers: sample n is at index n modulo the length, which is a power of two. */
-  private long[] timesUs = new long[INITIAL_CAPACITY];
+  // The offsets of a sample's values. One array holds them all, so that they share a cache line.
+  private static final int TIME_US = 0;
+  private static final int HEIGHT_FT = 1;
+  private static final int TRACK_DEGREES = 2;
+  private static final int SAMPLE_LENGTH = 3;
 
-  private double[] heightsFt = new double[INITIAL_CAPACITY];
-  private double[] trackAnglesDegrees = new double[INITIAL_CAPACITY];
+  private int capacity = INITIAL_CAPACITY;
+
+  /** A ring buffer: sample n is in slot n modulo the capacity, which is a power of two. */
+  private long[] samples = new long[SAMPLE_LENGTH * INITIAL_CAPACITY];
 
   /** The sequence numbers of the oldest retained sample and of the next sample. */
   private long oldestSampleNumber;
@@ -53,7 +58,7 @@ final class RecentMotion {
   void advanceTo(long timeUs) {
     nowUs = timeUs;
     while (oldestSampleNumber < nextSampleNumber
-        && timeUs - timesUs[bufferIndex(oldestSampleNumber)] > CLIMB_WINDOW_MAX_US) {
+        && timeUs - samples[bufferIndex(oldestSampleNumber) + TIME_US] > CLIMB_WINDOW_MAX_US) {
       oldestSampleNumber++;
     }
     turnCursor = skipOlderThan(Math.max(turnCursor, oldestSampleNumber), TURN_WINDOW_MIN_US);
@@ -62,7 +67,8 @@ final class RecentMotion {
 
   private long skipOlderThan(long from, long minAgeUs) {
     long number = from;
-    while (number < nextSampleNumber && nowUs - timesUs[bufferIndex(number)] >= minAgeUs) {
+    while (number < nextSampleNumber
+        && nowUs - samples[bufferIndex(number) + TIME_US] >= minAgeUs) {
       number++;
     }
     return number;
@@ -77,11 +83,11 @@ final class RecentMotion {
       return 0;
     }
     int bufferIndex = bufferIndex(turnCursor - 1);
-    long agoUs = nowUs - timesUs[bufferIndex];
+    long agoUs = nowUs - samples[bufferIndex + TIME_US];
     if (agoUs > TURN_WINDOW_MAX_US) {
       return 0;
     }
-    double turned = trackDegrees - trackAnglesDegrees[bufferIndex];
+    double turned = trackDegrees - Double.longBitsToDouble(samples[bufferIndex + TRACK_DEGREES]);
     return (Math.abs(turned) <= 180 ? turned : Math.IEEEremainder(turned, 360)) / (agoUs / 1e6);
   }
 
@@ -94,45 +100,41 @@ final class RecentMotion {
       return Double.NaN;
     }
     int bufferIndex = bufferIndex(climbCursor - 1);
-    return (heightFt - heightsFt[bufferIndex]) / ((nowUs - timesUs[bufferIndex]) / 60e6);
+    return (heightFt - Double.longBitsToDouble(samples[bufferIndex + HEIGHT_FT]))
+        / ((nowUs - samples[bufferIndex + TIME_US]) / 60e6);
   }
 
   /** Stores a sample for the present time. */
   void addSample(double heightFt, double trackDegrees) {
     if (oldestSampleNumber < nextSampleNumber
-        && nowUs - timesUs[bufferIndex(nextSampleNumber - 1)] < SAMPLE_INTERVAL_US) {
+        && nowUs - samples[bufferIndex(nextSampleNumber - 1) + TIME_US] < SAMPLE_INTERVAL_US) {
       return;
     }
-    if (nextSampleNumber - oldestSampleNumber == timesUs.length) {
+    if (nextSampleNumber - oldestSampleNumber == capacity) {
       growBuffers();
     }
     int bufferIndex = bufferIndex(nextSampleNumber++);
-    timesUs[bufferIndex] = nowUs;
-    heightsFt[bufferIndex] = heightFt;
-    trackAnglesDegrees[bufferIndex] = trackDegrees;
+    samples[bufferIndex + TIME_US] = nowUs;
+    samples[bufferIndex + HEIGHT_FT] = Double.doubleToRawLongBits(heightFt);
+    samples[bufferIndex + TRACK_DEGREES] = Double.doubleToRawLongBits(trackDegrees);
   }
 
   private int bufferIndex(long number) {
-    return (int) number & (timesUs.length - 1);
+    return SAMPLE_LENGTH * ((int) number & (capacity - 1));
   }
 
   private void growBuffers() {
-    if (timesUs.length == CAPACITY_MAX) {
+    if (capacity == CAPACITY_MAX) {
       throw new IllegalStateException("the buffer of recent samples exceeded its maximum capacity");
     }
     int count = (int) (nextSampleNumber - oldestSampleNumber);
-    long[] times = new long[2 * count];
-    double[] heights = new double[2 * count];
-    double[] tracks = new double[2 * count];
+    long[] larger = new long[2 * samples.length];
     for (int i = 0; i < count; i++) {
-      int bufferIndex = bufferIndex(oldestSampleNumber + i);
-      times[i] = timesUs[bufferIndex];
-      heights[i] = heightsFt[bufferIndex];
-      tracks[i] = trackAnglesDegrees[bufferIndex];
+      System.arraycopy(
+          samples, bufferIndex(oldestSampleNumber + i), larger, SAMPLE_LENGTH * i, SAMPLE_LENGTH);
     }
-    timesUs = times;
-    heightsFt = heights;
-    trackAnglesDegrees = tracks;
+    samples = larger;
+    capacity *= 2;
     turnCursor -= oldestSampleNumber;
     climbCursor -= oldestSampleNumber;
     nextSampleNumber = count;

@@ -11,11 +11,19 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 final class WatchedTrack {
-  /** A larger step restarts the filters, if a change of source, a doubt or a second place explains it. */
+  /**
+   * A larger step restarts the filters, if a change of source, a doubt or a second place explains
+   * it.
+   */
   private static final double STEP_MAX_M = 500;
 
   private static final double STEP_MAX_FT = 300;
   private static final double TURN_MAX_DEGREES_PER_S = 10;
+
+  final String id;
+
+  /** The position of the track in the last update; −1 before its first. */
+  int index = -1;
 
   private final CruisingLevelStatistics levelStatistics;
   private Tracker pressureTracker;
@@ -41,7 +49,10 @@ final class WatchedTrack {
    * level statistics.
    */
   WatchedTrack(
-      CruisingLevelStatistics levelStatistics, CruisingLevelStatistics geometricLevelStatistics) {
+      String id,
+      CruisingLevelStatistics levelStatistics,
+      CruisingLevelStatistics geometricLevelStatistics) {
+    this.id = id;
     this.levelStatistics = levelStatistics;
     pressureTracker = new Tracker(levelStatistics);
     this.geometricLevelStatistics = geometricLevelStatistics;
@@ -54,7 +65,8 @@ final class WatchedTrack {
     lastSeenUs = nowUs;
     boolean hasChanged = !source.equals(track.source()) || doubt != track.doubt();
     boolean isDisputed = hasChanged || !track.assessment().alternatives().isEmpty();
-    if (((hasChanged || doubt != null || track.assessment().address() != null) && hasStepped(track, place))
+    if (((hasChanged || doubt != null || track.assessment().address() != null)
+            && hasStepped(track, place))
         || (isDisputed && hasSwerved(track))) {
       pressureTracker = new Tracker(levelStatistics);
       geometricTracker = null;
