@@ -56,6 +56,7 @@ public final class AcknowledgedItems {
   synchronized void put(Entry entry, boolean durable) {
     entries.putLast(entry.occurrenceId(), entry);
     if (durable) {
+      transientIds.remove(entry.occurrenceId());
       changed = true;
     } else {
       transientIds.add(entry.occurrenceId());

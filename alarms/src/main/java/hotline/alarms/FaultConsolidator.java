@@ -11,6 +11,7 @@ import hotline.api.query.TodoItem.State;
 import hotline.api.view.Views;
 import hotline.text.Sentence;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,12 +31,17 @@ import org.jspecify.annotations.Nullable;
  *       its acknowledgement still applies when another of those faults takes its place.
  *   <li>A symptom is silent while the fault that explains it is an alarm, and for a short time
  *       afterwards, in which the symptom is expected to clear.
+ *   <li>The faults that begin together with a closed record or a failing disk report different
+ *       losses, so each remains an alarm. They are given one cause, for which only one sounds.
  * </ul>
  *
  * <p>This class is thread-safe.
  */
 final class FaultConsolidator {
   private static final Duration RECOVERY_TIME = Duration.ofSeconds(20);
+
+  /** How long after the first fault of a breakdown a further one is taken to be part of it. */
+  private static final Duration BREAKDOWN_SPREAD_MAX = Duration.ofMinutes(1);
 
   /** The causes that several kinds of fault can share. */
   private enum Cause {
@@ -50,9 +56,10 @@ final class FaultConsolidator {
   private final LongSupplier nanoTime;
   private volatile Views.@Nullable Line line;
 
-  // This object's lock guards these two fields, whose times are monotonic.
+  // This object's lock guards the remaining fields.
   private Map<String, Long> firstSeenNsByKey = Map.of();
   private @Nullable Long stallLastExplainedNs;
+  private @Nullable Instant breakdownStart;
 
   FaultConsolidator(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
@@ -73,6 +80,7 @@ final class FaultConsolidator {
     }
     boolean stallExplained =
         stallLastExplainedNs != null && nowNs - stallLastExplainedNs < RECOVERY_TIME.toNanos();
+    updateBreakdown(losses);
     List<TodoItem> result = new ArrayList<>();
     for (TodoItem item : escalated) {
       Cause cause = isLoss(item) ? causeOf(item, losses) : null;
@@ -81,12 +89,43 @@ final class FaultConsolidator {
           || (cause != null && !representativeOf(cause, losses).equals(item.key()))) {
         result.add(item.withState(State.QUIET));
       } else if (isLoss(item)) {
-        result.add(withLoss(cause == null ? item : item.withKey("cause:" + cause)));
+        result.add(withLoss(withBreakdown(cause == null ? item : item.withKey("cause:" + cause))));
       } else {
         result.add(item);
       }
     }
     return result;
+  }
+
+  /** Returns whether a fault shows that the record cannot be opened or written. */
+  private static boolean isBreakdown(TodoItem item) {
+    return switch (kindOf(item)) {
+      case DISK_FULL, RECORD_NOT_WRITTEN, SEQUENCER_FAILED, URGENT_ONLY, RULES_UNKNOWN -> true;
+      default -> false;
+    };
+  }
+
+  private void updateBreakdown(List<TodoItem> losses) {
+    Instant earliest =
+        losses.stream()
+            .filter(FaultConsolidator::isBreakdown)
+            .map(TodoItem::raised)
+            .min(Comparator.naturalOrder())
+            .orElse(null);
+    if (earliest == null || breakdownStart == null) {
+      breakdownStart = earliest;
+    }
+  }
+
+  /** Gives a fault the present breakdown as its cause, if it is part of it. */
+  private TodoItem withBreakdown(TodoItem item) {
+    Instant start = breakdownStart;
+    return start != null
+            && (isBreakdown(item) || kindOf(item) == WarningKind.TASK_FAILING)
+            && !item.raised().isBefore(start)
+            && !item.raised().isAfter(start.plus(BREAKDOWN_SPREAD_MAX))
+        ? item.withCause("breakdown-" + start)
+        : item;
   }
 
   private static boolean isLoss(TodoItem item) {
@@ -161,6 +200,10 @@ final class FaultConsolidator {
   private static boolean isSymptom(TodoItem item, List<TodoItem> losses) {
     return switch (kindOf(item)) {
       case SILENT_POST -> hasAny(losses, Set.of(WarningKind.NO_PAGE_LISTENS));
+      case LINE_CHECK_OVERDUE ->
+          losses.stream()
+              .anyMatch(
+                  each -> idOf(each).equals(WarningKind.NOT_REACHABLE.about(subjectOf(item))));
       case URGENT_REFUSED_BY_PEER ->
           hasAny(losses, Set.of(WarningKind.OWN_KEY_REVOKED, WarningKind.OWN_KEY_UNKNOWN));
       default -> false;

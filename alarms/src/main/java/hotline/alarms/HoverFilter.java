@@ -1,7 +1,9 @@
 package hotline.alarms;
 
 import hotline.alarms.AcknowledgedItems.Entry;
+import hotline.api.alarm.Consequence;
 import hotline.api.alarm.Ending;
+import hotline.api.alarm.WarningKind;
 import hotline.api.query.TodoItem;
 import hotline.api.view.ConformanceViews;
 import hotline.api.view.FlightViews;
@@ -16,13 +18,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The first return of an acknowledged item always sounds, because it cannot be told from a new
  * danger. If it is acknowledged again within {@link #SETTLING_TIME} of its end, it is hovering. Its
- * further returns are then listed as acknowledged, until it has been absent for that time.
+ * further returns are then listed as acknowledged, until it has been absent for that time. A return
+ * that lasts for {@link #SILENT_RETURN_MAX} is no longer hovering, and sounds.
  *
  * <p>This applies only to measurements. What a party declares does not hover, and traffic alerts
  * have a hysteresis of their own. This class is not thread-safe.
  */
 final class HoverFilter {
   static final Duration SETTLING_TIME = Duration.ofMinutes(1);
+  private static final Duration SILENT_RETURN_MAX = Duration.ofSeconds(30);
 
   /** An occurrence that lasts longer than this is a steady condition, whose return sounds. */
   private static final Duration HOVERING_OCCURRENCE_MAX = Duration.ofMinutes(5);
@@ -32,13 +36,18 @@ final class HoverFilter {
   private final Map<String, Ended> endedByMeasurement = new HashMap<>();
   private final Map<String, Long> hoveringSinceNsByMeasurement = new HashMap<>();
 
+  /** When each occurrence began that only an earlier acknowledgement covers. */
+  private final Map<String, Long> resumedAtNsById = new HashMap<>();
+
   /** Identifies what an item measures, whatever its key; returns null if it is no measurement. */
   private static @Nullable String measurementOf(TodoItem item) {
     return switch (item.subject()) {
       case Views.Trouble warning -> {
-        Ending ending = warning.id().kind().ending();
-        boolean isCondition = ending == Ending.CAUSE_GONE || ending == Ending.CAUSE_GONE_OR_RELOAD;
-        yield isCondition ? warning.code() : null;
+        WarningKind kind = warning.id().kind();
+        boolean isCondition =
+            kind.ending() == Ending.CAUSE_GONE || kind.ending() == Ending.CAUSE_GONE_OR_RELOAD;
+        // A warning that demands an action reports an event, such as a party's statement.
+        yield isCondition && kind.consequence() != Consequence.ACTION ? warning.code() : null;
       }
       case ConformanceViews.Flight flight -> flight.entity() + " " + flight.proposal();
       case FlightViews.Conflict _ -> item.key();
@@ -48,6 +57,7 @@ final class HoverFilter {
 
   void onAcknowledged(TodoItem item, long nowNs) {
     forgetSettled(nowNs);
+    resumedAtNsById.remove(item.occurrenceId());
     String measurement = measurementOf(item);
     if (measurement != null && endedByMeasurement.remove(measurement) != null) {
       hoveringSinceNsByMeasurement.put(measurement, nowNs);
@@ -61,6 +71,7 @@ final class HoverFilter {
    */
   void onEnded(TodoItem item, @Nullable TodoItem successor, Entry entry, long nowNs) {
     forgetSettled(nowNs);
+    resumedAtNsById.remove(item.occurrenceId());
     String measurement = measurementOf(item);
     if (measurement == null) {
       return;
@@ -87,7 +98,16 @@ final class HoverFilter {
     }
     endedByMeasurement.remove(measurement);
     hoveringSinceNsByMeasurement.put(measurement, nowNs);
+    resumedAtNsById.put(item.occurrenceId(), nowNs);
     return ended.entry();
+  }
+
+  /** Returns true, once, when a return that was silenced has lasted too long to be hovering. */
+  boolean pollLapsed(String occurrenceId, long nowNs) {
+    Long resumedAtNs = resumedAtNsById.get(occurrenceId);
+    return resumedAtNs != null
+        && nowNs - resumedAtNs >= SILENT_RETURN_MAX.toNanos()
+        && resumedAtNsById.remove(occurrenceId, resumedAtNs);
   }
 
   private void forgetSettled(long nowNs) {

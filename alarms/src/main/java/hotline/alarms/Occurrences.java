@@ -83,6 +83,10 @@ final class Occurrences {
   private boolean isCovered(TodoItem item, Evaluation evaluation, long nowNs) {
     Entry entry = acknowledged.isEmpty() ? null : acknowledged.find(item.occurrenceId());
     if (entry != null) {
+      if (hoverFilter.pollLapsed(entry.occurrenceId(), nowNs)) {
+        acknowledged.remove(entry.occurrenceId());
+        return false;
+      }
       return entry.covers(item);
     }
     if (!endedById.isEmpty()) {
@@ -90,7 +94,11 @@ final class Occurrences {
     }
     Entry earlier = hoverFilter.resume(item, nowNs);
     if (earlier != null) {
-      put(item.occurrenceId(), item, earlier.acknowledgement(), evaluation, nowNs);
+      // No officer has seen this return, so it is not stored, and sounds after a restart.
+      String id = item.occurrenceId();
+      acknowledged.put(
+          new Entry(id, item.severity(), item.sounds(), earlier.acknowledgement()), false);
+      sightingsById.put(id, new Sighting(item, evaluation.rulesOf(item), nowNs));
     }
     return earlier != null;
   }

@@ -296,8 +296,14 @@ public record TodoItem(
     return facts.flood;
   }
 
-  /** Returns the rank for sorting. An ongoing condition is ranked as due while it sounds. */
+  /**
+   * Returns the rank for sorting. An ongoing condition is ranked as due while it sounds. A STOP
+   * that cannot be read cannot be answered either, so acknowledging it counts as the answer.
+   */
   Rank effectiveRank() {
+    if (kind == ItemKind.NODE_WARNING && rank == Rank.IMMEDIATE && !sounds()) {
+      return Rank.STOP;
+    }
     return rank == Rank.STANDING && sounds() ? Rank.DUE : rank;
   }
 

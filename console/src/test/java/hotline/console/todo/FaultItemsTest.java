@@ -10,6 +10,7 @@ import hotline.api.alarm.PagingTopic;
 import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
 import hotline.api.page.Pages;
+import hotline.api.query.ItemConsequences;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoApi;
 import hotline.api.query.TodoItem;
@@ -115,6 +116,33 @@ class FaultItemsTest {
 
     raise(WarningKind.TRAFFIC_CROWDED);
     assertThat(soundingTitles()).singleElement().asString().contains("Traffic alerts may be");
+  }
+
+  @Test
+  void fullDiskThatClosesTheRecordSoundsOnceAndShowsEveryLoss() {
+    raise(WarningKind.DISK_FULL);
+    todo.acknowledgeItems(faults(), new TodoApi.Acknowledgement(null, Samples.NOW));
+    line.recordClosedReason = "The disk is full.";
+    raise(WarningKind.URGENT_ONLY);
+    raise(WarningKind.TASK_FAILING.about("details"));
+    assertThat(soundingTitles()).isEmpty();
+    assertThat(faults())
+        .map(ItemConsequences::lossOf)
+        .contains(LostFunction.CONFLICT_CHECK_AND_TRAFFIC_ALERTS);
+
+    line.warnings.add(
+        new Views.Trouble(
+            Samples.NOW.plusSeconds(61), WarningKind.TASK_FAILING.about("sender"), "Later."));
+    assertThat(soundingTitles()).as("a later failure may have another cause").hasSize(1);
+  }
+
+  @Test
+  void overdueLineCheckIsSilentOnlyWhileItsPartyIsUnreachable() {
+    raise(WarningKind.NOT_REACHABLE.about("south"));
+    raise(WarningKind.LINE_CHECK_OVERDUE.about("south"));
+    assertThat(soundingTitles()).hasSize(1);
+    raise(WarningKind.LINE_CHECK_OVERDUE.about("east"));
+    assertThat(soundingTitles()).hasSize(2);
   }
 
   @Test

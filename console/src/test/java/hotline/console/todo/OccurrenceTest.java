@@ -212,6 +212,54 @@ class OccurrenceTest {
     assertThat(sounded).containsExactly(0, 1, 7);
   }
 
+  /** Raises and acknowledges a warning twice, and then raises it a third time. */
+  private void raiseThreeTimes(WarningId id) {
+    for (int round = 0; round < 3; round++) {
+      node.answers.clear();
+      var _ = readAfter(5);
+      var warning = new Views.Trouble(Samples.NOW.plusSeconds(round), id, "Again.", true);
+      node.answers.put("line", ScriptedApi.line("troubles", List.of(warning)));
+      if (round < 2) {
+        var _ = acknowledge(sounding().getFirst().key());
+      }
+    }
+  }
+
+  @Test
+  void outageThatFollowsAHoveringLinkSoundsWhenItLasts() {
+    raiseThreeTimes(WarningKind.NOT_REACHABLE.about("south"));
+    assertThat(readAfter(29)).noneMatch(TodoItem::sounds);
+    assertThat(readAfter(1)).anyMatch(TodoItem::sounds);
+    var _ = acknowledge(sounding().getFirst().key());
+    assertThat(readAfter(600)).noneMatch(TodoItem::sounds);
+    todo = start();
+    assertThat(sounding()).isEmpty();
+  }
+
+  @Test
+  void silencedReturnSoundsAfterARestart() {
+    raiseThreeTimes(WarningKind.NOT_REACHABLE.about("south"));
+    assertThat(sounding()).isEmpty();
+    todo = start();
+    assertThat(sounding()).hasSize(1);
+  }
+
+  @Test
+  void repeatedActOfAPartyNeverCountsAsHovering() {
+    raiseThreeTimes(WarningKind.SUSPENSION_UNDONE.about("south"));
+    assertThat(sounding()).hasSize(1);
+  }
+
+  @Test
+  void acknowledgedUnreadableStopRanksBelowAnAlert() {
+    node.answers.put("alerts", List.of(sample(TrafficViews.Alert.class)));
+    node.answers.put("line", ItemScenarios.warning(WarningKind.UNREADABLE_STOP.about("south")));
+    assertThat(read().getFirst().kind()).isEqualTo(ItemKind.NODE_WARNING);
+    var _ = acknowledge(read().getFirst().key());
+    assertThat(read().getFirst().subject()).isInstanceOf(TrafficViews.Alert.class);
+    assertThat(read().get(1).kind()).isEqualTo(ItemKind.NODE_WARNING);
+  }
+
   @Test
   void acknowledgedConflictStaysSilentWhileARestartedNodeComparesFlightsAgain() {
     show(ItemScenarios.of(ItemKind.CONFLICT));

@@ -70,7 +70,7 @@ class TodoListTest {
     String title = "South is not reachable. STOP and flights do not get through: telephone South";
     line.warnings.add(
         new Views.Trouble(Samples.NOW.minusSeconds(60), "not-reachable-south", "Call.", true));
-    line.warnings.add(new Views.Trouble(Samples.NOW, "line-check-south", "Test it.", true));
+    line.warnings.add(new Views.Trouble(Samples.NOW, "line-check-east", "Test it.", true));
     var _ = AcknowledgeForm.acknowledgeItem(contextForItem(findSidebarItem(title).key()));
     assertThat(findSidebarItem(title).state()).isEqualTo(TodoItem.State.ACCEPTED);
     assertThat(findSidebarItem("The line test is overdue").state())

@@ -90,7 +90,10 @@ public final class Warnings {
                   existing.since(), warning.code(), warning.sentence(), warning.alarm())
               : warning);
       startNsByCode.putIfAbsent(warning.code(), heartbeats.nanoTime());
-      onlyProgressChanged = existing != null && warning.id().kind() == WarningKind.CATCHING_UP;
+      onlyProgressChanged =
+          existing != null
+              && existing.alarm() == warning.alarm()
+              && warning.id().kind() == WarningKind.CATCHING_UP;
     }
     (onlyProgressChanged ? LOG.atDebug() : LOG.atWarn())
         .addKeyValue("alarm", warning.alarm())

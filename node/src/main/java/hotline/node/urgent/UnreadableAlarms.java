@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
  * even across a restart.
  *
  * <p>There is one warning for each party and kind. A statement that is received again has no
- * effect, even after its dismissal. A new one sounds again, but in a flood only once a minute.
+ * effect, even after its dismissal. A new one sounds again, but in a flood only once a minute. One
+ * that arrives within that minute sounds at its end.
  *
  * <p>This class is thread-safe.
  */
@@ -44,10 +45,17 @@ public final class UnreadableAlarms {
    * The unreadable statements of one party and kind.
    *
    * @param soundedAtMs when the warning last began to sound, in milliseconds since the epoch
+   * @param deferred whether a statement has arrived since then, and has yet to sound
    * @param openCount the number of statements since the last dismissal
    * @param field the field that is at fault in the newest statement
    */
-  record Group(String code, long soundedAtMs, long openCount, String field, List<String> ids) {
+  record Group(
+      String code,
+      long soundedAtMs,
+      boolean deferred,
+      long openCount,
+      String field,
+      List<String> ids) {
     Group {
       Objects.requireNonNull(code);
       Objects.requireNonNull(field);
@@ -96,24 +104,19 @@ public final class UnreadableAlarms {
       return;
     }
     String code = codeOf(statement);
-    Group before = groupsByCode.getOrDefault(code, new Group(code, 0, 0, "", List.of()));
+    Group before = groupsByCode.getOrDefault(code, new Group(code, 0, false, 0, "", List.of()));
     List<String> ids = new ArrayList<>(before.ids());
     ids.add(shortIdOf(statement));
     if (ids.size() > REMEMBERED_IDS_MAX) {
       ids.removeFirst();
     }
-    long nowMs = now.toEpochMilli();
-    boolean sounds =
-        before.openCount() < COUNT_BEFORE_FLOOD
-            || Math.abs(nowMs - before.soundedAtMs()) >= FLOOD_ALARM_INTERVAL.toMillis();
-    // The list identifies an alarm by the second in which it began, so that second must be a later
-    // one.
-    long alarmAtMs = Math.max(nowMs, before.soundedAtMs() + 1_000);
+    boolean sounds = before.openCount() < COUNT_BEFORE_FLOOD || hasIntervalElapsed(before, now);
     Kind kind = Kind.ofCode(statement.header().kind()).orElseThrow();
     Group group =
         new Group(
             code,
-            sounds ? alarmAtMs : before.soundedAtMs(),
+            sounds ? nextAlarmTimeMs(before, now) : before.soundedAtMs(),
+            !sounds,
             before.openCount() + 1,
             UnreadableContent.findField(kind, statement),
             ids);
@@ -122,11 +125,42 @@ public final class UnreadableAlarms {
     save();
   }
 
+  /** Sounds for the statements of a flood whose minute has ended. It is called periodically. */
+  synchronized void soundDeferred(Instant now) {
+    for (Group each : List.copyOf(groupsByCode.values())) {
+      if (each.deferred() && hasIntervalElapsed(each, now)) {
+        Group group =
+            new Group(
+                each.code(),
+                nextAlarmTimeMs(each, now),
+                false,
+                each.openCount(),
+                each.field(),
+                each.ids());
+        groupsByCode.put(group.code(), group);
+        // An active warning is not replaced by one that has the same text.
+        warnings.clear(WarningId.parse(group.code()), "warning is raised again");
+        raise(group);
+        save();
+      }
+    }
+  }
+
+  private static boolean hasIntervalElapsed(Group group, Instant now) {
+    return Math.abs(now.toEpochMilli() - group.soundedAtMs()) >= FLOOD_ALARM_INTERVAL.toMillis();
+  }
+
+  /** The list identifies an alarm by the second in which it began, so that second must differ. */
+  private static long nextAlarmTimeMs(Group group, Instant now) {
+    long nowMs = now.toEpochMilli();
+    return hasIntervalElapsed(group, now) ? nowMs : Math.max(nowMs, group.soundedAtMs() + 1_000);
+  }
+
   /** Ends the warning with the given code. This has no effect if it is not active. */
   public synchronized void dismiss(String code) {
     Group group = groupsByCode.get(code);
     if (group != null && group.openCount() > 0) {
-      groupsByCode.put(code, new Group(code, group.soundedAtMs(), 0, "", group.ids()));
+      groupsByCode.put(code, new Group(code, group.soundedAtMs(), false, 0, "", group.ids()));
       warnings.clear(WarningId.parse(code), "warning dismissed");
       save();
     }

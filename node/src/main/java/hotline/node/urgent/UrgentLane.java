@@ -351,8 +351,9 @@ public final class UrgentLane implements Closeable {
                 clock.instant(), WarningKind.URGENT_NOT_STORED, text, store.hasLostWrites()));
   }
 
-  /** Compacts the file, retries failed writes, and sends the receipts that have become due. */
+  /** Compacts the file, retries failed writes, and attends to the alarms and receipts now due. */
   private void performMaintenance() {
+    unreadableAlarms.soundDeferred(clock.instant());
     store.compactIfNeeded();
     if (writeFailed) {
       retryFailedWrites();

@@ -11,31 +11,31 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class WarningsTest {
-  /**
-   * Checks that no warning is dropped when many are active. Unreachable parties alone can cause a
-   * hundred warnings, which must not displace a more serious one.
-   */
   @Test
   void delayBecomesAnAlarmWhenItLastsButAThreatDoesNot() {
     AtomicLong nowNs = new AtomicLong();
     Warnings timed = new Warnings(() -> Instant.EPOCH, () -> {}, new Heartbeats(nowNs::get));
     timed.raise(WarningKind.DISK_LOW, "Low.");
-    timed.raise(WarningKind.CATCHING_UP, "1 of 9.");
+    timed.raise(WarningKind.CONFLICTS_INCOMPLETE, "1 of 9.");
     nowNs.set(Consequence.DELAY_MAX.toNanos() - 1);
-    timed.raise(WarningKind.CATCHING_UP, "2 of 9.");
+    timed.raise(WarningKind.CONFLICTS_INCOMPLETE, "2 of 9.");
     assertThat(timed.activeWarnings()).noneMatch(Views.Trouble::alarm);
 
     nowNs.incrementAndGet();
     assertThat(timed.activeWarnings())
         .filteredOn(Views.Trouble::alarm)
         .extracting(Views.Trouble::code)
-        .containsExactly("catching-up");
+        .containsExactly("conflicts-incomplete");
 
-    timed.clear(WarningKind.CATCHING_UP);
-    timed.raise(WarningKind.CATCHING_UP, "9 of 12.");
+    timed.clear(WarningKind.CONFLICTS_INCOMPLETE);
+    timed.raise(WarningKind.CONFLICTS_INCOMPLETE, "9 of 12.");
     assertThat(timed.activeWarnings()).noneMatch(Views.Trouble::alarm);
   }
 
+  /**
+   * Checks that no warning is dropped when many are active. Unreachable parties alone can cause a
+   * hundred warnings, which must not displace a more serious one.
+   */
   @Test
   void manyWarningsAreAllRetainedAndEveryChangeIsNotified() {
     AtomicInteger notifications = new AtomicInteger();

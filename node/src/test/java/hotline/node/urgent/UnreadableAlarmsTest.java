@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -127,6 +128,13 @@ class UnreadableAlarmsTest {
           .map(Instant::getEpochSecond)
           .containsExactlyInAnyOrder(10L, 20L, 30L, 40L, 100L);
       assertThat(north.warnings().activeWarnings().getFirst().sentence()).contains("affected: 13.");
+
+      for (long second : List.of(159L, 160L, 300L)) {
+        north.lane.unreadableAlarms().soundDeferred(Instant.ofEpochSecond(second));
+        assertThat(north.warnings().activeWarnings().getFirst().since().getEpochSecond())
+            .as("the last three messages sound once, when their minute has ended")
+            .isEqualTo(second < 160 ? 100 : 160);
+      }
     }
   }
 }

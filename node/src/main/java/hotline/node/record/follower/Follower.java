@@ -167,7 +167,7 @@ public final class Follower implements Closeable {
     this.tilePruner = new TilePruner(record, dependencies.threads());
     this.threads = dependencies.threads();
     this.supervisionLoop = threads.newLoop("progress of the copy", this::updateProgressAndPolling);
-    this.catchUpProgress = new CatchUpProgress(dependencies.warnings(), clock, threads);
+    this.catchUpProgress = new CatchUpProgress(dependencies.warnings(), clock, threads::nanoTime);
     this.hostProbeSchedule = new PollSchedule(threads, HOST_PROBE_INTERVAL);
     this.checkpointFetchSchedule =
         new PollSchedule(threads, PollSchedule.CHECKPOINT_POLL_INTERVAL_MAX);
