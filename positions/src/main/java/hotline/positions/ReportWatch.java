@@ -1,5 +1,6 @@
 package hotline.positions;
 
+import hotline.traffic.track.Doubt;
 import hotline.airspace.Minima;
 import hotline.traffic.area.AreaWarning;
 import hotline.traffic.area.AreaWatch;
@@ -133,7 +134,7 @@ public final class ReportWatch {
     Map<String, Long> delaysUs = new HashMap<>();
     all.stream()
         .filter(each -> each.assessment().delayUs() > 0)
-        .forEach(each -> delaysUs.put(each.id(), each.assessment().delayUs()));
+        .forEach(each -> delaysUs.put(each.id(), remainingDelayUs(each)));
     watch.setDatumMarginFt(own.datumMarginFt());
     watch.setPairFilter((one, other) ->
         isReported(one.id()) != isReported(other.id())
@@ -186,6 +187,11 @@ public final class ReportWatch {
                 seen.toMotion().after(delayUs / 1e6),
                 marginFt);
     return !matchesAsShown && !matchesIfLate;
+  }
+
+  /** A track whose feed is known to be late already shows the extrapolated position. */
+  private static long remainingDelayUs(Track track) {
+    return track.doubt() == Doubt.LATE ? 0 : track.assessment().delayUs();
   }
 
   /** Returns the seen tracks that show a reported aircraft in the present update. */
