@@ -1,10 +1,10 @@
 package hotline.positions;
 
-import hotline.traffic.track.Doubt;
 import hotline.airspace.Minima;
 import hotline.traffic.area.AreaWarning;
 import hotline.traffic.area.AreaWatch;
 import hotline.traffic.report.Place;
+import hotline.traffic.track.Doubt;
 import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.IdentityMatcher;
 import hotline.traffic.track.Track;
