@@ -74,6 +74,8 @@ final class ActionSelector {
     List<AvoidingAction> released = releasedAdviceForOther();
     AvoidingAction best = null;
     double bestRank = Double.NEGATIVE_INFINITY;
+    AvoidingAction bestAnywhere = null;
+    double bestAnywhereRank = Double.NEGATIVE_INFINITY;
     for (AvoidingAction action : candidates(ours)) {
       boolean hasPriority = geometry.hasPriority(action);
       boolean mustBeConventional = hasPriority || !geometry.isOrdered();
@@ -89,6 +91,10 @@ final class ActionSelector {
       if (!isCompatibleWithAll(action, released, /* isLastResort= */ false)) {
         rank -= RELEASED_ADVICE_PENALTY;
       }
+      if (rank > bestAnywhereRank) {
+        bestAnywhere = action;
+        bestAnywhereRank = rank;
+      }
       if (surroundings.entersProtectedAirspace(outcome(action, typicalPath(action)))) {
         rank -= PROTECTED_AIRSPACE_PENALTY;
       }
@@ -97,7 +103,22 @@ final class ActionSelector {
         bestRank = rank;
       }
     }
-    return best;
+    return best != null && bestAnywhere != null && costsSeparation(best, bestAnywhere)
+        ? bestAnywhere
+        : best;
+  }
+
+  /** Returns whether an action that avoids protected airspace separates less than another one. */
+  private boolean costsSeparation(AvoidingAction avoiding, AvoidingAction other) {
+    if (avoiding.equals(other)) {
+      return false;
+    }
+    SampledPath path = typicalPath(avoiding);
+    SampledPath otherPath = typicalPath(other);
+    return outcome(avoiding, path).effect() != Advice.Effect.SOLVES
+        && (outcome(other, otherPath).effect() == Advice.Effect.SOLVES
+            || geometry.closestToOther(path)
+                < geometry.closestToOther(otherPath) - PairGeometry.TOLERANCE);
   }
 
   /** Returns the actions that do not contradict those of other alerts, best first. */

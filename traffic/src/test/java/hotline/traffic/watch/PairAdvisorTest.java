@@ -140,6 +140,34 @@ class PairAdvisorTest {
   }
 
   @Test
+  void protectedAirspaceIsNeverAvoidedAtTheCostOfSeparation() {
+    Surroundings protectsEverySolution =
+        new Surroundings() {
+          @Override
+          public boolean entersProtectedAirspace(Advice manoeuvre) {
+            return manoeuvre.effect() == Advice.Effect.SOLVES;
+          }
+        };
+    int solvedCount = 0;
+    for (int distanceNm = 12; distanceNm <= 30; distanceNm += 2) {
+      Scene scene = scene(0, NORTHBOUND, aircraft(distanceNm, 1, 30_000, 180));
+      var free = new PairAdvisor(Surroundings.UNKNOWN).advise(scene, alertWith(1));
+      var confined = new PairAdvisor(protectsEverySolution).advise(scene, alertWith(1));
+      for (int i = 0; i < free.size(); i++) {
+        if (solves(free.get(i))) {
+          solvedCount++;
+          assertThat(solves(confined.get(i))).as("aircraft %d at %d NM", i, distanceNm).isTrue();
+        }
+      }
+    }
+    assertThat(solvedCount).isGreaterThan(5);
+  }
+
+  private static boolean solves(AircraftAdvice advice) {
+    return advice.outcome() != null && advice.outcome().effect() == Advice.Effect.SOLVES;
+  }
+
+  @Test
   void adviceIsKeptWhileItIsSafe() {
     List<AircraftAdvice> first = advise(0, NORTHBOUND, SOUTHBOUND);
     List<AircraftAdvice> later =

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.request.AlertRequest;
 import hotline.api.request.KeepOutRequest;
 import hotline.api.request.TrafficRequest;
+import hotline.api.view.traffic.AdviceEffect;
 import hotline.api.view.traffic.AlertAlarm;
 import hotline.api.view.traffic.AlertViews;
 import hotline.api.view.traffic.FeedKind;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,9 +72,7 @@ class CoordinatedAdviceTest {
   @Test
   void adviceAvoidsAKeepOut() throws IOException {
     try (TwoNodes line = startLine()) {
-      var below =
-          new KeepOutRequest.KeepOutVolume(
-              List.of("46.3 N 7 E"), "60 NM", "GND", "FL295", null, null, null);
+      var below = keepOut(List.of("46.3 N 7 E"), "60 NM", "GND", "FL295");
       assertSucceeded(line.south().submit(new KeepOutRequest.SendKeepOut(below, null)));
       line.waitUntil(
           () -> !line.north().keepOuts().keepOutsInEffect().isEmpty(), "North has the keep-out");
@@ -84,6 +84,38 @@ class CoordinatedAdviceTest {
           .hasSize(2)
           .allMatch(words -> words.startsWith("TURN") || words.startsWith("CLIMB"));
     }
+  }
+
+  @Test
+  void adviceEntersAKeepOutIfNothingElseKeepsSeparation() throws IOException {
+    try (TwoNodes line = startLine()) {
+      List<String> centre = List.of("46.3 N 7 E");
+      List<KeepOutRequest.KeepOutVolume> tunnel =
+          List.of(
+              keepOut(centre, "60 NM", "GND", "FL295"),
+              keepOut(centre, "60 NM", "FL305", "UNL"),
+              keepOut(List.of("45.5 N 6.7 E", "47 N 6.7 E"), "11 NM", "GND", "UNL"),
+              keepOut(List.of("45.5 N 7.3 E", "47 N 7.3 E"), "11 NM", "GND", "UNL"));
+      tunnel.forEach(
+          each -> assertSucceeded(line.north().submit(new KeepOutRequest.SendKeepOut(each, null))));
+      line.waitUntil(
+          () -> line.north().keepOuts().keepOutsInEffect().size() == 4, "all are in effect");
+      assertSucceeded(line.north().submit(new TrafficRequest.RunFeed("near", true)));
+      line.waitUntil(() -> !line.north().alerts().alerts(false).isEmpty(), "an alert is raised");
+
+      assertThat(detail(line).coordinated())
+          .hasSize(2)
+          .allSatisfy(each -> {
+            AlertViews.Advice advice = Objects.requireNonNull(each.advice());
+            assertThat(advice.effect()).isEqualTo(AdviceEffect.SOLVES);
+            assertThat(advice.notices()).containsExactly("north KEEP OUT");
+          });
+    }
+  }
+
+  private static KeepOutRequest.KeepOutVolume keepOut(
+      List<String> points, String radius, String floor, String ceiling) {
+    return new KeepOutRequest.KeepOutVolume(points, radius, floor, ceiling, null, null, null);
   }
 
   @Test
