@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 @InBrowser
 class KeepOutBrowserTest {
   private static final String TITLE = "Keep-out from South";
+  private static final String MAP_VIEW =
+      "document.querySelector('#chart').forDrawing.map.getView()";
 
   @TempDir Path folder;
 
@@ -33,6 +35,7 @@ class KeepOutBrowserTest {
         south.navigateTo("/status").fillField("words", "Suspended.");
         south.pressButton("Suspend").pressButton("Suspend now");
         north.awaitText("#todo", "suspended").pressKey("F2");
+        moveMapToTheAtlantic(north);
 
         assertThat(south.countActions(() -> send(south))).isEqualTo(3 + 2);
 
@@ -56,6 +59,12 @@ class KeepOutBrowserTest {
         """;
     Await.atMost(Duration.ofSeconds(40))
         .until(() -> Objects.equals(desk.page().evaluate(script), count), "the map is drawn");
+  }
+
+  private static void moveMapToTheAtlantic(OfficerBrowser desk) {
+    desk.navigateTo("/").locateAll("#chart[data-drawn]").waitFor();
+    desk.page().evaluate("() => document.querySelector('#chart').forDrawing.markMoved()");
+    desk.page().evaluate("() => " + MAP_VIEW + ".setCenter([-4e6, 5e6])");
   }
 
   private static void declareRoute(OfficerBrowser north) {
@@ -88,6 +97,7 @@ class KeepOutBrowserTest {
   private static void receive(OfficerBrowser north) {
     north.awaitText("#alarm-title", TITLE).awaitText("#todo .affected", "NOR3");
     awaitKeepOutsOnMap(north, 1);
+    north.page().waitForFunction("() => " + MAP_VIEW + ".getCenter()[0] > 0");
     north.screenshot("keep-out-received");
     north
         .pressKey("F2")

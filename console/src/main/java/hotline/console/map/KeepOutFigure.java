@@ -19,6 +19,7 @@ import java.util.List;
  *
  * @param checked false if flights are deliberately not checked against it, so that it is drawn
  *     faintly
+ * @param unanswered whether this party has yet to answer it, so that the map moves to show it
  * @param rings the outline of each of its volumes
  * @param flights the selection keys of the first flights that it affects
  */
@@ -33,6 +34,7 @@ record KeepOutFigure(
     long start,
     long end,
     boolean checked,
+    boolean unanswered,
     List<List<Long>> rings,
     List<String> flights,
     String address) {
@@ -56,6 +58,11 @@ record KeepOutFigure(
     return keepOut.check() != KeepOutCheck.STOPPED && keepOut.check() != KeepOutCheck.TOO_MANY;
   }
 
+  private static boolean isUnanswered(KeepOut keepOut) {
+    var message = keepOut.message();
+    return !keepOut.own() && message != null && message.delivery().answered() == null;
+  }
+
   private static KeepOutFigure of(PageContext page, KeepOut keepOut) {
     KeepOutArea area = keepOut.area();
     Instant end = area.end();
@@ -73,6 +80,7 @@ record KeepOutFigure(
         first.start().toEpochMilli(),
         first.end().toEpochMilli(),
         isChecked(keepOut),
+        isUnanswered(keepOut),
         Outlines.of(keepOut.volumes()),
         affectedEntities(keepOut).stream().map(FlightShape::selectionKey).toList(),
         keepOut.message() == null ? "" : page.messageUrl(keepOut.id()));

@@ -70,6 +70,7 @@
     if (shown.data) chart.dataset.drawn = scene.flightCount;
     if (shown.traffic || chart.dataset.tracked) chart.dataset.tracked = scene.trackCount;
     if (revealPending) reveal();
+    if (watch && shown.data) revealNewKeepOuts(shown.data.keepOuts ?? []);
     animate();
   }
 
@@ -127,13 +128,33 @@
   let revealPending = selection() !== null;
   let followsResize = revealPending;
   function reveal() {
-    const size = map.getSize();
-    if (!size?.[1] || !scene.focus.length) return;
+    if (!map.getSize()?.[1] || !scene.focus.length) return;
     // The outlines of a selection arrive with the next answer of the node.
     revealPending = feed.shown().data?.query.get("select") !== selection();
+    bringIntoView(scene.focus);
+  }
+
+  // An unanswered keep-out is brought into view once, but never at the expense of a selected alert,
+  // or of the selection with which the page was opened.
+  /** @type {Set<string> | null} */
+  let knownKeepOuts = null;
+  /** @param {{key: string, unanswered: boolean}[]} keepOuts */
+  function revealNewKeepOuts(keepOuts) {
+    knownKeepOuts ??= new Set(selection() ? keepOuts.map(({ key }) => key) : []);
+    if (!map.getSize()?.[1] || clock.mode() !== "live" || selection()?.startsWith("alert:")) return;
+    const added = scene.shapes.filter(({ flight }) => flight?.unanswered && !knownKeepOuts.has(flight.key));
+    knownKeepOuts = new Set(keepOuts.map(({ key }) => key));
+    if (!added.length) return;
+    revealPending = followsResize = false;
+    bringIntoView(added.flatMap(({ ring }) => ring));
+  }
+
+  /** @param {number[][]} focus */
+  function bringIntoView(focus) {
+    const size = map.getSize();
     const view = map.getView();
     const [centreX, centreY] = view.getCenter();
-    const points = scene.focus.map(([x, y]) => [nearestCopy(x, centreX), y]);
+    const points = focus.map(([x, y]) => [nearestCopy(x, centreX), y]);
     const [reachX, reachY] = size.map((length) => Math.max(length / 2 - REVEAL_MARGIN_PX, length / 4) * view.getResolution());
     const inView = points.every(([x, y]) => Math.abs(x - centreX) <= reachX && Math.abs(y - centreY) <= reachY);
     const extent = ol.extent.boundingExtent(points);
