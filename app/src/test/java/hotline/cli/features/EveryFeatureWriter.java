@@ -50,6 +50,7 @@ final class EveryFeatureWriter {
       site.run("south", "terms save --out FOLDER/second.terms " + terms);
       writer.declareFlights();
       writer.useMessagesAndConnectors();
+      writer.useKeepOutsAndPilotInstructions();
       writer.grantAndRevokeAccess();
       writer.saveReadingsAndBackup();
       site.stop("east", "south");
@@ -195,6 +196,7 @@ final class EveryFeatureWriter {
     Files.writeString(site.path("call.txt"), call);
     site.run("south", "call summarise " + call + " 'Hold at FL120.'");
     String stop = site.run("east", "stop 'Still in effect.'").get("id").asString();
+    site.run("east", "message details " + stop + " 'With details.'");
     site.await(
         "south", "message list", _ -> site.pager.requests().toString().contains("from east"));
     site.awaitConfirmedRecord();
@@ -216,6 +218,25 @@ final class EveryFeatureWriter {
     addReading(
         "",
         "proof verify FOLDER/second.proof --genesis FOLDER/south/genesis.cbor --terms FOLDER/second.terms");
+  }
+
+  /** Leaves a keep-out unchecked, one pilot's instruction confirmed, and another one open. */
+  private void useKeepOutsAndPilotInstructions() throws Exception {
+    String area = " --at '45 N 5 E' --radius 5NM";
+    String batch =
+        """
+        {"flights": [{"category": "transit", "label": "SOON", "volumes": [{"outline": ["45 N 5 E"],
+          "radius": "5 NM", "floor": "FL100", "ceiling": "FL120", "start": "+14", "end": "+99"}]}]}
+        """;
+    site.visit("south")
+        .call(site.read("south/api.token"), "notices/batch", batch, "Idempotency-Key", "a-batch");
+    String keepOut = site.run("east", "keep-out send" + area).get("id").asString();
+    JsonNode instruction =
+        site.await("south", "notice instructions", all -> all.size() == 1).get(0);
+    site.run("south", "notice told " + instruction.get("id").asString());
+    site.run("south", "notice shift --feet 1000 " + instruction.get("entity").asString());
+    site.await("south", "notice instructions", all -> all.size() == 1);
+    site.run("south", "keep-out stop-checking --officer Ann " + keepOut);
   }
 
   /** Makes a call in which both parties speak, and exports its audio and its proof. */
