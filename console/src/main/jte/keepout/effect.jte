@@ -27,6 +27,12 @@
   </ul>
   !{int more = Math.max(0, effect.aircraft().size() - rowsMax) + Math.max(0, effect.flights().size() - rowsMax);}
   @if(more > 0)<p class="note">${page.text("keep-out.more", more)}</p>@endif
+  @if(!effect.unchecked().isEmpty())
+    <p>
+      ${page.text("keep-out.unchecked", effect.unchecked().stream().limit(rowsMax).map(Format::isolateValue).toList())}
+      @if(effect.unchecked().size() > rowsMax)${page.text("keep-out.more", effect.unchecked().size() - rowsMax)}@endif
+    </p>
+  @endif
   @if(!effect.unseen().isEmpty())
     !{var unseen = effect.unseen().stream().limit(rowsMax).map(Format::isolateValue).toList();}
     <p>

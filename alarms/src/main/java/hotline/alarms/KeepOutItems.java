@@ -49,7 +49,7 @@ final class KeepOutItems {
       } else if (each.check() != KeepOutCheck.TOO_MANY
           && !listedAsMessage.contains(each.id())
           // An unanswered one is counted in the row of a flood, which cannot name flights.
-          && (message == null || isSettled(message) || affectsAny(each))) {
+          && (message == null || isSettled(message) || mayAffectAny(each))) {
         items.add(toItem(each));
       }
     }
@@ -61,8 +61,9 @@ final class KeepOutItems {
     return items;
   }
 
-  private static boolean affectsAny(KeepOut keepOut) {
-    return keepOut.affected() != null && keepOut.affected().affectsAny();
+  private static boolean mayAffectAny(KeepOut keepOut) {
+    var effect = keepOut.affected();
+    return effect != null && (effect.affectsAny() || !effect.unchecked().isEmpty());
   }
 
   private static TodoItem toItem(KeepOut keepOut) {
@@ -81,7 +82,7 @@ final class KeepOutItems {
             .withTime(keepOut.area().end())
             .withParty(keepOut.own() ? null : keepOut.from())
             .withStatement(keepOut.message() == null ? null : keepOut.id());
-    return affectsAny(keepOut) || keepOut.check() == KeepOutCheck.RECORD_CLOSED
+    return mayAffectAny(keepOut) || keepOut.check() == KeepOutCheck.RECORD_CLOSED
         ? item.withRank(Rank.STOP).withSeverity(Severity.CRITICAL)
         : item;
   }

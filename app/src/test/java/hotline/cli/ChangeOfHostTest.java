@@ -105,6 +105,14 @@ class ChangeOfHostTest {
     String terms = switchSouth();
     line.start("south");
     awaitKeepOutsAtSouth("east former", "north former");
+    line.await(
+        "south",
+        "the flight that is not declared again yet",
+        api ->
+            api.keepOuts().keepOutsInEffect().stream()
+                .allMatch(each ->
+                    List.of("S1").equals(each.flights())
+                        && each.summary().toString().startsWith("Not declared again")));
     switchEast(terms);
     line.start("east");
     line.sign(terms, "east");
@@ -114,7 +122,9 @@ class ChangeOfHostTest {
         "the affected flight",
         api ->
             api.keepOuts().keepOutsInEffect().stream()
-                .allMatch(each -> List.of("S1").equals(each.flights())));
+                .allMatch(each ->
+                    List.of("S1").equals(each.flights())
+                        && !each.summary().toString().contains("Not declared again")));
 
     line.await("south", "one warning", _ -> line.warnings("south", "former-stop").size() == 1);
     line.run("south", "line dismiss", line.warnings("south", "former-stop").getFirst().code());

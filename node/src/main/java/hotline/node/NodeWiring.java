@@ -381,7 +381,7 @@ final class NodeWiring implements Closeable {
               baseWiring.warnings(),
               baseWiring.environment().threads())
           .map(backgroundTasks::register)
-          .ifPresent(service -> baseWiring.keepOuts().setFormerStops(service::unrepeatedKeepOuts));
+          .ifPresent(service -> service.attachTo(baseWiring.keepOuts()));
     }
   }
 

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version the version of the notice to which the moves apply
  * @param moves the alternatives, best first; each one alone resolves all of the flight's conflicts
- * @param problem why the search could not be completed, in which case a move may still exist; null
- *     if it was completed
+ * @param problem why the search could not be completed, or that a keep-out has left no move, in
+ *     which case a move may still exist; null otherwise
  */
 public record FlightMoves(
     int version, Instant searchedAt, List<SuggestedMove> moves, @Nullable Sentence problem) {

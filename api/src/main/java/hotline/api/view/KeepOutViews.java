@@ -65,8 +65,8 @@ public final class KeepOutViews {
    * @param volumes the airspace to draw, with the period as this node protects it. A corridor has
    *     several volumes. A period without an end lasts until the year 9999.
    * @param stoppedBy the officer who stopped checking it, or null
-   * @param flights the labels of this party's affected flights; null unless {@code check} is {@code
-   *     CHECKED}
+   * @param flights the labels of this party's affected and unchecked flights; null unless {@code
+   *     check} is {@code CHECKED}
    * @param affected null unless {@code check} is {@code CHECKED}
    * @param summary states what is affected, or why that is not known
    */
@@ -91,9 +91,13 @@ public final class KeepOutViews {
    * @param flights the flights that come within the separation minima of the area, soonest first
    * @param aircraft the aircraft that are inside the area or will enter it within a minute
    * @param unseen the names of the active flights whose aircraft no feed shows
+   * @param unchecked the names of the former line's flights that are not declared on this line yet
    */
   public record KeepOutEffect(
-      List<AffectedFlight> flights, List<AffectedAircraft> aircraft, List<String> unseen) {
+      List<AffectedFlight> flights,
+      List<AffectedAircraft> aircraft,
+      List<String> unseen,
+      List<String> unchecked) {
     /** Returns whether a flight or an aircraft is known to be affected. */
     public boolean affectsAny() {
       return !flights.isEmpty() || !aircraft.isEmpty();

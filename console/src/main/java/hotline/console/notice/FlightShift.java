@@ -39,19 +39,15 @@ public record FlightShift(long feet, long seconds) {
       FlightMoves found = api.planner().findMoves(entity);
       Sentence problem = found.problem();
       if (problem != null) {
-        return new FormResponse(FormResult.refused(RefusalCodes.NOT_KNOWN, problem), page);
+        Sentence reason = problem.followedBy(describeObstacles(api, entity));
+        return new FormResponse(FormResult.refused(RefusalCodes.NOT_KNOWN, reason), page);
       }
       String selection = form.formField("select");
       boolean fromSideView = selection.matches("conflict:[0-9a-f.]{1,200}");
       Sentence outcome =
           found.moves().isEmpty()
-              ? Sentence.of("notice.move.none")
+              ? Sentence.of("notice.move.none").followedBy(describeObstacles(api, entity))
               : Sentence.of("notice.move.found", of(found.moves().getFirst()).describe());
-      if (found.moves().isEmpty()) {
-        for (FlightObstacle each : api.guidance().obstacles(entity)) {
-          outcome = outcome.followedBy(each.describe());
-        }
-      }
       if (fromSideView) {
         return new FormResponse(FormResult.searched(outcome), "/?view=map&select=" + selection);
       }
@@ -63,6 +59,11 @@ public record FlightShift(long feet, long seconds) {
     } catch (RefusedException e) {
       return new FormResponse(FormResult.of(e.reply()), page);
     }
+  }
+
+  private static Sentence describeObstacles(LineApi api, String entity) {
+    return Sentence.join(
+        " ", api.guidance().obstacles(entity).stream().map(FlightObstacle::describe).toList());
   }
 
   private static FlightShift of(FlightMoves.SuggestedMove move) {

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * Declares this party's open flights from the former line again on the new line, each with its
  * exact volumes, label, state and aircraft identifiers. A flight counts as done only once it is in
  * the record, and a flight that is already there is not declared twice. A warning lists the flights
- * that are not done yet. This class is not thread-safe.
+ * that are not done yet. This class is not thread-safe, except for {@link #pendingNames}.
  */
 final class CarriedFlights {
   private static final int FLIGHTS_PER_BATCH_MAX = 200;
@@ -40,6 +40,7 @@ final class CarriedFlights {
   private final List<OpenFlight> flights;
   private final Map<String, Sentence> refusalsByEntity = new LinkedHashMap<>();
   private final Map<String, Integer> attemptsByEntity = new HashMap<>();
+  private volatile List<OpenFlight> latestPending;
 
   CarriedFlights(
       LineApi api, Warnings warnings, CarryOverProgress progress, List<OpenFlight> flights) {
@@ -47,6 +48,15 @@ final class CarriedFlights {
     this.warnings = warnings;
     this.progress = progress;
     this.flights = flights;
+    latestPending = pendingFlights(Instant.MIN);
+  }
+
+  /** Returns the names of the flights that were pending at the last update, and can still fly. */
+  List<String> pendingNames(Instant now) {
+    return latestPending.stream()
+        .filter(each -> mayStillFly(each, now))
+        .map(OpenFlight::name)
+        .toList();
   }
 
   /** Returns the flights that still have to be declared. */
@@ -175,6 +185,7 @@ final class CarriedFlights {
   /** Updates the warning, and returns whether no flight remains to be declared. */
   boolean updateWarning(Instant now) {
     List<OpenFlight> pending = pendingFlights(now);
+    latestPending = pending;
     if (pending.isEmpty()) {
       warnings.clear(WarningKind.FORMER_FLIGHTS);
       return true;

@@ -110,8 +110,12 @@ public final class CarryOverService implements Closeable {
     }
   }
 
-  /** Returns the former line's keep-outs that are neither repeated nor dismissed. */
-  public List<KeepOutService.FormerStop> unrepeatedKeepOuts() {
+  /** Lets the check of keep-outs see the keep-outs and flights that are not carried over yet. */
+  public void attachTo(KeepOutService keepOuts) {
+    keepOuts.setFormerLine(this::unrepeatedKeepOuts, flights::pendingNames);
+  }
+
+  private List<KeepOutService.FormerStop> unrepeatedKeepOuts() {
     return stops.unrepeated().stream()
         .filter(CarriedStops::isKeepOut)
         .map(each ->

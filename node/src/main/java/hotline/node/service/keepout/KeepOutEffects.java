@@ -81,8 +81,10 @@ public final class KeepOutEffects {
    * Returns the effect of each keep-out, by its id.
    *
    * @param allAircraft whether to list every aircraft of the feeds, and not only this party's
+   * @param unchecked the names of this party's flights that the record does not contain yet
    */
-  Map<String, KeepOutEffect> of(List<KeepOutObstacle> keepOuts, boolean allAircraft) {
+  Map<String, KeepOutEffect> of(
+      List<KeepOutObstacle> keepOuts, boolean allAircraft, List<String> unchecked) {
     if (keepOuts.isEmpty()) {
       return Map.of();
     }
@@ -98,7 +100,10 @@ public final class KeepOutEffects {
       effects.put(
           each.id(),
           new KeepOutEffect(
-              findFlights(each, flights), aircraft.getOrDefault(each.id(), List.of()), unseen));
+              findFlights(each, flights),
+              aircraft.getOrDefault(each.id(), List.of()),
+              unseen,
+              unchecked));
     }
     return effects;
   }

@@ -39,6 +39,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +68,7 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
   private final UncheckedKeepOuts unchecked;
   private final KeepOutRegister register = new KeepOutRegister();
   private volatile Supplier<List<FormerStop>> formerStops = List::of;
+  private volatile Function<Instant, List<String>> formerFlights = _ -> List.of();
 
   public KeepOutService(
       Supplier<Services> currentServices, PeerClocks peerClocks, Path dataFolder) {
@@ -75,9 +77,15 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
     unchecked = new UncheckedKeepOuts(dataFolder);
   }
 
-  /** Sets the source of the STOPs that a change of host has left without a repetition. */
-  public void setFormerStops(Supplier<List<FormerStop>> source) {
-    formerStops = source;
+  /**
+   * Sets the sources of what a change of host has not carried over yet.
+   *
+   * @param flights returns the names of this party's flights that can still fly at a given time
+   */
+  public void setFormerLine(
+      Supplier<List<FormerStop>> stops, Function<Instant, List<String>> flights) {
+    formerStops = stops;
+    formerFlights = flights;
   }
 
   public Reply submit(KeepOutRequest request) {
@@ -203,10 +211,7 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
     if (entries.isEmpty()) {
       return List.of();
     }
-    Map<String, KeepOutEffect> effects =
-        services.effects() == null
-            ? Map.of()
-            : services.effects().of(obstaclesAmong(entries), false);
+    Map<String, KeepOutEffect> effects = effectsOf(services, obstaclesAmong(entries), false);
     Map<String, MessagingViews.Message> messages = new HashMap<>();
     services
         .messages()
@@ -218,6 +223,23 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
             toView(each, messages.get(each.standing().id()), effects.get(each.standing().id())))
         .sorted(Comparator.comparing(KeepOutViews.KeepOut::signed).reversed())
         .toList();
+  }
+
+  /** Returns the effect of each keep-out by its id, or nothing while the record is closed. */
+  private Map<String, KeepOutEffect> effectsOf(
+      Services services, List<KeepOutObstacle> keepOuts, boolean allAircraft) {
+    return services.effects() == null
+        ? Map.of()
+        : services
+            .effects()
+            .of(keepOuts, allAircraft, formerFlights.apply(services.context().clock().instant()));
+  }
+
+  private static List<String> flightNamesOf(KeepOutEffect effect) {
+    List<String> names = new ArrayList<>();
+    effect.flights().forEach(each -> names.add(each.name()));
+    names.addAll(effect.unchecked().stream().filter(each -> !names.contains(each)).toList());
+    return names;
   }
 
   private KeepOutViews.KeepOut toView(
@@ -239,9 +261,7 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
         entry.period(),
         check,
         stoppedBy,
-        effect == null
-            ? null
-            : effect.flights().stream().map(KeepOutViews.AffectedFlight::name).toList(),
+        effect == null ? null : flightNamesOf(effect),
         effect,
         effect == null ? KeepOutSummary.ofUnchecked(check, stoppedBy) : KeepOutSummary.of(effect));
   }
@@ -253,10 +273,7 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
     MessageMeaning.KeepOut meaning = KeepOutText.parse(text).orElseThrow();
     List<Volume> volumes = register.volumesOf(meaning.area(), meaning.area().times());
     var obstacle = new KeepOutObstacle("preview", services.context().party(), true, volumes);
-    KeepOutEffect effect =
-        services.effects() == null
-            ? null
-            : services.effects().of(List.of(obstacle), true).get(obstacle.id());
+    KeepOutEffect effect = effectsOf(services, List.of(obstacle), true).get(obstacle.id());
     return new KeepOutViews.KeepOutPreview(
         KeepOutMessages.describe(meaning),
         toViews(volumes),

@@ -42,9 +42,10 @@ final class KeepOutSummary {
         List.of(
             listing("keep-out.inside", namesOf(effect, true)),
             listing("keep-out.entering", namesOf(effect, false)),
-            flights.isEmpty()
+            flights.isEmpty() && effect.unchecked().isEmpty()
                 ? Sentence.of("keep-out.no-flight")
                 : listing("keep-out.flights", flights),
+            listing("keep-out.unchecked", effect.unchecked()),
             // Every unseen flight is named, because any of them could be in the area.
             effect.unseen().isEmpty()
                 ? Sentence.EMPTY

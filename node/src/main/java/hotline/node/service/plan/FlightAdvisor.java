@@ -56,6 +56,9 @@ public final class FlightAdvisor {
    */
   public record Alternative(long feet, long seconds, List<ExactVolume> volumes) {}
 
+  /** The moves that clear a flight, best first, and whether a keep-out has ruled out others. */
+  record FoundMoves(List<Displacement> moves, boolean restrictedByKeepOut) {}
+
   private final TrafficSurvey.Factory surveyFactory;
 
   FlightAdvisor(TrafficSurvey.Factory surveyFactory) {
@@ -137,7 +140,7 @@ public final class FlightAdvisor {
    * hotline.api.query.PlanApi#findShift}.
    */
   Optional<NoticeRequest.Shift> findConflictFreeShift(Notice notice) {
-    return findConflictFreeMoves(notice, 1).stream()
+    return findConflictFreeMoves(notice, 1).moves().stream()
         .findFirst()
         .map(displacement -> toShiftRequest(notice.versionRef(), displacement, null));
   }
@@ -148,7 +151,7 @@ public final class FlightAdvisor {
    *
    * @throws RefusedException if the search is incomplete, or if the flight's locks leave no move
    */
-  List<Displacement> findConflictFreeMoves(Notice notice, int movesMax) {
+  FoundMoves findConflictFreeMoves(Notice notice, int movesMax) {
     MovableFlight flight = MovableFlight.load(notice, surveyFactory.store());
     if (flight.awaitsPermission()) {
       throw new RefusedException(RefusalCodes.LOCKED, Sentence.of("plan.reservation"));
@@ -168,7 +171,7 @@ public final class FlightAdvisor {
                   .label(flight.ref().entity())
                   .orElse(PlanText.shortReference(flight.ref()))));
     }
-    return moves;
+    return new FoundMoves(moves, survey.isRestrictedByKeepOut(flight.ref()));
   }
 
   /**

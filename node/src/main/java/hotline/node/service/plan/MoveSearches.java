@@ -41,8 +41,12 @@ final class MoveSearches {
     List<FlightMoves.SuggestedMove> moves = List.of();
     Sentence problem = null;
     try {
+      FlightAdvisor.FoundMoves found = advisor.findConflictFreeMoves(notice, MOVES_MAX);
+      if (found.moves().isEmpty() && found.restrictedByKeepOut()) {
+        problem = Sentence.of("plan.keep-out");
+      }
       moves =
-          advisor.findConflictFreeMoves(notice, MOVES_MAX).stream()
+          found.moves().stream()
               .map(each ->
                   new FlightMoves.SuggestedMove(each.feet(), FlightAdvisor.timeShiftSeconds(each)))
               .toList();

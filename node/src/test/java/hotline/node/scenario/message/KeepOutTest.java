@@ -20,10 +20,12 @@ import hotline.api.view.AnswerWord;
 import hotline.api.view.KeepOutViews.KeepOut;
 import hotline.api.view.KeepOutViews.KeepOutCheck;
 import hotline.api.view.KeepOutViews.KeepOutShape;
+import hotline.api.view.LineMode;
 import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.OpenItems;
 import hotline.api.view.PartyState;
+import hotline.connectors.picture.MapFeatures;
 import hotline.line.body.Address;
 import hotline.line.body.Kind;
 import hotline.node.peer.PeerEndpoints;
@@ -308,6 +310,35 @@ class KeepOutTest {
       }
       assertThat(line.south().messages().messages(10)).isEmpty();
     }
+  }
+
+  @Test
+  void areasAtTheAntimeridianAndThePoleAreCheckedAndDrawn() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+      declare(line, "DATELINE", "10 N 179.9 W", 18_000);
+      declare(line, "POLE", "89.8 N 100 E", 18_000);
+
+      assertAffects(line, "DATELINE", "30 NM", "10 N 179.9 E");
+      assertAffects(line, "DATELINE", null, "9 N 179 E", "9 N 179 W", "12 N 180 E");
+      assertAffects(line, "DATELINE", "5 NM", "10 N 176 E", "10 N 176 W", "10 N 176 E");
+      assertAffects(line, "POLE", "5000 km", "90 N 0 E");
+      assertAffects(line, "POLE", null, "80 N 0 E", "80 N 120 E", "80 N 120 W");
+      assertAffects(line, "POLE", "20 NM", "85 N 0 E", "85 N 180 E");
+    }
+  }
+
+  private static void assertAffects(
+      TwoNodes line, String flight, @Nullable String radius, String... points) {
+    String id =
+        send(line, new KeepOutVolume(List.of(points), radius, null, null, null, null, null));
+    KeepOut keepOut =
+        keepOuts(line.north()).stream()
+            .filter(each -> each.id().equals(id))
+            .findFirst()
+            .orElseThrow();
+    assertThat(keepOut.flights()).as("%s", List.of(points)).containsExactly(flight);
+    assertThat(MapFeatures.featureOfKeepOut(keepOut, LineMode.LIVE).geometry().getArea())
+        .isPositive();
   }
 
   private static KeepOutShape shapeOf(TwoNodes line, List<String> where, @Nullable String radius) {

@@ -187,9 +187,15 @@ class KeepOutObstacleTest {
 
       // This keep-out ends before the conflict, but the climb would take place during it.
       Instant now = line.clock.instant();
-      sendKeepOut(line, line.south(), CENTRE, new Box(31_100, 31_200, now, now.plusSeconds(600)));
+      Box above = new Box(31_100, 31_200, now, now.plusSeconds(600));
+      String keepOut = sendKeepOut(line, line.south(), CENTRE, above);
+      FlightMoves none = north.planner().findMoves(entity);
+      assertThat(none.moves()).isEmpty();
+      assertThat(String.valueOf(none.problem())).contains("stop checking that keep-out");
 
-      assertThat(north.planner().findMoves(entity).moves()).isEmpty();
+      // The sender cannot close the sky, because the officer can set the keep-out aside.
+      assertSucceeded(north.submit(new KeepOutRequest.CheckKeepOut(keepOut, false, "Ann")));
+      assertThat(north.planner().findMoves(entity).moves()).isNotEmpty();
     }
   }
 }
