@@ -10,8 +10,9 @@ import hotline.connectors.spi.MessageCounts;
  * <p>Lesser messages, which are all except the pages of a STOP or DISTRESS, share half of the
  * quota. The less important ones stop earlier, so repetitions never prevent the first page of an
  * alarm. The repetitions of STOP and DISTRESS have a separate share, after which one is sent in
- * each hour. Alerts from reported positions also have a separate share, because another party can
- * cause them at will. The first page of a STOP or DISTRESS is never withheld.
+ * each hour. Another party can cause alerts from reported positions at will, so they may use only a
+ * part of that same share, and take nothing from any first page. The first page of a STOP or
+ * DISTRESS is never withheld.
  *
  * <p>This class is thread-safe.
  *
@@ -25,6 +26,8 @@ record DailyBudget(int dailyLimit, String destination, MessageCounts counts) {
   private static final int STOP_REPETITIONS_PERCENT = 30;
   private static final int REPORTED_FIRST_PAGES_PERCENT = 10;
   private static final int REPORTED_REPETITIONS_AND_REPORTS_PERCENT = 5;
+  private static final String STOP_REPETITIONS_SUFFIX = " stop-repetitions";
+  private static final String REPORTED_SUFFIX = " reported";
 
   /**
    * Returns whether a message may be sent now.
@@ -37,8 +40,23 @@ record DailyBudget(int dailyLimit, String destination, MessageCounts counts) {
     }
     String counter = counterOf(message);
     long sent = counts.count(counter, MessageCounts.HOURS_RETAINED) + inFlight;
-    return sent * 100 < (long) dailyLimit * percentFor(message)
+    return (isBelow(sent, percentFor(message)) && hasRoomInCommonShare(message, inFlight))
         || (message.isStopOrDistressPage() && counts.count(counter, 1) + inFlight == 0);
+  }
+
+  /** Checks the share that repetitions of STOP and DISTRESS have in common with reported alerts. */
+  private boolean hasRoomInCommonShare(PagerMessage message, long inFlight) {
+    if (!message.isStopOrDistressPage() && !message.isAboutReportedAlert()) {
+      return true;
+    }
+    int sent =
+        counts.count(destination + STOP_REPETITIONS_SUFFIX, MessageCounts.HOURS_RETAINED)
+            + counts.count(destination + REPORTED_SUFFIX, MessageCounts.HOURS_RETAINED);
+    return isBelow(sent + inFlight, STOP_REPETITIONS_PERCENT);
+  }
+
+  private boolean isBelow(long sent, int percent) {
+    return sent * 100 < (long) dailyLimit * percent;
   }
 
   /** Records that the receiver has accepted a message. */
@@ -50,9 +68,9 @@ record DailyBudget(int dailyLimit, String destination, MessageCounts counts) {
 
   private String counterOf(PagerMessage message) {
     if (message.isAboutReportedAlert()) {
-      return destination + " reported";
+      return destination + REPORTED_SUFFIX;
     }
-    return destination + (message.isStopOrDistressPage() ? " stop-repetitions" : " lesser");
+    return destination + (message.isStopOrDistressPage() ? STOP_REPETITIONS_SUFFIX : " lesser");
   }
 
   private static int percentFor(PagerMessage message) {

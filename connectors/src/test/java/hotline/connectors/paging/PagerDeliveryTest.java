@@ -101,6 +101,22 @@ class PagerDeliveryTest {
   }
 
   @Test
+  void reportedAlertsLeaveTheReserveForNewStopsIntact() {
+    var counts = new MessageCounts(folder.resolve("c"), InstantSource.fixed(START_TIME), _ -> {});
+    var budget = new DailyBudget(100, "a:443", counts);
+    for (int i = 0; i < 25; i++) {
+      counts.increment("a:443 stop-repetitions");
+    }
+    PagerMessage reported = page("r", PagedKind.TRAFFIC);
+    assertThat(reported.isAboutReportedAlert()).isTrue();
+    for (int i = 0; i < 5; i++) {
+      assertThat(budget.allows(reported, 0)).isTrue();
+      budget.recordSent(reported);
+    }
+    assertThat(budget.allows(reported, 0)).isFalse();
+  }
+
+  @Test
   void connectorsToOneServerShareItsBudget() {
     var counts = new MessageCounts(folder.resolve("c"), InstantSource.fixed(START_TIME), _ -> {});
     PagerMessage fault = page("f", PagedKind.FAULT);
