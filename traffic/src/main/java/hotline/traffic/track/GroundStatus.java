@@ -1,5 +1,6 @@
 package hotline.traffic.track;
 
+import hotline.traffic.report.AircraftLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,7 +8,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An aircraft on the ground is faster than it taxis only while it takes off or lands. It then
  * accelerates or brakes, and soon runs out of runway. A high speed that is steady or lasts long
- * therefore means flight, whatever the elevation of the airfield is. This class is not thread-safe.
+ * therefore means flight, whatever the elevation of the airfield is. The positions must confirm the
+ * speed, because receivers often repeat the last one after a landing. This class is not
+ * thread-safe.
  */
 final class GroundStatus {
   static final double TAXI_MAX_KNOTS = 45;
@@ -16,8 +19,14 @@ final class GroundStatus {
   private static final long STEADY_US = 20_000_000;
   private static final long GROUND_ROLL_MAX_US = 75_000_000;
 
-  /** How long after touchdown an aircraft may keep its speed of approach. */
-  private static final long TOUCHDOWN_US = 25_000_000;
+  /** How long an aircraft must be flagged in steady flight before the flag counts as stuck. */
+  private static final long STUCK_US = 25_000_000;
+
+  /** The period over which the positions must show at least a share of the reported speed. */
+  private static final long CONFIRMATION_US = 4_000_000;
+
+  private static final double CONFIRMATION_SHARE = 0.5;
+  private static final double STUCK_CONFIRMATION_SHARE = 0.1;
 
   private static final double GROUND_ROLL_MAX_KNOTS = 250;
 
@@ -31,43 +40,63 @@ final class GroundStatus {
 
   private static final double HIGH_DRIFT_MIN_KNOTS = 10;
 
+  /** A flag that follows a descent marks a landing for this long, unless the descent continues. */
+  private static final long ROLL_OUT_US = 45_000_000;
+
+  private static final long FLARE_US = 40_000_000;
+  private static final double LEVEL_TOLERANCE_FT = 100;
+
+  private static final double DESCENT_AFTER_FLAG_FT = 300;
+
   final TimedValue flag = new TimedValue();
   private long flaggedSinceUs;
+  private double flaggedAtFt = Double.NaN;
   private long lastPositionUs = Long.MIN_VALUE / 2;
   private long fastSinceUs;
   private long steadySinceUs;
   private double steadyKnots;
+  private long descendedUs = Long.MIN_VALUE / 2;
+  private long rollOutUntilUs = Long.MIN_VALUE;
+  private double levelFt = Double.NaN;
+  private long movedSinceUs;
+  private double movedM;
   private double lastKnots;
   private int highPositions;
   private boolean isStuck;
 
   void updateFlag(@Nullable Boolean onGround, long timeUs) {
-    if (onGround != null) {
-      if (!isFlagged(timeUs)) {
-        flaggedSinceUs = timeUs;
-        isStuck = false;
-      }
-      flag.update(onGround ? 1 : 0, timeUs);
+    if (onGround == null) {
+      return;
     }
+    if (onGround && !isFlagged(timeUs)) {
+      flaggedSinceUs = timeUs;
+      flaggedAtFt = levelFt;
+      isStuck = false;
+      rollOutUntilUs = timeUs - descendedUs < FLARE_US ? timeUs + ROLL_OUT_US : rollOutUntilUs;
+    }
+    flag.update(onGround ? 1 : 0, timeUs);
   }
 
   private boolean isFlagged(long timeUs) {
     return flag.orNaN(timeUs) == 1;
   }
 
-  /** Records the pressure altitude and the ground speed at a new position; NaN if unknown. */
-  void updatePosition(double pressureFt, double knots, long timeUs) {
+  /**
+   * Records a position, even a repeated one. Unknown values are NaN.
+   *
+   * @param stepM the distance from the previous position
+   */
+  void updatePosition(double stepM, double pressureFt, double knots, long timeUs) {
+    updateHeight(pressureFt, knots, timeUs);
+    boolean restarts =
+        contradictsSpeed(stepM, knots, timeUs)
+            || !(knots >= TAXI_MAX_KNOTS)
+            || timeUs - lastPositionUs > Tracks.LOST_US;
     lastKnots = knots;
-    if (!(pressureFt > AIRFIELD_ELEVATION_MAX_FT)) {
-      highPositions = 0;
-    } else if (!isFlagged(timeUs) && knots >= HIGH_DRIFT_MIN_KNOTS) {
-      highPositions = Math.min(highPositions + 1, HIGH_POSITIONS_NEEDED);
-    }
-    boolean isSlow = !(knots >= TAXI_MAX_KNOTS);
-    boolean restarts = isSlow || timeUs - lastPositionUs > Tracks.LOST_US;
     lastPositionUs = timeUs;
     if (restarts) {
       fastSinceUs = timeUs;
+      flaggedAtFt = Double.NaN;
       isStuck = false;
     }
     if (restarts || !(Math.abs(knots - steadyKnots) <= STEADY_TOLERANCE_KNOTS)) {
@@ -75,17 +104,44 @@ final class GroundStatus {
       steadyKnots = knots;
     }
     long flaggedUs = timeUs - Math.max(flaggedSinceUs, fastSinceUs);
-    isStuck |= flaggedUs >= (isSteady() ? TOUCHDOWN_US : GROUND_ROLL_MAX_US);
+    isStuck |=
+        flaggedUs >= (isSteady() ? STUCK_US : GROUND_ROLL_MAX_US)
+            || flaggedAtFt - pressureFt > DESCENT_AFTER_FLAG_FT;
+  }
+
+  private void updateHeight(double pressureFt, double knots, long timeUs) {
+    if (Double.isNaN(levelFt) || Math.abs(pressureFt - levelFt) > LEVEL_TOLERANCE_FT) {
+      descendedUs = pressureFt < levelFt ? timeUs : descendedUs;
+      levelFt = pressureFt;
+    }
+    if (!(pressureFt > AIRFIELD_ELEVATION_MAX_FT)) {
+      highPositions = 0;
+    } else if (!isFlagged(timeUs) && knots >= HIGH_DRIFT_MIN_KNOTS) {
+      highPositions = Math.min(highPositions + 1, HIGH_POSITIONS_NEEDED);
+    }
+  }
+
+  /** Returns whether the aircraft has moved much less than its speed says. */
+  private boolean contradictsSpeed(double stepM, double knots, long timeUs) {
+    movedM += stepM;
+    if (timeUs - movedSinceUs < CONFIRMATION_US) {
+      return false;
+    }
+    double expectedM = knots * AircraftLimits.MPS_PER_KNOT * (timeUs - movedSinceUs) / 1e6;
+    boolean isSlower =
+        movedM < (isStuck ? STUCK_CONFIRMATION_SHARE : CONFIRMATION_SHARE) * expectedM;
+    movedSinceUs = timeUs;
+    movedM = 0;
+    return isSlower;
   }
 
   private boolean isSteady() {
-    return lastPositionUs - steadySinceUs >= STEADY_US;
+    return lastPositionUs - steadySinceUs >= STEADY_US && lastPositionUs > rollOutUntilUs;
   }
 
   /** Returns whether the aircraft reports a height and moves in a way that proves flight. */
   boolean isFlying(ReportedValues values, long timeUs) {
-    long heightUs = Math.max(values.pressureFt.timeUs(), values.geometricFt.timeUs());
-    if (heightUs < flaggedSinceUs) {
+    if (Math.max(values.pressureFt.timeUs(), values.geometricFt.timeUs()) < flaggedSinceUs) {
       return false;
     }
     double knots = Double.isNaN(values.knots(timeUs)) ? lastKnots : values.knots(timeUs);

@@ -61,6 +61,9 @@ final class SourceTrack {
   final GroundStatus ground = new GroundStatus();
   final TrackLinks links = new TrackLinks(this);
 
+  /** The key of the target to which this track belongs. */
+  String key = "";
+
   /** The ID of the track in which this one was last shown, and the ID before that. */
   @Nullable String shownId;
 
@@ -149,6 +152,7 @@ final class SourceTrack {
     if (place == null || (trail != null && timeUs <= trail.timeUs())) {
       return;
     }
+    updateGroundStatus(place, timeUs);
     if (trail == null) {
       trail = new Trail(place, timeUs);
       appearedUs = timeUs;
@@ -163,6 +167,15 @@ final class SourceTrack {
       trail.add(place, timeUs, residualM);
     }
     judgePosition(trail, report);
+  }
+
+  private void updateGroundStatus(Place place, long timeUs) {
+    double knots = values.knots(timeUs);
+    if (Double.isNaN(knots) && trail != null && trail.isVelocitySettled()) {
+      knots = trail.speedMps() * AircraftLimits.KNOTS_PER_MPS;
+    }
+    double stepM = trail == null ? 0 : Kinematics.length(trail.eastM(place), trail.northM(place));
+    ground.updatePosition(stepM, values.pressureFt.orNaN(timeUs), knots, timeUs);
   }
 
   private void updateValues(TargetReport report) {
@@ -184,6 +197,7 @@ final class SourceTrack {
     Kinematics to = successor.motionAt(timeUs);
     Trail before = Objects.requireNonNull(trail);
     Trail after = Objects.requireNonNull(successor.trail);
+    updateGroundStatus(after.place(), timeUs);
     trail = after;
     values.pressureFt.copy(successor.values.pressureFt);
     values.geometricFt.copy(successor.values.geometricFt);
@@ -221,7 +235,7 @@ final class SourceTrack {
     delayUs = quality.delayUs() > DELAY_MAX_US ? 0 : Math.max(0, quality.delayUs());
     boolean isDerived =
         positions.isVelocitySettled()
-            && (velocityCheck.hasFailed() || Double.isNaN(values.eastMps(timeUs)));
+            && (hasFalseVelocity() || Double.isNaN(values.eastMps(timeUs)));
     double climbFpm = values.climbFpm.orNaN(timeUs);
     Kinematics now =
         new Kinematics(
@@ -234,11 +248,6 @@ final class SourceTrack {
             Double.isNaN(climbFpm) ? 0 : climbFpm / 60,
             positions.scatterM());
     state = now;
-    double knots = now.speedMps() * AircraftLimits.KNOTS_PER_MPS;
-    boolean isReportedSpeedUsable =
-        !isDerived || (knots >= GroundStatus.TAXI_MAX_KNOTS && !Double.isNaN(values.knots(timeUs)));
-    ground.updatePosition(
-        now.pressureFt(), isReportedSpeedUsable ? values.knots(timeUs) : knots, timeUs);
     // A radar may repeat the aircraft's false speed beside its own true position.
     boolean isVelocityFalse = velocityCheck.isImpossible() && rank.weight < Rank.TRACKER.weight;
     doubts.update(now, timeUs, quality, highestKnots(positions), isVelocityFalse);
@@ -288,7 +297,7 @@ final class SourceTrack {
    * the derived one differ. Otherwise the result is null.
    */
   @Nullable Kinematics motionByOtherVelocityAt(long nowUs) {
-    if (trail == null || !velocityCheck.isSuspect() || !trail.isVelocitySettled()) {
+    if (trail == null || !velocityCheck.isSuspect() || !showsFlight(trail)) {
       return null;
     }
     long timeUs = trail.timeUs();
@@ -343,7 +352,13 @@ final class SourceTrack {
   }
 
   boolean hasFalseVelocity() {
-    return velocityCheck.hasFailed();
+    return velocityCheck.hasFailed() && trail != null && showsFlight(trail);
+  }
+
+  /** A taxiing aircraft often repeats its landing speed, and must not become an obstacle by it. */
+  private static boolean showsFlight(Trail positions) {
+    return positions.isVelocitySettled()
+        && positions.speedMps() * AircraftLimits.KNOTS_PER_MPS >= GroundStatus.TAXI_MAX_KNOTS;
   }
 
   /**

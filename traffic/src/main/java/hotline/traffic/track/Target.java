@@ -144,6 +144,7 @@ final class Target {
       oldest.links.clear();
       tracks.remove(oldest);
     }
+    track.key = key;
     return tracks.add(track);
   }
 

@@ -30,7 +30,7 @@ final class TrackLinks {
   /** The error of a position that is extrapolated over a delay, as a share of the distance. */
   private static final double DELAY_ERROR_SHARE = 0.1;
 
-  /** The same error for tracks of one aircraft, which remain one through any turn. */
+  /** The same error for tracks with one address, which remain one through any turn. */
   private static final double DELAY_ERROR_SHARE_IN_TURN = 0.7;
 
   private final SourceTrack owner;
@@ -63,14 +63,18 @@ final class TrackLinks {
       own = own.widenedBy(MULTILATERATION_ERROR_M);
     }
     long lagUs = owner.delayUs() - other.delayUs();
-    if (lagUs > DELAY_DIFFERENCE_MIN_US) {
+    if (owner.delayUs() > 0 && owner.key.equals(other.key) && !owner.feed.equals(other.feed)) {
+      // Either feed may be late or merely have a wrong clock.
+      double errorM = theirs.speedMps() * owner.delayUs() / 1e6 * DELAY_ERROR_SHARE_IN_TURN;
+      theirs =
+          theirs
+              .after(-lagUs / 2e6)
+              .widenedBy(errorM)
+              .withHeights(own.pressureFt(), own.geometricFt());
+    } else if (lagUs > DELAY_DIFFERENCE_MIN_US) {
       Kinematics past = theirs.after(-lagUs / 1e6);
-      double errorM =
-          past.distanceM(theirs) * (sharesAddress ? DELAY_ERROR_SHARE_IN_TURN : DELAY_ERROR_SHARE);
-      if (sharesAddress) {
-        theirs = past.widenedBy(errorM).withHeights(own.pressureFt(), own.geometricFt());
-      } else if (own.distanceM(past) < own.distanceM(theirs)) {
-        theirs = past.widenedBy(errorM);
+      if (own.distanceM(past) < own.distanceM(theirs)) {
+        theirs = past.widenedBy(past.distanceM(theirs) * DELAY_ERROR_SHARE);
       }
     }
     if (!sharesAddress

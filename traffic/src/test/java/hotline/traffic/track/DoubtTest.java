@@ -222,6 +222,24 @@ class DoubtTest {
     assertThat(sky.wasAlertedThroughout(40, 140)).isTrue();
   }
 
+  /** Receivers repeat the last speed and height in flight while the aircraft brakes and taxis. */
+  @Test
+  void landedAircraftWithAStaleSpeedIsOnTheGround() {
+    sky.runUntil(
+        200,
+        t -> {
+          int brakingS = Math.clamp(t - 60, 0, 30);
+          double nm =
+              (130.0 * Math.min(t, 60)
+                      + (130 - 2.0 * brakingS) * brakingS
+                      + 10.0 * Math.max(0, t - 90))
+                  / 3600;
+          Flight at = new Flight(nm, 0, 0, 90, 12 * Math.max(0, 60 - t));
+          sky.hear("raw", at.at(t).motion(130, 90).aircraft(0xa).onGround(t >= 60));
+          assertThat(sky.picture).allMatch(each -> each.onGround() == (t > 60));
+        });
+  }
+
   @Test
   void takeOffRunAtAHighAirfieldIsOnTheGround() {
     sky.runUntil(
