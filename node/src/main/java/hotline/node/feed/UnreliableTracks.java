@@ -68,11 +68,11 @@ public final class UnreliableTracks {
         if ((isOnlyPosition && isOwn.test(track)) || idsInReportedAlerts.contains(track.id())) {
           affected.put(track.id(), new Affected(track, isOwn.test(track), track));
         }
-      } else if (isHeardWithoutPosition(track, nowUs) && isOwn.test(track)) {
+      } else if (isHeardWithoutPosition(track, nowUs)) {
         // A new track may need several messages for its first position.
         long sinceUs = unlocatedSinceUsById.getOrDefault(track.id(), nowUs);
         unlocated.put(track.id(), sinceUs);
-        if (track.place() != null || nowUs - sinceUs > Tracks.HELD_US) {
+        if ((track.place() != null || nowUs - sinceUs > Tracks.HELD_US) && isOwn.test(track)) {
           affected.put(track.id(), new Affected(track, true, track));
         }
       }

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the whole path from the bytes of faulty feeds to the to-do list, against skies whose truth
@@ -16,9 +18,6 @@ import org.junit.jupiter.api.Test;
  */
 @GateTest
 class SkyOracleTest {
-  /** The suites use seeds that meet none of the open faults in docs/reference/sensors.md. */
-  private static final long FIRST_SEED = 2;
-
   @Test
   void everyCollisionCourseIsWarnedOfUnderEveryPairOfFaults() {
     List<String> violations = new ArrayList<>();
@@ -40,12 +39,31 @@ class SkyOracleTest {
     assertThat(exempt).as("exempt encounters").isLessThan(encounters / (fault == null ? 5 : 1));
   }
 
+  /** Plays encounters that are too rare for the suites' seeds to contain them. */
+  @ParameterizedTest
+  @CsvSource({
+    "1, STUCK_GROUND_FLAG, SPOOFED_DRIFT",
+    "17, SHARED_ADDRESS, JAMMING",
+    "26, SHARED_POSITION, FALSE_VELOCITY",
+    "35, WRONG_CLOCK, LATE_FEED",
+    "37, SHARED_ADDRESS, JAMMING",
+    "1077, FALSE_VELOCITY, MULTILATERATION_JUMPS",
+    "1078, SHARED_POSITION, LATE_FEED",
+    "1086, CLOSING_IN, LATE_FEED"
+  })
+  void rareEncounterIsWarnedOf(long seed, SkyFault first, SkyFault second) {
+    SkyOracle.Result result = SkyOracle.run(seed, List.of(first, second)::equals);
+
+    assertThat(result.encounters()).isEqualTo(1);
+    assertThat(result.exempt()).isZero();
+    assertThat(result.violations()).isEmpty();
+  }
+
   private static LongStream seeds() {
     String[] range = System.getProperty("hotline.skies", "").split(",", -1);
     return range.length == 2
         ? LongStream.iterate(Long.parseLong(range[0]), each -> each + 1)
             .limit(Long.parseLong(range[1]))
-        : Suite.selectSeeds(2, 14)
-            .map(each -> Long.getLong("seed") == null ? each + FIRST_SEED : each);
+        : Suite.selectSeeds(2, 16);
   }
 }

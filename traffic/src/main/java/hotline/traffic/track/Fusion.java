@@ -131,7 +131,7 @@ final class Fusion {
       Cluster nearest = null;
       for (Cluster each : clusters) {
         if (!each.hasSourceOf(track)
-            && track.links.matches(each.leader(), nowUs, true)
+            && track.links.matches(each.leader(), nowUs, true, timings)
             && (nearest == null || distanceM(track, each) < distanceM(track, nearest))) {
           nearest = each;
         }
@@ -170,10 +170,12 @@ final class Fusion {
     return false;
   }
 
-  private static boolean haveParted(Cluster one, Cluster other) {
+  private boolean haveParted(Cluster one, Cluster other) {
     return !one.equals(other)
         && one.wasSameAs(other)
-        && (one.sharesSourceWith(other) || !isExplained(one, other));
+        && (one.sharesSourceWith(other)
+            || one.leader().links.isUnconfirmedWith(other.leader(), nowUs)
+            || !isExplained(one, other));
   }
 
   private static boolean shows(Cluster cluster, Target target) {
@@ -319,16 +321,21 @@ final class Fusion {
     }
   }
 
-  /** Returns whether a track without a position reports a height at which no place is. */
+  /**
+   * Returns whether a track without a position belongs to none of the places, because each has
+   * another height or is another aircraft in the track's own source.
+   */
   private boolean isUnlocatedNamesake(SourceTrack track, List<Cluster> clusters) {
     double feet = track.values.pressureFt.orNaN(nowUs);
     return track.place() == null
+        && !Double.isNaN(feet)
         && !clusters.isEmpty()
         && clusters.stream()
             .allMatch(each ->
-                timings.delayUs(each.leader(), nowUs) == 0
-                    && Math.abs(each.leader().values.pressureFt.orNaN(nowUs) - feet)
-                        > NAMESAKE_HEIGHT_FT);
+                each.hasSourceOf(track)
+                    || (timings.delayUs(each.leader(), nowUs) == 0
+                        && Math.abs(each.leader().values.pressureFt.orNaN(nowUs) - feet)
+                            > NAMESAKE_HEIGHT_FT));
   }
 
   private static @Nullable Cluster find(String id, List<Cluster> clusters) {

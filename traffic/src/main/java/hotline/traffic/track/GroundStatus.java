@@ -61,6 +61,10 @@ final class GroundStatus {
   private long movedSinceUs;
   private double movedM;
   private double lastKnots;
+
+  /** The speed of a confirmed flight without descent, until it ends; otherwise NaN. */
+  private double cruiseKnots = Double.NaN;
+
   private int highPositions;
   private boolean isStuck;
 
@@ -88,6 +92,7 @@ final class GroundStatus {
    */
   void updatePosition(double stepM, double pressureFt, double knots, long timeUs) {
     updateHeight(pressureFt, knots, timeUs);
+    updateCruise(stepM, pressureFt, knots, timeUs);
     boolean restarts =
         contradictsSpeed(stepM, knots, timeUs)
             || !(knots >= TAXI_MAX_KNOTS)
@@ -121,6 +126,22 @@ final class GroundStatus {
     }
   }
 
+  /**
+   * An aircraft cannot land without descending or slowing down, so its flight continues even if a
+   * false position no longer confirms the speed. A gap or a frozen position may hide a landing.
+   */
+  private void updateCruise(double stepM, double pressureFt, double knots, long timeUs) {
+    boolean isFrozen = timeUs - movedSinceUs >= CONFIRMATION_US && movedM + stepM == 0;
+    if (isFrozen
+        || Double.isNaN(pressureFt)
+        || timeUs - lastPositionUs > Tracks.HELD_US
+        || timeUs - descendedUs < GROUND_ROLL_MAX_US) {
+      cruiseKnots = Double.NaN;
+    } else if (!(Math.abs(knots - cruiseKnots) <= STEADY_TOLERANCE_KNOTS)) {
+      cruiseKnots = lastPositionUs - steadySinceUs >= ROLL_OUT_US ? steadyKnots : Double.NaN;
+    }
+  }
+
   /** Returns whether the aircraft has moved much less than its speed says. */
   private boolean contradictsSpeed(double stepM, double knots, long timeUs) {
     movedM += stepM;
@@ -148,6 +169,7 @@ final class GroundStatus {
     boolean isHigh = values.pressureFt.orNaN(timeUs) > AIRFIELD_ELEVATION_MAX_FT;
     return isStuck
         || isSteady()
+        || Math.abs(knots - cruiseKnots) <= STEADY_TOLERANCE_KNOTS
         || highPositions == HIGH_POSITIONS_NEEDED
         || knots > (isHigh ? HIGH_FLIGHT_MIN_KNOTS : GROUND_ROLL_MAX_KNOTS);
   }

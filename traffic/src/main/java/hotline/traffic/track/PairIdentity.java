@@ -30,6 +30,12 @@ final class PairIdentity {
   /** How long the velocity of a new track may take to settle. */
   private static final long SETTLING_US = 22_000_000;
 
+  /** A run of outliers is assumed to be shorter than this. */
+  private static final long OUTLIERS_MAX_US = 8_000_000;
+
+  /** The relative speed that scattered positions can feign while a pair settles. */
+  private static final double SCATTER_SPEED_MPS = 20;
+
   /** How long tracks with one address must agree to become one again. */
   private static final long AGREEMENT_US = 5_000_000;
 
@@ -37,7 +43,7 @@ final class PairIdentity {
     NEW,
     /** The first comparisons were inconclusive, and the velocities must decide. */
     SETTLING,
-    /** The positions have always matched, and a velocity is still unknown. */
+    /** The positions have mostly matched, and a velocity is still unknown or unreliable. */
     PROVISIONAL,
     SAME,
     DISTINCT
@@ -46,9 +52,20 @@ final class PairIdentity {
   private final long mismatchToleratedUs;
   private State state = State.NEW;
   private boolean wasSame;
+  private boolean wasConfirmed;
 
   /** Whether a track began without a velocity, as in multilateration, whose outliers are common. */
   private boolean isWithoutVelocity;
+
+  /**
+   * The distance up to which the tracks have kept together: the most by which they could have
+   * parted at an accepted relative speed since any comparison, less their distance at that
+   * comparison.
+   */
+  private double keptTogetherM;
+
+  /** For how long the positions of a new pair have matched. */
+  private long matchedUs;
 
   private long firstUs;
   private long lastUs;
@@ -66,24 +83,28 @@ final class PairIdentity {
       long nowUs, Kinematics one, Kinematics other, long datumMarginFt, boolean sharesAddress) {
     if (state == State.NEW) {
       firstUs = nowUs;
+      lastUs = nowUs;
       isWithoutVelocity = !one.hasVelocity() || !other.hasVelocity();
+      keptTogetherM = Double.NEGATIVE_INFINITY;
+      matchedUs = 0;
     }
-    lastUs = nowUs;
     State next =
         switch (state) {
-          case NEW, SETTLING ->
+          case NEW, SETTLING, PROVISIONAL ->
               sharesAddress && positionsMatch(one, other, datumMarginFt, KNOWN_PAIR_FACTOR)
                   ? State.SAME
                   : judgeNewPair(nowUs, one, other, datumMarginFt);
-          case PROVISIONAL, SAME -> judgeKnownPair(nowUs, one, other, datumMarginFt);
+          case SAME -> judgeKnownPair(nowUs, one, other, datumMarginFt);
           case DISTINCT -> judgeDistinctPair(nowUs, one, other, datumMarginFt, sharesAddress);
         };
+    lastUs = nowUs;
     if (next != state) {
       supportedUs = nowUs;
     }
     state = next;
     boolean isSame = state == State.SAME || state == State.PROVISIONAL;
     wasSame |= isSame;
+    wasConfirmed |= state == State.SAME;
     return isSame;
   }
 
@@ -91,26 +112,52 @@ final class PairIdentity {
     if (nowUs - firstUs > SETTLING_US) {
       return State.DISTINCT;
     }
-    if (!positionsMatch(one, other, datumMarginFt, 1)) {
-      return isWithoutVelocity ? State.SETTLING : State.DISTINCT;
+    boolean hasKeptTogether = updateKeptTogether(nowUs, one, other);
+    boolean matches = positionsMatch(one, other, datumMarginFt, 1);
+    if (!matches && !isWithoutVelocity) {
+      return State.DISTINCT;
     }
-    if (one.hasVelocity() && other.hasVelocity()) {
-      return velocitiesDiffer(one, other, 1) ? State.SETTLING : State.SAME;
+    // An outlier can match by chance, so the positions must have matched for most of the time.
+    matchedUs += matches ? nowUs - lastUs : 0;
+    boolean hasMostlyMatched = 2 * matchedUs >= nowUs - firstUs;
+    if (!matches || !hasMostlyMatched) {
+      return state == State.PROVISIONAL && hasMostlyMatched ? state : State.SETTLING;
     }
-    return state == State.SETTLING || Double.isNaN(one.anyHeightFt() + other.anyHeightFt())
+    boolean hasVelocities = one.hasVelocity() && other.hasVelocity();
+    if ((hasKeptTogether || (hasVelocities && !velocitiesDiffer(one, other, 1)))
+        && (!isWithoutVelocity || matchedUs >= OUTLIERS_MAX_US)) {
+      return State.SAME;
+    }
+    return !isWithoutVelocity
+            || velocitiesDiffer(one, other, KNOWN_PAIR_FACTOR)
+            || Double.isNaN(one.anyHeightFt() + other.anyHeightFt())
         ? State.SETTLING
         : State.PROVISIONAL;
   }
 
+  /**
+   * Returns whether the distances alone prove that the velocities match. The velocities themselves
+   * can differ for a long time, because an outlier spoils a derived one and a tracker lags in a
+   * turn.
+   */
+  private boolean updateKeptTogether(long nowUs, Kinematics one, Kinematics other) {
+    double speedMps =
+        one.hasVelocity() && other.hasVelocity()
+            ? Math.min(one.speedMps(), other.speedMps())
+            : Math.max(one.speedMps(), other.speedMps());
+    double limitMps = relativeSpeedLimitMps(speedMps) + (isWithoutVelocity ? SCATTER_SPEED_MPS : 0);
+    double limitM = keptTogetherM + limitMps * (nowUs - lastUs) / 1e6;
+    double distanceM = one.distanceM(other);
+    keptTogetherM = Math.max(limitM, -distanceM);
+    return distanceM < limitM;
+  }
+
   private State judgeKnownPair(long nowUs, Kinematics one, Kinematics other, long datumMarginFt) {
     if (!positionsMatch(one, other, datumMarginFt, KNOWN_PAIR_FACTOR)) {
-      return nowUs - supportedUs > mismatchToleratedUs ? State.DISTINCT : state;
+      return nowUs - supportedUs > mismatchToleratedUs ? State.DISTINCT : State.SAME;
     }
     supportedUs = nowUs;
-    if (state == State.PROVISIONAL && one.hasVelocity() && other.hasVelocity()) {
-      return velocitiesDiffer(one, other, KNOWN_PAIR_FACTOR) ? State.SETTLING : State.SAME;
-    }
-    return state;
+    return State.SAME;
   }
 
   private State judgeDistinctPair(
@@ -132,6 +179,15 @@ final class PairIdentity {
   /** Returns whether the tracks are, or have ever been, one aircraft. */
   boolean wasSame() {
     return wasSame;
+  }
+
+  /**
+   * Returns whether the tracks have been taken for one aircraft, but only provisionally. A pair
+   * that is no longer compared does not count, because a third source has then decided the
+   * question.
+   */
+  boolean isUnconfirmed(long nowUs) {
+    return wasSame && !wasConfirmed && nowUs - lastUs <= OUTLIERS_MAX_US;
   }
 
   long lastComparedUs() {
@@ -162,8 +218,12 @@ final class PairIdentity {
   static boolean velocitiesDiffer(Kinematics one, Kinematics other, double factor) {
     double speedMps = Math.max(one.speedMps(), other.speedMps());
     double limitMps =
-        Math.max(RELATIVE_SPEED_MAX_MPS, RELATIVE_SPEED_MAX_SHARE * speedMps)
-            + (one.scatterM() + other.scatterM()) / VELOCITY_BASELINE_S;
+        relativeSpeedLimitMps(speedMps) + (one.scatterM() + other.scatterM()) / VELOCITY_BASELINE_S;
     return one.relativeSpeedMps(other) > factor * limitMps;
+  }
+
+  /** Returns by how much two exact velocities of one aircraft at the given speed may differ. */
+  static double relativeSpeedLimitMps(double speedMps) {
+    return Math.max(RELATIVE_SPEED_MAX_MPS, RELATIVE_SPEED_MAX_SHARE * speedMps);
   }
 }

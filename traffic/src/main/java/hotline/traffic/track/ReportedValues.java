@@ -15,6 +15,11 @@ final class ReportedValues {
   /** The number of consecutive reports after which a jump in height is accepted. */
   private static final int JUMP_CONFIRMATIONS_NEEDED = 3;
 
+  /** Heights that differ by more than this, and by a steep climb, are those of two aircraft. */
+  private static final double OTHER_AIRCRAFT_FT = 500;
+
+  private static final double STEEP_CLIMB_FPS = 100;
+
   final TimedValue pressureFt = new TimedValue();
   final TimedValue geometricFt = new TimedValue();
   final TimedValue clearedFt = new TimedValue();
@@ -29,6 +34,12 @@ final class ReportedValues {
   long discardedHeights;
   boolean isQnhAltitude;
 
+  /** The call sign and pressure altitude in the last report that had a position, and its time. */
+  private @Nullable String positionCallsign;
+
+  private double positionFt = Double.NaN;
+  private long positionUs;
+
   private int pressureJumps;
   private int geometricJumps;
   private double eastShare;
@@ -37,6 +48,11 @@ final class ReportedValues {
   void update(TargetReport report) {
     long timeUs = report.timeUs();
     lastReportUs = Math.max(lastReportUs, timeUs);
+    if (report.place() != null) {
+      positionCallsign = report.callsign();
+      positionFt = report.pressureFt() == null ? Double.NaN : report.pressureFt();
+      positionUs = timeUs;
+    }
     if (report.callsign() != null && timeUs >= callsignUs) {
       callsign = report.callsign();
       callsignUs = timeUs;
@@ -85,6 +101,40 @@ final class ReportedValues {
     }
     height.update(feet, timeUs);
     return 0;
+  }
+
+  /** Returns whether a report's call sign or height is not that which came with the position. */
+  boolean isPositionOfOtherAircraft(TargetReport report) {
+    return differ(report, positionCallsign, positionFt, positionUs);
+  }
+
+  /** Returns whether a report has the present height, and no other call sign. */
+  boolean agreesWith(TargetReport report) {
+    return report.pressureFt() != null
+        && pressureFt.isFresh(report.timeUs())
+        && !differ(report, callsign, pressureFt.orNaN(report.timeUs()), pressureFt.timeUs());
+  }
+
+  /**
+   * Takes the call sign that a report is about to replace in a second aircraft with this address.
+   * If call signs arrive in messages of their own, either of them may belong to either aircraft.
+   */
+  void takeReplacedCallsign(ReportedValues located, TargetReport report) {
+    if (located.positionCallsign == null
+        && located.callsign != null
+        && report.callsign() != null
+        && !located.callsign.equals(report.callsign())) {
+      callsign = located.callsign;
+      callsignUs = located.callsignUs;
+    }
+  }
+
+  private static boolean differ(
+      TargetReport report, @Nullable String callsign, double feet, long feetUs) {
+    return (callsign != null && report.callsign() != null && !callsign.equals(report.callsign()))
+        || (report.pressureFt() != null
+            && Math.abs(report.pressureFt() - feet)
+                > OTHER_AIRCRAFT_FT + STEEP_CLIMB_FPS * Math.abs(report.timeUs() - feetUs) / 1e6);
   }
 
   /** Returns the ground speed in knots, or NaN if it is unknown. */

@@ -285,6 +285,9 @@ final class SourceTrack {
   Kinematics motionAt(long nowUs) {
     double ageS = (nowUs - lastSeenUs()) / 1e6;
     Kinematics last = lastState();
+    if (ageS == 0) {
+      return last;
+    }
     double errorM =
         last.hasVelocity()
             ? TURN_ACCELERATION_MPS2 * ageS * ageS / 2

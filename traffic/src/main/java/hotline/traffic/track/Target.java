@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A position that continues no track of its source starts a candidate. If the source keeps
  * reporting the candidate alone, the aircraft has jumped. If it reports both in turn, two aircraft
- * share the address. Otherwise the position was an outlier. This class is not thread-safe.
+ * share the address. Otherwise the position was an outlier. In the same way, heights without a
+ * position that alternate with positions at another height reveal a second aircraft. This class is
+ * not thread-safe.
  */
 final class Target {
   private static final int TRACKS_MAX = 24;
@@ -31,7 +33,7 @@ final class Target {
 
   private static final int NEAR_CONFIRMATIONS_NEEDED = 6;
 
-  /** A sequence of positions that continue no track of their source. */
+  /** A sequence of reports that continue no track of their source. */
   private static final class Candidate {
     private final SourceTrack track;
     private int positions;
@@ -68,6 +70,10 @@ final class Target {
 
   private final List<SourceTrack> tracks = new ArrayList<>(1);
   private final List<Candidate> candidates = new ArrayList<>(0);
+
+  /** The candidate for a second aircraft that reports no position. */
+  private @Nullable Candidate unlocated;
+
   private long discardedPositions;
 
   Target(String key) {
@@ -96,13 +102,16 @@ final class Target {
         if (report.trackNumber() != null && report.trackNumber().equals(each.trackNumber())) {
           numbered = each;
         }
-        latest = latest == null || each.lastSeenUs() > latest.lastSeenUs() ? each : latest;
+        latest = latest == null || isLocatedLater(each, latest) ? each : latest;
       }
     }
     if (latest == null) {
       return (mayGrow || tracks.isEmpty()) && start(new SourceTrack(feed, limits, report), report);
     }
     if (place == null) {
+      if (numbered == null && mayGrow && isTakenByUnlocatedAircraft(latest, report)) {
+        return true;
+      }
       SourceTrack owner = numbered == null ? ownerOfValues(latest, report) : numbered;
       if (owner != null) {
         owner.update(report);
@@ -127,6 +136,58 @@ final class Target {
     discardedPositions++;
     return advance(
         candidateFor(fresh, place, report), Objects.requireNonNullElse(numbered, latest), report);
+  }
+
+  private static boolean isLocatedLater(SourceTrack one, SourceTrack other) {
+    return (one.place() == null) == (other.place() == null)
+        ? one.lastSeenUs() > other.lastSeenUs()
+        : other.place() == null;
+  }
+
+  /**
+   * Applies a report without a position to a second aircraft that has none, if the report fits no
+   * located aircraft of its source. Returns false until that aircraft is confirmed.
+   */
+  private boolean isTakenByUnlocatedAircraft(SourceTrack latest, TargetReport report) {
+    if (latest.place() == null || Boolean.TRUE.equals(report.onGround())) {
+      return false;
+    }
+    SourceTrack known = null;
+    boolean fitsLocated = !latest.isFresh(report.timeUs());
+    for (SourceTrack each : tracks) {
+      if (each.hasSameSource(latest)) {
+        known = each.place() == null ? each : known;
+        fitsLocated |=
+            each.isFresh(report.timeUs()) && !each.values.isPositionOfOtherAircraft(report);
+      }
+    }
+    if (known == null) {
+      return !fitsLocated && advanceUnlocated(latest, report);
+    }
+    if (!fitsLocated || (!latest.isFresh(report.timeUs()) && known.values.agreesWith(report))) {
+      known.update(report);
+      return true;
+    }
+    known.values.takeReplacedCallsign(latest.values, report);
+    return false;
+  }
+
+  private boolean advanceUnlocated(SourceTrack rival, TargetReport report) {
+    if (report.pressureFt() == null) {
+      return false;
+    }
+    Candidate candidate = unlocated;
+    if (candidate == null
+        || !candidate.track.hasSameSource(rival)
+        || !candidate.track.values.agreesWith(report)) {
+      candidate = new Candidate(new SourceTrack(rival.feed, rival.limits, report));
+    } else if (rival.lastSeenUs() >= candidate.track.lastSeenUs()) {
+      candidate.rivalPositions++;
+    }
+    candidate.track.update(report);
+    boolean isConfirmed = candidate.rivalPositions == NEAR_CONFIRMATIONS_NEEDED;
+    unlocated = isConfirmed ? null : candidate;
+    return isConfirmed && add(candidate.track, report.timeUs());
   }
 
   private boolean start(SourceTrack track, TargetReport report) {
@@ -176,6 +237,10 @@ final class Target {
                   || (each.hasSameSource(latest)
                       && each.state(report.timeUs()) != Track.State.LOST);
       double misfitM = isEligible ? each.misfitM(place, report) : Double.POSITIVE_INFINITY;
+      if (isEligible && numbered == null && each.place() == null && !each.equals(latest)) {
+        // An aircraft without a position gets only a position that no other track continues.
+        misfitM = each.values.agreesWith(report) ? Double.MAX_VALUE : Double.POSITIVE_INFINITY;
+      }
       if (misfitM < bestMisfitM) {
         best = each;
         bestMisfitM = misfitM;

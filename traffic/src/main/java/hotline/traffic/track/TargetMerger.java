@@ -42,16 +42,18 @@ final class TargetMerger {
   private record Match(Entry one, Entry other, double distanceM) {}
 
   private final long nowUs;
+  private final FeedTimings timings;
   private final Map<Integer, List<Entry>> newTracksByCell = new HashMap<>();
   private final List<Match> matches = new ArrayList<>();
 
-  private TargetMerger(long nowUs) {
+  private TargetMerger(long nowUs, FeedTimings timings) {
     this.nowUs = nowUs;
+    this.timings = timings;
   }
 
   /** Merges the targets that match at the given time, nearest first. */
-  static void merge(Collection<Target> targets, long nowUs) {
-    TargetMerger merger = new TargetMerger(nowUs);
+  static void merge(Collection<Target> targets, long nowUs, FeedTimings timings) {
+    TargetMerger merger = new TargetMerger(nowUs, timings);
     targets.forEach(merger::indexNewTracks);
     if (!merger.newTracksByCell.isEmpty()) {
       targets.forEach(merger::findMatches);
@@ -115,7 +117,7 @@ final class TargetMerger {
       SourceTrack other = each.track();
       if (!track.hasSameSource(other)
           && areMergeable(target.root(), each.target().root())
-          && track.links.matches(other, nowUs, false)) {
+          && track.links.matches(other, nowUs, false, timings)) {
         matches.add(new Match(new Entry(target, track), each, at.distanceM(other.motionAt(nowUs))));
       }
     }

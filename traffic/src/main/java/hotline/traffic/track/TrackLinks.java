@@ -27,11 +27,19 @@ final class TrackLinks {
   /** A pair needs no history until it is within this multiple of the distance for a match. */
   private static final double NEIGHBOURHOOD_FACTOR = 2;
 
+  /** The neighbourhood is wider by this much if an outlier could lead straight into a match. */
+  private static final double OUTLIER_MAX_M = 2 * 1852;
+
   /** The error of a position that is extrapolated over a delay, as a share of the distance. */
   private static final double DELAY_ERROR_SHARE = 0.1;
 
   /** The same error for tracks with one address, which remain one through any turn. */
   private static final double DELAY_ERROR_SHARE_IN_TURN = 0.7;
+
+  /** The speeds of tracks with different delays and no common address must agree this closely. */
+  private static final double DELAYED_SPEED_DIFFERENCE_MAX_MPS = 10;
+
+  private static final double DELAYED_SPEED_DIFFERENCE_MAX_SHARE = 0.08;
 
   private final SourceTrack owner;
   private @Nullable Map<SourceTrack, PairIdentity> byPartner;
@@ -42,12 +50,18 @@ final class TrackLinks {
 
   /**
    * Compares the owner with another fresh track, and returns whether they show one aircraft. If one
-   * has older timestamps, it may match either the present or the past of the other.
+   * has older timestamps, it may match the past of the other, and also its present unless the feed
+   * is known to be late.
+   *
+   * @param isMerged whether the tracks have one address, or belong to targets that have merged
    */
-  boolean matches(SourceTrack other, long nowUs, boolean sharesAddress) {
+  boolean matches(SourceTrack other, long nowUs, boolean isMerged, FeedTimings timings) {
     if (other.delayUs() > owner.delayUs()) {
-      return other.links.matches(owner, nowUs, sharesAddress);
+      return other.links.matches(owner, nowUs, isMerged, timings);
     }
+    boolean hasSameKey = owner.key.equals(other.key);
+    boolean sharesAddress = isMerged && (hasSameKey || !isUnconfirmedWith(other, nowUs));
+    boolean reportVelocities = owner.reportsVelocity() && other.reportsVelocity();
     Kinematics own = owner.motionAt(nowUs);
     Kinematics theirs = other.motionAt(nowUs);
     if (owner.values.isQnhAltitude != other.values.isQnhAltitude) {
@@ -59,11 +73,12 @@ final class TrackLinks {
       own = nearerVelocity(own, owner.withDerivedVelocity(own), theirs);
       theirs = nearerVelocity(theirs, other.withDerivedVelocity(theirs), own);
     }
-    if (sharesAddress && !(owner.reportsVelocity() && other.reportsVelocity())) {
+    if (sharesAddress && !reportVelocities) {
       own = own.widenedBy(MULTILATERATION_ERROR_M);
     }
     long lagUs = owner.delayUs() - other.delayUs();
-    if (owner.delayUs() > 0 && owner.key.equals(other.key) && !owner.feed.equals(other.feed)) {
+    boolean mayBeLate = timings.delayUs(owner, nowUs) > 0 || timings.delayUs(other, nowUs) > 0;
+    if (mayBeLate && hasSameKey && !owner.feed.equals(other.feed)) {
       // Either feed may be late or merely have a wrong clock.
       double errorM = theirs.speedMps() * owner.delayUs() / 1e6 * DELAY_ERROR_SHARE_IN_TURN;
       theirs =
@@ -71,18 +86,36 @@ final class TrackLinks {
               .after(-lagUs / 2e6)
               .widenedBy(errorM)
               .withHeights(own.pressureFt(), own.geometricFt());
-    } else if (lagUs > DELAY_DIFFERENCE_MIN_US) {
+    } else if (mayBeLate && lagUs > DELAY_DIFFERENCE_MIN_US) {
+      if (!sharesAddress && !moveAlike(own, theirs)) {
+        return false;
+      }
       Kinematics past = theirs.after(-lagUs / 1e6);
-      if (own.distanceM(past) < own.distanceM(theirs)) {
+      if (own.distanceM(past) < own.distanceM(theirs)
+          || (other.delayUs() == 0 && timings.isLate(owner, nowUs))) {
         theirs = past.widenedBy(past.distanceM(theirs) * DELAY_ERROR_SHARE);
       }
     }
     if (!sharesAddress
-        && own.distanceM(theirs) > NEIGHBOURHOOD_FACTOR * PairIdentity.toleranceM(own, theirs)) {
+        && own.distanceM(theirs)
+            > NEIGHBOURHOOD_FACTOR * PairIdentity.toleranceM(own, theirs)
+                + (reportVelocities ? 0 : OUTLIER_MAX_M)) {
       return false;
     }
     PairIdentity identity = identityWith(other, nowUs);
     return identity != null && identity.update(nowUs, own, theirs, DATUM_MARGIN_FT, sharesAddress);
+  }
+
+  /**
+   * Returns whether two velocities are known and nearly equal. The position of a delayed track is
+   * weak evidence, because an aircraft that follows it passes through the same place.
+   */
+  private static boolean moveAlike(Kinematics one, Kinematics other) {
+    double speedMps = Math.max(one.speedMps(), other.speedMps());
+    return one.relativeSpeedMps(other) <= PairIdentity.relativeSpeedLimitMps(speedMps)
+        && Math.abs(one.speedMps() - other.speedMps())
+            <= Math.max(
+                DELAYED_SPEED_DIFFERENCE_MAX_MPS, DELAYED_SPEED_DIFFERENCE_MAX_SHARE * speedMps);
   }
 
   private static Kinematics nearerVelocity(Kinematics one, Kinematics other, Kinematics to) {
@@ -133,6 +166,12 @@ final class TrackLinks {
   boolean wasSameAs(SourceTrack other) {
     PairIdentity identity = partners().get(other);
     return identity != null && identity.wasSame();
+  }
+
+  /** Returns whether the owner and another track have been one aircraft only provisionally. */
+  boolean isUnconfirmedWith(SourceTrack other, long nowUs) {
+    PairIdentity identity = partners().get(other);
+    return identity != null && identity.isUnconfirmed(nowUs);
   }
 
   boolean hasPartners() {

@@ -281,7 +281,7 @@ public final class Tracks {
     Fusion fusion = new Fusion(nowUs, timings);
     Map<Target, List<Track>> tracksOfHosts = new HashMap<>();
     if (hasSeveralSources && hasTargetWithoutIcaoAddress) {
-      TargetMerger.merge(targetsByKey.values(), nowUs);
+      TargetMerger.merge(targetsByKey.values(), nowUs, timings);
       // A host comes first, because it may release a guest that then needs a track of its own.
       for (Target each : targetsByKey.values()) {
         if (!each.guests.isEmpty()) {
@@ -308,12 +308,13 @@ public final class Tracks {
    * Removes tracks of the given kind while the list exceeds the limit, and returns their number.
    */
   private int trim(List<Track> all, Predicate<Track> isDispensable) {
-    int excess = Math.max(0, all.size() - maxTracks);
+    int excess = all.size() - maxTracks;
+    if (excess <= 0) {
+      return 0;
+    }
     Set<Track> removed =
         all.stream().filter(isDispensable).limit(excess).collect(Collectors.toSet());
-    if (!removed.isEmpty()) {
-      all.removeAll(removed);
-    }
+    all.removeAll(removed);
     return removed.size();
   }
 

@@ -202,6 +202,7 @@ public final class LiveWatch {
   public void update(long nowUs, List<Track> tracks, Predicate<Track> own) {
     List<Reading> readings = new ArrayList<>(tracks.size());
     List<Reading> otherReadings = new ArrayList<>();
+    List<String> ids = new ArrayList<>(tracks.size());
     Set<String> silent = new HashSet<>();
     for (Track track : tracks) {
       if (track.isTooOldToPredict(nowUs)) {
@@ -210,13 +211,13 @@ public final class LiveWatch {
         AircraftSnapshot shown = snapshotOf(track, track.place(), nowUs);
         if (shown != null) {
           readings.add(new Reading(track, Reading.Kind.SHOWN, shown, shown));
+          ids.add(track.id());
         }
         Reading.addOthers(track, shown, otherReadings);
       }
     }
     watchedTracks.endUpdate(nowUs);
     watchedTrackCount = readings.size();
-    List<String> ids = readings.stream().map(each -> each.track().id()).toList();
     scene = toScene(readings, ids, nowUs);
     readings.addAll(otherReadings);
     lastUpdateComplete = true;

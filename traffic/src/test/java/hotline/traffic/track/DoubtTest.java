@@ -222,6 +222,20 @@ class DoubtTest {
     assertThat(sky.wasAlertedThroughout(40, 140)).isTrue();
   }
 
+  /** The false position stands almost still, as that of an aircraft that has landed does. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 64, 90})
+  void driftingPositionDoesNotLandAnAircraftInLevelFlight(int flaggedFrom) {
+    sky.runUntil(
+        140,
+        t -> {
+          double nm = (80.0 * t - 75.0 * Math.max(0, t - 60)) / 3600;
+          Flight at = new Flight(nm, 0, 0, 90, 9_700);
+          sky.hear("raw", at.at(t).motion(80, 90).aircraft(0xa).onGround(t >= flaggedFrom));
+          assertThat(sky.picture).noneMatch(each -> t > 30 && each.onGround());
+        });
+  }
+
   /** Receivers repeat the last speed and height in flight while the aircraft brakes and taxis. */
   @Test
   void landedAircraftWithAStaleSpeedIsOnTheGround() {
