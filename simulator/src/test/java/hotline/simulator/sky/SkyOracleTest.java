@@ -49,7 +49,9 @@ class SkyOracleTest {
     "37, SHARED_ADDRESS, JAMMING",
     "1077, FALSE_VELOCITY, MULTILATERATION_JUMPS",
     "1078, SHARED_POSITION, LATE_FEED",
-    "1086, CLOSING_IN, LATE_FEED"
+    "1086, CLOSING_IN, LATE_FEED",
+    "2009, SHARED_ADDRESS, JAMMING",
+    "2012, CLOSING_IN, DROPOUT"
   })
   void rareEncounterIsWarnedOf(long seed, SkyFault first, SkyFault second) {
     SkyOracle.Result result = SkyOracle.run(seed, List.of(first, second)::equals);

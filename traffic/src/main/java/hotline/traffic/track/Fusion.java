@@ -31,6 +31,9 @@ final class Fusion {
 
   private static final double NAMESAKE_HEIGHT_FT = 2_000;
 
+  /** Another call sign alone proves nothing, because a tracker may take it from the flight plan. */
+  private static final double OTHER_CALLSIGN_HEIGHT_FT = 300;
+
   /** How long sources that agree are not compared again, unless one of them reports. */
   private static final long SETTLED_REUSE_US = 900_000;
 
@@ -335,7 +338,13 @@ final class Fusion {
                 each.hasSourceOf(track)
                     || (timings.delayUs(each.leader(), nowUs) == 0
                         && Math.abs(each.leader().values.pressureFt.orNaN(nowUs) - feet)
-                            > NAMESAKE_HEIGHT_FT));
+                            > namesakeHeightFt(track, each.leader())));
+  }
+
+  private static double namesakeHeightFt(SourceTrack one, SourceTrack other) {
+    return TargetMerger.differ(one.values.callsign, other.values.callsign)
+        ? OTHER_CALLSIGN_HEIGHT_FT
+        : NAMESAKE_HEIGHT_FT;
   }
 
   private static @Nullable Cluster find(String id, List<Cluster> clusters) {

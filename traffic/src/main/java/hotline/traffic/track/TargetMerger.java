@@ -168,7 +168,7 @@ final class TargetMerger {
     return false;
   }
 
-  private static boolean differ(@Nullable String one, @Nullable String other) {
+  static boolean differ(@Nullable String one, @Nullable String other) {
     return one != null && other != null && !one.equals(other);
   }
 }

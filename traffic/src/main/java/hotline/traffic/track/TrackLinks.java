@@ -36,10 +36,10 @@ final class TrackLinks {
   /** The same error for tracks with one address, which remain one through any turn. */
   private static final double DELAY_ERROR_SHARE_IN_TURN = 0.7;
 
-  /** The speeds of tracks with different delays and no common address must agree this closely. */
-  private static final double DELAYED_SPEED_DIFFERENCE_MAX_MPS = 10;
+  /** The reported speeds of tracks without a common address must agree this closely. */
+  private static final double SPEED_DIFFERENCE_MAX_MPS = 15;
 
-  private static final double DELAYED_SPEED_DIFFERENCE_MAX_SHARE = 0.08;
+  private static final double SPEED_DIFFERENCE_MAX_SHARE = 0.08;
 
   private final SourceTrack owner;
   private @Nullable Map<SourceTrack, PairIdentity> byPartner;
@@ -102,6 +102,13 @@ final class TrackLinks {
                 + (reportVelocities ? 0 : OUTLIER_MAX_M)) {
       return false;
     }
+    if (!sharesAddress
+        && reportVelocities
+        && speedsDiffer(own, theirs)
+        && own.distanceM(theirs) <= PairIdentity.toleranceM(own, theirs)) {
+      // One aircraft may be overtaking the other, or a new track's speed has not yet settled.
+      return false;
+    }
     PairIdentity identity = identityWith(other, nowUs);
     return identity != null && identity.update(nowUs, own, theirs, DATUM_MARGIN_FT, sharesAddress);
   }
@@ -113,9 +120,13 @@ final class TrackLinks {
   private static boolean moveAlike(Kinematics one, Kinematics other) {
     double speedMps = Math.max(one.speedMps(), other.speedMps());
     return one.relativeSpeedMps(other) <= PairIdentity.relativeSpeedLimitMps(speedMps)
-        && Math.abs(one.speedMps() - other.speedMps())
-            <= Math.max(
-                DELAYED_SPEED_DIFFERENCE_MAX_MPS, DELAYED_SPEED_DIFFERENCE_MAX_SHARE * speedMps);
+        && !speedsDiffer(one, other);
+  }
+
+  private static boolean speedsDiffer(Kinematics one, Kinematics other) {
+    double speedMps = Math.max(one.speedMps(), other.speedMps());
+    return Math.abs(one.speedMps() - other.speedMps())
+        > Math.max(SPEED_DIFFERENCE_MAX_MPS, SPEED_DIFFERENCE_MAX_SHARE * speedMps);
   }
 
   private static Kinematics nearerVelocity(Kinematics one, Kinematics other, Kinematics to) {
