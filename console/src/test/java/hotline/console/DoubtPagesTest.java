@@ -6,6 +6,7 @@ import hotline.api.view.traffic.TrackDoubt;
 import hotline.api.view.traffic.TrackState;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.api.view.traffic.UnreliableTraffic;
+import hotline.testkit.GateTest;
 import hotline.text.Sentence;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,7 @@ class DoubtPagesTest {
     assertThat(screen.fetchHtml("/")).containsPattern(critical.replace("p1", "p2"));
   }
 
+  @GateTest
   @Test
   void itemNamesOurAircraftAndTheMapMarksItsTrack() {
     line.tracks =

@@ -3,6 +3,7 @@ package hotline.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.page.Pages;
+import hotline.testkit.GateTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ class ReplayTest {
   private final FakeLine line = new FakeLine();
   private final ConsoleClient screen = new ConsoleClient(line);
 
+  @GateTest
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -26,7 +26,6 @@ import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
 import hotline.testkit.Chance;
 import hotline.testkit.GateTest;
-import hotline.testkit.RotatingTest;
 import hotline.testkit.Suite;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -43,6 +42,7 @@ import org.junit.jupiter.api.Test;
  * Generates random sequences of statements about breaches, incidents and working group cases, and
  * tests properties that must hold for every such sequence.
  */
+@GateTest
 public class DisputePropertiesTest {
   private static final int STATEMENTS_PER_HISTORY = 400;
 
@@ -60,7 +60,6 @@ public class DisputePropertiesTest {
           "veto-not-yours",
           "relayed-enough");
 
-  @GateTest
   @Test
   void randomStatementsTriggerEveryRefusalCodeForBreachesIncidentsAndCases() {
     Set<String> triggeredCodes = new TreeSet<>();
@@ -83,7 +82,6 @@ public class DisputePropertiesTest {
    * a claim or a signature, and that it adds contributions only in the name of the party that
    * signed it.
    */
-  @GateTest
   @Test
   void statementChangesOnlyContributionsOfItsOwnSigner() {
     Seeds.scaledToSuite(6)
@@ -118,7 +116,6 @@ public class DisputePropertiesTest {
   }
 
   /** Compares the state of each motion with an independent model built from the statements. */
-  @GateTest
   @Test
   void motionIsAgreedExactlyWhenAllPartiesHaveSigned() {
     Set<Motion.State> seenStates = EnumSet.noneOf(Motion.State.class);
@@ -175,7 +172,6 @@ public class DisputePropertiesTest {
     }
   }
 
-  @GateTest
   @Test
   void replayGivesSameOutcomesAndState() {
     Seeds.scaledToSuite(10)
@@ -195,7 +191,6 @@ public class DisputePropertiesTest {
         });
   }
 
-  @GateTest
   @Test
   void applyingOnlyTheEffectsReproducesTheState() {
     Seeds.scaledToSuite(10)
@@ -213,7 +208,6 @@ public class DisputePropertiesTest {
         });
   }
 
-  @RotatingTest
   @Test
   void motionOrClaimEndsAtMostOnce() {
     Seeds.scaledToSuite(10)

@@ -32,6 +32,7 @@ class NodeRestartsTest {
     assertThat(countAcceptedRestarts(line)).isEqualTo(RESTART_COUNT);
   }
 
+  @GateTest
   @Test
   void numberOfRestartsIsLimitedUnderRulesOne() {
     TestLine line = TestLine.createWithRules(RulesVersion.ONE);
@@ -89,6 +90,7 @@ class NodeRestartsTest {
     return RESTART_COUNT;
   }
 
+  @GateTest
   @Test
   void statementsCannotBeReplayedAfterTheirChainIsForgotten() {
     TestLine line = TestLine.createWithRules(RulesVersion.TWO);

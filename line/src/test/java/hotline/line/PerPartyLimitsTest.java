@@ -146,6 +146,7 @@ class PerPartyLimitsTest {
    * acknowledgement that is recorded before its message. A node sends such receipts automatically,
    * even for messages that never reach the record.
    */
+  @GateTest
   @ParameterizedTest
   @EnumSource
   void floodOfDeliveryReceiptsDoesNotEvictEarlyAcknowledgementUnderRulesTwo(RulesVersion rules) {

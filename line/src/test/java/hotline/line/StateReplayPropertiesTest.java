@@ -12,7 +12,6 @@ import hotline.record.merkle.Hash;
 import hotline.record.merkle.Merkle;
 import hotline.testkit.Chance;
 import hotline.testkit.GateTest;
-import hotline.testkit.RotatingTest;
 import hotline.testkit.Suite;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +24,10 @@ import org.junit.jupiter.api.Test;
  * Generates random sequences of statements, and tests properties that must hold for the line state
  * computed from any of them.
  */
+@GateTest
 class StateReplayPropertiesTest {
   private static final int STATEMENTS_PER_HISTORY = 150;
 
-  @GateTest
   @Test
   void generatedHistoriesTriggerManyRefusalCodes() {
     Set<String> triggeredCodes = new TreeSet<>();
@@ -45,7 +44,6 @@ class StateReplayPropertiesTest {
         .hasSizeGreaterThan(30);
   }
 
-  @GateTest
   @Test
   void replayOfRecordPrefixReproducesEarlierState() {
     Seeds.scaledToSuite(12)
@@ -66,7 +64,6 @@ class StateReplayPropertiesTest {
         });
   }
 
-  @GateTest
   @Test
   void replayGivesTheSameOutcomeRoot() {
     Seeds.scaledToSuite(12)
@@ -85,7 +82,6 @@ class StateReplayPropertiesTest {
    * Checks that the line's state can be rebuilt by applying only the effects of the outcomes. Two
    * nodes with equal digests of those effects therefore have equal states.
    */
-  @GateTest
   @Test
   void applyingOnlyTheEffectsReproducesTheState() {
     Seeds.scaledToSuite(12)
@@ -106,7 +102,6 @@ class StateReplayPropertiesTest {
         });
   }
 
-  @RotatingTest
   @Test
   void differentEffectsHaveDifferentDigests() {
     Seeds.scaledToSuite(6)
@@ -122,7 +117,6 @@ class StateReplayPropertiesTest {
         });
   }
 
-  @GateTest
   @Test
   void refusedAndVoidStatementsLeaveRuleStateUnchanged() {
     Seeds.scaledToSuite(12)
@@ -146,7 +140,6 @@ class StateReplayPropertiesTest {
         });
   }
 
-  @GateTest
   @Test
   void corruptedEntriesAreVoidAndNeverThrow() {
     Seeds.scaledToSuite(6)

@@ -94,7 +94,7 @@ class PlannerPropertiesTest {
     assertThat(excessCost.getAverage()).isLessThan(0.5);
   }
 
-  @RotatingTest
+  @GateTest
   @Test
   void resolveOneFindsTheBestMoveAndMovesNoOtherFlight() {
     forEachSeed(seed -> {

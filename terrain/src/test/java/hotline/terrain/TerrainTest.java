@@ -11,6 +11,7 @@ import hotline.airspace.Position;
 import hotline.airspace.typed.EarthSurface.Ground;
 import hotline.testkit.Chance;
 import hotline.testkit.DtedWriter;
+import hotline.testkit.GateTest;
 import hotline.text.BadInput;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,6 +42,7 @@ class TerrainTest {
    * follows from the geodesic distance between the footprint and the peak. A peak within half the
    * grid spacing must be included, and one that is farther than a grid cell's diagonal must not.
    */
+  @GateTest
   @Test
   void peakIsIncludedOnlyIfItIsUnderOrNextToTheFootprint() throws IOException {
     Chance chance = Chance.of(7);

@@ -7,7 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a test that is too slow for {@code mvn verify}, because it takes more than about a third of a second, repeats a case many times, starts processes or waits in real time. Both {@code .ci/run} and {@code .ci/long} always run it.
+ * Marks a test that is too slow for {@code mvn verify}, because it takes more than about a third of
+ * a second, repeats a case many times, starts processes or waits in real time. Both {@code .ci/run}
+ * and {@code .ci/long} always run it.
  */
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)

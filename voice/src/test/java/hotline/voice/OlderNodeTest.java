@@ -67,6 +67,7 @@ class OlderNodeTest {
     assertThat(line.north.recordingsFolder).doesNotExist();
   }
 
+  @GateTest
   @Test
   void busyNodeIsProbedAgain() {
     line.south.forcedStatus = 429;

@@ -8,6 +8,7 @@ import hotline.record.merkle.Merkle;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import hotline.voice.recording.CallProof;
 import hotline.voice.recording.CallSignals;
 import hotline.voice.recording.SealedStream;
@@ -134,6 +135,7 @@ class RecordingTest {
         stream.signer(), streamId.seal(owner.key, bytes.length, Merkle.plain(bytes)), bytes);
   }
 
+  @GateTest
   @Test
   void recordingIsListedAfterARestartAndDamageIsReported() throws IOException {
     VoiceCall before = line.north.findCall(id);

@@ -38,6 +38,7 @@ class RoundTripTest {
             text.replace('-', '−')));
   }
 
+  @GateTest
   @Test
   void numbersDistancesHeightsAndDurationsRoundTrip() {
     forEachSeed(chance -> {

@@ -9,6 +9,7 @@ import hotline.airspace.HeightBand;
 import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
+import hotline.testkit.GateTest;
 import hotline.text.BadInput;
 import java.time.Instant;
 import java.util.Collections;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@GateTest
 class TypedRouteTest {
   private static final Position ZURICH = Position.ofDegrees(47.46, 8.55);
   private static final Position BERN = Position.ofDegrees(46.91, 7.5);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * Checks that the adversary's estimate is reasonably accurate, without which the benchmark would be
  * meaningless.
  */
+@GateTest
 class PathEstimateTest {
   private static final long MINUTE_US = 60_000_000;
   private static final long NOON_US = 1_800_000_000_000_000L;
@@ -49,7 +50,6 @@ class PathEstimateTest {
         Extents.enclosing(volumes, TermsDefaults.GRANULARITY).list(), paddingUs);
   }
 
-  @GateTest
   @Test
   void estimateIsCloseToStraightFlight() {
     RecordedTrack track = eastboundTrack(47, 33_000);

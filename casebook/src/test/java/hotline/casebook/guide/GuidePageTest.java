@@ -2,6 +2,7 @@ package hotline.casebook.guide;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests who may use the guide page, and how its buttons pace a story. */
 class GuidePageTest {
+  @GateTest
   @Test
   void controlsNeedTheSecretAndThePagesOwnOrigin() throws Exception {
     try (GuidePage page = GuidePage.start("Test", List.of("One"));

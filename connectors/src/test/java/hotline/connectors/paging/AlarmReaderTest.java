@@ -12,6 +12,7 @@ import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.connectors.paging.PagerMessage.EventType;
+import hotline.testkit.GateTest;
 import hotline.text.Languages;
 import hotline.text.Sentence;
 import java.lang.reflect.Proxy;
@@ -67,6 +68,7 @@ class AlarmReaderTest {
         .title(PagerMessage.of(EventType.ALARM_RAISED, START_TIME, alarm));
   }
 
+  @GateTest
   @Test
   void reportedAlertIsPagedInAGroupOfItsOwnWithoutDetails() {
     PagedAlarm alarm =

@@ -81,6 +81,7 @@ class PagerDeliveryTest {
     assertThat(simulation.attemptLog()).anyMatch(each -> each.endsWith("alarm.raised q"));
   }
 
+  @GateTest
   @Test
   void reportedAlertsDoNotUseTheQuotaOfOtherAlarms() {
     PagerSimulation simulation = ntfy();
@@ -188,6 +189,7 @@ class PagerDeliveryTest {
     assertThat(queue.takeDue(simulation.nowNs() + Duration.ofSeconds(100).toNanos())).isEmpty();
   }
 
+  @GateTest
   @Test
   void alertmanagerIsRefreshedSteadilyAndIsSentTheResolutionForFiveMinutes() {
     var table = new SettingsTable(Map.of("url", "http://localhost", "after", "0s"), folder);

@@ -16,6 +16,7 @@ import hotline.console.Samples;
 import hotline.console.page.Assets;
 import hotline.console.page.PageContext;
 import hotline.console.page.ScreenState;
+import hotline.testkit.GateTest;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -31,6 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Tests that everything on the map is also in the tables, and that the height and time filters
  * work.
  */
+@GateTest
 class MapTest {
   private final FakeLine line = new FakeLine();
   private final ConsoleClient screen = new ConsoleClient(line);

@@ -3,11 +3,13 @@ package hotline.console.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.testkit.GateTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AssetsTest {
+  @GateTest
   @ParameterizedTest
   @ValueSource(strings = {"help/watch.png", "help/stop.png", "icon.svg", "ol.js"})
   void minorFileIsShippedButNotRequired(String name) {

@@ -40,6 +40,7 @@ class OfficerPagesTest {
         .map(Rights.Denial::code);
   }
 
+  @GateTest
   @Test
   void everyPageShowsWhoIsSignedIn() {
     assertThat(fetchPage("/settings", Visitor.ANYBODY))

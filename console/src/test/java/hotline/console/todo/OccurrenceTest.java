@@ -25,6 +25,7 @@ import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.console.Samples;
+import hotline.testkit.GateTest;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -86,6 +87,7 @@ class OccurrenceTest {
   }
 
   /** The model is two booleans: whether the cause exists, and whether it has been acknowledged. */
+  @GateTest
   @ParameterizedTest
   @EnumSource(ItemKind.class)
   void itemNeedsAttentionUntilItsOccurrenceIsAcknowledged(ItemKind kind) {

@@ -27,6 +27,7 @@ import hotline.record.merkle.Hash;
 import hotline.record.merkle.Merkle;
 import hotline.record.statement.LineId;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -218,6 +219,7 @@ class DisclosureTest {
         .isEqualTo("enquiry-too-wide");
   }
 
+  @GateTest
   @Test
   void answerWithholdsNoticesThatExceedItsSizeLimit() {
     List<NoticeRef> many = new ArrayList<>();

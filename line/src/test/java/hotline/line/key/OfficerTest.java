@@ -22,7 +22,6 @@ import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;
 import hotline.testkit.Chance;
 import hotline.testkit.GateTest;
-import hotline.testkit.RotatingTest;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,6 +34,7 @@ import org.junit.jupiter.api.Test;
  * Tests the signatures of officers that are embedded in a node's statements. An officer's key is
  * valid only from its enrolment until its revocation, and each signature may be used only once.
  */
+@GateTest
 class OfficerTest {
   private static final Body TAKE_WATCH_BODY = new WatchBody.Take("duty", "Anna");
   private static final Body STOP_BODY = MessageBody.Message.withoutContent(Kind.STOP);
@@ -127,7 +127,6 @@ class OfficerTest {
     assertThat(line.submit(line.nodeSigner("north"), again).code()).isEqualTo("officer-replayed");
   }
 
-  @GateTest
   @Test
   void officerSignatureCannotBeReplayedAfterItsNonceIsEvicted() {
     enrolOfficer("north", "Anna", "anna");
@@ -185,7 +184,6 @@ class OfficerTest {
    * Submits random enrolments, revocations and officer-signed statements, and compares their
    * outcomes with an independent model of the enrolled keys, revoked keys and used nonces.
    */
-  @RotatingTest
   @Test
   void officerKeyValidityMatchesModelForRandomHistories() {
     Seeds.scaledToSuite(8)

@@ -45,6 +45,7 @@ class RevokedKeyTest {
     }
   }
 
+  @GateTest
   @Test
   void termsCanReinstateRevokedKeyAsRootKeyUnderRulesOne() {
     TestLine line = TestLine.createWithRules(RulesVersion.ONE);

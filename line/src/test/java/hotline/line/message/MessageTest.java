@@ -18,6 +18,7 @@ import hotline.line.statistics.Statistics;
 import hotline.record.statement.Lane;
 import hotline.record.statement.Mode;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Arrays;
@@ -265,6 +266,7 @@ class MessageTest {
     assertThat(submitReply("north", Lane.ROUTINE, wilcoAnswer(id, 3))).isEqualTo("ok");
   }
 
+  @GateTest
   @Test
   void floodEvictsOnlyTheSendersOwnMessages() {
     StatementId southStop = sendMessage("south", MessageBody.Message.withoutContent(Kind.STOP));
@@ -278,6 +280,7 @@ class MessageTest {
     assertThat(line.state.messages().evictedStops().allRetainedStops()).hasSize(32);
   }
 
+  @GateTest
   @Test
   void stopIsRetainedDuringMessageFloodUntilItsSenderLiftsIt() {
     StatementId activeStop = sendMessage("north", MessageBody.Message.withoutContent(Kind.STOP));
@@ -322,6 +325,7 @@ class MessageTest {
    * {@code isLiftingEvictedFirst} is true, that message is evicted from the state before the STOP
    * is recorded.
    */
+  @GateTest
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void stopStaysLiftedIfLiftMessageIsRecordedBeforeIt(boolean isLiftingEvictedFirst) {

@@ -18,6 +18,7 @@ import hotline.line.fixture.TestSigner;
 import hotline.record.statement.Basis;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -121,6 +122,7 @@ class OvertakingRulesTest {
     assertThat(releaseAfter(end, declaration(2)).code()).as("another flight").isEqualTo("ok");
   }
 
+  @GateTest
   @Test
   void changeIsNotMissedAfterItsSubjectIsForgotten() {
     declare(1);

@@ -31,7 +31,6 @@ import hotline.record.statement.Mode;
 import hotline.record.statement.StatementId;
 import hotline.testkit.Chance;
 import hotline.testkit.GateTest;
-import hotline.testkit.RotatingTest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -157,7 +156,7 @@ class StatisticsTest {
         });
   }
 
-  @RotatingTest
+  @GateTest
   @Test
   void statisticsMatchCountsRecomputedFromLineState() {
     Seeds.scaledToSuite(8)

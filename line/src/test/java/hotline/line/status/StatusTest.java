@@ -17,7 +17,7 @@ import hotline.line.fixture.TestSigner;
 import hotline.line.message.Delivery;
 import hotline.record.statement.StatementId;
 import hotline.testkit.Chance;
-import hotline.testkit.RotatingTest;
+import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -169,7 +169,7 @@ class StatusTest {
    * belongs to South. The test first ends all offers and proposals that South has signed, because
    * North could otherwise complete them.
    */
-  @RotatingTest
+  @GateTest
   @Test
   void partyAloneCannotChangeTermsOrStateOfAnotherParty() {
     Seeds.scaledToSuite(20)

@@ -60,6 +60,7 @@ class ConfirmedEntriesTest {
    * Simulates a Raft follower whose snapshot is ahead of its log. This happens if it copies missing
    * entries from another machine's record, and stops before Ratis learns of them.
    */
+  @GateTest
   @Test
   void logThatEndsBeforeTheSnapshotResumesAfterIt() throws Exception {
     ListMachine machine = new ListMachine();

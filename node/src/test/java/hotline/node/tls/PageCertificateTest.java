@@ -117,6 +117,7 @@ class PageCertificateTest {
         .orElse("");
   }
 
+  @GateTest
   @Test
   void presentsItUnderItsNamesAndTheNodesCertificateElsewhere() throws IOException {
     X509Certificate issued = issue("*.hotline.example", -1, 89);

@@ -103,6 +103,7 @@ class RaftPortAuthenticationTest {
     assertRefused(() -> new IdentityKeyManager(nodeIdentity(northDataFolder, "north")));
   }
 
+  @GateTest
   @Test
   void clientWithoutCertificateIsRefused() {
     assertRefused(() -> null);

@@ -12,6 +12,7 @@ import hotline.node.peer.PeerProblems;
 import hotline.record.signature.SigningKey;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -180,6 +181,7 @@ class UrgentLaneTest {
    * A thief with South's node key floods North with STOPs in order to use up South's rate limit.
    * North must still accept the revocation of that key.
    */
+  @GateTest
   @Test
   void floodWithAStolenKeyCannotBlockItsRevocation() throws IOException {
     try (UrgentLaneFixture north = new UrgentLaneFixture(folder, _ -> NO_REPLY)) {
@@ -200,6 +202,7 @@ class UrgentLaneTest {
    * South's node sends many delivery receipts when another party floods it. Those receipts must not
    * use up the rate limit for South's STOPs.
    */
+  @GateTest
   @Test
   void receiptsDoNotUseUpTheRateLimitForStops() throws IOException {
     try (UrgentLaneFixture north = new UrgentLaneFixture(folder, _ -> NO_REPLY)) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@GateTest
 class NoteTest {
   private static final NoteSigner LOG_SIGNER =
       NoteSigner.log("example.com/log", SigningKey.fromSeed(TlogVectors.keySeed("log")));
@@ -25,7 +26,6 @@ class NoteTest {
   private static final Checkpoint SAMPLE_CHECKPOINT =
       new Checkpoint("example.com/log", 1, Merkle.leaf(new byte[0]));
 
-  @GateTest
   @Test
   void flippingAnyBitInvalidatesSignedNote() {
     byte[] bytes =

@@ -8,6 +8,7 @@ import hotline.record.merkle.TlogVectors;
 import hotline.record.signature.Algorithm;
 import hotline.record.signature.PublicKey;
 import hotline.record.signature.SigningKey;
+import hotline.testkit.GateTest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
@@ -45,6 +46,7 @@ class NoteVectorsTest {
     return TlogVectors.vectorsNamed("checkpoints");
   }
 
+  @GateTest
   @ParameterizedTest
   @MethodSource("acceptRejectVectors")
   void parserIsAtLeastAsStrictAsReferenceTools(JsonNode vector) {

@@ -135,6 +135,7 @@ class LogCrashTest {
   }
 
   /** Verifies that the crash check detects a missing fsync of a file. */
+  @GateTest
   @Test
   void crashCheckDetectsSkippedFileFsync() throws IOException {
     assertThat(

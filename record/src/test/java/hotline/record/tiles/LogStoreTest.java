@@ -11,6 +11,7 @@ import hotline.record.merkle.TlogVectors;
 import hotline.record.note.Checkpoint;
 import hotline.record.note.NoteSigner;
 import hotline.record.signature.SigningKey;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,6 +96,7 @@ class LogStoreTest {
     }
   }
 
+  @GateTest
   @Test
   void logGrowsAndReopensAtTileBoundaries() throws IOException {
     MemoryTree tree = TlogVectors.treeOfFirstEntries(1_400);
@@ -115,6 +117,7 @@ class LogStoreTest {
     assertThat(folder.resolve("tile/0/005.p/120")).exists();
   }
 
+  @GateTest
   @Test
   void logGrowsIntoThirdTileLevel() throws IOException {
     MemoryTree tree = TlogVectors.treeOfFirstEntries(66_000);
@@ -216,6 +219,7 @@ class LogStoreTest {
     LogStore.open(folder).close();
   }
 
+  @GateTest
   @Test
   void appendLimitsEntrySizeAndUnsyncedBytes() throws IOException {
     try (LogStore log = LogStore.open(folder)) {

@@ -140,6 +140,7 @@ class FramedFileOnDiskTest {
    * If the folder could not be synced when the file was created or replaced, a power cut can undo
    * that change, even after the file has been opened again and appended to.
    */
+  @GateTest
   @Test
   void fileThatWasCreatedWhileSyncsFailedKeepsLaterFrames() throws IOException {
     for (long seed = 0; seed < SEED_COUNT; seed++) {

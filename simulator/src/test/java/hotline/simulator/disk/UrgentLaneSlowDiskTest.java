@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a STOP is sent while it is still being written to disk, however long that takes. */
+@GateTest
 class UrgentLaneSlowDiskTest {
   private static final long TIMEOUT_S = 60;
 
@@ -171,7 +172,6 @@ class UrgentLaneSlowDiskTest {
    * While the first STOP is blocked by a disk that hangs, submitting a second STOP must still
    * return, and must report that the second STOP is not durable.
    */
-  @GateTest
   @Test
   void hungDiskBlocksOnlyTheFirstStop() throws Exception {
     CountDownLatch syncStarted = new CountDownLatch(1);

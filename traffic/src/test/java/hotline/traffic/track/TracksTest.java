@@ -3,6 +3,7 @@ package hotline.traffic.track;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import hotline.traffic.report.Place;
 import hotline.traffic.report.TargetReport;
 import java.util.List;
@@ -237,6 +238,7 @@ class TracksTest {
     assertThat(tracks.refused()).isEqualTo(100);
   }
 
+  @GateTest
   @Test
   void randomReportsYieldBoundedPlausibleTracks() {
     Chance.seeds()

@@ -3,6 +3,7 @@ package hotline.traffic.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.airspace.Minima;
+import hotline.testkit.GateTest;
 import hotline.traffic.report.Place;
 import hotline.traffic.report.TargetReport;
 import hotline.traffic.track.Contacts;
@@ -316,6 +317,7 @@ class LiveWatchTest {
   /**
    * Fake aircraft can fill the table of situations, so past situations must make room for new ones.
    */
+  @GateTest
   @Test
   void pastSituationsDoNotDisplaceNewOne() {
     for (int second = 0; second < 100; second++) {

@@ -3,6 +3,7 @@ package hotline.traffic.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.airspace.Minima;
+import hotline.testkit.GateTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -77,6 +78,7 @@ class PairAdvisorTest {
         .containsExactly(Manoeuvre.TURN_LEFT, Manoeuvre.TURN_LEFT);
   }
 
+  @GateTest
   @Test
   void nodesThatDisagreeOnHeightsNeverSendBothAircraftToOneLevel() {
     for (int feet = -600; feet <= 600; feet += 50) {
