@@ -250,7 +250,11 @@ class SharedPositionsTest {
       line.waitUntil(
           () -> pager.requests().stream().anyMatch(each -> each.body().contains("STOP")),
           "the later STOP is paged");
-      assertThat(pager.requests()).noneMatch(each -> each.body().contains("reported by"));
+      // The alert is paged, but without its details, although this pager asks for them.
+      assertThat(pager.requests())
+          .filteredOn(each -> each.body().contains("from positions reported by south"))
+          .singleElement()
+          .satisfies(each -> assertThat(each.body()).doesNotContain("Detail", "details", "BLOCK", "DARK"));
 
       line.unreachableTargets.put(NORTH + " POSITIONS", true);
       awaitState(line, line.north(), SharingState.INTERRUPTED);
