@@ -46,7 +46,7 @@ final class ScopeTable {
       """
       /notices /notices/draft /notices/check /notices/*/shift /notices/*/state /notices/*/lock
       /notices/batch /notices/*/flown-by /notices/*/find-shift /notices/*/find-moves
-      /import /import/review /import/declare /pilot-instructions/confirm
+      /import /import/review /import/declare
       """;
 
   private static final String URGENT_ROUTES = "/stop /messages /messages/*/details /keep-out";
