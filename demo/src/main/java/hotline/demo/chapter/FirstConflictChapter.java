@@ -75,7 +75,7 @@ public final class FirstConflictChapter implements Chapter {
     demo.show(
         Caption.of(
                 title,
-                "The planner checked the move against every declared flight. North has nothing to do now.")
+                "The planner checked the move against every declared flight. The pilot has been told, so North has nothing to do now.")
             .selecting(DemoNames.NORTH, "flight:" + north)
             .selecting(DemoNames.SOUTH, "flight:" + south)
             .pointingAt(DemoNames.NORTH, RoomElements.EMPTY_LIST, "nothing to do"));

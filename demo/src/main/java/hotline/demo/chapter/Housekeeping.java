@@ -1,5 +1,6 @@
 package hotline.demo.chapter;
 
+import hotline.api.query.GuidanceApi.PilotInstruction;
 import hotline.api.Reply;
 import hotline.api.request.AlertRequest;
 import hotline.api.request.MessageRequest;
@@ -66,6 +67,15 @@ public final class Housekeeping {
   /** Ends a flight. The request is refused if the flight has already ended, which is as good. */
   static void endFlight(DemoParty side, String entity) {
     Reply _ = side.client().submit(new NoticeRequest.ChangeState(entity, NoticeStatus.ENDED));
+  }
+
+  /** Confirms that a side's pilots have been told of the changes to their flights. */
+  static void tellPilots(DemoParty side) {
+    List<String> ids =
+        side.client().guidance().pilotInstructions().stream().map(PilotInstruction::id).toList();
+    if (!ids.isEmpty()) {
+      side.submitOrFail("tell its pilots", new NoticeRequest.ConfirmInstructions(ids));
+    }
   }
 
   /** Switches off the warning that would report the aircraft of an alert a second time. */

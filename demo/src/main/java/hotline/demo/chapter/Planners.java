@@ -41,9 +41,9 @@ final class Planners {
       demo.narrate(
           side.displayName() + " could not apply its plan: " + reply.sentence(), Tone.CARE);
     }
-    return awaitPlan(demo, side, "moves its flights").moves().stream()
-        .filter(PlanViews.PlannedMove::applied)
-        .toList();
+    PlanViews.Plan applied = awaitPlan(demo, side, "moves its flights");
+    Housekeeping.tellPilots(side);
+    return applied.moves().stream().filter(PlanViews.PlannedMove::applied).toList();
   }
 
   private static PlanViews.Plan awaitPlan(DemoContext demo, DemoParty side, String activity) {
