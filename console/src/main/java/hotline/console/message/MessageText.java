@@ -272,10 +272,14 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
 
   /**
    * Returns the sender's free text, or the empty string if there is none. The fixed words that mark
-   * a message as part of a call are omitted.
+   * a message as part of a call, or as the details of an earlier message, are omitted.
    */
   public String freeText() {
     String text = isCallSignal() ? "" : Objects.toString(message.text(), "");
+    String original = message.understood().detailsOf();
+    if (original != null) {
+      return text.replaceFirst(" ?\\(Details of our (?:STOP|DISTRESS) \\[" + original + "]\\.\\)", "");
+    }
     return isCallSummary() ? CallViews.summaryWords(text) : text;
   }
 
