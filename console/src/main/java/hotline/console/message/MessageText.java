@@ -278,7 +278,8 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
     String text = isCallSignal() ? "" : Objects.toString(message.text(), "");
     String original = message.understood().detailsOf();
     if (original != null) {
-      return text.replaceFirst(" ?\\(Details of our (?:STOP|DISTRESS) \\[" + original + "]\\.\\)", "");
+      return text.replaceFirst(
+          " ?\\(Details of our (?:STOP|DISTRESS) \\[" + original + "]\\.\\)", "");
     }
     return isCallSummary() ? CallViews.summaryWords(text) : text;
   }

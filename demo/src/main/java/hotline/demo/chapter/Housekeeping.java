@@ -1,7 +1,7 @@
 package hotline.demo.chapter;
 
-import hotline.api.query.GuidanceApi.PilotInstruction;
 import hotline.api.Reply;
+import hotline.api.query.GuidanceApi.PilotInstruction;
 import hotline.api.request.AlertRequest;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;

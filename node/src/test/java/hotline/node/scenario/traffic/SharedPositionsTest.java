@@ -254,7 +254,8 @@ class SharedPositionsTest {
       assertThat(pager.requests())
           .filteredOn(each -> each.body().contains("from positions reported by south"))
           .singleElement()
-          .satisfies(each -> assertThat(each.body()).doesNotContain("Detail", "details", "BLOCK", "DARK"));
+          .satisfies(
+              each -> assertThat(each.body()).doesNotContain("Detail", "details", "BLOCK", "DARK"));
 
       line.unreachableTargets.put(NORTH + " POSITIONS", true);
       awaitState(line, line.north(), SharingState.INTERRUPTED);
