@@ -60,7 +60,7 @@
       @template.record.box(page.text("paper.levels"), levels, "FL ___ – FL ___")
       @template.record.box(page.text("paper.position"), message.map(MessagingViews.Message::place).map(place -> PlaceName.withCoordinates(page, place)),
         blank = "N / S __ ° __ . _ ′   E / W ___ ° __ . _ ′", css = "w12")
-      @template.record.box(page.text("paper.text"), message.map(MessagingViews.Message::text).map(Format::userText),
+      @template.record.box(page.text("paper.text"), message.map(each -> new MessageText(page, each).textWithoutDetailsNote()).map(Format::userText),
         css = "w12 tall")
     </div>
     <h2>${page.text("paper.answer")}</h2>
