@@ -82,12 +82,14 @@ public abstract class FakeFeatures
     return requireRecordOpen();
   }
 
+  public final List<KeepOutViews.KeepOut> keepOuts = new CopyOnWriteArrayList<>();
+
   @Override
   public KeepOutApi keepOuts() {
     return new KeepOutApi() {
       @Override
       public List<KeepOutViews.KeepOut> keepOutsInEffect() {
-        return List.of();
+        return List.copyOf(keepOuts);
       }
 
       @Override

@@ -7,6 +7,9 @@ import hotline.api.auth.Role;
 import hotline.api.auth.Visitor;
 import hotline.api.page.Pages;
 import hotline.api.query.CaseworkApi;
+import hotline.api.query.GuidanceApi;
+import hotline.api.view.FlightViews;
+import hotline.api.view.KeepOutViews;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.PositionViews;
 import hotline.node.web.LineServer;
@@ -91,6 +94,7 @@ class RightsTest {
           "/notices/new",
           "/notices/import",
           "/messages/new",
+          "/keep-out",
           "/traffic",
           "/incidents",
           "/incidents/I-KQWM",
@@ -172,6 +176,7 @@ class RightsTest {
             .toList();
     line.sharedTraffic =
         new PositionViews.SharedTraffic(Samples.NOW, links, List.of(), List.of(), null, 0);
+    addKeepOutAndInstruction();
     List<String> pages = new ArrayList<>(PAGE_PATHS);
     line.messages(100).forEach(each -> pages.add("/messages/" + each.id()));
     line.notices(true).forEach(each -> pages.add("/notices/" + each.entity()));
@@ -206,6 +211,39 @@ class RightsTest {
         .as("the rendered forms cover every form action in the sources")
         .isEqualTo(formActionPrefixesInSources());
     return all;
+  }
+
+  /** Lists a keep-out that is no longer checked, and an instruction for a pilot. */
+  private void addKeepOutAndInstruction() {
+    FlightViews.Notice flight = line.notices(true).getFirst();
+    Sentence words = Sentence.of("keep-out.name");
+    var area =
+        new KeepOutViews.KeepOutArea(
+            KeepOutViews.KeepOutShape.CIRCLE,
+            List.of(47_000_000_000L, 8_000_000_000L),
+            9_260_000L,
+            flight.band(),
+            Samples.NOW,
+            null,
+            null,
+            words);
+    line.keepOuts.add(
+        new KeepOutViews.KeepOut(
+            "7",
+            "south",
+            false,
+            Samples.NOW,
+            null,
+            area,
+            List.of(),
+            KeepOutViews.KeepOutPeriod.CURRENT,
+            KeepOutViews.KeepOutCheck.STOPPED,
+            "duty",
+            null,
+            null,
+            words));
+    line.pilotInstructions.add(
+        new GuidanceApi.PilotInstruction("7", flight.entity(), "NOR1", words, null, false));
   }
 
   private static Set<String> formActionPrefixesInSources() throws IOException {
