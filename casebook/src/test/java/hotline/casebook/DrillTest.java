@@ -46,12 +46,16 @@ class DrillTest {
       fetchPage(buildFormPost(guide.resolve("start"), ""));
       awaitTerminalLine("YOUR TASK: Acknowledge the STOP");
       assertThat(fetchState(guide)).contains("Your task: Acknowledge the STOP");
-      fetchPage(buildButtonRequest(link, "accept", "post=duty&officer="));
+      String stop =
+          extractFirstGroup(
+              "name=\"item\" value=\"(message-\\w+)\"",
+              fetchPage(HttpRequest.newBuilder(link.resolve("/"))));
+      fetchPage(buildButtonRequest(link, "todo/accept", "post=duty&officer=&item=" + stop));
       awaitTerminalLine("YOUR TASK: Answer the STOP");
       // The answer ends the drill, so no page may follow it.
       var _ =
           browser.sendAsync(
-              buildButtonRequest(link, "answer", "word=UNABLE").build(),
+              buildButtonRequest(link, "messages/\\w+/answer", "word=UNABLE").build(),
               HttpResponse.BodyHandlers.discarding());
 
       awaitTerminalLine("The drill is over.");
@@ -86,7 +90,7 @@ class DrillTest {
       throws Exception {
     String page = fetchPage(HttpRequest.newBuilder(link.resolve("/")));
     assertThat(page).contains("STOP");
-    String address = extractFirstGroup("action=\"(/act/messages/\\w+/" + action + ")\"", page);
+    String address = extractFirstGroup("action=\"(/act/" + action + ")\"", page);
     String form = fields + "&csrf=" + extractFirstGroup("name=\"csrf\" value=\"([^\"]+)\"", page);
     return buildFormPost(link.resolve(address), form);
   }
