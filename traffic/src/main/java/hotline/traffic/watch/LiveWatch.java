@@ -247,7 +247,15 @@ public final class LiveWatch {
     }
     List<AircraftSnapshot> states = shown.stream().map(Reading::state).toList();
     return new Scene(
-        nowUs, ids, states, largestMinima, minimaLookup, lookAheadS, datumMarginFt, assessments);
+        nowUs,
+        ids,
+        states,
+        largestMinima,
+        minimaLookup,
+        lookAheadS,
+        datumMarginFt,
+        assessments,
+        Formations.NONE);
   }
 
   /** Transfers the situations of a track that has merged into another, or ends the duplicates. */

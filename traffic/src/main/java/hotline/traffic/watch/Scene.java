@@ -60,6 +60,7 @@ public final class Scene {
   private final Map<String, TrackAssessment> assessments;
 
   private final PathGenerator possiblePaths;
+  private final Formations formations;
 
   /**
    * The index of each track ID. It is built lazily, because most scenes are never queried. Guarded
@@ -86,7 +87,8 @@ public final class Scene {
         minimaLookup,
         lookAheadS,
         LiveWatch.DEFAULT_DATUM_MARGIN_FT,
-        Map.of());
+        Map.of(),
+        Formations.NONE);
   }
 
   Scene(
@@ -97,7 +99,9 @@ public final class Scene {
       LiveWatch.MinimaByPlace minimaLookup,
       int lookAheadS,
       long datumMarginFt,
-      Map<String, TrackAssessment> assessments) {
+      Map<String, TrackAssessment> assessments,
+      Formations formations) {
+    this.formations = formations;
     this.assessments = assessments;
     this.datumMarginFt = datumMarginFt;
     this.nowUs = nowUs;
@@ -113,6 +117,11 @@ public final class Scene {
   /** Returns the time of the update, in µs since 1970 UTC. */
   public long nowUs() {
     return nowUs;
+  }
+
+  /** Returns which aircraft fly together. */
+  public Formations formations() {
+    return formations;
   }
 
   /** Returns the position and motion of every watched aircraft at the time of the update. */

@@ -1,0 +1,48 @@
+package hotline.traffic.watch;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The groups of aircraft that fly together at one update of the watch. A group consists either of
+ * members of one of this party's flights that have not split up, or of other aircraft that have
+ * flown together since they were first seen. It never contains both kinds.
+ *
+ * <p>This class is immutable.
+ */
+public final class Formations {
+  /** The state in which every aircraft flies alone. */
+  public static final Formations NONE = new Formations(Map.of());
+
+  private final Map<String, List<String>> groupsByTrackId;
+
+  private Formations(Map<String, List<String>> groupsByTrackId) {
+    this.groupsByTrackId = groupsByTrackId;
+  }
+
+  /** Creates the formations from groups of track IDs, no two of which may share an ID. */
+  public static Formations of(Collection<? extends Collection<String>> groups) {
+    Map<String, List<String>> byTrackId = new HashMap<>();
+    for (Collection<String> group : groups) {
+      List<String> sorted = group.stream().sorted().toList();
+      sorted.forEach(id -> byTrackId.put(id, sorted));
+    }
+    return new Formations(byTrackId);
+  }
+
+  /**
+   * Returns the sorted IDs of the tracks that fly together with the given one, including itself.
+   * For an aircraft that flies alone or is unknown, this is only its own ID.
+   */
+  public List<String> groupOf(String trackId) {
+    List<String> group = groupsByTrackId.get(trackId);
+    return group == null ? List.of(trackId) : group;
+  }
+
+  /** Returns whether two tracks are the same, or belong to one group. */
+  public boolean areTogether(String oneId, String otherId) {
+    return groupOf(oneId).contains(otherId);
+  }
+}
