@@ -4,6 +4,7 @@ import hotline.api.view.OpenItems.FloodStage;
 import hotline.line.body.Kind;
 import hotline.line.message.LiftText;
 import hotline.line.message.LineMessage;
+import hotline.line.message.MessageMeaning;
 import hotline.node.base.Micros;
 import hotline.node.service.common.MessageContext;
 import hotline.record.statement.StatementId;
@@ -14,9 +15,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the messages that need attention from this party's officers, as of the time when the
@@ -44,12 +47,16 @@ final class OpenMessages {
    */
   private static final long ANSWER_VISIBLE_DURATION_US = Duration.ofMinutes(15).toNanos() / 1_000;
 
+  /** The longest time between the liftings that one press sends. */
+  private static final long LIFTINGS_APART_MAX_US = Duration.ofMinutes(1).toNanos() / 1_000;
+
   private static final String REPLACED = "replaced";
 
   private final MessageContext context;
   private final MessageFinder messageFinder;
   private final Set<StatementId> liftedMessageIds;
   private final long nowUs;
+  private @Nullable Map<String, TreeSet<Long>> ordinaryLiftingTimesByParty;
 
   OpenMessages(MessageContext context, MessageFinder messageFinder) {
     this(context, messageFinder, messageFinder.liftTimesByStop().keySet());
@@ -216,9 +223,7 @@ final class OpenMessages {
   private boolean needsAttention(MessageStatus message) {
     boolean own = message.party().equals(context.party());
     List<MessageStatus.PartyProgress> steps = progressRelevantToOwnParty(message);
-    if (steps.isEmpty()
-        || CallMessages.isSignal(message)
-        || LiftText.isAccompanying(message.body())) {
+    if (steps.isEmpty() || CallMessages.isSignal(message) || accompaniesLifting(message)) {
       return false;
     }
     if (hasLeftMoreThanOneShiftAgo(message.party())) {
@@ -238,6 +243,32 @@ final class OpenMessages {
     }
     return (!own || MessageViews.isAlarm(message))
         && !steps.stream().allMatch(MessageStatus.PartyProgress::isAcknowledged);
+  }
+
+  /**
+   * Returns whether a message is a lifting for which another lifting raises the alarm. Its wording
+   * alone is not trusted, because a STOP would then leave the list without a trace.
+   */
+  private boolean accompaniesLifting(MessageStatus message) {
+    if (!LiftText.isAccompanying(message.body())) {
+      return false;
+    }
+    if (ordinaryLiftingTimesByParty == null) {
+      ordinaryLiftingTimesByParty =
+          messageFinder
+              .findMatchingOrUnrecordedMessages(
+                  each -> each.meaning().liftedMessageId().isPresent())
+              .filter(each -> MessageMeaning.of(each.body()).liftedMessageId().isPresent())
+              .filter(MessageViews::isAlarm)
+              .collect(
+                  Collectors.groupingBy(
+                      MessageStatus::party,
+                      Collectors.mapping(
+                          MessageStatus::signedAtUs, Collectors.toCollection(TreeSet::new))));
+    }
+    TreeSet<Long> times = ordinaryLiftingTimesByParty.get(message.party());
+    Long next = times == null ? null : times.ceiling(message.signedAtUs());
+    return next != null && next - message.signedAtUs() <= LIFTINGS_APART_MAX_US;
   }
 
   /**

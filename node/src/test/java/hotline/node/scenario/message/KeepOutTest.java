@@ -220,6 +220,23 @@ class KeepOutTest {
   }
 
   @Test
+  void liftingThatOnlyClaimsToAccompanyAnotherIsListed() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start()) {
+      String stop = submit(line.south(), MessageRequest.Send.toAll(MessageKind.STOP, null, null));
+      String text =
+          "LIFTED: our STOP of 2026-01-01T00:00:00Z no longer stands, like the others that belong"
+              + " to it. ["
+              + stop
+              + "]";
+
+      String lifting =
+          submit(line.south(), MessageRequest.Send.toAll(MessageKind.WARNING, text, null));
+
+      line.waitUntil(() -> openIds(line.north()).equals(List.of(lifting)), "it is listed");
+    }
+  }
+
+  @Test
   void floodOfKeepOutsIsBoundedAndDoesNotAbsorbAPlainStop() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
       String stop = submit(line.south(), MessageRequest.Send.toAll(MessageKind.STOP, null, null));
