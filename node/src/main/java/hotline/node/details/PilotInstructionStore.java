@@ -25,10 +25,10 @@ public final class PilotInstructionStore {
           + " PRIMARY KEY (entity, keep_out)) STRICT, WITHOUT ROWID";
 
   /**
-   * The amendments of a flight that its pilot does not know.
+   * Records that a flight has been amended since its pilot was last told.
    *
-   * @param knownVersion the last version of the notice that the pilot knows
-   * @param planned whether the latest amendment is a move of a plan
+   * @param knownVersion the version of the flight's notice that the pilot was last told
+   * @param planned whether the latest amendment was made by applying a plan from the planner
    */
   public record Untold(long knownVersion, boolean planned) {}
 

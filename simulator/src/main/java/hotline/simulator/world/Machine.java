@@ -262,8 +262,8 @@ public final class Machine implements AutoCloseable {
   }
 
   /**
-   * Reads the to-do list as a page does whose rules are slow. The read returns their previous
-   * results, and each rule then runs as an event of its own, among the node's other work.
+   * Reads the to-do list without waiting for its rules, which simulates a page on a busy node. The
+   * list contains the rules' previous results. Each rule runs later, as a separate simulated event.
    */
   public TodoApi.Listing readListBeforeRulesHaveRun() {
     return Objects.requireNonNull(threads)

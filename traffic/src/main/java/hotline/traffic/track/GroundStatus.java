@@ -40,7 +40,10 @@ final class GroundStatus {
 
   private static final double HIGH_DRIFT_MIN_KNOTS = 10;
 
-  /** A flag that follows a descent marks a landing for this long, unless the descent continues. */
+  /**
+   * The duration of a landing run. If the ground flag appears after a descent, a steady speed casts
+   * no doubt on it for this long, unless the aircraft keeps descending.
+   */
   private static final long ROLL_OUT_US = 45_000_000;
 
   private static final long FLARE_US = 40_000_000;
