@@ -49,7 +49,7 @@ maven() (
 build_release() {
   local deleted
   # Maven would silently leave out a resource that is missing. Without Git, there is no list of them.
-  deleted=$(git -C "$project" ls-files --deleted -- '*/src/main/*' docs 2>/dev/null || true)
+  deleted=$(git -C "$project" ls-files --deleted -- '*/src/main/*' docs spec 2>/dev/null || true)
   [ -z "$deleted" ] || fail "these files are missing; restore them, or remove them with git rm: $deleted"
   # A copy is built, so that no file of an earlier build and no local file mode gets into a jar.
   copy_sources "$1/source"
@@ -157,7 +157,7 @@ add_files() {
   install -m644 "$project/bin/jvm.sh" "$2/bin"
   install -Dm644 -t "$2/share" "$project"/release/files/hotline.{service,env}
   install -Dm644 -t "$doc" "$project"/{LICENSE,*.md} "$1/generated-sources/license/THIRD-PARTY.txt"
-  cp -r --no-preserve=mode "$project/docs" "$doc"
+  cp -r --no-preserve=mode "$project"/{docs,spec} "$doc"
   install -Dm644 -t "$doc/bench" "$project/bench/README.md"
   "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "$2/hotline.jar" \
     "$project/release/Manual.java" "$project/release/files/hotline.1" "$2/share"

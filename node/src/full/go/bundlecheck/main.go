@@ -1,6 +1,6 @@
 // Command bundlecheck checks an incident's bundle with nothing of Hotline: the archive and the
 // signatures by Go's own packages, the log by golang.org/x/mod/sumdb, CBOR by fxamacker/cbor.
-// It knows the formats from docs/reference/format.md and docs/reference/log.md alone.
+// It knows the formats from spec/format.md and spec/log.md alone.
 //
 //	bundlecheck BUNDLE party=HEX…     root keys: 01 and 32 bytes
 //

@@ -69,7 +69,7 @@ class CliDocTest {
     CommandLine line = Main.commandLine();
     int count = 0;
     for (String page : DocsTest.listManualPages()) {
-      if (page.equals("docs/reference/format.md")) {
+      if (page.equals("spec/format.md")) {
         continue; // Its indented lines show file contents, not commands.
       }
       Matcher shown = EXAMPLE_COMMAND_PATTERN.matcher(DocsTest.readPage(page));

@@ -29,7 +29,7 @@ class DocsTest {
   private static final Pattern MARKDOWN_LINK_PATTERN =
       Pattern.compile("\\]\\(([^)#:\\s]*)(?:#([^)\\s]+))?\\)");
   private static final Pattern DOC_REFERENCE_PATTERN =
-      Pattern.compile("\\b(docs/[\\w/-]+\\.md)(?:#([\\w-]+\\w))?(?: §§?(\\d+))?");
+      Pattern.compile("\\b((?:docs|spec)/[\\w/-]+\\.md)(?:#([\\w-]+\\w))?(?: §§?(\\d+))?");
 
   /** Matches the code that begins a row in a table of warnings, or follows another one there. */
   private static final Pattern WARNING_CODE_PATTERN =
@@ -37,11 +37,15 @@ class DocsTest {
 
   private static final Path PROJECT_ROOT = ProjectRoot.path();
 
-  /** Returns the paths of the manual's pages, relative to the project's root. */
+  /**
+   * Returns the paths of the manual's and the specification's pages, relative to the project's
+   * root.
+   */
   static List<String> listManualPages() {
     try (Stream<Path> root = Files.list(PROJECT_ROOT);
-        Stream<Path> docs = Files.walk(PROJECT_ROOT.resolve("docs"))) {
-      return Stream.concat(root, docs)
+        Stream<Path> docs = Files.walk(PROJECT_ROOT.resolve("docs"));
+        Stream<Path> spec = Files.walk(PROJECT_ROOT.resolve("spec"))) {
+      return Stream.concat(root, Stream.concat(docs, spec))
           .map(file -> PROJECT_ROOT.relativize(file).toString())
           .filter(name -> name.endsWith(".md"))
           .sorted()

@@ -39,12 +39,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks that the tables in docs/reference/format.md match the code that reads and writes the
- * formats.
- */
+/** Checks that the tables in spec/format.md match the code that reads and writes the formats. */
 class FormatDocTest {
-  private static final Path FORMAT_DOC_PATH = ProjectRoot.resolve("docs/reference/format.md");
+  private static final Path FORMAT_DOC_PATH = ProjectRoot.resolve("spec/format.md");
 
   @Test
   void clauseTableMatchesClauseDefinitions() throws IOException {
@@ -165,7 +162,7 @@ class FormatDocTest {
       Files.write(FORMAT_DOC_PATH, lines);
     }
     assertThat(rows)
-        .as("docs/reference/format.md; run with -Dhotline.golden=write")
+        .as("spec/format.md; run with -Dhotline.golden=write")
         .containsExactlyElementsOf(expected);
   }
 

@@ -46,11 +46,11 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks byte for byte that the code reproduces the test vectors for sections 2, 4, 5 and 6 of
- * docs/reference/format.md. {@code -Dhotline.golden=write} regenerates the vectors file; use it
- * only after a deliberate change to a format or rule.
+ * spec/format.md. {@code -Dhotline.golden=write} regenerates the vectors file; use it only after a
+ * deliberate change to a format or rule.
  */
 class LineVectorsTest {
-  private static final Path VECTORS_FILE = ProjectRoot.resolve("docs/vectors/line-vectors.json");
+  private static final Path VECTORS_FILE = ProjectRoot.resolve("spec/vectors/line-vectors.json");
 
   @Test
   void encodingsMatchStoredVectors() throws IOException {
@@ -90,7 +90,7 @@ class LineVectorsTest {
     }
     return """
     {
-    "about": "A line, version 1, as docs/reference/format.md sets down in sections 2, 4, 5 and 6. Bytes are in hexadecimal. contents: one or more of each kind, by themselves. record: entries in their order, and what each comes to.",
+    "about": "A line, version 1, as spec/format.md sets down in sections 2, 4, 5 and 6. Bytes are in hexadecimal. contents: one or more of each kind, by themselves. record: entries in their order, and what each comes to.",
     "genesis": {"bytes": "%s", "line": "%s", "origin": "%s", "outcomes_origin": "%s"},
     "terms": {"bytes": "%s", "hash": "%s"},
     "terms_with_minima_of_a_zone": {"bytes": "%s", "hash": "%s"},

@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks that the code reproduces the test vectors for officers' signatures (sections 3 to 6 of
- * docs/reference/format.md). {@code -Dhotline.golden=write} regenerates the vectors file; use it
- * only after a deliberate change to a format or rule.
+ * spec/format.md). {@code -Dhotline.golden=write} regenerates the vectors file; use it only after a
+ * deliberate change to a format or rule.
  */
 class OfficerVectorsTest {
-  private static final Path VECTORS_FILE = ProjectRoot.resolve("docs/vectors/officer-vectors.json");
+  private static final Path VECTORS_FILE = ProjectRoot.resolve("spec/vectors/officer-vectors.json");
   private static final Body TAKE_WATCH_BODY = new WatchBody.Take("duty", "Anna");
 
   @Test
@@ -67,7 +67,7 @@ class OfficerVectorsTest {
     }
     return """
     {
-    "about": "A line in which an officer's key is enrolled, signs, and is revoked, as docs/reference/format.md sets down in sections 3 to 6. Bytes are in hexadecimal.",
+    "about": "A line in which an officer's key is enrolled, signs, and is revoked, as spec/format.md sets down in sections 3 to 6. Bytes are in hexadecimal.",
     "line": "%s",
     "record": [
     %s

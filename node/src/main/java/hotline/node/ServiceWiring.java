@@ -331,9 +331,7 @@ final class ServiceWiring implements Closeable {
     baseWiring.config().warnOfMissingAddresses(context.keyring().parties(), baseWiring.warnings());
   }
 
-  /**
-   * Writes the files with which a third party verifies the record; see docs/reference/format.md §9.
-   */
+  /** Writes the files with which a third party verifies the record; see spec/format.md §9. */
   private void writePublicVerificationFiles() {
     try {
       PublicFiles.writeVerificationFiles(baseWiring.config().data(), context.keyring());

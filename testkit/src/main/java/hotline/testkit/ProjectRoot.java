@@ -25,7 +25,7 @@ public final class ProjectRoot {
             + "; run tests inside the project");
   }
 
-  /** Resolves a path that is relative to the project's root, such as {@code docs/vectors}. */
+  /** Resolves a path that is relative to the project's root, such as {@code spec/vectors}. */
   public static Path resolve(String relative) {
     return path().resolve(relative);
   }

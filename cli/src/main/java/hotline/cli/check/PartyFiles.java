@@ -14,7 +14,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * The public files of a party's record (docs/reference/format.md §9), in a folder or at a URL.
+ * The public files of a party's record (spec/format.md §9), in a folder or at a URL.
  *
  * @param where the location, for display
  * @param record the log of statements

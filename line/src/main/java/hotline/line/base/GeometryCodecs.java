@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/** Encodes and decodes positions, height bands and cells (docs/reference/format.md §1 and §5). */
+/** Encodes and decodes positions, height bands and cells (spec/format.md §1 and §5). */
 public final class GeometryCodecs {
   private static final int ENCODED_POSITION_FIELD_COUNT = 2;
   private static final int ENCODED_BAND_FIELD_COUNT = 3;

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * The typed content of a statement. There is one record type for each content format in
- * docs/reference/format.md §5.
+ * spec/format.md §5.
  */
 public sealed interface Body
     permits ChainBody,

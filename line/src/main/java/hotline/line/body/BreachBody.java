@@ -39,7 +39,7 @@ public sealed interface BreachBody extends Body {
     /**
      * The subject of a breach claim that cites a clause of the terms.
      *
-     * @param key the clause's key, as listed in docs/reference/format.md §4
+     * @param key the clause's key, as listed in spec/format.md §4
      */
     record Clause(int key) implements Against {}
 

@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The kinds of statement (docs/reference/format.md §5), in the order of their numbers. */
+/** The kinds of statement (spec/format.md §5), in the order of their numbers. */
 public enum Kind implements Coded {
   BEGIN(1, forBody(ChainBody.Begin.class, ChainBody.Begin.CODEC)),
   WITHDRAW(2, forBody(ChainBody.Withdraw.class, ChainBody.Withdraw.CODEC)),
@@ -233,7 +233,7 @@ public enum Kind implements Coded {
 
   /**
    * Returns a description of this kind's content format, in the notation of the format
-   * specification (docs/reference/format.md); see {@link RecordCodec#form}.
+   * specification (spec/format.md); see {@link RecordCodec#form}.
    */
   public String contentFormatNotation() {
     return codec.form();

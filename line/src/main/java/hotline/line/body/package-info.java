@@ -1,8 +1,8 @@
 /**
- * The kinds and contents of statements (docs/reference/format.md §5). Each content type is a Java
- * record with a codec and a one-line summary. Decoding untrusted content returns either the record
- * or an error message. This package checks only structure, lengths and ranges, never whether a
- * statement is allowed in the current state.
+ * The kinds and contents of statements (spec/format.md §5). Each content type is a Java record with
+ * a codec and a one-line summary. Decoding untrusted content returns either the record or an error
+ * message. This package checks only structure, lengths and ranges, never whether a statement is
+ * allowed in the current state.
  */
 @NullMarked
 package hotline.line.body;

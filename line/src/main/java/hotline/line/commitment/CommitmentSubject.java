@@ -24,7 +24,7 @@ public record CommitmentSubject(LineId line, String party, NoticeRef notice) {
     }
   }
 
-  /** Returns the leaf hash of a volume (docs/reference/format.md §7). */
+  /** Returns the leaf hash of a volume (spec/format.md §7). */
   public Hash leafHash(int volumeIndex, Salt salt, byte[] volume) {
     byte[] content =
         CborArray.builder()

@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Encodes and decodes an exact volume (docs/reference/format.md §7). The encoding is canonical, and
- * decoding never throws an exception for untrusted bytes. The error messages appear in the reports
- * of bundles, so they must not change.
+ * Encodes and decodes an exact volume (spec/format.md §7). The encoding is canonical, and decoding
+ * never throws an exception for untrusted bytes. The error messages appear in the reports of
+ * bundles, so they must not change.
  */
 public final class VolumeCodec {
   /**

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A signed message that a node sends to one other party outside the record, such as a request for
- * exact volumes. Unlike a statement, it is never recorded. See docs/reference/format.md §8.
+ * exact volumes. Unlike a statement, it is never recorded. See spec/format.md §8.
  *
  * <p>Parsing checks only that a document is well formed. Before using its payload, the caller must
  * check its line, sender, addressee and type, and call {@link #isSignedBy} with a key of the

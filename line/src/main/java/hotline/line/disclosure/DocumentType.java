@@ -2,10 +2,7 @@ package hotline.line.disclosure;
 
 import hotline.line.base.Coded;
 
-/**
- * The types of signed document that nodes exchange outside the record (docs/reference/format.md
- * §8).
- */
+/** The types of signed document that nodes exchange outside the record (spec/format.md §8). */
 public enum DocumentType implements Coded {
   /** A document that contains a {@link DetailRequest}. */
   DETAIL_REQUEST(1),

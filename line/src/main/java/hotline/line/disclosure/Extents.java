@@ -222,7 +222,7 @@ public record Extents(List<Extent> list) {
         .findFirst();
   }
 
-  /** Encodes these extents as the {@code extents} array defined in docs/reference/format.md §5. */
+  /** Encodes these extents as the {@code extents} array defined in spec/format.md §5. */
   public CborArray encoded() {
     return CborArray.of(list, ExtentCodec::encode);
   }

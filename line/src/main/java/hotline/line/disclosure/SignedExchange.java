@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * A request for exact volumes and the answer that names its digest. The signatures have not
- * necessarily been verified. A list of exchanges can be stored as an evidence file
- * (docs/reference/format.md §8).
+ * necessarily been verified. A list of exchanges can be stored as an evidence file (spec/format.md
+ * §8).
  */
 public record SignedExchange(
     Document requestDocument, DetailRequest request, Document answerDocument, DetailAnswer answer) {

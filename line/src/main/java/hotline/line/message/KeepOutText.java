@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Formats and parses the text of the STOP that carries a keep-out (docs/reference/format.md).
+ * Formats and parses the text of the STOP that carries a keep-out (spec/format.md).
  *
  * <p>A text is a keep-out only if formatting what was parsed reproduces it exactly. Any other text
  * leaves the message a plain STOP, so that words which an officer has added are never hidden, and a

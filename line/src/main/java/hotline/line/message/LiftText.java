@@ -11,10 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Formats and parses the text of the WARNING that lifts a STOP or DISTRESS
- * (docs/reference/format.md). A WARNING is sent directly, is allowed during a suspension, and
- * raises an alarm on nodes of every version, where an officer can read the text. Lifting therefore
- * needs no rule of its own.
+ * Formats and parses the text of the WARNING that lifts a STOP or DISTRESS (spec/format.md). A
+ * WARNING is sent directly, is allowed during a suspension, and raises an alarm on nodes of every
+ * version, where an officer can read the text. Lifting therefore needs no rule of its own.
  *
  * <p>A flood of messages does not evict a STOP that is in effect ({@link EvictedStops}). A party
  * that has left the line cannot lift its STOP: the list of STOPs shows this for 12 hours, or until

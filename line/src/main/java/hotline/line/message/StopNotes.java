@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /**
  * Formats and parses the notes with which the text of a STOP or DISTRESS refers to an earlier one
- * (docs/reference/format.md). A note changes nothing at the receiver.
+ * (spec/format.md). A note changes nothing at the receiver.
  */
 public final class StopNotes {
   private static final Pattern DETAILS_PATTERN =

@@ -53,8 +53,8 @@ public record Coverage(boolean covered, Sentence explanation, List<Finding> rule
   /**
    * Checks whether the condition on a party's status allows a flight. It does if, for some rule,
    * the category matches, every cell is inside the zone, every interval is within the daily hours,
-   * and every height band is inside the rule's band (docs/reference/format.md §5). A rule whose
-   * zone has been removed from the terms allows nothing.
+   * and every height band is inside the rule's band (spec/format.md §5). A rule whose zone has been
+   * removed from the terms allows nothing.
    */
   public static Coverage of(Activity activity, Condition condition, Terms terms) {
     List<Finding> findings = new ArrayList<>();

@@ -61,7 +61,7 @@ public final class DigestLayout {
 
   /**
    * The encoder for one item of the CBOR array. {@code notation} describes the encoding in the
-   * notation of docs/reference/format.md.
+   * notation of spec/format.md.
    */
   private record Writer(Function<Object, CborValue> encoder, String notation) {
     CborValue write(@Nullable Object value) {
@@ -92,7 +92,7 @@ public final class DigestLayout {
     return LAYOUT_CACHE.get(type);
   }
 
-  /** Describes each item of the encoded CBOR array, in the notation of docs/reference/format.md. */
+  /** Describes each item of the encoded CBOR array, in the notation of spec/format.md. */
   public List<String> itemFormatNotations() {
     return itemWriters.stream().map(Writer::notation).toList();
   }

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A Java record that is hashed into the digest of an entry's outcome (docs/reference/format.md §6).
- * Its components are encoded in the order of their declaration, so adding, removing or moving a
+ * A Java record that is hashed into the digest of an entry's outcome (spec/format.md §6). Its
+ * components are encoded in the order of their declaration, so adding, removing or moving a
  * component changes the format.
  */
 public interface Digested {

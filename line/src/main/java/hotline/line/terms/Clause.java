@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The definition of one clause of the terms. The clause's encoding, validation, displayed text,
- * editable fields and row in the table of docs/reference/format.md §4 are all derived from this
- * definition.
+ * editable fields and row in the table of spec/format.md §4 are all derived from this definition.
  *
  * <p>A clause named {@code zones} uses the messages {@code clause.title.zones}, {@code
  * clause.heading.zones} and, as the label of its editable field, {@code clause.label.zones}. The
@@ -151,7 +150,7 @@ public final class Clause<T> {
     return message("clause.title", name);
   }
 
-  /** Describes the clause's encoding in the notation of docs/reference/format.md. */
+  /** Describes the clause's encoding in the notation of spec/format.md. */
   public String formatNotation() {
     return name + (isOmittedByDefault ? "°" : "") + codec.form();
   }

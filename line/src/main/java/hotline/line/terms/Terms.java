@@ -28,9 +28,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of agreed or proposed terms (docs/reference/format.md §4), with a value for each {@link
- * Clause}. Instances are immutable and internally consistent. The rules, not this class, decide
- * whether they may succeed the terms in force.
+ * A set of agreed or proposed terms (spec/format.md §4), with a value for each {@link Clause}.
+ * Instances are immutable and internally consistent. The rules, not this class, decide whether they
+ * may succeed the terms in force.
  */
 public final class Terms {
   /**

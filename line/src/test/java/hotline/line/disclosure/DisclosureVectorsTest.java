@@ -38,12 +38,12 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks byte for byte that the code reproduces the test vectors for sections 7 and 8 of
- * docs/reference/format.md. {@code -Dhotline.golden=write} regenerates the vectors file; use it
- * only after a deliberate change to a format.
+ * spec/format.md. {@code -Dhotline.golden=write} regenerates the vectors file; use it only after a
+ * deliberate change to a format.
  */
 class DisclosureVectorsTest {
   private static final Path VECTORS_FILE =
-      ProjectRoot.resolve("docs/vectors/disclosure-vectors.json");
+      ProjectRoot.resolve("spec/vectors/disclosure-vectors.json");
   private static final LineId LINE_ID = LineId.of(repeatedByteArray(32, 0x11));
   private static final NoticeRef REQUESTED_NOTICE =
       new NoticeRef(new EntityId(repeatedByteArray(16, 0x22)), 3);
@@ -107,7 +107,7 @@ class DisclosureVectorsTest {
     }
     return """
     {
-      "about": "Disclosure of a line, version 1, as docs/reference/format.md sets down in sections 7 and 8. Bytes are in hexadecimal. Keys are Ed25519, given by their seeds.",
+      "about": "Disclosure of a line, version 1, as spec/format.md sets down in sections 7 and 8. Bytes are in hexadecimal. Keys are Ed25519, given by their seeds.",
       "commitment": {
         "line": "%s",
         "party": "south",

@@ -19,8 +19,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file of statements for offline transfer (docs/reference/format.md §12). It consists of ASCII
- * lines: a header, one line per statement, and the SHA-256 hash of everything before it. The hash
+ * A file of statements for offline transfer (spec/format.md §12). It consists of ASCII lines: a
+ * header, one line per statement, and the SHA-256 hash of everything before it. The hash
  * distinguishes a damaged copy from a forged one.
  *
  * @param line the line to which the statements belong

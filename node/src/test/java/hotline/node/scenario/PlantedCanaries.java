@@ -140,8 +140,8 @@ public final class PlantedCanaries {
   }
 
   /**
-   * Derives a volume's salt as specified in docs/reference/format.md §7, with the JDK's HMAC and
-   * not the production code.
+   * Derives a volume's salt as specified in spec/format.md §7, with the JDK's HMAC and not the
+   * production code.
    */
   private static byte[] deriveSalt(TwoNodes line, Node north, NoticeRef notice, int volumeIndex)
       throws Exception {

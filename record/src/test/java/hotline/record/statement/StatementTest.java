@@ -48,10 +48,7 @@ class StatementTest {
     }
   }
 
-  /**
-   * Assembles the expected bytes by hand from docs/reference/format.md, independently of the
-   * encoder.
-   */
+  /** Assembles the expected bytes by hand from spec/format.md, independently of the encoder. */
   @Test
   void encodingMatchesFormatSpecification() {
     Statement statement =

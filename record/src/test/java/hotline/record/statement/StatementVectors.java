@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Generates {@code docs/vectors/statement-vectors.json} from fixed seeds: valid and invalid
+ * Generates {@code spec/vectors/statement-vectors.json} from fixed seeds: valid and invalid
  * statements, with the verdict that every implementation must give.
  */
 final class StatementVectors {
@@ -58,7 +58,7 @@ final class StatementVectors {
     StatementVectors vectors = new StatementVectors();
     vectors.rootNode.put(
         "about",
-        "Statements of a line, version 1, as docs/reference/format.md sets down in section 3. Bytes"
+        "Statements of a line, version 1, as spec/format.md sets down in section 3. Bytes"
             + " are in hexadecimal. statements: read, and signed by the key named. unsigned: read,"
             + " not signed by the key named. refused: no statements, with the code. chains: the"
             + " verdict on each step, given those admitted before it.");

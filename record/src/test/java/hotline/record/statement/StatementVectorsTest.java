@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 class StatementVectorsTest {
   private static final Path VECTORS_FILE =
-      ProjectRoot.resolve("docs/vectors/statement-vectors.json");
+      ProjectRoot.resolve("spec/vectors/statement-vectors.json");
   private static final HexFormat HEX_FORMAT = HexFormat.of();
 
   @Test

@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A file of evidence against a party (docs/reference/format.md §11). It proves nothing until {@link
+ * A file of evidence against a party (spec/format.md §11). It proves nothing until {@link
  * AccusationCheck} has checked it.
  */
 public final class Accusation {

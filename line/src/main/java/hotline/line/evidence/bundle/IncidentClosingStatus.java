@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Determines from a bundle's statements whether an incident is closed (docs/reference/format.md
- * §5). It is closed if every party has sent CLOSE and nothing has been added to the incident since.
+ * Determines from a bundle's statements whether an incident is closed (spec/format.md §5). It is
+ * closed if every party has sent CLOSE and nothing has been added to the incident since.
  */
 final class IncidentClosingStatus {
   private final PartyHistory history;

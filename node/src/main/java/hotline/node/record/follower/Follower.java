@@ -439,7 +439,7 @@ public final class Follower implements Closeable {
   /**
    * Returns whether the host accepts statements, by submitting an empty body. A running sequencer
    * refuses it as malformed (422 or 400), and a stopped one answers 503 before it reads the body.
-   * Every host must answer in this way; see "Calls between nodes" in docs/reference/format.md.
+   * Every host must answer in this way; see "Calls between nodes" in spec/format.md.
    */
   private boolean isHostAcceptingStatements() throws IOException {
     int status = transport.post(keys.host(), PeerEndpoints.Call.STATEMENTS, EMPTY_BODY).status();

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Writes the key and policy files with which a third party verifies the logs; see
- * docs/reference/format.md §9.
+ * Writes the key and policy files with which a third party verifies the logs; see spec/format.md
+ * §9.
  */
 public final class PublicFiles {
   private PublicFiles() {}
