@@ -7,7 +7,9 @@
 @param hotline.console.page.PageContext page
 @param String party
 !{var action = new CallAction(page, party);}
-@if(action.obstacle() == null)
+@if(page.hasUrgentProfile(party))
+  <div data-telephone-only>@template.call.telephone(page, party)</div>
+@elseif(action.obstacle() == null)
   @template.message.ring(page, party, page.text("call.ring", Format.party(party)))
 @else
   <div class="stack tight call-by-telephone" data-key="telephone-${party}">

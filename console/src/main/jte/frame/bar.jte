@@ -9,7 +9,7 @@
 <div class="bar">
   <div class="bar-wide">
     <nav class="tabs" id="tabs" aria-label="${page.text("frame.pages")}" data-live>
-      @for(var tab : Navigation.TABS)
+      @for(var tab : Navigation.tabsFor(page))
         <a href="${tab.path()}" aria-current="${tab.equals(current) ? "page" : null}">${page.text(tab.labelKey())}@template.incident.badge(page, waiting, tab.entries())</a>
       @endfor
     </nav>

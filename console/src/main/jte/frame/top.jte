@@ -23,7 +23,9 @@
       @for(var party : page.line().parties())
         !{var gone = LineWarnings.unreachableSince(page, party.party());}
         !{boolean suspending = party.state() != PartyState.SUSPENDED && LineWarnings.isSuspending(page, party.party());}
-        !{var state = suspending ? page.text("frame.unrecorded-suspension") : page.word("frame.state", party.state());}
+        !{var state = suspending ? page.text("frame.unrecorded-suspension") : page.hasUrgentProfile(party.party()) && party.state() != PartyState.SUSPENDED ? page.text("profile.state")
+            : page.hasUrgentProfile() && party.state() == PartyState.UNKNOWN ? hotline.console.page.Html.empty()
+            : page.word("frame.state", party.state());}
         !{var officers = watches.stream()
             .filter(post -> post.party().equals(party.party())).map(MessagingViews.Watch::officer).distinct().toList();}
         <div class="party ${gone.isPresent() || party.state() == PartyState.SUSPENDED
@@ -42,7 +44,7 @@
                 <span>${page.text("frame.round-trip", Format.tenthsOfSeconds(party.slowRoundTripMs()))}</span>
               @endif
               @if(party.own())<span class="routine">${page.text("frame.own")}</span>@endif
-              @if(page.api().urgentOnly().isEmpty())
+              @if(page.api().urgentOnly().isEmpty() && !page.hasUrgentProfile(party.party()))
                 <a class="on-watch" href="/watch">${officers.isEmpty() ? page.text("frame.no-watch") : page.text("frame.watch", officers)}</a>
               @endif
               @if(!party.own() && party.tested() != null)

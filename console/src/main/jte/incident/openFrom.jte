@@ -11,7 +11,7 @@
   @else
     <p class="note">${page.text("incident.from.queued", source.incident())}</p>
   @endif
-@elseif(source != null)
+@elseif(source != null && !page.hasUrgentProfile())
   !{var form = page.form(IncidentRequest.OpenFrom.class).withId("incident-from-" + key);}
   !{var others = page.otherParties().stream().map(party -> Format.party(party.party())).toList();}
   <div class="incident-from">

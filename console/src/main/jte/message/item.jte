@@ -61,7 +61,8 @@
       @endif
       @if(alone || !message.by().equals(SignedBy.NODE))@template.signing.signedBy(message.by())@endif
     </div>
-    !{var track = DeliveryProgress.render(message.delivery(), conflictClosed ? null : message.replyBy(), page.now());}
+    !{var track = DeliveryProgress.render(message.delivery(), conflictClosed ? null : message.replyBy(), page.now(),
+        !page.hasUrgentProfile());}
     @if(alone)${track}@endif
     @template.part.details(page, body = @`
       @if(!alone)${track}@endif

@@ -14,7 +14,7 @@
     live = "table", rows = @`
   @for(var notice : flights)
     !{var flight = FlightText.of(page, notice);}
-    !{String remark = notice.conflicts() > 0 ? "flights.remark.conflict" : NoticePage.remarkKey(notice, page.now());}
+    !{String remark = notice.conflicts() > 0 ? "flights.remark.conflict" : NoticePage.remarkKey(page, notice);}
     <tr class="${notice.conflicts() > 0 || NoticePage.isOffPlan(notice) ? "p2" : null}">
       <th scope="row">
         ${page.partyBadge(notice.party(), false)} ${flight.link()} <span class="note">${notice.category()}</span>

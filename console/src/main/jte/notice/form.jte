@@ -99,9 +99,9 @@
       <button class="btn go big">${amended == null ? page.text("notice.declare") : page.text("notice.amend")}</button>
       @template.part.button(form, "do", "check", page.text("notice.form.check"))
     </div>
-    <p class="soft">${page.text("notice.form.check-enquires")}</p>
+    @if(!page.hasUrgentProfile())<p class="soft">${page.text("notice.form.check-enquires")}</p>@endif
     <p class="soft">
-      ${page.text("notice.form.limit")} <a href="/notices/import">${page.text("notice.form.import")}</a>
+      @if(!page.hasUrgentProfile())${page.text("notice.form.limit")}@endif <a href="/notices/import">${page.text("notice.form.import")}</a>
     </p>
     @template.map.places(page)
   `)

@@ -30,7 +30,7 @@
         @endif
         @template.notice.facts(page, flight)
         @if(flight.hasCallSign())@template.part.fact(page.text("flight.reference"), Format.isolateValue(notice.reference()))@endif
-        @if(notice.own() && notice.delivery().confirmed() == null)
+        @if(notice.own() && notice.delivery().confirmed() == null && !page.hasUrgentProfile())
           @template.part.fact(page.text("notice.progress"), page.text("flights.remark.unconfirmed"))
         @endif
         @for(var covered : notice.covered())
@@ -71,14 +71,16 @@
           @if(notice.release().isEmpty())@template.part.fact(page.text("notice.released"), page.text("notice.nobody"))@endif
         </dl>
         @template.language.notice(page, notice, conflicts)
-        ${DeliveryProgress.renderForNotice(notice.delivery(), page.now())}
+        ${DeliveryProgress.renderForNotice(notice.delivery(), page.now(), !page.hasUrgentProfile())}
         <p>${Format.isolateWrappableValue(notice.entity())}</p>
       `)
     `)
     @template.part.pane("nm", page.text("notice.conflicts"), live = "meets", body = @`
       !{var obstacles = hotline.console.notice.ObstacleForm.obstaclesOf(page, notice.entity());}
       @template.notice.obstacles(page, obstacles, entity = notice.entity())
-      @if(conflicts.isEmpty())
+      @if(conflicts.isEmpty() && page.hasUrgentProfile())
+        @template.profile.note(page)
+      @elseif(conflicts.isEmpty())
         <p class="soft">${page.text("notice.no-conflict")}</p>
       @else
         <div class="scroll">@template.notice.conflicts(page, notice, conflicts.stream().limit(60).toList())</div>

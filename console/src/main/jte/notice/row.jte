@@ -12,7 +12,7 @@
 !{var notice = row.notice();}
 !{boolean over = NoticePage.isOver(page, notice);}
 !{boolean alarming = !row.conflicts().isEmpty() || NoticePage.isOffPlan(notice);}
-!{String remark = over ? null : NoticePage.remarkKey(notice, page.now());}
+!{String remark = over ? null : NoticePage.remarkKey(page, notice);}
 <tr id="flight-${notice.entity()}" class="${over ? "past" : alarming ? "p2" : null}" aria-current="${row.isSelected() ? "true" : null}">
   <th scope="row">
     ${page.partyBadge(notice.party(), false)} ${flight.link()}

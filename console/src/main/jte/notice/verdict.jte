@@ -29,7 +29,11 @@
       @if(exact > 0)${AlarmShapes.renderLabelledShape("p2", page.text("notice.check.exact", exact))}@endif
       @if(possible > 0)${AlarmShapes.renderLabelledShape("p2", page.text("notice.check.possible", possible))}@endif
       @if(keepOuts > 0)${AlarmShapes.renderLabelledShape("p2", page.text("obstacle.keep-outs", keepOuts))}@endif
-      @if(exact + possible + keepOuts == 0)${page.text("notice.check.clear", Format.clockTime(page.now()))}@endif
+      @if(exact + possible + keepOuts == 0)
+        ${page.hasUrgentProfile()
+            ? page.text("profile.not-checked", page.line().urgentProfile().displayName())
+            : page.text("notice.check.clear", Format.clockTime(page.now()))}
+      @endif
     </h2>
     @for(var conflict : checked.conflicts().stream().limit(10).toList())
       <p>
@@ -43,7 +47,7 @@
     @if(result != null)
       <p id="advice">${page.localise(hotline.console.notice.ObstacleForm.summaryWithoutObstacles(result))}</p>
       @if(result.alternative() != null)@template.notice.alternative(page, typed, result.alternative())@endif
-      <p class="soft">${page.text("notice.check.enquired")}</p>
+      @if(!page.hasUrgentProfile())<p class="soft">${page.text("notice.check.enquired")}</p>@endif
     @endif
     @template.notice.obstacles(page, crossed, typed = typed)
     @if(possible > 0 && result == null)<p class="soft">${page.text("notice.check.possible-means")}</p>@endif
@@ -57,7 +61,9 @@
     @endfor
     <div class="stack tight" id="seen">
       !{var times = Format.periodHtml(seen.start(), seen.end(), page.now());}
-      <p>${page.text("notice.check.seen", seen.category(), FlightText.of(page, seen).where(), LevelText.of(seen.band()), times)}</p>
+      @if(!page.hasUrgentProfile())
+        <p>${page.text("notice.check.seen", seen.category(), FlightText.of(page, seen).where(), LevelText.of(seen.band()), times)}</p>
+      @endif
       @for(var opens : checked.opens())<p>${page.text("notice.check.opens", Format.party(opens.party()))}</p>@endfor
       ${MapDrawing.ofArea(page, seen).pane()}
     </div>

@@ -20,12 +20,14 @@
         @for(var party : page.otherParties())
           <div class="row">
             @template.call.choice(page, party.party())
-            @if(new CallAction(page, party.party()).obstacle() == null)@template.call.telephone(page, party.party())@endif
+            @if(!page.hasUrgentProfile() && new CallAction(page, party.party()).obstacle() == null)@template.call.telephone(page, party.party())@endif
           </div>
         @endfor
-        <p class="note">${page.text("calls.about")}</p>
+        @if(!page.hasUrgentProfile())<p class="note">${page.text("calls.about")}</p>@endif
       `)
-      @template.part.pane("cm", page.text("call.device.audioinput"), body = @`@template.call.microphoneTest(page)`)
+      @if(!page.hasUrgentProfile())
+        @template.part.pane("cm", page.text("call.device.audioinput"), body = @`@template.call.microphoneTest(page)`)
+      @endif
     </div>
   @endif
 </main>

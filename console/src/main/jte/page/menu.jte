@@ -3,7 +3,7 @@
 @param hotline.console.page.PageContext page
 <main class="page all-pages" id="main">
   <div class="wide">@template.frame.search(page)</div>
-  @for(var tab : Navigation.TABS)
+  @for(var tab : Navigation.tabsFor(page))
     @if(!tab.path().equals("/"))
       <ul class="pane">
         @for(var entry : tab.entriesFor(page))

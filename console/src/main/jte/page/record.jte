@@ -55,7 +55,7 @@
         </td>
         <td>${EntryRange.kindName(page, entry)}</td>
         <td>${page.time(entry.signed())}</td>
-        <td>${entry.confirmed() ? page.text("record.by-all") : page.text("record.not-yet")}</td>
+        <td>${entry.confirmed() ? page.text("record.by-all") : page.text(page.hasUrgentProfile() ? "file.unconfirmed" : "record.not-yet")}</td>
         <td class="full result">
           ${page.word("record.verdict", entry.verdict())}
           @if(entry.verdict() != EntryVerdict.ACCEPTED)${page.localise(entry.sentence())}@endif

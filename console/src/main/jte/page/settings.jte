@@ -53,7 +53,9 @@
     <p class="note" id="line-facts" data-live>
       @if(page.line().lastProven() != null)${page.text("todo.calm.tested", page.line().lastProven())}@endif
       @if(record.confirmedAt() != null)${page.text("frame.confirmed", record.confirmedAt())}@endif
-      ${page.text("frame.unconfirmed", record.size() - record.confirmedSize(), page.line().outbox().waiting())}
+      @if(!page.hasUrgentProfile())
+        ${page.text("frame.unconfirmed", record.size() - record.confirmedSize(), page.line().outbox().waiting())}
+      @endif
     </p>
     <p class="note" id="build">${page.text("frame.build", BuildInfo.CURRENT.version(), BuildInfo.CURRENT.shortCommit())}</p>
   `)

@@ -61,7 +61,7 @@
     @for(var offer : offers)
       @if(offer.state() == OfferState.OPEN)<div class="wide">@template.status.offer(page, offer, offers)</div>@endif
     @endfor
-    @if(!page.isReadOnly())
+    @if(!page.isReadOnly() && !page.hasUrgentProfile())
       @template.part.pane("fs", page.text("status.form"), aside = page.text("status.form.limit"), body = @`
         @template.part.form(state, body = @`
           @template.part.hidden(state, "after", StatusPage.newestOwnStatusId(words))

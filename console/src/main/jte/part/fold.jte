@@ -5,7 +5,7 @@
 @param Content heading
 @param Content body
 @param boolean upload = false
-@if(!form.page().isReadOnly())
+@if(!form.page().isReadOnly() && !form.isOmitted())
   <details open="${form.isRedisplayed()}">
     <summary>${heading}</summary>
     <div class="fold">@template.part.form(form, body, upload = upload)</div>

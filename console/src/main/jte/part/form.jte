@@ -10,9 +10,9 @@
 @param String kind = ""
 @param boolean explain = true
 !{var barred = form.denialReason(kind);}
-@if(!form.page().isReplay() && barred != null)
+@if(!form.isOmitted() && barred != null)
   <fieldset disabled class="${css}" id="${id}">@if(explain)<p class="note">${barred}</p>@endif${body}</fieldset>
-@elseif(!form.page().isReplay())
+@elseif(!form.isOmitted())
   !{var encoding = upload ? "multipart/form-data" : null;}
   <form method="post" action="${form.action()}" class="${css}" id="${id}" enctype="${encoding}"
         data-returned="${form.isRedisplayed() ? "true" : null}">

@@ -26,7 +26,7 @@
 <main class="paper" id="main">
   <p class="noprint row paper-top">
     <span>${page.text("paper.print")}</span>
-    <a class="btn" href="/stick">${page.text("stick.take")}</a>
+    @if(!page.hasUrgentProfile())<a class="btn" href="/stick">${page.text("stick.take")}</a>@endif
   </p>
   <section class="sheet" aria-labelledby="ph">
     <div class="top2">
@@ -96,6 +96,7 @@
   </section>
   <section class="sheet" aria-labelledby="pn">
     <h2 id="pn">${page.text("paper.situation", page.now())}</h2>
+    @template.profile.note(page)
     !{var keepOuts = page.keepOuts().stream().filter(each -> each.period() != hotline.api.view.KeepOutViews.KeepOutPeriod.OVER).toList();}
     @if(!keepOuts.isEmpty())
       @template.record.printed(page, page.textColumns("paper.keep-outs.columns"), keepOuts.size() - 12, rows = @`

@@ -24,7 +24,7 @@
       @if(party.state() == PartyState.IN_FORCE && party.condition() != null)<span class="tag">${page.text("frame.condition")}</span>@endif
     </p>
     @if(party.statementId() == null)
-      <p>${page.text("status.unstated")}</p>
+      <p>${page.text(page.hasUrgentProfile() ? "profile.state" : "status.unstated")}</p>
     @else
       !{boolean signedThen = Objects.equals(party.said(), party.effective());}
       <dl class="kv">

@@ -4,7 +4,7 @@
 @param TermsViews.Rules rules
 @template.part.pane("tr", page.text("terms.rules"), body = @`
   <p>${page.text("terms.rules.versions", rules.inForce(), rules.newest())}</p>
-  <p>${page.localise(rules.next())}</p>
+  @if(!page.hasUrgentProfile())<p>${page.localise(rules.next())}</p>@endif
   @if(rules.inForce() < rules.newest())
     @for(var party : rules.parties())
       <p>${page.text("terms.rules.knows", page.partyBadge(party.party(), true), party.knows())}</p>

@@ -15,6 +15,9 @@
       <b>${terms.signedBy().contains(party) ? page.text("terms.signed") : page.text("terms.not-signed")}</b>
     </p>
   @endfor
+  @if(terms.state() == TermsState.PROPOSED && page.hasUrgentProfile())
+    <p>${page.text("profile.terms-file", page.line().urgentProfile().displayName())}</p>
+  @endif
   <dl class="facts">
     <%-- The fingerprint is in sight only while it has to be compared before signing. --%>
     @if(terms.state() == TermsState.PROPOSED)

@@ -8,6 +8,7 @@
 !{var layout = TodoLayout.of(page, list);}
 <div id="todo-list" data-live aria-live="polite" data-count="${list.items().size()}"
      data-made="${page.now().toString()}">
+  @template.profile.note(page)
   @if(list.items().isEmpty())
     <div class="calm">
       <strong>${page.text("todo.calm")}</strong>
@@ -16,7 +17,7 @@
           ${page.text("todo.calm.connected", Format.party(party.party()))}
           @if(party.tested() != null)${page.text("todo.calm.tested", party.tested())}@endif
         @endfor
-        ${page.text("todo.calm.checked")}
+        ${page.text(page.hasUrgentProfile() ? "profile.calm" : "todo.calm.checked")}
       </p>
       !{var sky = IfRecordOpen.queryOrEmpty(() -> java.util.Optional.of(page.api().traffic()))
           .filter(traffic -> !traffic.feeds().isEmpty()).map(traffic -> traffic.trafficSummary()).orElse(null);}

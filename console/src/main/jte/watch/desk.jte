@@ -13,7 +13,7 @@
         @template.part.form(form, body = @`
           @template.watch.handedOver(page, post)
           @template.watch.taker(page, form)
-          @template.call.microphoneTest(page)
+          @if(!page.hasUrgentProfile())@template.call.microphoneTest(page)@endif
           <button class="btn go big">${page.text("desk.take")}</button>
         `)
         @if(post.officer() != null)@template.watch.handOver(page, post)@endif
@@ -34,6 +34,7 @@
   </div>
   <div class="stack gap1">
     @if(page.visitor().officer() != null && !page.isObserver())@template.signing.ownKey(page)@endif
+    @if(!page.hasUrgentProfile())
     @template.part.pane("wo", page.text("desk.others"), aside = page.text("desk.others.note"), body = @`
       @for(var post : page.view().watches().watch())
         @if(!post.party().equals(page.line().party()))
@@ -44,6 +45,7 @@
         @endif
       @endfor
     `)
+    @endif
     @template.watch.checks(page)
     @template.language.choice(page)
   </div>

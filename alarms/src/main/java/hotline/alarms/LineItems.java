@@ -161,7 +161,8 @@ final class LineItems {
         addSetupItem(ItemKind.NO_WATCH, "todo.no-watch");
       }
       context.line().parties().stream()
-          .filter(party -> party.state() == PartyState.UNKNOWN)
+          .filter(party ->
+              party.state() == PartyState.UNKNOWN && context.line().urgentProfile() == null)
           .forEach(this::addMissingStatusItem);
     }
     List<String> untested =

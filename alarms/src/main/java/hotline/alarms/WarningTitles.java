@@ -37,6 +37,7 @@ final class WarningTitles {
       case CATCHING_UP -> Sentence.of("todo.warning.catching-up");
       case FOLLOWER_BEHIND -> Sentence.of("todo.warning.behind", party);
       case NOT_COSIGNING -> Sentence.of("todo.warning.not-confirming", party);
+      case PROFILE_EXCEEDED -> Sentence.of("todo.warning.profile-exceeded", party);
       case TASK_FAILING -> Sentence.of("todo.warning.task");
       case RECORD_NOT_WRITTEN, SEQUENCER_FAILED -> Sentence.of("todo.warning.record-not-written");
       case KEYS_NOT_WRITTEN, KEYS_NOT_SAVED -> Sentence.of("todo.warning.keys-not-saved");

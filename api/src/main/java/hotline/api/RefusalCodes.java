@@ -156,6 +156,7 @@ public final class RefusalCodes {
   public static final String TRY_AGAIN = "try-again";
   public static final String UNKNOWN = "unknown";
   public static final String URGENT_ONLY = "urgent-only";
+  public static final String URGENT_PROFILE = "urgent-profile";
   public static final String VERSION_OUTDATED = "version-outdated";
   public static final String VOLUMES_MISSING = "volumes-missing";
   public static final String WORDING_CHANGED = "wording-changed";

@@ -44,6 +44,34 @@ class SetupTest {
   SetupTest() throws IOException {}
 
   @Test
+  void lineWithAnUrgentOnlyPartyTakesNoFurtherParty() throws Exception {
+    for (String party : List.of("north", "south", "east")) {
+      setUpParty(party);
+    }
+    assertThat(importFile("north", "south.party", "--profile urgent --out", tempPath("line")).out())
+        .contains("South receives urgent messages only.");
+    importFile("north", "south.party", "--out", tempPath("line"));
+    assertThat(loadSettings("north").urgentParty()).isEqualTo("south");
+
+    for (String options : List.of("--json", "--profile urgent", "--profile full")) {
+      Cli.CommandResult refused =
+          runWithInput(
+              "yes\n",
+              setupCommand("north"),
+              tempPath("east.party"),
+              options,
+              "--out",
+              tempPath("line"));
+      assertThat(refused.code()).isEqualTo(ExitCode.REFUSED);
+      assertThat(refused.out() + refused.err()).contains("has no further parties");
+    }
+    assertThat(loadSettings("north").peers()).containsOnlyKeys("south");
+
+    importFile("north", "south.party", "--profile full --out", tempPath("line"));
+    assertThat(NodeConfigFile.readFrom(tempPath("north")).values().has("profiles")).isFalse();
+  }
+
+  @Test
   void twoPartiesFoundALineAndAThirdJoinsItWithoutARestart() throws Exception {
     setUpParty("north");
     Cli.CommandResult interactiveRun;

@@ -27,6 +27,7 @@ import hotline.console.page.FormResult;
 import hotline.console.page.Format;
 import hotline.console.page.Frame;
 import hotline.console.page.Html;
+import hotline.console.page.Navigation;
 import hotline.console.page.PageContext;
 import hotline.console.page.RouteResult;
 import hotline.console.page.RouteResult.Page;
@@ -102,6 +103,9 @@ final class Routes {
   }
 
   private @Nullable RouteResult findByFixedPath(String address) {
+    if (Navigation.isExcluded(page, address)) {
+      return new Page(page.text("profile.state"), address, Template.of("profile/excluded", page));
+    }
     return switch (address) {
       case "/" -> homePage();
       case "/sounding" -> handleSoundHeartbeat();

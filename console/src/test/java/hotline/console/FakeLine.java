@@ -34,6 +34,7 @@ import hotline.api.view.PartyState;
 import hotline.api.view.PlanViews;
 import hotline.api.view.SequencerState;
 import hotline.api.view.TermsViews;
+import hotline.api.view.UrgentProfile;
 import hotline.api.view.Views;
 import hotline.atlas.WorldGazetteer;
 import hotline.text.Sentence;
@@ -163,6 +164,9 @@ public class FakeLine extends FakeDisputeFeatures {
     }
   }
 
+  /** The profile of the other party, or null if it runs a full node. */
+  public volatile @Nullable UrgentProfile urgentProfile;
+
   @Override
   public synchronized Views.Line line() {
     return new Views.Line(
@@ -194,7 +198,8 @@ public class FakeLine extends FakeDisputeFeatures {
         Samples.todayAt("14:01:49"),
         "south",
         (int) messages.stream().filter(m -> m.alarm() == MessageAlarm.UNACCEPTED).count(),
-        List.copyOf(warnings));
+        List.copyOf(warnings),
+        urgentProfile);
   }
 
   @Override

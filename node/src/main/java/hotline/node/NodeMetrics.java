@@ -127,7 +127,8 @@ final class NodeMetrics {
         .addSample(record.confirmedSize());
     out.beginMetric(
             "hotline_record_unconfirmed_entries", "Entries that are waiting for cosignatures.")
-        .addSample(Math.max(0, record.size() - record.confirmedSize()));
+        .addSample(
+            line.urgentProfile() == null ? Math.max(0, record.size() - record.confirmedSize()) : 0);
     out.beginMetric(
             "hotline_statements_waiting", "This node's statements that are not recorded yet.")
         .addSample(line.outbox().waiting());

@@ -53,6 +53,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -186,6 +187,7 @@ final class NodeWiring implements Closeable {
       Keyring keyring =
           new Keyring(genesis, config.hostParty(), parties, placeholder)
               .withoutRecord(loadSavedKeys(config));
+      config.requireProfileFits(keyring.parties());
       PeerClocks peerClocks = new PeerClocks(environment.clock(), warnings);
       accessWithoutRecord =
           new UrgentWiring.RecordAccess(
@@ -506,6 +508,10 @@ final class NodeWiring implements Closeable {
 
   ConnectorWiring connectorWiring() {
     return connectorWiring;
+  }
+
+  List<String> currentParties() {
+    return currentServiceContext().parties();
   }
 
   PeerRole roleOf(String name) {

@@ -193,7 +193,8 @@ final class RecordWiring implements Closeable {
                 base.changes(),
                 base.warnings(),
                 environment.threads(),
-                new SigningKeyCheck(config.party(), config.node(), base.keys(), keyring)));
+                new SigningKeyCheck(config.party(), config.node(), base.keys(), keyring),
+                config.urgentProfile()));
     return new ServiceContext(
         config,
         base.genesis(),

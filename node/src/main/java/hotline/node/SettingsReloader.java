@@ -100,6 +100,7 @@ final class SettingsReloader {
   private boolean applySettingsIfChanged(NodeConfig newConfig) throws IOException {
     BaseWiring base = wiring.baseWiring();
     newConfig.requireTlsUnlessLoopback();
+    newConfig.requireProfileFits(wiring.currentParties());
     Map<String, PartyFile> parties = loadPartyFiles(newConfig, base.keys());
     List<ConnectorPlan> connectorPlans = newConfig.connectors().load(newConfig.data());
     Runnable applySingleSignOn = singleSignOn.prepare(newConfig.sso());

@@ -3,6 +3,7 @@ package hotline.spreadsheet;
 import hotline.airspace.typed.InputReader;
 import hotline.api.view.FlightViews;
 import hotline.api.view.PlanViews;
+import hotline.api.view.UrgentProfile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +12,9 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.jspecify.annotations.Nullable;
@@ -41,12 +44,14 @@ public final class DayExport {
    * conflicts.
    *
    * @param day the date whose flights are exported, or null to export all flights
+   * @param urgentProfile the other party's profile, which the sheet of conflicts then states
    */
   public static byte[] export(
       List<DeclaredFlight> flights,
       List<FlightViews.Conflict> conflicts,
       @Nullable LocalDate day,
-      InputReader input) {
+      InputReader input,
+      Optional<UrgentProfile> urgentProfile) {
     List<List<String>> rows = new ArrayList<>();
     List<List<String>> others = new ArrayList<>();
     List<List<String>> moves = new ArrayList<>();
@@ -86,7 +91,8 @@ public final class DayExport {
                     each.certainty().name(),
                     each.overlapStart() + " / " + each.overlapEnd(),
                     each.toMove()))
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
+    urgentProfile.ifPresent(each -> open.add(List.of(each.sentence().toString())));
     return write(
         List.of(
             new Sheet("Flights", FLIGHT_HEADINGS + ",remark", rows),

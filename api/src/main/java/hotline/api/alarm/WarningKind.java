@@ -80,6 +80,7 @@ public enum WarningKind implements WarningId {
   CATCHING_UP("catching-up", NONE, CHECK_AT_RISK, CAUSE_GONE, CheckName.RECORD),
   FOLLOWER_BEHIND("behind-*", PARTY, CHECK_AT_RISK, CAUSE_GONE),
   NOT_COSIGNING("cosigning-*", PARTY, CHECK_AT_RISK, CAUSE_GONE_OR_RELOAD),
+  PROFILE_EXCEEDED("profile-exceeded-*", PARTY, CHECK_AT_RISK, CAUSE_GONE),
 
   // This machine.
   TASK_FAILING("part-*", TASK, TASK_LOST, CAUSE_GONE, CheckName.TASK),

@@ -32,7 +32,8 @@ public final class Views {
       @Nullable Instant lastProven,
       @Nullable String lastProvenBy,
       int unacceptedAlarms,
-      List<Trouble> troubles) {}
+      List<Trouble> troubles,
+      @Nullable UrgentProfile urgentProfile) {}
 
   /**
    * A warning about the node or the line. It is displayed until the problem ends, or permanently if

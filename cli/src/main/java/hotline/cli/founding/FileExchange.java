@@ -6,16 +6,21 @@ import hotline.line.base.RulesVersion;
 import hotline.line.disclosure.PartyFile;
 import hotline.line.party.Genesis;
 import hotline.node.config.NodeConfig;
+import hotline.node.config.NodeConfigFile;
+import hotline.node.config.PartyProfile;
 import hotline.node.keys.LineFolder;
 import hotline.node.record.keys.SavedKeys;
+import hotline.node.store.StoredFiles;
 import hotline.record.cbor.CborBytes;
 import hotline.record.cbor.Decoded;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -52,8 +57,14 @@ final class FileExchange {
     this.expectedPhrases = List.copyOf(expectedPhrases);
   }
 
-  /** Imports party files at the host, and founds the line if it does not exist yet. */
-  LineFile admitParties(Map<Path, byte[]> files, @Nullable String name) throws IOException {
+  /**
+   * Imports party files at the host, and founds the line if it does not exist yet.
+   *
+   * @param profile the profile of the party whose file is given, or null to leave it unchanged
+   */
+  LineFile admitParties(
+      Map<Path, byte[]> files, @Nullable String name, @Nullable PartyProfile profile)
+      throws IOException {
     Map<String, byte[]> added = new TreeMap<>();
     for (var file : files.entrySet()) {
       if (LineFile.decode(file.getValue()).toOptional().isPresent()) {
@@ -77,6 +88,17 @@ final class FileExchange {
     if (all.size() > Genesis.PARTIES_MAX) {
       throw new IOException("A line has at most " + Genesis.PARTIES_MAX + " parties.");
     }
+    String first = added.keySet().iterator().next();
+    String urgent = config.urgentParty();
+    if (profile == PartyProfile.URGENT || (profile != null && first.equals(urgent))) {
+      urgent = profile == PartyProfile.URGENT ? first : null;
+    }
+    if (urgent != null && !all.keySet().equals(Set.of(config.party(), urgent))) {
+      throw new IOException(
+          ("A line with a party of the urgent profile (%s) has no further parties, but this one would have %s."
+                  + " Nothing was changed. Set up a separate line, in another folder.")
+              .formatted(urgent, QuantityText.formatList(List.copyOf(all.keySet()))));
+    }
     String title =
         name == null
             ? QuantityText.truncate(String.join("-", all.keySet()), Genesis.NAME_LENGTH_MAX)
@@ -92,6 +114,11 @@ final class FileExchange {
       PartyFile party = LineFolder.parsePartyFile("this file", file);
       printParty(party);
       dialog.confirmFingerprint(file, expectedPhrases, party.party());
+    }
+    if (profile != null && !Objects.equals(urgent, config.urgentParty())) {
+      String toml = NodeConfigFile.readFrom(config.data()).withProfile(first, profile).toToml();
+      StoredFiles.replace(
+          config.data(), NodeConfigFile.FILE_NAME, toml.getBytes(StandardCharsets.UTF_8));
     }
     for (byte[] file : added.values()) {
       PartyFile _ = folder.addPartyFile(file);

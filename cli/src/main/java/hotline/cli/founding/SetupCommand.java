@@ -12,6 +12,7 @@ import hotline.line.disclosure.PartyFile;
 import hotline.node.account.Accounts;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
+import hotline.node.config.PartyProfile;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.SecretFiles;
 import hotline.node.store.DataLock;
@@ -94,6 +95,14 @@ public final class SetupCommand implements Callable<Integer> {
   private @Nullable String telephone;
 
   @Option(
+      names = "--profile",
+      paramLabel = "PROFILE",
+      description =
+          "What the party of the given file implements: urgent (urgent messages only) or full."
+              + " Without it, the profile stays as it is, and a new party's is full.")
+  private @Nullable PartyProfile profile;
+
+  @Option(
       names = "--ask",
       description =
           "Ask the questions again, with the earlier answers as defaults. A repeated run on a"
@@ -125,6 +134,9 @@ public final class SetupCommand implements Callable<Integer> {
    * repeated until a line exists.
    */
   private SetupResult prepareParty(Path data, Dialog dialog) throws IOException {
+    if (profile != null) {
+      throw node.usageError("Give --profile together with the other party's file.");
+    }
     if (new LineFolder(data).readGenesis().isPresent()) {
       throw new IOException(
           data + " has a line already. To add another party, give its file: hotline setup FILE");
@@ -265,6 +277,10 @@ public final class SetupCommand implements Callable<Integer> {
       throw node.usageError("Give settings and --telephone in a run without a file.");
     }
     NodeConfig config = settings.loadConfig(data);
+    if (profile != null && (!config.isHost() || inputFiles.size() > 1)) {
+      throw node.usageError(
+          "Give --profile at the host, with one party file. A line with a party of the urgent profile has no further parties.");
+    }
     PartyFolder folder = PartyFolder.open(config);
     FileExchange exchange = new FileExchange(config, folder, dialog, phrases);
     Map<Path, byte[]> contentsByPath = new LinkedHashMap<>();
@@ -277,7 +293,7 @@ public final class SetupCommand implements Callable<Integer> {
   private SetupResult admitParties(
       NodeConfig config, FileExchange exchange, Map<Path, byte[]> contentsByPath)
       throws IOException {
-    LineFile line = exchange.admitParties(contentsByPath, lineName);
+    LineFile line = exchange.admitParties(contentsByPath, lineName, profile);
     byte[] bytes = line.encode();
     Path file = writeOutputFile(config.party() + ".line", bytes);
     List<String> others = new ArrayList<>(line.parties().keySet());
@@ -287,6 +303,10 @@ public final class SetupCommand implements Callable<Integer> {
         "Give %s to %s, and read the phrase by voice."
             .formatted(file, QuantityText.formatList(others)));
     addStartStep(nextSteps, config);
+    NodeConfigFile.readFrom(config.data())
+        .toNodeConfig(config.data())
+        .urgentProfile()
+        .ifPresent(urgent -> nextSteps.add("Tell your officers: " + urgent.sentence()));
     StringBuilder newcomers = new StringBuilder();
     for (var each : contentsByPath.entrySet()) {
       if (!line.genesis()

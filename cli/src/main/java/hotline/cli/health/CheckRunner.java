@@ -5,11 +5,13 @@ import hotline.api.view.TermsViews;
 import hotline.api.view.Views;
 import hotline.atlas.BaseMap;
 import hotline.cli.setup.PartyFolder;
+import hotline.line.party.Genesis;
 import hotline.node.account.ScopedTokens;
 import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.keys.LineFolder;
+import hotline.node.record.keys.SavedKeys;
 import hotline.node.store.StoredFiles;
 import hotline.node.tls.CertificateExpiry;
 import java.io.IOException;
@@ -125,8 +127,13 @@ public final class CheckRunner {
         PartyFolder.withPeerAddresses(NodeConfigFile.readFrom(data).toNodeConfig(data));
     config.requireTlsUnlessLoopback();
     config.connectors().validate(data);
+    Optional<Genesis> genesis = new LineFolder(data).readGenesis();
+    if (config.urgentParty() != null && genesis.isPresent()) {
+      List<String> inForce = SavedKeys.read(data.resolve("urgent.keys")).parties();
+      config.requireProfileFits(inForce.isEmpty() ? genesis.get().parties() : inForce);
+    }
     findings.add(
-        new LineFolder(data).readGenesis().isPresent()
+        genesis.isPresent()
             ? HealthFinding.passed(
                 "settings", "Party " + config.party() + ", node " + config.node() + ".")
             : HealthFinding.fail("settings", "There is no line yet.", "Run: hotline setup"));
@@ -180,6 +187,9 @@ public final class CheckRunner {
     findings.add(HealthFinding.passed("node", "The node answers."));
     line.troubles().forEach(each -> findings.add(NodeChecks.findingForWarning(each)));
     findings.add(NodeChecks.checkRecord(line));
+    if (line.urgentProfile() != null) {
+      findings.add(HealthFinding.passed("profile", line.urgentProfile().sentence().toString()));
+    }
     rules = NodeChecks.readRules(client);
   }
 

@@ -48,7 +48,8 @@ final class NodeChecks {
           HealthFinding.fail(
               "record", "The host does not answer. " + detail, "Call " + line.host() + ".");
       case RUNNING, REACHED ->
-          record.confirmedSize() >= record.size() && line.outbox().waiting() == 0
+          (line.urgentProfile() != null || record.confirmedSize() >= record.size())
+                  && line.outbox().waiting() == 0
               ? HealthFinding.passed("record", detail)
               : HealthFinding.warn(
                   "record", detail, "If this persists, check that all parties' nodes are running.");

@@ -9,6 +9,7 @@ import hotline.api.request.RequestEnumParser;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.Certainty;
 import hotline.api.view.FlightViews;
+import hotline.api.view.UrgentProfile;
 import hotline.cli.command.AtOption;
 import hotline.cli.command.IdLookup;
 import hotline.cli.command.NodeOptions;
@@ -47,6 +48,10 @@ public final class ConflictCommand {
           List<FlightViews.Conflict> conflicts = at.selectView(line).conflicts().conflicts(all);
           if (conflicts.stream().anyMatch(each -> each.certainty() != Certainty.EXACT)) {
             printRunningTasks(node, line);
+          }
+          UrgentProfile profile = conflicts.isEmpty() ? line.line().urgentProfile() : null;
+          if (profile != null) {
+            node.printUnlessJson(output -> output.printLine(profile.sentence().toString()));
           }
           return conflicts;
         },

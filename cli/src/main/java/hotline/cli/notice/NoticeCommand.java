@@ -152,7 +152,10 @@ public final class NoticeCommand extends GuidanceCommands {
   int draft(@Mixin NodeOptions node, @Mixin VolumeOptions volume) {
     NoticeRequest.Declare notice = volume.buildDeclaration(node, null, null, null);
     return node.withClientPrintingRefusal(line -> {
-      node.print(line.noticePreviews().preview(notice), PreviewPrinter::printPreview);
+      node.print(
+          line.noticePreviews().preview(notice),
+          (output, draft) ->
+              PreviewPrinter.printPreview(output, draft, line.line().urgentProfile()));
       return ExitCode.SUCCESS;
     });
   }
@@ -193,7 +196,10 @@ public final class NoticeCommand extends GuidanceCommands {
     }
     return node.withClientPrintingRefusal(line -> {
       FlightCheck check = line.flightChecks().checkFlight(typed.apply(line));
-      node.print(check, PreviewPrinter::printCheckResult);
+      node.print(
+          check,
+          (output, result) ->
+              PreviewPrinter.printCheckResult(output, result, line.line().urgentProfile()));
       return check.free() ? ExitCode.SUCCESS : ExitCode.REFUSED;
     });
   }
@@ -207,7 +213,7 @@ public final class NoticeCommand extends GuidanceCommands {
       throw new RefusedException(RefusalCodes.NO_SHIFT, check.summary());
     }
     node.printUnlessJson(output -> {
-      PreviewPrinter.printCheckResult(output, check);
+      PreviewPrinter.printCheckResult(output, check, line.line().urgentProfile());
       output.printLine(
           alternative == null ? "Declaring the flight." : "Declaring the alternative.");
     });

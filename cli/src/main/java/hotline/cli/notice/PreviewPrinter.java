@@ -4,21 +4,37 @@ import hotline.api.query.FlightCheck;
 import hotline.api.view.Certainty;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
+import hotline.api.view.UrgentProfile;
 import hotline.cli.print.Output;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Prints the preview and the conflict check of a flight that has not been declared yet. */
 final class PreviewPrinter {
   private PreviewPrinter() {}
 
-  static void printCheckResult(Output output, FlightCheck result) {
-    output.printLine("Checked by an enquiry to every party that has a flight nearby.");
+  static void printCheckResult(Output output, FlightCheck result, @Nullable UrgentProfile profile) {
+    if (profile == null) {
+      output.printLine("Checked by an enquiry to every party that has a flight nearby.");
+    }
     // The summary describes the obstacles.
-    printPreview(output, result.preview().withObstacles(List.of()));
+    printFindings(output, result.preview().withObstacles(List.of()));
+    if (profile == null) {
+      printDisclosure(output, result.preview());
+    }
     output.printLine(result.summary().toString());
   }
 
-  static void printPreview(Output output, NoticePreview draft) {
+  static void printPreview(Output output, NoticePreview draft, @Nullable UrgentProfile profile) {
+    printFindings(output, draft);
+    if (profile == null) {
+      printDisclosure(output, draft);
+    } else {
+      output.printLine(profile.sentence().toString());
+    }
+  }
+
+  private static void printFindings(Output output, NoticePreview draft) {
     if (draft.route() != null) {
       output.printLine(draft.route().toString());
     }
@@ -38,6 +54,9 @@ final class PreviewPrinter {
                 + each.overlapEnd())
         .forEach(output::printLine);
     draft.obstacles().forEach(each -> output.printLine(each.describe().toString()));
+  }
+
+  private static void printDisclosure(Output output, NoticePreview draft) {
     FlightViews.Notice publicView = draft.seen();
     output.printLine(
         "The others see: %s, %s, %s to %s, %d coarse cells%s"

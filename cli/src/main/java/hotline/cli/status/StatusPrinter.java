@@ -30,6 +30,9 @@ final class StatusPrinter {
                 QuantityText.formatTime(line.now())),
         Tone.HEADING);
     printParties(output, line.parties(), line.now());
+    if (line.urgentProfile() != null) {
+      output.printLine(line.urgentProfile().sentence().toString());
+    }
     Views.RecordState record = line.record();
     output.printLine(
         "record %s entries, %s confirmed; sequencer %s; root %s"

@@ -94,6 +94,9 @@ record LayerContent(String title, Instant madeAt, LineMode mode, List<MapFeature
                 line.mode(),
                 "Hotline %s, as of %s"
                     .formatted(line.party(), ExportText.formatInstant(line.now())))
+            + (line.urgentProfile() == null
+                ? ""
+                : " (without the flights of " + line.urgentProfile().party() + ")")
             + (isComplete && conflicts.size() <= ITEMS_SHOWN_MAX ? "" : " (INCOMPLETE: too many)")
             + (undrawn.isEmpty() ? "" : " (INCOMPLETE: cannot draw " + undrawn.getFirst() + ")");
     features.add(MapFeatures.createExportTimeMarker(title, line.mode(), features));

@@ -14,6 +14,7 @@ public record CallAction(PageContext page, String party) {
   public boolean canRing() {
     return page.may(Right.URGENT)
         && page.otherParties().stream().anyMatch(each -> each.party().equals(party))
+        && !page.hasUrgentProfile(party)
         && obstacle() == null;
   }
 

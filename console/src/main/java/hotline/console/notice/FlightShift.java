@@ -11,6 +11,7 @@ import hotline.api.view.FlightMoves;
 import hotline.api.view.FlightObstacle;
 import hotline.api.view.FlightViews;
 import hotline.api.view.PlanViews;
+import hotline.api.view.UrgentProfile;
 import hotline.console.page.FieldFeedback;
 import hotline.console.page.FormResponse;
 import hotline.console.page.FormResult;
@@ -47,7 +48,7 @@ public record FlightShift(long feet, long seconds) {
       Sentence outcome =
           found.moves().isEmpty()
               ? Sentence.of("notice.move.none").followedBy(describeObstacles(api, entity))
-              : Sentence.of("notice.move.found", of(found.moves().getFirst()).describe());
+              : describeMove(api, of(found.moves().getFirst()));
       if (fromSideView) {
         return new FormResponse(FormResult.searched(outcome), "/?view=map&select=" + selection);
       }
@@ -145,5 +146,12 @@ public record FlightShift(long feet, long seconds) {
   static @Nullable Integer readVersion(Pages.Request form) {
     String typed = form.formField("version");
     return typed.isEmpty() ? null : TypedInput.tryParseInteger(typed).orElse(0L).intValue();
+  }
+
+  private static Sentence describeMove(LineApi api, FlightShift move) {
+    UrgentProfile profile = api.line().urgentProfile();
+    return profile == null
+        ? Sentence.of("notice.move.found", move.describe())
+        : Sentence.of("profile.move-found", move.describe()).followedBy(profile.sentence());
   }
 }

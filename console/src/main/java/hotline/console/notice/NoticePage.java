@@ -11,7 +11,6 @@ import hotline.api.view.NoticeStatus;
 import hotline.console.page.PageContext;
 import hotline.console.page.TypedText;
 import hotline.console.present.FlightText;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -63,17 +62,17 @@ public final class NoticePage {
    * Returns the language key of the most important remark about a flight apart from its state and
    * its conflicts, or null if there is none.
    */
-  public static @Nullable String remarkKey(FlightViews.Notice flight, Instant now) {
+  public static @Nullable String remarkKey(PageContext page, FlightViews.Notice flight) {
     if (!flight.disputes().isEmpty()) {
       return "flights.remark.disputed";
     }
     if (!flight.covered().stream().allMatch(FlightViews.Covered::covered)) {
       return "flights.remark.uncovered";
     }
-    if (flight.own() && flight.delivery().confirmed() == null) {
+    if (flight.own() && flight.delivery().confirmed() == null && !page.hasUrgentProfile()) {
       return "flights.remark.unconfirmed";
     }
-    return flight.late() && flight.start().isAfter(now) ? "flights.remark.late" : null;
+    return flight.late() && flight.start().isAfter(page.now()) ? "flights.remark.late" : null;
   }
 
   /**

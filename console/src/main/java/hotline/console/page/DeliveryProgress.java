@@ -24,20 +24,28 @@ public final class DeliveryProgress {
 
   /** Renders the steps of a message. */
   public static Html render(
-      MessagingViews.Delivery delivery, @Nullable Instant replyBy, Instant now) {
-    return render(delivery, replyBy, now, STEP_NAMES.size());
+      MessagingViews.Delivery delivery,
+      @Nullable Instant replyBy,
+      Instant now,
+      boolean isConfirmable) {
+    return render(delivery, replyBy, now, isConfirmable, STEP_NAMES.size());
   }
 
   /**
    * Renders the steps of a notice, which travels only through the record and needs no
    * acknowledgement.
    */
-  public static Html renderForNotice(MessagingViews.Delivery delivery, Instant now) {
-    return render(delivery, null, now, STEP_NAMES.indexOf("delivered"));
+  public static Html renderForNotice(
+      MessagingViews.Delivery delivery, Instant now, boolean isConfirmable) {
+    return render(delivery, null, now, isConfirmable, STEP_NAMES.indexOf("delivered"));
   }
 
   private static Html render(
-      MessagingViews.Delivery delivery, @Nullable Instant replyBy, Instant now, int stepCount) {
+      MessagingViews.Delivery delivery,
+      @Nullable Instant replyBy,
+      Instant now,
+      boolean isConfirmable,
+      int stepCount) {
     Instant[] times = {
       delivery.sent(),
       delivery.recorded(),
@@ -51,6 +59,9 @@ public final class DeliveryProgress {
     List<Step> steps = new ArrayList<>();
     for (int i = 0; i < stepCount; i++) {
       Instant time = times[i];
+      if (time == null && !isConfirmable && STEP_NAMES.get(i).equals("confirmed")) {
+        continue;
+      }
       Html name = Texts.localise(Sentence.displayNameOf("message.step", STEP_NAMES.get(i)));
       if (time != null) {
         steps.add(new Step(name, "done", Format.timeWithoutZone(time, now)));

@@ -1,6 +1,7 @@
 package hotline.console.page;
 
 import hotline.api.access.Rights;
+import hotline.api.access.UrgentProfileLimits;
 import hotline.api.auth.Role;
 import hotline.api.request.InForm;
 import hotline.api.request.Operation;
@@ -137,5 +138,14 @@ public record Form(PageContext page, String id, String action, Set<String> field
                       : page.text("form.not-your-role", page.text("role." + role.displayName()));
             })
         .orElse(null);
+  }
+
+  /** Returns whether the page omits this form: in a replay, or if it cannot work on this line. */
+  public boolean isOmitted() {
+    return page.isReplay()
+        || (page.hasUrgentProfile()
+            && Operations.findMatch(Rights.AttemptedAction.fromFormUrlPath(action, _ -> "").path())
+                .filter(match -> UrgentProfileLimits.excludes(match.way().type()))
+                .isPresent());
   }
 }

@@ -3,6 +3,7 @@ package hotline.console.page;
 import hotline.api.request.Right;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ public final class Navigation {
     public List<Entry> entriesFor(PageContext page) {
       return entries.stream()
           .filter(entry -> entry.right() == null || page.offers(entry.right()))
+          .filter(entry -> !isExcluded(page, entry.path()))
           .filter(entry -> page.hasAdminLinks() || !firstSegment(entry.path()).equals("/admin"))
           .toList();
     }
@@ -92,7 +94,21 @@ public final class Navigation {
               new Entry("/help/card", "help.card"),
               new Entry("/start", "start.title")));
 
+  /** The pages that serve no purpose if the other party receives urgent messages only. */
+  private static final Set<String> FULL_NODE_PATHS =
+      Set.of("/incidents", "/breaches", "/group", "/stick");
+
   private Navigation() {}
+
+  /** Returns the tabs that have a page on this line. */
+  public static List<Tab> tabsFor(PageContext page) {
+    return TABS.stream().filter(tab -> !isExcluded(page, tab.path())).toList();
+  }
+
+  /** Returns whether the other party's profile excludes the page with the given path. */
+  public static boolean isExcluded(PageContext page, String path) {
+    return page.hasUrgentProfile() && FULL_NODE_PATHS.contains(path);
+  }
 
   /**
    * Returns the tab to which a page belongs, if any.

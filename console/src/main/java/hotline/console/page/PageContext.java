@@ -91,7 +91,8 @@ public record PageContext(
         null,
         null,
         0,
-        List.of());
+        List.of(),
+        line.urgentProfile());
   }
 
   /** Returns whether this context shows a past instant, in which no action is possible. */
@@ -370,5 +371,15 @@ public record PageContext(
       case 1 -> "s";
       default -> "";
     };
+  }
+
+  /** Returns whether the other party receives urgent messages only. */
+  public boolean hasUrgentProfile() {
+    return line.urgentProfile() != null;
+  }
+
+  /** Returns whether the given party receives urgent messages only. */
+  public boolean hasUrgentProfile(String party) {
+    return line.urgentProfile() != null && line.urgentProfile().party().equals(party);
   }
 }

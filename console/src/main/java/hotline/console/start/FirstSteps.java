@@ -28,7 +28,7 @@ public record FirstSteps(PageContext page) {
     return switch (step) {
       case TERMS -> currentTerms().stream().anyMatch(terms -> terms.state() == TermsState.IN_FORCE);
       case WATCH -> page.ownPosts().stream().anyMatch(post -> post.officer() != null);
-      case OPEN -> ownState() == PartyState.IN_FORCE;
+      case OPEN -> ownState() == PartyState.IN_FORCE || page.hasUrgentProfile();
       case TEST -> page.otherParties().stream().allMatch(party -> party.tested() != null);
     };
   }
@@ -43,7 +43,9 @@ public record FirstSteps(PageContext page) {
    * in use, even if it is suspended or nobody has the watch: the to-do list reports that.
    */
   public Optional<Step> reminder() {
-    boolean isNew = ownState() == PartyState.UNKNOWN || !isDone(Step.TEST);
+    boolean isNew =
+        (page.hasUrgentProfile() ? !isDone(Step.TERMS) : ownState() == PartyState.UNKNOWN)
+            || !isDone(Step.TEST);
     return isNew && !page.isReadOnly() && page.upcomingNotices().findAny().isEmpty()
         ? next()
         : Optional.empty();
@@ -79,7 +81,8 @@ public record FirstSteps(PageContext page) {
   /** Returns whether terms drafted now would retain older rules than this node supports. */
   public boolean awaitsNewerRules() {
     TermsViews.Rules rules = page.view().rulesVersion().rules();
-    return rules.inForce() < rules.newest()
+    return !page.hasUrgentProfile()
+        && rules.inForce() < rules.newest()
         && page.api().termsSheets().termsSheet().clauses().stream()
             .anyMatch(clause -> clause.name().equals("rules") && clause.values().isEmpty());
   }

@@ -202,9 +202,10 @@
     if (answer && !session) return start(answer);
     if (current && (session || ring.length === 1)) return current.closest(".item").scrollIntoView({ block: "nearest" });
     if (ring.length === 1 && !ring[0].closest(".call-by-telephone")) return start(ring[0]);
-    if (ring.length === 0 || !frame.toggleAttribute("data-call-choice")) return;
+    const hasChoice = ring.length > 0 || document.querySelector("#call-parties [data-telephone-only]");
+    if (!hasChoice || !frame.toggleAttribute("data-call-choice")) return;
     document.getElementById("call-choice").scrollIntoView({ block: "nearest" });
-    document.querySelector("#call-parties :is(a, button)").focus();
+    document.querySelector("#call-parties :is(a, button)")?.focus();
   }
 
   const ACTIONS = {

@@ -21,7 +21,7 @@ class DeliveryProgressTest {
     MessagingViews.Delivery delivery =
         new MessagingViews.Delivery(
             SENT_AT, SENT_AT, SENT_AT, SENT_AT, SENT_AT, null, answeredAt, null, null);
-    return Html.concat(DeliveryProgress.render(delivery, null, SENT_AT.plusSeconds(120)))
+    return Html.concat(DeliveryProgress.render(delivery, null, SENT_AT.plusSeconds(120), true))
         .renderDocument();
   }
 }

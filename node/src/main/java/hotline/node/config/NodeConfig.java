@@ -3,6 +3,7 @@ package hotline.node.config;
 import static hotline.node.config.SettingValues.require;
 
 import hotline.api.alarm.WarningKind;
+import hotline.api.view.UrgentProfile;
 import hotline.node.base.Warnings;
 import hotline.oidc.SsoConfig;
 import hotline.record.cbor.Names;
@@ -13,11 +14,13 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param connectors the settings of the connectors to the party's other systems
  * @param site the settings for a reverse proxy and for the organisation's certificate
  * @param sso the settings of single sign-on, or null if users sign in only with local accounts
+ * @param urgentParty the party that has only the urgent profile, or null if all run full nodes
  */
 public record NodeConfig(
     Path data,
@@ -61,7 +65,8 @@ public record NodeConfig(
     TerrainConfig terrain,
     ConnectorsConfig connectors,
     SiteConfig site,
-    @Nullable SsoConfig sso) {
+    @Nullable SsoConfig sso,
+    @Nullable String urgentParty) {
   /**
    * The maximum number of addresses for one party. A party that hosts the line on several machines
    * has one address for each machine.
@@ -110,6 +115,13 @@ public record NodeConfig(
     require(
         tls.machines() == null || hostParty.equals(party),
         "machine-listen: only the hosting party can have several machines");
+    if (urgentParty != null) {
+      requireValidName("profiles", urgentParty);
+      require(!urgentParty.equals(party), "profiles: name the other party, not your own");
+      require(
+          hostParty.equals(party),
+          "profiles: only the host can have a line with a party of the urgent profile");
+    }
     posts = List.copyOf(posts);
     peers = distinctAddresses(peers);
   }
@@ -146,6 +158,7 @@ public record NodeConfig(
         TerrainConfig.DEFAULT,
         ConnectorsConfig.NONE,
         SiteConfig.DIRECT,
+        null,
         null);
   }
 
@@ -183,7 +196,8 @@ public record NodeConfig(
         terrain,
         connectors,
         site,
-        sso);
+        sso,
+        urgentParty);
   }
 
   /**
@@ -262,23 +276,44 @@ public record NodeConfig(
   }
 
   /**
-   * Returns the names of all who may cosign checkpoints: the other parties, and every other peer
-   * that has a configured address. Such peers are included because the terms may name them as
-   * witnesses.
+   * Returns the names of all who may cosign checkpoints: the other parties with full nodes, and
+   * every other peer that has a configured address. Such peers are included because the terms may
+   * name them as witnesses.
    */
   public List<String> possibleCosigners(List<String> parties) {
     return Stream.concat(parties.stream(), peers.keySet().stream().sorted())
-        .filter(name -> !name.equals(party))
+        .filter(name -> !name.equals(party) && runsFullNode(name))
         .distinct()
         .toList();
   }
 
   /**
-   * Returns those of the given parties whose node has a configured address. This node's own party
-   * is never among them.
+   * Returns those of the given parties that run a full node with a configured address. This node's
+   * own party is never among them.
    */
   public List<String> partiesWithAddress(List<String> parties) {
-    return parties.stream().filter(peers::containsKey).toList();
+    return parties.stream().filter(peers::containsKey).filter(this::runsFullNode).toList();
+  }
+
+  /** Returns whether a party answers all peer calls, as opposed to urgent ones only. */
+  public boolean runsFullNode(String name) {
+    return !name.equals(urgentParty);
+  }
+
+  /** Returns the other party's profile, if it has only the urgent one. */
+  public Optional<UrgentProfile> urgentProfile() {
+    return Optional.ofNullable(urgentParty).map(UrgentProfile::of);
+  }
+
+  /**
+   * Throws an exception if a party has the urgent profile, but is not the line's only other party.
+   */
+  public void requireProfileFits(Collection<String> parties) throws IOException {
+    if (urgentParty != null && !Set.of(party, urgentParty).equals(Set.copyOf(parties))) {
+      throw new IOException(
+          "profiles: the urgent profile is for a line of two parties, %s and %s, but this line has %s. Correct [profiles] in %s."
+              .formatted(party, urgentParty, String.join(", ", parties), NodeConfigFile.FILE_NAME));
+    }
   }
 
   /** Returns whether this node hosts the sequencer. */

@@ -89,6 +89,15 @@ public record NodeConfigFile(ObjectNode values) {
     return withSetting("peers", peers);
   }
 
+  /** Returns a copy that gives a party's profile, and no other party's. */
+  public NodeConfigFile withProfile(String party, PartyProfile profile) {
+    ObjectNode others = values.deepCopy();
+    // The default is not written, so that earlier releases can read the file again.
+    others.remove("profiles");
+    return new NodeConfigFile(others)
+        .withSetting("profiles", profile == PartyProfile.URGENT ? Map.of(party, "urgent") : null);
+  }
+
   /** Returns these settings, with the keys that they do not set taken from {@code fallback}. */
   public NodeConfigFile withFallback(NodeConfigFile fallback) {
     return new NodeConfigFile(fallback.values.deepCopy().setAll(values));

@@ -116,6 +116,10 @@ record Settings(
             flag = "--peer PARTY=URL")
         Map<String, String> peers,
     @Setting(
+            help = "A party that has only the urgent profile; see docs/operations/urgent-party.md.",
+            example = "{south = 'urgent'}")
+        Map<String, String> profiles,
+    @Setting(
             help = "Third-party C2SP witnesses that the host asks to cosign, as key and URL.",
             example = "{'w.example+0a1b2c3d+BASE64' = 'https://w.example/'}")
         Map<String, String> witnesses,
@@ -286,7 +290,22 @@ record Settings(
         terrain.toTerrainConfig(dataDirectory),
         new ConnectorsConfig(connectors),
         site,
-        sso.toSsoConfig(dataDirectory, site.publicUrl()));
+        sso.toSsoConfig(dataDirectory, site.publicUrl()),
+        urgentParty());
+  }
+
+  private @Nullable String urgentParty() {
+    List<String> urgent =
+        profiles.entrySet().stream()
+            .filter(each ->
+                SettingValues.parseEnum(
+                        "profiles: " + each.getKey(), each.getValue(), PartyProfile.values())
+                    == PartyProfile.URGENT)
+            .map(Map.Entry::getKey)
+            .toList();
+    SettingValues.require(
+        urgent.size() <= 1, "profiles: only one party can have the urgent profile");
+    return urgent.isEmpty() ? null : urgent.getFirst();
   }
 
   private TlsConfig tlsConfig() {

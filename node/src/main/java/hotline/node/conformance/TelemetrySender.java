@@ -50,7 +50,9 @@ final class TelemetrySender implements Closeable {
     this.detailExchange = detailExchange;
     this.conformanceStatuses = conformanceStatuses;
     for (String party : context.config().peers().keySet()) {
-      senderLoops.add(threads.newLoop("telemetry to " + party, () -> sendDueTelemetry(party)));
+      if (context.config().runsFullNode(party)) {
+        senderLoops.add(threads.newLoop("telemetry to " + party, () -> sendDueTelemetry(party)));
+      }
     }
   }
 

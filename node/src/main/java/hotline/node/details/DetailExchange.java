@@ -444,6 +444,13 @@ public final class DetailExchange implements Closeable {
     }
   }
 
+  /**
+   * Returns whether a party answers requests for details. If not, its conflicts remain possible.
+   */
+  boolean canAsk(String party) {
+    return setup.config().runsFullNode(party);
+  }
+
   @Override
   public void close() throws IOException {
     store.close();

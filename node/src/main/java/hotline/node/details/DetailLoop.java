@@ -152,6 +152,7 @@ public final class DetailLoop implements Closeable {
     for (NoticePair pair : drainQueue()) {
       conflictTracker
           .findPairState(pair)
+          .filter(pairState -> detailExchange.canAsk(pairState.otherParty()))
           .ifPresent(pairState ->
               byParty.computeIfAbsent(pairState.otherParty(), _ -> new ArrayList<>()).add(pair));
     }

@@ -143,6 +143,7 @@ public final class DirectExchange implements Closeable {
         new DirectReceiver(dependencies, statusResolver, addressees, this::onStatementStored);
     this.senders =
         dependencies.config().peers().keySet().stream()
+            .filter(dependencies.config()::runsFullNode)
             .sorted()
             .map(party ->
                 new DirectSender(

@@ -107,7 +107,8 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
         lineCheck.at(),
         lineCheck.by(),
         messageViews.countUnacknowledgedAlarms(),
-        collectActiveWarnings());
+        collectActiveWarnings(),
+        context.config().urgentProfile().orElse(null));
   }
 
   /** Closes a warning about a past event. Closing one that is not active has no effect. */
@@ -150,7 +151,11 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
             keys.withKeyWarnings(
                 excludedNoticeViews.withExcludedNoticeWarning(warnings.activeWarnings())));
     return context.isParty()
-        ? Stream.of(all, messageViews.unacknowledgedAlarmWarnings(), missedLineCheckAlarms())
+        ? Stream.of(
+                all,
+                messageViews.unacknowledgedAlarmWarnings(),
+                missedLineCheckAlarms(),
+                profileWarnings())
             .flatMap(List::stream)
             .sorted(Comparator.comparing(Views.Trouble::alarm).reversed())
             .toList()
@@ -195,6 +200,25 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
       }
     }
     return missed;
+  }
+
+  /** Returns a warning if the party that is said to have only the urgent profile has flights. */
+  private List<Views.Trouble> profileWarnings() {
+    return context.config().urgentProfile().stream()
+        .filter(profile -> hasCurrentFlights(profile.party()))
+        .map(profile ->
+            new Views.Trouble(
+                startedAt,
+                WarningKind.PROFILE_EXCEEDED.about(profile.party()),
+                Sentence.of("profile.exceeded", profile.displayName())))
+        .toList();
+  }
+
+  private boolean hasCurrentFlights(String party) {
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    return context.read(state ->
+        state.notices().liveNotices().stream()
+            .anyMatch(each -> each.party().equals(party) && each.endUs() > nowUs));
   }
 
   private Optional<Instant> lastAnsweredLineCheckTime(String party) {

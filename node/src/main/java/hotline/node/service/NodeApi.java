@@ -2,6 +2,7 @@ package hotline.node.service;
 
 import hotline.api.RecordUnavailableException;
 import hotline.api.Reply;
+import hotline.api.access.UrgentProfileLimits;
 import hotline.api.input.FieldReader;
 import hotline.api.query.AlertApi;
 import hotline.api.query.CallApi;
@@ -36,6 +37,7 @@ import hotline.api.request.LayerRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
 import hotline.api.request.TodoRequest;
+import hotline.api.view.UrgentProfile;
 import hotline.api.view.Views;
 import hotline.connectors.Connectors;
 import hotline.connectors.layer.MapLayers;
@@ -102,6 +104,10 @@ public final class NodeApi implements LineApi {
 
   @Override
   public Reply submit(Request request) {
+    Optional<UrgentProfile> excluding = profileExcluding(request);
+    if (excluding.isPresent()) {
+      return UrgentProfileLimits.refusal(excluding.get());
+    }
     if (request instanceof CallRequest call) {
       return calls.submit(call);
     }
@@ -126,7 +132,9 @@ public final class NodeApi implements LineApi {
   @Override
   public List<Reply> submitAll(List<Request> requests) {
     RequestService current = requestServiceSupplier.get();
-    return current == null || requests.stream().anyMatch(NodeApi::isExecutedHere)
+    return current == null
+            || requests.stream()
+                .anyMatch(each -> isExecutedHere(each) || profileExcluding(each).isPresent())
         ? LineApi.super.submitAll(requests)
         : current.submitAll(requests);
   }
@@ -143,6 +151,15 @@ public final class NodeApi implements LineApi {
     return current == null
         ? LineApi.super.submitAll(List.copyOf(requests))
         : current.declareAllOnce(key, requests);
+  }
+
+  private Optional<UrgentProfile> profileExcluding(Request request) {
+    return urgentOnlyServiceSupplier
+        .get()
+        .context()
+        .config()
+        .urgentProfile()
+        .filter(_ -> UrgentProfileLimits.excludes(request));
   }
 
   /** Returns whether a request goes to a service that outlives the record's services. */

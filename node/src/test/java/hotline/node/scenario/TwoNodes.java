@@ -188,6 +188,9 @@ public final class TwoNodes implements AutoCloseable {
   /** The mode in which the node of South starts. */
   public volatile Mode southMode = Mode.LIVE;
 
+  /** Whether North's settings say that South has only the urgent profile. */
+  public volatile boolean southHasUrgentProfile;
+
   public NodeConfig config(String party) {
     String other = party.equals(NORTH) ? SOUTH : NORTH;
     Map<String, List<URI>> peers = new java.util.HashMap<>();
@@ -215,7 +218,8 @@ public final class TwoNodes implements AutoCloseable {
         terrainConfig,
         party.equals(NORTH) ? northConnectors : ConnectorsConfig.NONE,
         SiteConfig.DIRECT,
-        null);
+        null,
+        party.equals(NORTH) && southHasUrgentProfile ? SOUTH : null);
   }
 
   public TwoNodes start() throws IOException {

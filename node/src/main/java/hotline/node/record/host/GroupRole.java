@@ -42,6 +42,7 @@ final class GroupRole implements Sequencer.GroupListener, Closeable {
   private final LocalRecord record;
   private final Keyring keys;
   private final Confirmations confirmations;
+  private final boolean expectsConfirmations;
   private final Threads threads;
   private final PeerCheckedSequencer sequencer;
   private final LeaderStartAction leaderStartAction;
@@ -80,7 +81,9 @@ final class GroupRole implements Sequencer.GroupListener, Closeable {
       Host.HostDependencies dependencies,
       PeerCheckedSequencer sequencer,
       LeaderStartAction leaderStartAction,
-      CosignatureRequester.ResultListener cosignatureListener) {
+      CosignatureRequester.ResultListener cosignatureListener,
+      boolean expectsConfirmations) {
+    this.expectsConfirmations = expectsConfirmations;
     this.record = dependencies.record();
     this.keys = dependencies.keys();
     this.confirmations = dependencies.confirmations();
@@ -183,7 +186,8 @@ final class GroupRole implements Sequencer.GroupListener, Closeable {
         }
         return IDLE_POLL_INTERVAL;
       }
-      if (confirmations.confirmedEntryCount() >= record.outcomes().publishedSize()) {
+      if (!expectsConfirmations
+          || confirmations.confirmedEntryCount() >= record.outcomes().publishedSize()) {
         return IDLE_POLL_INTERVAL;
       }
       for (PeerEndpoints.Log log : PeerEndpoints.Log.values()) {

@@ -101,7 +101,8 @@ public final class Host
             keys::requiredCosignerCount,
             dependencies.clock(),
             record.trust());
-    this.groupRole = new GroupRole(dependencies, sequencer, this::onElected, this);
+    this.groupRole =
+        new GroupRole(dependencies, sequencer, this::onElected, this, config.urgentParty() == null);
     this.publisher =
         new CheckpointPublisher(
             record,

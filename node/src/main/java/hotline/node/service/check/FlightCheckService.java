@@ -10,6 +10,7 @@ import hotline.api.view.FlightObstacle;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
 import hotline.api.view.SequencerState;
+import hotline.api.view.UrgentProfile;
 import hotline.api.view.Views;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
@@ -108,8 +109,12 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
     if (!unreachable.isEmpty()) {
       summary = summary.followedBy(Sentence.of("notice.check.silent", unreachable));
     }
+    Optional<UrgentProfile> profile = context.config().urgentProfile();
+    if (profile.isPresent()) {
+      summary = withCaution(summary, profile.get().sentence());
+    }
     return new FlightCheck(
-        preview.conflicts().isEmpty() && preview.obstacles().isEmpty(),
+        profile.isEmpty() && preview.conflicts().isEmpty() && preview.obstacles().isEmpty(),
         summary,
         preview,
         alternative.orElse(null));

@@ -2,10 +2,12 @@ package hotline.node.service.common;
 
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
+import hotline.api.view.UrgentProfile;
 import hotline.line.Outcome;
 import hotline.line.Verdict;
 import hotline.line.agreement.TermsInForce;
 import hotline.line.body.Body;
+import hotline.line.body.Kind;
 import hotline.line.rule.Refusal;
 import hotline.line.rule.Refusals;
 import hotline.node.base.ChangeCounter;
@@ -93,6 +95,7 @@ public final class StatementService {
   private final Confirmations confirmations;
   private final ChangeCounter changeCounter;
   private final Threads threads;
+  private final Optional<UrgentProfile> urgentProfile;
   private final SubmissionResults submissionResults;
   private volatile Consumer<Statement> statementSignedListener = _ -> {};
 
@@ -112,7 +115,8 @@ public final class StatementService {
       ChangeCounter changes,
       Warnings warnings,
       Threads threads,
-      SigningKeyCheck signingKeyCheck) {}
+      SigningKeyCheck signingKeyCheck,
+      Optional<UrgentProfile> urgentProfile) {}
 
   public StatementService(SigningSetup setup) {
     this.signingKeyCheck = setup.signingKeyCheck();
@@ -125,6 +129,7 @@ public final class StatementService {
     this.confirmations = setup.confirmations();
     this.changeCounter = setup.changes();
     this.threads = setup.threads();
+    this.urgentProfile = setup.urgentProfile();
     this.submissionResults = new SubmissionResults(setup.warnings(), outbox.waitingStatements());
   }
 
@@ -497,10 +502,25 @@ public final class StatementService {
             accepted,
             accepted ? Reply.State.RECORDED : Reply.State.REFUSED,
             outcome.code(),
-            accepted ? Sentence.of("reply.recorded") : outcome.sentence(),
+            accepted ? describeRecorded(recorded.statement()) : outcome.sentence(),
             id.toString(),
             recorded.index()));
     outboxSender.onRecorded(id);
+  }
+
+  private Sentence describeRecorded(Statement statement) {
+    if (urgentProfile.isEmpty()) {
+      return Sentence.of("reply.recorded");
+    }
+    Sentence recorded = Sentence.of("profile.recorded");
+    int kind = statement.header().kind();
+    if (kind == Kind.TERMS_PROPOSE.code()) {
+      return recorded.followedBy(
+          Sentence.of("profile.terms-file", urgentProfile.get().displayName()));
+    }
+    return kind == Kind.NOTICE.code()
+        ? recorded.followedBy(urgentProfile.get().sentence())
+        : recorded;
   }
 
   /** Wakes the thread, if any, that is waiting for the result of the given statement. */

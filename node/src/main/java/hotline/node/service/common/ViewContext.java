@@ -4,7 +4,10 @@ import hotline.airspace.Position;
 import hotline.airspace.typed.BandReader;
 import hotline.airspace.typed.EarthSurface;
 import hotline.airspace.typed.InputReader;
+import hotline.api.RefusedException;
+import hotline.api.access.UrgentProfileLimits;
 import hotline.api.view.SignedBy;
+import hotline.api.view.UrgentProfile;
 import hotline.atlas.WorldGazetteer;
 import hotline.line.LineState;
 import hotline.line.party.Genesis;
@@ -15,6 +18,7 @@ import hotline.node.keepout.KeepOutObstacles;
 import hotline.node.record.keys.Keyring;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
+import hotline.text.Sentence;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -65,6 +69,22 @@ public interface ViewContext {
    */
   default boolean isParty() {
     return parties().contains(config().party());
+  }
+
+  /**
+   * Appends to a result that the other party's flights are unknown, if it has only the urgent
+   * profile.
+   */
+  default Sentence withProfileNote(Sentence result) {
+    return config().urgentProfile().map(each -> result.followedBy(each.sentence())).orElse(result);
+  }
+
+  /** Throws a refusal if the other party has only the urgent profile. */
+  default void requireFullNodes() {
+    Optional<UrgentProfile> profile = config().urgentProfile();
+    if (profile.isPresent()) {
+      throw new RefusedException(UrgentProfileLimits.refusal(profile.get()));
+    }
   }
 
   /** Returns the names of the parties under the terms in force. */

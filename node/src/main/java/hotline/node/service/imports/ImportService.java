@@ -201,7 +201,8 @@ public final class ImportService implements ImportApi {
     try {
       LocalDate date = day.equals("all") ? null : LocalDate.parse(day);
       SpreadsheetReview.Environment line = flights.environment();
-      return DayExport.export(line.flights(), line.conflicts(), date, line.input());
+      return DayExport.export(
+          line.flights(), line.conflicts(), date, line.input(), context.config().urgentProfile());
     } catch (DateTimeParseException e) {
       throw new BadInput("spreadsheet.date");
     }

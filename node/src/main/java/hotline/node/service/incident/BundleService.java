@@ -70,6 +70,7 @@ public final class BundleService implements NodeQueries.BundleExporter {
     Optional<Note> recordCheckpoint = confirmedCheckpoint(Log.RECORD);
     Optional<Note> outcomesCheckpoint = confirmedCheckpoint(Log.OUTCOMES);
     if (recordCheckpoint.isEmpty() || outcomesCheckpoint.isEmpty()) {
+      context.requireFullNodes();
       throw new RefusedException(RefusalCodes.NOT_CONFIRMED, RECORD_UNCONFIRMED_MESSAGE);
     }
     return new BundleFile(

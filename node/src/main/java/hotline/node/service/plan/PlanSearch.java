@@ -149,7 +149,7 @@ final class PlanSearch implements PlanTask {
     proposal =
         ProposedPlan.of(
             resolution, survey, openConflicts, surveyFailureByFlight, surveyFactory.store());
-    Sentence summary = proposal.summary();
+    Sentence summary = surveyFactory.context().withProfileNote(proposal.summary());
     return new Progress(
         PlanState.READY,
         surveyFailureByFlight.isEmpty()

@@ -31,12 +31,21 @@ public record SharingContext(
   }
 
   Optional<PositionSharing> agreement(String from, String to) {
-    return node.terms().flatMap(terms -> PositionSharing.between(terms, from, to));
+    return node.terms()
+        .filter(_ -> isPossible())
+        .flatMap(terms -> PositionSharing.between(terms, from, to));
   }
 
   Optional<SharingPlan> plan(String from, String to) {
     long nowUs = nowUs();
-    return node.read(state -> SharingPlan.of(state, from, to, node.config().mode(), nowUs));
+    return isPossible()
+        ? node.read(state -> SharingPlan.of(state, from, to, node.config().mode(), nowUs))
+        : Optional.empty();
+  }
+
+  /** Returns false if the other party has only the urgent profile, whatever earlier terms say. */
+  private boolean isPossible() {
+    return node.config().urgentParty() == null;
   }
 
   /** Returns the label of one of this party's flights, or else its reference. */

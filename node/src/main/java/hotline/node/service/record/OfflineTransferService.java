@@ -72,6 +72,7 @@ public final class OfflineTransferService implements OfflineTransferApi {
   }
 
   private List<OfflineTransferFile> buildExportFiles() {
+    context.requireFullNodes();
     return OfflineTransferFile.packIntoFiles(
         context.genesis().lineId(),
         context.party(),

@@ -38,6 +38,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -255,7 +256,26 @@ public final class TermsService implements LineQueries.TermsQueries {
     };
   }
 
+  /** Refuses terms that a party with only the urgent profile could not take part in. */
+  private Optional<Reply> refusalByProfile(Terms terms) {
+    return context
+        .config()
+        .urgentProfile()
+        .filter(profile ->
+            !Set.copyOf(terms.partyNames()).equals(Set.of(context.party(), profile.party()))
+                || terms.effectiveUs().isPresent()
+                || !terms.get(PositionSharing.CLAUSE).isEmpty())
+        .map(profile ->
+            Reply.refused(
+                RefusalCodes.URGENT_PROFILE,
+                Sentence.of("profile.refused-terms", profile.displayName())));
+  }
+
   private Reply proposeTerms(Terms terms, Optional<Long> lapsesAtUs) {
+    Optional<Reply> refusal = refusalByProfile(terms);
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
     if (!terms.get(PositionSharing.CLAUSE).isEmpty()) {
       Optional<Sentence> obstacle = RulesService.findObstacleToSharing(context);
       if (obstacle.isPresent()) {
@@ -296,6 +316,10 @@ public final class TermsService implements LineQueries.TermsQueries {
   }
 
   private Reply signProposal(Hash hash) {
+    Optional<Reply> refusal = findTerms(hash.hex()).flatMap(this::refusalByProfile);
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
     return !context.isParty()
         ? JoinService.signAsJoiningParty(context, follower, hash)
         : submitWithKeyRequiredByProposal(hash, new TermsBody.Sign(hash));
