@@ -58,6 +58,8 @@ interface MapFlight {
   levels: string;
   side: string;
   own: boolean;
+  /** The name of its party, if that is another one. */
+  party?: string;
   period?: string;
   offPlan?: string;
   unseen?: string;
@@ -73,11 +75,13 @@ interface MarkerSource {
 
 interface MapShape {
   style:
-    "selected" | "planned" | "route" | "active" | "soon" | "cells" | "keep-out" | "keep-out-faint";
+    "selected" | "planned" | "track" | "route" | "active" | "soon" | "cells" | "keep-out" | "keep-out-faint";
   flight: MapFlight;
   ring: MapPoint[];
   /** The centre line of a corridor. */
   line?: MapPoint[];
+  /** Whether cells get a label, because nothing else shows their flight. */
+  named?: boolean;
   /** Whether cells belong to the selection, or a keep-out gets a full data block. */
   selected?: boolean;
 }

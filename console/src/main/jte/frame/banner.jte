@@ -34,7 +34,7 @@
           @endif
         </p>
       </div>
-      @if(item.time() != null)<span class="elapsed">@template.message.timer(page, item.time())</span>@endif
+      @if(item.time() != null)<span class="elapsed">@template.todo.timer(page, item)</span>@endif
       <div class="actions">
         <a class="btn big" href="${page.messageUrl(message.id())}">${page.text("frame.banner.open")}</a>
         @if(item.isAlarm())

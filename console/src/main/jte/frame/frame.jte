@@ -11,7 +11,8 @@
 @param java.util.List<hotline.api.alarm.LostFunction> losses
 @param Content replay
 !{var tab = Navigation.findTab(page, found.menuPath()).orElse(null);}
-!{var result = page.result();}
+!{var earlier = page.result();}
+!{var result = earlier == null ? null : earlier.current(page);}
 <a class="skip" href="#todo">${page.text("frame.skip.todo")}</a>
 <a class="skip" href="#main">${page.text("frame.skip.main")}</a>
 <svg class="hide" aria-hidden="true" focusable="false">
@@ -33,9 +34,11 @@
   </div>
   <div class="content">
     @template.frame.pageHead(page, found.title(), tab)
-    @if(result != null && !result.isFollowedLiveAt(page.request().path()))
+    @if(earlier != null && result == null)
+      <section id="told" data-live hidden></section>
+    @elseif(result != null && !result.isFollowedLiveAt(page.request().path()))
       <section class="pane told ${result.needsAttention() ? "p2" : ""}" id="told" role="${result.needsAttention() ? "alert" : "status"}"
-               data-open="${!result.isSuccessful() || result.reply().id() == null}">
+               data-open="${!earlier.canChange()}" data-live="${earlier.canChange() ? "" : null}">
         <p>
           @if(result.needsAttention())${AlarmShapes.renderLabelledShape("p2", page.localise(result.heading()))}@else<b>${page.localise(result.heading())}</b>@endif
           <span>${page.localise(result.sentence())}</span>

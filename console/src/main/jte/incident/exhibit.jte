@@ -24,7 +24,7 @@
     @else
       ${page.text("exhibit.circle", volume.item(), Distances.formatSeparation(volume.radiusMm()))}
     @endif
-    · ${Format.isolateValue(volume.band().text())} · @template.incident.when(page, volume.start(), volume.end())
+    · ${hotline.console.present.LevelText.of(volume.band())} · @template.incident.when(page, volume.start(), volume.end())
   </p>
 @endif
 @if(exhibit.digest() != null && exhibit.bytes() != null && !page.isReplay())

@@ -1,15 +1,18 @@
 <%-- One incident. The parties' versions stand side by side and are never merged. --%>
 @import hotline.console.incident.DisclosedMaps
 @import hotline.console.incident.IncidentTimeline
-@import hotline.console.map.MapDrawing
+@import hotline.console.incident.SealedTrack
 @import hotline.console.page.Format
 @import hotline.api.request.IncidentRequest
 @import hotline.api.view.casefile.CaseViews
 @param hotline.console.page.PageContext page
 @param CaseViews.Incident incident
 !{var reference = incident.reference();}
+!{var tracks = SealedTrack.listFor(page, incident);}
+!{var overview = DisclosedMaps.renderOverview(page, incident, tracks);}
 <main class="page side" id="main">
   <div class="stack gap1 wide">
+    <div class="page ${overview == null ? "" : "two"}">
     @template.part.pane("ih", Format.userText(incident.title()), body = @`
       <dl class="facts">
         <dt>${page.text("file.opened-by")}</dt><dd>@template.incident.by(page, incident.by())</dd>
@@ -27,30 +30,20 @@
         </div>
       @endif
     `)
-    !{var timeline = IncidentTimeline.of(page, incident);}
-    <div class="timeline">
-    @template.part.table("it", page.text("timeline.heading"), page.textColumns("timeline.columns"), rows = @`
-      @for(var row : timeline.rows())
-        <tr>
-          <th scope="row">${Format.timeToTheSecond(row.occurredAt(), page.now())}</th>
-          <td>${page.partyBadge(row.party(), true)}</td>
-          <td class="full"><a href="${row.url()}">${row.name()}</a> ${Format.userText(row.description())}</td>
-          <td class="soft">${Format.timeToTheSecond(row.entered(), page.now())}</td>
-        </tr>
-      @endfor
-    `, none = page.text("page.empty"),
-      aside = timeline.omittedRowCount() == 0 ? null : page.text("timeline.more", timeline.omittedRowCount()))
+    @if(overview != null)
+      @template.part.pane("incident-map", page.text("map.title"), overview, flush = true,
+          aside = page.text(tracks.isEmpty() ? "incident.map.no-tracks" : "incident.map.tracks"))
+    @endif
     </div>
-    @if(!timeline.otherFlights().isEmpty())
-      <details id="other-flights">
-        <summary>${page.text("timeline.other-flights", timeline.otherFlights().size())}</summary>
-        <div class="fold">
-          @for(var row : timeline.otherFlights())
-            <p>${page.time(row.occurredAt())} ${page.partyBadge(row.party(), true)} <a href="${row.url()}">${row.name()}</a></p>
-          @endfor
-        </div>
+    !{var timeline = IncidentTimeline.of(page, incident, tracks);}
+    @template.incident.timeline(page, "it", page.text("timeline.heading"), timeline.rows(), page.text("timeline.note"))
+    @if(!timeline.otherRows().isEmpty())
+      <details id="other-events">
+        <summary>${page.text("timeline.others", timeline.otherRows().size())}</summary>
+        @template.incident.timeline(page, "io", page.text("timeline.others.heading"), timeline.otherRows())
       </details>
     @endif
+    @if(timeline.omittedRowCount() > 0)<p class="note">${page.text("timeline.more", timeline.omittedRowCount())}</p>@endif
     <div class="page two">
       !{var maps = DisclosedMaps.renderMapsByParty(page, incident);}
       @for(var account : incident.accounts())
@@ -73,9 +66,6 @@
     @template.incident.exhibits(page, incident.exhibits())
   </div>
   <div class="stack gap1">
-    @if(incident.place() != null)
-      @template.part.pane("incident-map", page.text("map.title"), MapDrawing.ofPlace(page, incident.place(), reference).pane(), flush = true)
-    @endif
     @template.incident.evidence(page, reference)
     @template.incident.motions(page, "if", page.text("incident.agreed"), incident.agreed())
     @template.incident.motions(page, "id", page.text("incident.differing"), incident.differing())

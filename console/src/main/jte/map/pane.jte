@@ -19,5 +19,9 @@
   </div>
   <div class="still" id="map-still" data-live>${drawing}<p class="soft xs" id="map-count">${count}</p></div>
   @template.map.chart(page, assets)
+  <div class="map-missing">
+    <a id="map-omitted" href="${page.urlFor("/flights")}" hidden></a>
+    <button id="map-outside" type="button" hidden></button>
+  </div>
   @template.map.legend(page)
 </section>

@@ -16,7 +16,7 @@
   <p class="soft">${page.text("read-back.hint", Format.party(notice.party()))}</p>
   @template.part.form(read, body = @`
     @template.part.field(read, "position", page.text("read-back.place"), 80, true, LocationText.formatPosition(notice))
-    @template.part.field(read, "floor", page.text("condition.floor"), 24, true, levels.getFirst())
+    @template.part.field(read, "floor", page.text("condition.floor"), 24, true, notice.band().atStandardPressure() && notice.band().startsAtGround() ? "GND" : levels.getFirst())
     @template.part.field(read, "ceiling", page.text("condition.ceiling"), 24, true, levels.getLast())
     <button class="btn big">${page.text("read-back.send", Format.party(notice.party()))}</button>
   `)

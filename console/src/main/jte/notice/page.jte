@@ -67,7 +67,7 @@
           @template.part.fact(page.text("notice.progress"), page.text("notice.version", flight.state(), notice.version()))
           @template.part.fact(page.text("flight.position"), page.localise(LocationText.describeLocation(page, notice)))
           <dt>${page.text("flight.recorded")}</dt>
-          <dd>${Format.isolateValue(notice.band().text())} · ${Format.periodHtml(notice.start(), notice.end(), page.now())}</dd>
+          <dd>${hotline.console.present.LevelText.of(notice.band())} · ${Format.periodHtml(notice.start(), notice.end(), page.now())}</dd>
           @if(notice.release().isEmpty())@template.part.fact(page.text("notice.released"), page.text("notice.nobody"))@endif
         </dl>
         @template.language.notice(page, notice, conflicts)

@@ -9,6 +9,5 @@
        data-officer="${officer}" data-line="${page.line().lineId()}">
     <span id="signs-words">${status.sentence()}</span>
     @if(officer != null)<noscript>${page.text("signing.no-scripts")}</noscript>@endif
-    @if(status.state().equals("none"))<a href="/watch#own-key">${page.text("signing.to-key")}</a>@endif
   </div>
 @endif

@@ -1,4 +1,5 @@
-<%-- One item, as a card or a row. "Acknowledge" comes last, so that no other button moves into its place when it goes. --%>
+<%-- One item, as a card, a row, or one line of information that opens.
+     "Acknowledge" comes last, so that no other button moves into its place when it goes. --%>
 @import hotline.console.message.MessageText
 @import hotline.console.page.Form
 @import hotline.console.page.AlarmShapes
@@ -15,21 +16,28 @@
 !{String priority = AlarmShapes.priorityOf(item.severity());}
 !{String selection = ItemCard.selectionKey(item);}
 !{boolean several = item.kind() == ItemKind.CONFLICT_BATCH || (item.flood() != null && !item.flood().own());}
-<li class="item ${priority}" data-state="${item.state().name().toLowerCase(java.util.Locale.ROOT)}"
+!{boolean brief = !card && item.isInformation() && !item.sounds();}
+<li class="item ${priority}${brief ? " brief" : ""}" data-state="${item.state().name().toLowerCase(java.util.Locale.ROOT)}"
     data-key="${item.key()}" data-late="${overdue}" data-select="${selection}">
   @if(item.isConflict())
     <span class="shape conflict">${AlarmShapes.renderShape("p2")}</span>
     <h3><a href="/?view=map&amp;select=${selection}" data-select="${selection}">${ItemCard.title(page, item)}</a></h3>
+  @elseif(brief)
+    <span class="shape">${AlarmShapes.renderShape("p4")}</span>
+    <details>
+      <summary><h3>${ItemCard.title(page, item)}</h3></summary>
+      <div class="do">${list.renderBody(page, item)}</div>
+    </details>
   @else
     <span class="shape">${AlarmShapes.renderShape(card || !priority.equals("p3") ? priority : "p4")}</span>
     <h3><span role="${item.isAlarm() ? "alert" : null}">${ItemCard.title(page, item)}</span></h3>
   @endif
-  @if(item.time() != null)<span class="left" aria-live="off">@template.message.timer(page, item.time())</span>@endif
+  @if(item.time() != null && !brief)<span class="left" aria-live="off">@template.todo.timer(page, item)</span>@endif
   <div class="do">
     @if(!card && item.isConflict())
       <p>${ItemCard.conflictSummary(page, item)}</p>
     @else
-      ${list.renderBody(page, item)}
+      @if(!brief)${list.renderBody(page, item)}@endif
       @if(item.isAlarm())
         @template.todo.acceptAlarm(page, item)
       @elseif(item.canBeAcknowledged() && page.visitor().hasRight(Right.URGENT))

@@ -28,6 +28,6 @@
 !{String ids = String.join(" ", shown.stream().map(GuidanceApi.PilotInstruction::id).toList());}
 <div data-key="${ids}">
   @template.part.form(form, css = "commits", body = @`
-    @template.part.button(form, "ids", ids, label = page.text(all.size() == 1 ? "pilot.told" : "pilot.told.all"))
+    @template.part.button(form, "ids", ids, label = page.text(all.size() == 1 ? "pilot.told" : "pilot.told.all"), css = "btn go big")
   `)
 </div>

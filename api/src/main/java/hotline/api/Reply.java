@@ -78,6 +78,36 @@ public record Reply(
     return new Reply(done, state, code, message, id, index, newDeliveries, notKept);
   }
 
+  /**
+   * Returns this reply with the later result of its statement. The rest of the message is kept,
+   * unless the statement has been refused.
+   */
+  public Reply updatedBy(Reply later) {
+    if (!done || later.state == state || later.state == State.QUEUED) {
+      return this;
+    }
+    if (!later.done) {
+      // An urgent message takes effect on arrival, whatever the record makes of it.
+      return deliveries.isEmpty() ? later : this;
+    }
+    String key = later.state == State.CONFIRMED ? "reply.confirmed" : "reply.recorded";
+    Sentence message = replaceProgress(sentence, Sentence.of(key));
+    return new Reply(true, later.state, code, message, id, later.index, deliveries, notKept);
+  }
+
+  private static Sentence replaceProgress(Sentence message, Sentence progress) {
+    if (message.key().equals("reply.recorded") || message.key().startsWith("reply.queued")) {
+      return progress;
+    }
+    Sentence updated = message;
+    for (Object value : message.values()) {
+      if (value instanceof Sentence part) {
+        updated = updated.replace(part, replaceProgress(part, progress));
+      }
+    }
+    return updated;
+  }
+
   /** Returns the reply to a successful local request, for which nothing was signed. */
   public static Reply ok(CharSequence sentence) {
     return new Reply(true, State.RECORDED, "ok", sentence, null, null);

@@ -79,7 +79,9 @@ class CallBetweenBrowsersTest {
       south.awaitText("#thread", "Play the recording");
       assertThat(south.textOf("#thread")).doesNotContain("WARNING", "CALL ENDED");
       for (OfficerBrowser officer : List.of(north, south)) {
-        officer.pressButton("has ended", "Summary and recording");
+        officer
+            .pressButton("has ended", "has ended")
+            .pressButton("has ended", "Summary and recording");
         assertRecordingHasTheMelodyOnTheCallersChannel(officer);
       }
       confirmSummary(north, south);

@@ -85,20 +85,23 @@ class OfficerBrowserKeyTest {
   }
 
   private static void sendStop(OfficerBrowser north) {
-    north.navigateTo("/").locateAll("#signs[data-state=own]").waitFor();
+    north.navigateTo("/").locateAll(".status-line:has(#signs[data-state=own])").waitFor();
     // Bypass the guard against accidental double presses.
     north.page().evaluate("sessionStorage.clear()");
     north.pressKey("F8").page().waitForURL("**/messages/**");
   }
 
   private static void sendText(OfficerBrowser north) {
-    north.navigateTo("/messages/new?kind=TEXT").locateAll("#signs[data-state=own]").waitFor();
+    north
+        .navigateTo("/messages/new?kind=TEXT")
+        .locateAll(".status-line:has(#signs[data-state=own])")
+        .waitFor();
     north.fillField("text", "We turn north.").pressButton("Send");
     north.page().waitForURL("**/messages/*said=*");
   }
 
   private static void declareStatus(OfficerBrowser north) {
-    north.navigateTo("/status").locateAll("#signs[data-state=own]").waitFor();
+    north.navigateTo("/status").locateAll(".status-line:has(#signs[data-state=own])").waitFor();
     north.fillField("words", "We are here.").pressButton("Set line open");
   }
 
@@ -110,13 +113,16 @@ class OfficerBrowserKeyTest {
           "start": "+60", "end": "+10"}, "geometry": {"type": "Point", "coordinates": [8.5, 47.5]}}
         """
             .repeat(2);
-    north.navigateTo("/notices/import").locateAll("#signs[data-state=own]").waitFor();
+    north
+        .navigateTo("/notices/import")
+        .locateAll(".status-line:has(#signs[data-state=own])")
+        .waitFor();
     north
         .page()
         .locator("input[name=file]")
         .setInputFiles(new FilePayload("n.geojson", "application/geo+json", file.getBytes(UTF_8)));
     north.pressButton("Read the file").awaitText("#told", "The file was read");
-    north.locateAll("#signs[data-state=own]").waitFor();
+    north.locateAll(".status-line:has(#signs[data-state=own])").waitFor();
     north.pressButton("Declare the ticked items").awaitText("#told", "Items sent: 2 of 2");
   }
 
@@ -129,9 +135,9 @@ class OfficerBrowserKeyTest {
   void officerKeyIsCreatedEnrolledUsedAndRevoked() throws Exception {
     try (OfficerBrowser north = signIn(OfficerBrowser.open(browser, line.northData));
         OfficerBrowser south = OfficerBrowser.open(browser, line.southData)) {
-      north.awaitText("#signs", "You have no key on this computer");
+      north.awaitText(".status-line", "You have no key on this computer");
       north.navigateTo("/watch").pressButton("Make a key on this computer");
-      north.awaitText("#signs", "is waiting to be enrolled");
+      north.awaitText(".status-line", "is waiting to be enrolled");
       JsonNode request = awaitJson(line.northData, "key requests", all -> !all.isEmpty()).get(0);
       assertThat(request.get("officer").asString()).isEqualTo("Ivanova");
       Path root = line.northData.resolve("keys/root.key");

@@ -205,7 +205,8 @@ class AirPictureBrowserTest extends BrowserTest {
     Page page = openPicture();
     awaitFullBlocks(page, "Reported 14:02:31Z", 2);
 
-    String showsCells = "chart.airPicture?.shapes().some(({ style }) => style === 'cells')";
+    String showsCells =
+        "chart.airPicture?.shapes().some(({ style, named }) => style === 'cells' && !named)";
     assertThat(page.evaluate(showsCells)).isEqualTo(false);
     page.locator("summary:text-is('Layers')").click();
     page.locator("#map-layers [name=cells]").check();

@@ -355,6 +355,7 @@ class CallBrowserTest extends BrowserTest {
     awaitText(page, ".call p", "They may not hear you");
     assertAccessibleAndFitting(page, "connected");
     setCall(false, CallState.ENDED, null);
+    page.locator("#todo .brief summary:has-text('has ended')").click();
     clickAndAwaitPage(page.locator("#todo a:text('Summary and recording')"));
     assertAccessibleAndFitting(page, "ended");
   }

@@ -95,7 +95,7 @@ class OfficerBrowserTest extends BrowserTest {
             null,
             false));
     navigateTo(page, "/watch");
-    page.locator("#signs:has-text('Messages are also signed')").waitFor();
+    page.locator("#own-key-words:has-text('Messages are also signed')").waitFor();
     assertThat(page.locator("#key-gone").isVisible()).isFalse();
     page.evaluate(
         "new Promise((done) => { indexedDB.deleteDatabase('hotline-keys').onsuccess = done; })");

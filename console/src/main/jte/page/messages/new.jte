@@ -34,7 +34,7 @@
       @for(var field : MessageField.ALL)
         @template.part.field(form, field.name(), page.word("message.form", field.name()), max = field.offered().max())
       @endfor
-      <button class="btn go big">${page.text("message.form.send")}</button>
+      <div class="send-bar"><button class="btn go big">${page.text("message.form.send")}</button></div>
     `)
   `)
   @template.part.pane("nl", page.text("message.about"), body = @`

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -17,6 +18,8 @@ public final class FakeCasework implements CaseworkApi {
 
   /** The references of this party's incidents, by the number of an alert or the id of a message. */
   public final Map<String, String> incidentsBySource = new ConcurrentHashMap<>();
+
+  public final List<FlightEvent> flightEvents = new CopyOnWriteArrayList<>();
 
   private final LineApi line;
 
@@ -47,6 +50,11 @@ public final class FakeCasework implements CaseworkApi {
     return at == null
         ? List.of()
         : List.of(new Acknowledgement(message.own() ? "south" : "north", officer, at));
+  }
+
+  @Override
+  public List<FlightEvent> flightEvents(Set<String> entities, Instant from, Instant to) {
+    return flightEvents.stream().filter(event -> entities.contains(event.entity())).toList();
   }
 
   @Override

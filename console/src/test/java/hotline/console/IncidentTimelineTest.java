@@ -3,15 +3,19 @@ package hotline.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.page.Pages;
+import hotline.api.query.CaseworkApi.FlightEvent;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.MessagingViews;
+import hotline.api.view.NoticeStatus;
 import hotline.api.view.casefile.CaseViews;
 import hotline.console.incident.IncidentTimeline;
+import hotline.console.incident.SealedTrack;
 import hotline.console.page.PageContext;
 import hotline.console.page.ScreenState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class IncidentTimelineTest {
@@ -32,7 +36,7 @@ class IncidentTimelineTest {
     var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
     PageContext page = PageContext.forPresent(line, request, null, new ScreenState());
 
-    assertThat(IncidentTimeline.of(page, incident).rows())
+    assertThat(IncidentTimeline.of(page, incident, List.of()).rows())
         .filteredOn(row -> row.url().equals(page.messageUrl(message.id())))
         .anySatisfy(row -> {
           assertThat(row.name().toPlainText()).startsWith("Acknowledged: WARNING of");
@@ -55,7 +59,7 @@ class IncidentTimelineTest {
     var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
     PageContext page = PageContext.forPresent(line, request, null, new ScreenState());
 
-    assertThat(IncidentTimeline.of(page, incident).rows())
+    assertThat(IncidentTimeline.of(page, incident, List.of()).rows())
         .filteredOn(row -> row.url().equals(page.messageUrl(Samples.statementId(97))))
         .extracting(row -> row.name().toPlainText())
         .anyMatch(name -> name.startsWith("Picked up the call"))
@@ -67,7 +71,7 @@ class IncidentTimelineTest {
     IncidentTimeline timeline = timelineOfIncidentAbout(List.of("N-0412"));
 
     assertThat(flightNames(timeline.rows())).singleElement().asString().contains("DLH4YK");
-    assertThat(flightNames(timeline.otherFlights()))
+    assertThat(flightNames(timeline.otherRows()))
         .anyMatch(name -> name.contains("REGA 7"))
         .noneMatch(name -> name.contains("DLH4YK"));
   }
@@ -77,10 +81,74 @@ class IncidentTimelineTest {
     IncidentTimeline timeline = timelineOfIncidentAbout(List.of());
 
     assertThat(String.join("; ", flightNames(timeline.rows()))).contains("DLH4YK", "REGA 7");
-    assertThat(timeline.otherFlights()).isEmpty();
+    assertThat(timeline.otherRows()).isEmpty();
+  }
+
+  @Test
+  void flightThatWasEndedBeforeItsPlannedStartIsNotSaidToStart() {
+    FakeLine line = new FakeLine();
+    var flight = line.notices().notice("N-0412").orElseThrow();
+    Instant at = flight.start().minusSeconds(180);
+    ((FakeCasework) line.casework())
+        .flightEvents.addAll(
+            List.of(
+                new FlightEvent(1, flight.entity(), 1, NoticeStatus.ACCEPTED, at),
+                new FlightEvent(2, flight.entity(), 1, NoticeStatus.ACTIVATED, at.plusSeconds(5)),
+                new FlightEvent(3, flight.entity(), 1, NoticeStatus.ENDED, at.plusSeconds(9))));
+
+    assertThat(timelineOfIncidentAbout(line, List.of("N-0412")).rows())
+        .filteredOn(row -> row.url().startsWith("/notices/"))
+        .extracting(row ->
+            row.basis()
+                + " "
+                + row.name().toPlainText().replaceAll(",.*", "")
+                + " "
+                + row.description())
+        .containsExactly(
+            "DECLARED Flight DLH4YK declared ",
+            "DECLARED Flight DLH4YK activated ",
+            "DECLARED Flight DLH4YK ended ",
+            "PLANNED Planned start of DLH4YK The flight had been ended by then.");
+  }
+
+  @Test
+  void closestApproachLiesBetweenTheReports() {
+    // Head-on across the antimeridian, one minute of latitude apart, with reports 20 s apart.
+    SealedTrack east = track("00Z,0,179.98,18000", "20Z,0,-179.98,18000").orElseThrow();
+    SealedTrack west =
+        track("00Z,0.016667,-179.98,18000", "20Z,0.016667,179.98,19000").orElseThrow();
+
+    SealedTrack.Approach closest = east.closestApproachTo(west).orElseThrow();
+
+    assertThat(closest.first().at()).isEqualTo("2026-01-01T12:00:10Z");
+    assertThat(closest.metres()).isBetween(1_840.0, 1_860.0);
+    assertThat(closest.second().feet()).isEqualTo(18_500);
+    assertThat(east.closestApproachTo(track("30Z,0,0,0", "40Z,0,1,0").orElseThrow())).isEmpty();
+  }
+
+  @Test
+  void fileThatIsNotTheTrackOfOneAircraftIsNotDrawn() {
+    assertThat(track("00Z,0,0,100,a", "10Z,0,1,100,a")).isPresent();
+    for (String row :
+        List.of("10Z,0,1,100,b", "10Z,91,1,100,a", "10Z,NaN,1,100,a", "xx,0,1,100,a", "10Z")) {
+      assertThat(track("00Z,0,0,100,a", row)).as(row).isEmpty();
+    }
+  }
+
+  private static Optional<SealedTrack> track(String first, String second) {
+    String csv =
+        "time,lat,lng,pressure_ft,aircraft\n2026-01-01T12:00:"
+            + first
+            + "\n2026-01-01T12:00:"
+            + second;
+    return SealedTrack.parse(SampleDisputes.incident().by(), "E-1", csv);
   }
 
   private static IncidentTimeline timelineOfIncidentAbout(List<String> references) {
+    return timelineOfIncidentAbout(new FakeLine(), references);
+  }
+
+  private static IncidentTimeline timelineOfIncidentAbout(FakeLine line, List<String> references) {
     CaseViews.Incident sample = SampleDisputes.incident();
     var incident =
         new CaseViews.Incident(
@@ -101,7 +169,7 @@ class IncidentTimelineTest {
             sample.closings());
     var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
     return IncidentTimeline.of(
-        PageContext.forPresent(new FakeLine(), request, null, new ScreenState()), incident);
+        PageContext.forPresent(line, request, null, new ScreenState()), incident, List.of());
   }
 
   private static List<String> flightNames(List<IncidentTimeline.Row> rows) {
@@ -122,7 +190,7 @@ class IncidentTimelineTest {
     var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
     PageContext page = PageContext.forPresent(line, request, null, new ScreenState());
 
-    assertThat(IncidentTimeline.of(page, incident).rows())
+    assertThat(IncidentTimeline.of(page, incident, List.of()).rows())
         .filteredOn(row -> row.url().equals(page.messageUrl(lifting.id())))
         .singleElement()
         .satisfies(row -> {

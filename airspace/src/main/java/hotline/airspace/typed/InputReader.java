@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,24 @@ public record InputReader(
    * that matches only a distant town probably means another place.
    */
   public InputReader withGazetteer(PlaceDirectory gazetteer, Predicate<Position> isLocal) {
-    return new InputReader(nowUs, new NamedPoints(points, gazetteer, isLocal), datumMarginFeet);
+    return withGazetteer(gazetteer, isLocal, List::of);
+  }
+
+  /**
+   * Returns a reader like {@link #withGazetteer(PlaceDirectory, Predicate)}, which lists the places
+   * that share a name by their distance from the positions in use, such as those of flights.
+   */
+  public InputReader withGazetteer(
+      PlaceDirectory gazetteer, Predicate<Position> isLocal, Supplier<List<Position>> inUse) {
+    return new InputReader(
+        nowUs, new NamedPoints(points, gazetteer, isLocal, inUse), datumMarginFeet);
+  }
+
+  /** Returns the position near which a search of the gazetteer should look first, if any. */
+  public Optional<Position> searchCentre() {
+    return points instanceof NamedPoints named
+        ? named.centres().stream().findFirst()
+        : Optional.empty();
   }
 
   /** Returns the gazetteer that was given to {@link #withGazetteer}, if any. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * A list of named points, together with a gazetteer for the names that the list lacks. The
@@ -21,11 +22,14 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
   private final List<Map.Entry<String, Position>> points;
   private final PlaceDirectory gazetteer;
   private final Predicate<Position> isLocal;
+  private final Supplier<List<Position>> inUse;
 
   NamedPoints(
       List<Map.Entry<String, Position>> points,
       PlaceDirectory gazetteer,
-      Predicate<Position> isLocal) {
+      Predicate<Position> isLocal,
+      Supplier<List<Position>> inUse) {
+    this.inUse = inUse;
     this.isLocal = isLocal;
     this.points = List.copyOf(points);
     this.gazetteer = gazetteer;
@@ -49,7 +53,7 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
    * Looks up a town or an airport.
    *
    * @throws BadInput if several places have the name, or if the only one is not local and the name
-   *     has no qualifier; the message lists the candidates nearest to the named points
+   *     has no qualifier; the message lists the candidates nearest to {@link #centres}
    */
   Optional<Position> findInGazetteer(String name) {
     List<Landmark> found = name.isBlank() ? List.of() : gazetteer.find(name);
@@ -59,9 +63,10 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
         || (isUnique && (name.contains(",") || isLocal.test(positions.getFirst())))) {
       return positions.stream().findFirst();
     }
+    List<Position> centres = centres();
     List<Sentence> candidates =
         found.stream()
-            .sorted(Comparator.comparingLong(this::distanceFromFirstPointMm))
+            .sorted(Comparator.comparingLong(place -> distanceToNearestMm(place, centres)))
             .limit(CANDIDATES_MAX)
             .map(place ->
                 Sentence.of(
@@ -76,7 +81,13 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
         : new BadInput("input.place-ambiguous", name, found.size(), list);
   }
 
-  private long distanceFromFirstPointMm(Landmark place) {
-    return isEmpty() ? 0 : getFirst().getValue().distanceMm(place.position());
+  /** Returns the positions in use or, if there are none, the first named point. */
+  List<Position> centres() {
+    List<Position> used = inUse.get();
+    return used.isEmpty() && !isEmpty() ? List.of(getFirst().getValue()) : used;
+  }
+
+  private static long distanceToNearestMm(Landmark place, List<Position> centres) {
+    return centres.stream().mapToLong(place.position()::distanceMm).min().orElse(0);
   }
 }

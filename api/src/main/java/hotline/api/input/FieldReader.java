@@ -153,19 +153,19 @@ public final class FieldReader {
 
   /** Describes a height band that applies to no particular place. */
   public Sentence describeBand(String floor, String ceiling) {
-    return describeReading(bands.read(floor, ceiling, null));
+    return describeReading(floor, ceiling, bands.read(floor, ceiling, null));
   }
 
   /** Describes the height band of an area. An invalid area is treated as unknown. */
   public Sentence describeBandOverArea(String floor, String ceiling, List<String> areaLines) {
     Footprint area = Typed.of(() -> input.footprint(areaLines, null)).asOptional().orElse(null);
-    return describeReading(bands.read(floor, ceiling, area));
+    return describeReading(floor, ceiling, bands.read(floor, ceiling, area));
   }
 
   /** Describes the height band at a position. An empty or invalid one is treated as unknown. */
   public Sentence describeBandNear(String floor, String ceiling, String position) {
     Position at = Typed.of(() -> input.position(position)).asOptional().orElse(null);
-    return describeReading(bands.readNear(floor, ceiling, at));
+    return describeReading(floor, ceiling, bands.readNear(floor, ceiling, at));
   }
 
   /**
@@ -187,15 +187,31 @@ public final class FieldReader {
     }
   }
 
-  static Sentence describeReading(BandReader.Reading reading) {
+  /** Reads heights back. Those that were converted are first repeated as they were typed. */
+  static Sentence describeReading(String floor, String ceiling, BandReader.Reading reading) {
     HeightBand band = reading.band();
-    String low = formatLevel(band.datum(), band.floor());
-    String high = formatLevel(band.datum(), band.ceiling());
-    Sentence words =
-        band.datum() == Datum.STANDARD_PRESSURE
-            ? Sentence.of("field.levels", low, high, band.floor(), band.ceiling())
-            : Sentence.of("field.heights", low, high);
-    return reading.readBack().isEmpty() ? words : words.followedBy(reading.readBack());
+    boolean isFromGround = band.floor() == band.datum().least();
+    boolean isUnlimited = band.ceiling() == band.datum().most();
+    String low = isFromGround ? "GND" : formatLevel(band.datum(), band.floor());
+    String high = isUnlimited ? "UNL" : formatLevel(band.datum(), band.ceiling());
+    Sentence checked;
+    if (isFromGround || isUnlimited) {
+      checked = Sentence.of("field.band", low, high);
+    } else if (band.datum() == Datum.STANDARD_PRESSURE) {
+      checked = Sentence.of("field.levels", low, high, band.floor(), band.ceiling());
+    } else {
+      checked = Sentence.of("field.heights", low, high);
+    }
+    if (reading.readBack().isEmpty()) {
+      return checked;
+    }
+    Sentence typed =
+        floor.equals(ceiling)
+            ? Sentence.verbatim(floor.strip() + ".")
+            : Sentence.of("field.band", floor.strip(), ceiling.strip());
+    return typed
+        .followedBy(Sentence.of("field.checked-as", checked))
+        .followedBy(reading.readBack());
   }
 
   /**

@@ -89,7 +89,7 @@ public final class PlaceReader {
             point.getValue(), found(point.getKey(), point.getKey(), point.getValue()));
       }
     }
-    Position near = input.points().isEmpty() ? null : input.points().getFirst().getValue();
+    Position near = input.searchCentre().orElse(null);
     input
         .gazetteer()
         .ifPresent(gazetteer -> {

@@ -121,7 +121,12 @@ public final class RouteReader {
     }
     BandReader.Reading reading =
         readBand(request, BandReader.around(route.get().points().getFirst()));
-    Sentence description = FieldReader.describeReading(reading);
+    Optional<String> level = singleLevel(request);
+    Sentence description =
+        FieldReader.describeReading(
+            level.orElseGet(() -> Objects.requireNonNull(request.floor())),
+            level.orElseGet(() -> Objects.requireNonNull(request.ceiling())),
+            reading);
     return reading.band().datum() == Datum.W84 && !reading.readBack().isEmpty()
         ? Sentence.of("height.at-departure").followedBy(description)
         : description;

@@ -1,8 +1,10 @@
 package hotline.api.query;
 
+import hotline.api.view.NoticeStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Queries that support the work on incidents, breaches, cases and terms. */
@@ -40,6 +42,20 @@ public interface CaseworkApi {
   /** Describes this node's copy of the sealed file with this SHA-256 digest, if it has one. */
   @Query(value = "/sealed-files/{id}", summary = "Whether this node stores a sealed file")
   Optional<StoredFile> storedFile(String id);
+
+  /**
+   * Returns what the parties have declared about some flights, in the order of the record: every
+   * accepted statement that arrived in the period, and each flight's latest version and state. Only
+   * the node's own pages use this method.
+   */
+  List<FlightEvent> flightEvents(Set<String> entities, Instant from, Instant to);
+
+  /**
+   * A recorded statement about a flight.
+   *
+   * @param state the state that it reports, or {@code ACCEPTED} if it declares a version
+   */
+  record FlightEvent(long index, String entity, long version, NoticeStatus state, Instant signed) {}
 
   /** This node's copy of a sealed file. */
   record StoredFile(long bytes) {}

@@ -190,6 +190,14 @@ public interface NodeQueries {
     Reply submit(Request request);
 
     /**
+     * Returns an earlier reply as it would read now that its statement has been recorded, confirmed
+     * or refused. Only a node's own implementation follows statements.
+     */
+    default Reply updateReply(Reply earlier) {
+      return earlier;
+    }
+
+    /**
      * Executes the requests in order, and returns one reply for each. For speed, a node signs each
      * new notice without waiting for the previous one to be recorded. The replies for those notices
      * omit advisory remarks, such as which agreed boundary lines the flight crosses.

@@ -308,7 +308,7 @@ public record TodoItem(
   }
 
   /** Returns whether the item reports an event that needs no action, such as an answer. */
-  boolean isInformation() {
+  public boolean isInformation() {
     return rank == Rank.STANDING && severity == Severity.MINOR && canBeAcknowledged();
   }
 

@@ -139,7 +139,8 @@ public final class AdminForms {
   private static FormResult successWithSecret(Sentence message, String secret) {
     return new FormResult(
         Reply.ok(message),
-        Map.of(SECRET_NOTE, new FieldFeedback.Note(Sentence.verbatim(secret), false)));
+        Map.of(SECRET_NOTE, new FieldFeedback.Note(Sentence.verbatim(secret), false)),
+        null);
   }
 
   private static RefusedException unknownForm() {

@@ -8,13 +8,39 @@ import hotline.console.map.Outlines;
 import hotline.console.page.Format;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
+import hotline.console.present.LevelText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/** Draws the volumes that the parties disclosed in an incident, if they match their commitments. */
+/** Draws an incident's tracks, and the disclosed volumes that match their commitments. */
 public final class DisclosedMaps {
+  private static final int DRAWN_POINTS_MAX = 300;
+
   private DisclosedMaps() {}
+
+  /** Returns the map of the incident's place and tracks, or null if it has neither. */
+  public static @Nullable Html renderOverview(
+      PageContext page, CaseViews.Incident incident, List<SealedTrack> tracks) {
+    if (tracks.isEmpty() && incident.place() == null) {
+      return null;
+    }
+    Map<String, List<Long>> lines = new LinkedHashMap<>();
+    for (SealedTrack track : tracks) {
+      int count = track.points().size();
+      int step = Math.ceilDiv(count, DRAWN_POINTS_MAX);
+      lines.put(
+          track.name(),
+          IntStream.range(0, count)
+              .filter(i -> i % step == 0 || i == count - 1)
+              .mapToObj(track.points()::get)
+              .flatMap(point -> point.latLng().stream())
+              .toList());
+    }
+    return MapDrawing.ofTracks(page, lines, incident.place(), incident.reference()).pane();
+  }
 
   /** Returns a map for each party that has a verified disclosure. */
   public static Map<String, Html> renderMapsByParty(PageContext page, CaseViews.Incident incident) {
@@ -26,7 +52,9 @@ public final class DisclosedMaps {
         if (proven && each.volume() != null && each.by().party().equals(account.party())) {
           FlightViews.Volume volume = each.volume();
           disclosed.put(
-              IncidentTimeline.exhibitLabel(incident.exhibits(), each) + " " + volume.band().text(),
+              IncidentTimeline.exhibitLabel(incident.exhibits(), each)
+                  + " "
+                  + LevelText.text(volume.band()),
               Outlines.toPolygon(volume.outlineLatLngNanodegrees(), volume.radiusMm()));
         }
       }

@@ -1,40 +1,54 @@
 package hotline.console.incident;
 
+import hotline.api.input.Distances;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.FlightViews;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.casefile.CaseViews.Exhibit;
 import hotline.console.message.MessageText;
+import hotline.console.page.Format;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.present.FlightText;
+import hotline.console.present.LevelText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The timeline of an incident, including the messages and flights of that period, and who
- * acknowledged and answered each message.
+ * The timeline of an incident. Each row states whether it is a plan, a party's statement or an
+ * observation, because only the last says where an aircraft was.
  *
- * @param otherFlights the flights of that period, if the incident names others as its subject
+ * @param rows the incident's own flights, messages, exhibits and tracks
+ * @param otherRows the other flights and messages of that period
  * @param omittedRowCount the number of rows that are omitted
  */
-public record IncidentTimeline(List<Row> rows, List<Row> otherFlights, int omittedRowCount) {
+public record IncidentTimeline(List<Row> rows, List<Row> otherRows, int omittedRowCount) {
   private static final Duration TIME_WINDOW_MARGIN = Duration.ofMinutes(10);
   private static final int MESSAGES_SEARCHED_MAX = 5_000;
   private static final int ROWS_MAX = 120;
+  private static final int OTHER_FLIGHTS_MAX = 20;
 
-  /**
-   * One event on the timeline, with the time at which it occurred and the time at which its party
-   * signed it.
-   */
+  /** What a row rests on. */
+  public enum Basis {
+    PLANNED,
+    DECLARED,
+    OBSERVED
+  }
+
+  /** One row, with the time that it concerns and the time at which its party signed it. */
   public record Row(
+      Basis basis,
       Instant occurredAt,
       Instant entered,
       String party,
@@ -42,42 +56,150 @@ public record IncidentTimeline(List<Row> rows, List<Row> otherFlights, int omitt
       Html name,
       String description) {}
 
-  public static IncidentTimeline of(PageContext page, CaseViews.Incident incident) {
-    Predicate<Instant> isInWindow =
-        at ->
-            !at.isBefore(incident.from().minus(TIME_WINDOW_MARGIN))
-                && !at.isAfter(incident.to().plus(TIME_WINDOW_MARGIN));
-    List<Row> rows = new ArrayList<>();
+  /**
+   * Builds the timeline. An incident that names nothing has no subject that could lead, so all of
+   * its period is on the timeline itself.
+   */
+  public static IncidentTimeline of(
+      PageContext page, CaseViews.Incident incident, List<SealedTrack> tracks) {
+    Instant from = incident.from().minus(TIME_WINDOW_MARGIN);
+    Instant to = incident.to().plus(TIME_WINDOW_MARGIN);
+    List<MessagingViews.Message> named =
+        incident.refers().stream()
+            .flatMap(id -> page.view().messages().message(id).stream())
+            .toList();
+    List<FlightViews.Notice> ofPeriod =
+        page.view().notices().notices(true).stream()
+            .filter(flight -> !flight.start().isAfter(to) && !flight.end().isBefore(from))
+            .toList();
+    List<FlightViews.Notice> flights = findOwnFlights(page, incident, named, ofPeriod, tracks);
+    Set<String> flightNames = new HashSet<>();
+    flights.forEach(flight -> flightNames.addAll(List.of(flight.entity(), flight.reference())));
+
+    // If there are too many rows, those that are added last are omitted.
+    List<Row> rows = new ArrayList<>(rowsOf(page, tracks));
+    Instant earliest =
+        flights.stream()
+            .map(flight -> flight.start().minus(TIME_WINDOW_MARGIN))
+            .filter(from::isAfter)
+            .min(Comparator.naturalOrder())
+            .orElse(from);
+    rows.addAll(FlightRows.of(page, flights, earliest, to));
+    named.forEach(message -> rows.addAll(rowsOf(page, message)));
     incident
         .exhibits()
         .forEach(each -> rows.add(toRow(page, exhibitLabel(incident.exhibits(), each), each)));
-    // If there are too many rows, those that merely fall in the same period are omitted first.
-    List<Row> context = new ArrayList<>();
-    incident.refers().stream()
-        .flatMap(id -> page.view().messages().message(id).stream())
-        .forEach(message -> rows.addAll(rowsOf(page, message)));
-    page.view().messages().messages(MESSAGES_SEARCHED_MAX).stream()
-        .filter(each -> isInWindow.test(each.signed()) && !incident.refers().contains(each.id()))
-        .forEach(message -> context.addAll(rowsOf(page, message)));
-    List<FlightViews.Notice> named =
-        incident.refers().stream()
-            .distinct()
-            .flatMap(each -> page.findNotice(each).stream())
-            .toList();
-    named.forEach(flight -> rows.add(toRow(page, flight)));
-    List<Row> otherFlights = new ArrayList<>();
-    page.view().notices().notices(true).stream()
-        .filter(flight -> isInWindow.test(flight.start()))
-        .filter(flight -> named.stream().noneMatch(each -> each.entity().equals(flight.entity())))
-        .forEach(flight -> (named.isEmpty() ? context : otherFlights).add(toRow(page, flight)));
     Stream.of(incident.agreed(), incident.differing(), incident.findings())
         .flatMap(List::stream)
         .forEach(motion -> rows.add(toRow(page, motion)));
-    rows.addAll(context);
+
+    List<MessagingViews.Message> otherMessages = new ArrayList<>();
+    for (MessagingViews.Message message : page.view().messages().messages(MESSAGES_SEARCHED_MAX)) {
+      if (message.signed().isBefore(from)
+          || message.signed().isAfter(to)
+          || incident.refers().contains(message.id())) {
+        continue;
+      }
+      if (message.kind().raisesAlarm()
+          || message.understood().isCallSignal()
+          || message.notices().stream().anyMatch(flightNames::contains)) {
+        rows.addAll(rowsOf(page, message));
+      } else {
+        otherMessages.add(message);
+      }
+    }
+    List<FlightViews.Notice> otherFlights =
+        ofPeriod.stream()
+            .filter(flight -> !flightNames.contains(flight.entity()))
+            .sorted(
+                Comparator.comparing(
+                    flight -> Duration.between(incident.from(), flight.start()).abs()))
+            .toList();
+    List<Row> others =
+        new ArrayList<>(
+            FlightRows.of(page, otherFlights.stream().limit(OTHER_FLIGHTS_MAX).toList(), from, to));
+    otherMessages.stream().limit(ROWS_MAX).forEach(message -> others.addAll(rowsOf(page, message)));
+    if (incident.refers().isEmpty() && flights.isEmpty()) {
+      rows.addAll(others);
+      others.clear();
+    }
     return new IncidentTimeline(
         limitAndSort(rows),
-        limitAndSort(otherFlights),
-        Math.max(0, rows.size() - ROWS_MAX) + Math.max(0, otherFlights.size() - ROWS_MAX));
+        limitAndSort(others),
+        Math.max(0, rows.size() - ROWS_MAX)
+            + Math.max(0, others.size() - ROWS_MAX)
+            + Math.max(0, otherFlights.size() - OTHER_FLIGHTS_MAX)
+            + Math.max(0, otherMessages.size() - ROWS_MAX));
+  }
+
+  /**
+   * Returns the flights that the incident names, those that its urgent messages name, and this
+   * party's flights whose call signs are those of its tracks.
+   */
+  private static List<FlightViews.Notice> findOwnFlights(
+      PageContext page,
+      CaseViews.Incident incident,
+      List<MessagingViews.Message> named,
+      List<FlightViews.Notice> ofPeriod,
+      List<SealedTrack> tracks) {
+    Map<String, FlightViews.Notice> flights = new LinkedHashMap<>();
+    Stream.concat(
+            incident.refers().stream(),
+            named.stream()
+                .filter(each -> each.kind().raisesAlarm())
+                .flatMap(each -> each.notices().stream()))
+        .distinct()
+        .flatMap(each -> page.findNotice(each).stream())
+        .forEach(flight -> flights.put(flight.entity(), flight));
+    ofPeriod.stream()
+        .filter(flight ->
+            flight.own()
+                && tracks.stream()
+                    .anyMatch(
+                        track -> track.callSign().equalsIgnoreCase(FlightText.nameOf(flight))))
+        .forEach(flight -> flights.put(flight.entity(), flight));
+    return List.copyOf(flights.values());
+  }
+
+  /** Returns the ends of each track, and the closest approach of the first two. */
+  private static List<Row> rowsOf(PageContext page, List<SealedTrack> tracks) {
+    List<Row> rows = new ArrayList<>();
+    for (SealedTrack track : tracks) {
+      SealedTrack.Point first = track.points().getFirst();
+      SealedTrack.Point last = track.points().getLast();
+      rows.add(toRow(page, track, first, page.text("timeline.track.first", track.name())));
+      rows.add(toRow(page, track, last, page.text("timeline.track.last", track.name())));
+    }
+    if (tracks.size() > 1) {
+      SealedTrack one = tracks.get(0);
+      SealedTrack other = tracks.get(1);
+      one.closestApproachTo(other)
+          .ifPresent(closest -> {
+            Double oneFeet = closest.first().feet();
+            Double otherFeet = closest.second().feet();
+            String apart =
+                Distances.formatSeparation(Math.round(closest.metres() * 1_000))
+                    + (oneFeet == null || otherFeet == null
+                        ? ""
+                        : ", " + Math.round(Math.abs(oneFeet - otherFeet)) + " ft");
+            Html name =
+                page.text(
+                    "timeline.track.closest", one.name(), other.name(), Format.isolateValue(apart));
+            rows.add(toRow(page, one, closest.first(), name));
+          });
+    }
+    return rows;
+  }
+
+  private static Row toRow(
+      PageContext page, SealedTrack track, SealedTrack.Point point, Html name) {
+    CaseViews.By by = track.by();
+    Double feet = point.feet();
+    String place =
+        page.localise(page.describePosition(point.latLng().getFirst(), point.latLng().getLast()))
+            .toPlainText();
+    String words = feet == null ? place : place + " · " + LevelText.nearestLevel(feet);
+    return new Row(Basis.OBSERVED, point.at(), by.said(), by.party(), "#e-" + by.id(), name, words);
   }
 
   private static List<Row> limitAndSort(List<Row> rows) {
@@ -95,13 +217,14 @@ public record IncidentTimeline(List<Row> rows, List<Row> otherFlights, int omitt
     for (var each : page.api().casework().acknowledgements(message.id())) {
       if (!page.isReplay() || !each.at().isAfter(page.now())) {
         Html name = page.text("timeline.acknowledged", kind, message.signed());
-        rows.add(new Row(each.at(), each.at(), each.party(), url, name, each.officer()));
+        rows.add(
+            new Row(Basis.DECLARED, each.at(), each.at(), each.party(), url, name, each.officer()));
       }
     }
     for (MessagingViews.PartyAnswer each : message.answers()) {
       Html name = describeAnswer(page, message, each.word());
       String text = Objects.toString(each.text(), "");
-      rows.add(new Row(each.said(), each.said(), each.party(), url, name, text));
+      rows.add(new Row(Basis.DECLARED, each.said(), each.said(), each.party(), url, name, text));
     }
     return rows;
   }
@@ -126,10 +249,13 @@ public record IncidentTimeline(List<Row> rows, List<Row> otherFlights, int omitt
 
   private static Row toRow(PageContext page, String label, Exhibit exhibit) {
     CaseViews.By by = exhibit.by();
-    Instant happened = Objects.requireNonNullElse(exhibit.from(), by.said());
+    // A disclosed volume is a plan. Any other exhibit is a statement, made when it was signed.
+    FlightViews.Volume volume = exhibit.volume();
+    Basis basis = volume == null ? Basis.DECLARED : Basis.PLANNED;
+    Instant at = volume == null ? by.said() : volume.start();
     Html name = Html.concat(Html.text(label + " "), page.word("exhibit.sort", exhibit.sort()));
     String words = page.localise(exhibit.what()).toPlainText();
-    return new Row(happened, by.said(), by.party(), "#e-" + by.id(), name, words);
+    return new Row(basis, at, by.said(), by.party(), "#e-" + by.id(), name, words);
   }
 
   private static Row toRow(PageContext page, MessagingViews.Message message) {
@@ -143,22 +269,26 @@ public record IncidentTimeline(List<Row> rows, List<Row> otherFlights, int omitt
                   text.liftedMessage().kindName(),
                   text.liftedMessage().firstPassedAt())
               .toPlainText();
-      return new Row(at, at, message.from(), address, text.kindName(), words);
+      return new Row(Basis.DECLARED, at, at, message.from(), address, text.kindName(), words);
     }
-    return new Row(at, at, message.from(), address, text.kindName(), text.freeText());
-  }
-
-  private static Row toRow(PageContext page, FlightViews.Notice notice) {
-    Html name =
-        page.text(
-            "timeline.flight", FlightText.nameOf(notice), FlightText.of(page, notice).levels());
-    String address = page.noticeUrl(notice.entity());
-    return new Row(notice.start(), notice.delivery().sent(), notice.party(), address, name, "");
+    String flights =
+        message.notices().stream()
+            .map(id -> page.findNotice(id).map(FlightText::nameOf).orElse(id))
+            .collect(Collectors.joining(", "));
+    return new Row(
+        Basis.DECLARED,
+        at,
+        at,
+        message.from(),
+        address,
+        text.kindName(),
+        (flights + " " + text.freeText()).strip());
   }
 
   private static Row toRow(PageContext page, CaseViews.Motion motion) {
     CaseViews.By by = motion.by();
     Html name = page.word("motion.sort", motion.sort());
-    return new Row(by.said(), by.said(), by.party(), "#m-" + by.id(), name, motion.words());
+    return new Row(
+        Basis.DECLARED, by.said(), by.said(), by.party(), "#m-" + by.id(), name, motion.words());
   }
 }

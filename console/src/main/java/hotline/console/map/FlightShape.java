@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param side {@code n}, {@code s} or empty, which selects the party's colour
  * @param offPlan the name of its state if it is not flying as declared; otherwise empty
  * @param unseen the words "not seen" if it is active and no feed shows it; otherwise empty
- * @param justDeclared whether it is drawn although it has not started
+ * @param party the name of its party if that is another one; otherwise empty
+ * @param hasRoom whether its route or its cells are drawn if nothing else shows it
  * @param track the id of the track that flies it; null if there is none, and in a replay
  * @param lowFeet the lowest pressure altitude that it may reach
  * @param highFeet the highest pressure altitude that it may reach
@@ -38,7 +39,8 @@ record FlightShape(
     String side,
     String offPlan,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) String unseen,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean justDeclared,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String party,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hasRoom,
     @Nullable String track,
     String words,
     String levels,
@@ -57,7 +59,7 @@ record FlightShape(
    * An exact volume.
    *
    * @param outline its corners, or the centre of a circle. It is empty for a piece of a corridor,
-   *     unless the flight is selected or was just declared.
+   *     unless the flight is selected.
    * @param path the aircraft's path through the volume; empty if it was declared as an area
    */
   record VolumeShape(
@@ -98,14 +100,15 @@ record FlightShape(
 
   static FlightShape of(
       PageContext page, FlightViews.Notice flight, MapDetail detail, @Nullable String track) {
-    boolean isWhole = detail.isSelected(flight) || detail.isNew(flight);
+    boolean isWhole = detail.isSelected(flight) || detail.includesRouteOf(flight);
     List<VolumeShape> volumes =
         flight.volumes().stream()
             .filter(volume -> isWhole || detail.overlaps(volume.start(), volume.end()))
-            .map(volume -> toVolumeShape(volume, isWhole))
+            .map(volume -> toVolumeShape(volume, detail.isSelected(flight)))
             .toList();
     // Reading how a flight was entered takes a query, so it is done only for those with a label.
-    boolean isLabelled = volumes.stream().anyMatch(volume -> !volume.outline().isEmpty());
+    boolean isLabelled =
+        isWhole || volumes.stream().anyMatch(volume -> !volume.outline().isEmpty());
     FlightText text =
         isLabelled
             ? FlightText.of(page, flight)
@@ -123,7 +126,8 @@ record FlightShape(
         page.partyStyleCode(flight.party()),
         MapDetail.isOffPlan(flight) ? displayText(state) : "",
         detail.isUnseen(flight) ? displayText(Sentence.of("map.flight.unseen")) : "",
-        detail.isNew(flight),
+        flight.own() ? "" : displayText(Format.party(flight.party())),
+        detail.hasRoom(flight),
         track,
         displayText(
             Format.party(flight.party()),
@@ -131,7 +135,9 @@ record FlightShape(
             FlightText.nameOf(flight).equals(flight.reference()) ? "" : flight.reference(),
             state,
             Sentence.verbatim(period),
-            flight.late() && flight.start().isAfter(page.now()) ? Sentence.of("notice.late") : "",
+            flight.late() && flight.start().isAfter(page.now())
+                ? Sentence.of("flights.remark.late")
+                : "",
             flight.volumes().isEmpty() ? Sentence.of("map.somewhere") : ""),
         displayText(text == null ? LevelText.text(flight.band()) : text.levelsText()),
         period,

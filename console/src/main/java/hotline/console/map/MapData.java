@@ -1,5 +1,6 @@
 package hotline.console.map;
 
+import hotline.api.alarm.TodoSection;
 import hotline.api.input.Distances;
 import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews;
@@ -11,6 +12,7 @@ import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.page.Texts;
 import hotline.console.present.FlightText;
+import hotline.console.present.LevelText;
 import hotline.text.Sentence;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,6 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param made the node's current time, or the replayed instant
  * @param notices the flights, soonest first
  * @param left the number of flights that were omitted because there are too many
+ * @param leftSoon how many of the omitted flights begin within 15 minutes
  * @param bounds two opposite corners of a box around all flights; empty if there are none
  */
 public record MapData(
@@ -39,6 +42,7 @@ public record MapData(
     boolean past,
     List<FlightShape> notices,
     int left,
+    long leftSoon,
     List<Long> bounds,
     List<ConflictMarker> conflicts,
     List<MessageMarker> messages,
@@ -91,6 +95,10 @@ public record MapData(
             .map(flight -> FlightShape.of(page, flight, detail, tracks.get(flight.entity())))
             .toList(),
         Math.max(0, upcoming.size() - NOTICES_MAX),
+        upcoming.stream()
+            .skip(NOTICES_MAX)
+            .filter(flight -> TodoSection.isImminent(flight.start(), page.now()))
+            .count(),
         Outlines.boundingBox(flights),
         Stream.concat(
                 conflicts.stream().limit(CONFLICTS_MAX),
@@ -161,7 +169,7 @@ public record MapData(
             line.widthMm() == 0
                 ? ""
                 : Sentence.of("map.wide", Distances.formatSeparation(line.widthMm())),
-            band == null ? Sentence.of("condition.any-height") : band.text()));
+            band == null ? Sentence.of("condition.any-height") : LevelText.text(band)));
   }
 
   /** Joins the non-empty parts in the officer's language, and makes hidden characters visible. */

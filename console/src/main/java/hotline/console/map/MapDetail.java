@@ -1,5 +1,6 @@
 package hotline.console.map;
 
+import hotline.api.alarm.TodoSection;
 import hotline.api.query.IfRecordOpen;
 import hotline.api.view.Certainty;
 import hotline.api.view.FlightViews;
@@ -28,7 +29,7 @@ import java.util.stream.Collectors;
  * @param selectedEntities the flights that belong to the selection
  * @param uncertainEntities the flights that are in a possible conflict during the period
  * @param unseenEntities the active flights whose aircraft no feed shows
- * @param newEntities the flights that this party has just declared, and that have not started
+ * @param entitiesWithRoom the flights that the map draws even if nothing else calls for them
  */
 record MapDetail(
     String selection,
@@ -38,12 +39,9 @@ record MapDetail(
     Set<String> selectedEntities,
     Set<String> uncertainEntities,
     Set<String> unseenEntities,
-    Set<String> newEntities) {
-  /** How long a flight is drawn after its declaration, however late it starts. */
-  private static final Duration NEW_PERIOD = Duration.ofMinutes(5);
-
-  /** The corridors of a whole imported day would hide the traffic. */
-  private static final int NEW_FLIGHTS_MAX = 3;
+    Set<String> entitiesWithRoom) {
+  /** More routes and coarse areas than this would hide the traffic and each other's labels. */
+  static final int FLIGHTS_WITH_ROOM_MAX = 24;
 
   private static final Duration LOOK_BEHIND = Duration.ofMinutes(5);
 
@@ -81,25 +79,38 @@ record MapDetail(
     }
     boolean allCells = page.request().queryParameter("cells").equals("all");
     return new MapDetail(
-        selection, from, until, allCells, selected, uncertain, findUnseen(page), findNew(page));
+        selection,
+        from,
+        until,
+        allCells,
+        selected,
+        uncertain,
+        findUnseen(page),
+        allotRoom(page, shown));
   }
 
-  private static Set<String> findNew(PageContext page) {
-    Instant since = page.now().minus(NEW_PERIOD);
+  /** Gives the room to the flights of the next 15 minutes: our own first, and then the soonest. */
+  private static Set<String> allotRoom(PageContext page, Instant shown) {
     return page.upcomingNotices()
-        .filter(flight -> flight.own() && flight.version() == 1)
-        .filter(flight -> flight.delivery().sent().isAfter(since))
+        .filter(flight -> flight.end().isAfter(shown))
+        .filter(flight -> flight.start().isBefore(shown.plus(LOOK_AHEAD)))
         .sorted(
-            Comparator.comparing((FlightViews.Notice flight) -> flight.delivery().sent())
-                .reversed())
-        .limit(NEW_FLIGHTS_MAX)
-        .filter(flight -> flight.start().isAfter(page.now()))
+            Comparator.comparing(
+                    (FlightViews.Notice flight) -> !TodoSection.isImminent(flight.start(), shown))
+                .thenComparing(flight -> !flight.own())
+                .thenComparing(FlightViews.Notice::start))
+        .limit(FLIGHTS_WITH_ROOM_MAX)
         .map(FlightViews.Notice::entity)
         .collect(Collectors.toSet());
   }
 
-  boolean isNew(FlightViews.Notice flight) {
-    return newEntities.contains(flight.entity());
+  boolean hasRoom(FlightViews.Notice flight) {
+    return entitiesWithRoom.contains(flight.entity());
+  }
+
+  /** Returns whether the whole route of a flight is needed, because it may not have begun. */
+  boolean includesRouteOf(FlightViews.Notice flight) {
+    return hasRoom(flight) && flight.start().isAfter(from);
   }
 
   /**
@@ -137,6 +148,7 @@ record MapDetail(
 
   boolean includesCellsOf(FlightViews.Notice flight) {
     return isSelected(flight)
+        || hasRoom(flight)
         || isOffPlan(flight)
         || isUnseen(flight)
         || uncertainEntities.contains(flight.entity())

@@ -9,6 +9,7 @@ import hotline.console.page.Format;
 import hotline.console.page.PageContext;
 import hotline.console.present.FlightText;
 import hotline.text.Sentence;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -76,8 +77,10 @@ public final class FlightResponses {
             flight.whereText(),
             flight.levelsText(),
             Format.periodText(flight.start(), flight.end(), page.now()));
-    return FormResult.of(
-        reply.withState(reply.state(), summary.followedBy(withoutReadBack(reply.sentence()))));
+    return new FormResult(
+        reply.withState(reply.state(), summary.followedBy(withoutReadBack(reply.sentence()))),
+        Map.of(),
+        notice.get());
   }
 
   private static Sentence withoutReadBack(Sentence sentence) {

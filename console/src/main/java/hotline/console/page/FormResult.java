@@ -1,19 +1,24 @@
 package hotline.console.page;
 
 import hotline.api.Reply;
+import hotline.api.query.IfRecordOpen;
+import hotline.api.view.FlightViews;
 import hotline.text.Sentence;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The reply to a form, as the next page shows it.
  *
  * @param notes the notes beside the fields when the form is shown again
+ * @param flight the flight as the reply describes it; null if it describes none
  */
-public record FormResult(Reply reply, Map<String, FieldFeedback.Note> notes) {
+public record FormResult(
+    Reply reply, Map<String, FieldFeedback.Note> notes, FlightViews.@Nullable Notice flight) {
   private static final String PREVIEW_CODE = "draft";
 
   /** The code for an urgent message that has not yet reached every party. */
@@ -24,11 +29,43 @@ public record FormResult(Reply reply, Map<String, FieldFeedback.Note> notes) {
 
   /** Returns a copy with the given field notes. */
   public FormResult withFieldNotes(FieldFeedback fields) {
-    return new FormResult(reply, Map.copyOf(fields.notesByField()));
+    return new FormResult(reply, Map.copyOf(fields.notesByField()), flight);
   }
 
   public static FormResult of(Reply reply) {
-    return new FormResult(reply, Map.of());
+    return new FormResult(reply, Map.of(), null);
+  }
+
+  /** Returns whether this reports a signed statement, whose state can still change. */
+  public boolean canChange() {
+    return isSuccessful() && reply.id() != null;
+  }
+
+  /** Returns this result as it reads now, or null if later events have overtaken it. */
+  public @Nullable FormResult current(PageContext page) {
+    if (!canChange()) {
+      return this;
+    }
+    return hasFlightChanged(page) || hasArrivedSince(page)
+        ? null
+        : new FormResult(page.api().updateReply(reply), notes, flight);
+  }
+
+  private boolean hasFlightChanged(PageContext page) {
+    FlightViews.Notice then = flight;
+    return then != null
+        && IfRecordOpen.queryOrEmpty(() -> page.findNotice(then.entity()))
+            .filter(now -> now.version() != then.version() || now.state() != then.state())
+            .isPresent();
+  }
+
+  /** Returns whether an alarm that had not reached every party has done so by now. */
+  private boolean hasArrivedSince(PageContext page) {
+    return code().equals(NOT_DELIVERED_CODE)
+        && Optional.ofNullable(reply.id())
+            .flatMap(page.api().messages()::message)
+            .filter(message -> message.delivery().delivered() != null)
+            .isPresent();
   }
 
   public boolean isSuccessful() {

@@ -22,7 +22,10 @@ public final class LevelText {
    */
   public static String text(FlightViews.Band band) {
     if (!band.atStandardPressure()) {
-      return band.text();
+      String[] limits = band.text().toString().split("–", 2);
+      return range(
+          band.startsAtGround() ? "GND" : limits[0],
+          band.hasNoCeiling() ? "UNL" : limits[limits.length - 1]);
     }
     String floor =
         band.startsAtGround()

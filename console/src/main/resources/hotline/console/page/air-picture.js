@@ -18,6 +18,8 @@
   const page = hotline.page;
   const watch = chart.closest(".air-picture");
   const banner = document.getElementById("map-banner");
+  const omittedNote = document.getElementById("map-omitted");
+  const outsideNote = document.getElementById("map-outside");
   const selection = () => hotline.selection.get();
   let scene = null;
   let builtAt = 0;
@@ -71,6 +73,7 @@
     if (shown.traffic || chart.dataset.tracked) chart.dataset.tracked = scene.trackCount;
     if (revealPending) reveal();
     if (watch && shown.data) revealNewKeepOuts(shown.data.keepOuts ?? []);
+    if (omittedNote) showMissingFlights();
     animate();
   }
 
@@ -100,6 +103,37 @@
     const line = banner.querySelector("span");
     if (line.textContent !== text) line.textContent = text;
   }
+
+  // Returns the flight and the points of each shape and aircraft of the next 15 minutes.
+  function upcomingParts() {
+    const soon = new Set(scene.soon);
+    const [centreX] = map.getView().getCenter();
+    return [...scene.shapes, ...scene.aircraft].filter(({ flight }) => soon.has(flight))
+      .map(({ flight, ring, point }) => ({ flight, points: (ring ?? [point]).map(([x, y]) => [nearestCopy(x, centreX), y]) }));
+  }
+
+  // The map must never look complete while it lacks a flight of the next 15 minutes.
+  function showMissingFlights() {
+    const parts = map.getSize()?.[1] ? upcomingParts() : [];
+    const outside = new Set(parts.map(({ flight }) => flight));
+    const view = parts.length && map.getView().calculateExtent(map.getSize());
+    for (const { flight, points } of parts) {
+      if (ol.extent.intersects(ol.extent.boundingExtent(points), view)) outside.delete(flight);
+    }
+    for (const [note, count, text] of [
+      [omittedNote, scene.omitted, hotlineText("script.map.omitted", scene.omitted)],
+      [outsideNote, outside.size, hotlineText("script.map.outside", outside.size)],
+    ]) {
+      note.hidden = count === 0;
+      if (count && note.textContent !== text) note.textContent = text;
+    }
+  }
+  outsideNote?.addEventListener("click", () => {
+    revealPending = followsResize = false;
+    bringIntoView(upcomingParts().flatMap(({ points }) => points));
+    chart.focus(); // The button disappears.
+    invalidate();
+  });
 
   let animation = 0;
   const prefersStill = matchMedia("(prefers-reduced-motion: reduce)");

@@ -6,6 +6,8 @@
 //   markers   conflicts and messages
 //   links     the pairs of aircraft in an active alert
 //   focus     the points that must be in view for the selection to be understood
+//   soon      the flights of the next 15 minutes that the level filter admits
+// Its number omitted counts those for which there is no room.
 // Its function isUnseen tells whether a flight is active although no feed shows its aircraft.
 "use strict";
 hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, pinned, levels, allCells }) => {
@@ -13,7 +15,7 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
   const CIRCLE_CORNERS = 48;
   const LABELLED_KEEP_OUTS_MAX = 3;
   const LOST_TRACK_SHOWN_MS = 30_000; // How long a lost track stays on the map. The Traffic page lists it for longer.
-  const scene = { shapes: [], aircraft: [], markers: [], links: [], focus: [], trackCount: 0, flightCount: 0 };
+  const scene = { shapes: [], aircraft: [], markers: [], links: [], focus: [], soon: [], trackCount: 0, flightCount: 0, omitted: data?.leftSoon ?? 0 };
   const { notices: flights = [], conflicts = [], messages = [], keepOuts = [] } = data ?? {};
   const { tracks = [], alerts = [] } = traffic ?? {};
 
@@ -28,6 +30,8 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
   const selectedAlert = alerts.find(({ key }) => key === selection);
   const selectedKeepOut = keepOuts.find(({ key }) => key === selection);
   const selectedFlights = new Set((selectedConflict ?? selectedKeepOut ?? selectedMessage)?.flights ?? [selection]);
+  // An area that the selected flight crosses must not be dimmed with the rest.
+  const obstacles = new Set(conflicts.filter((each) => each.flights.includes(selection)).flatMap((each) => each.flights));
   const uncertainFlights = new Set(conflicts.filter((each) => !each.position.length && isSoon(each)).flatMap((each) => each.flights));
 
   // ---- Tracks
@@ -111,16 +115,24 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
     }
   }
 
-  function addPlannedVolumes(flight) {
-    for (const volume of flight.volumes.filter(({ outline }) => outline.length)) {
-      scene.shapes.push({ style: "planned", flight, ring: outlineOf(volume), line: centreLineOf(volume) });
+  // Draws a flight that has neither an aircraft nor an area on the map: our route, or else its cells.
+  function addUpcoming(flight) {
+    const pieces = flight.own ? flight.volumes.filter((volume) => volume.path.length && instant < volume.end) : [];
+    if (pieces.length) {
+      const line = flight.route ??= path(pieces.flatMap((volume) => volume.path.flatMap(({ lat, lng }) => [lat, lng])));
+      scene.shapes.push({ style: "planned", flight, ring: line, line });
+      return;
     }
+    for (const ring of flight.cellRings ??= flight.cells.map(path)) scene.shapes.push({ style: "cells", flight, ring, named: true });
   }
 
   function addAreas(flight) {
     const areas = flight.volumes.filter((volume) => !volume.path.length && isSoon(volume));
     const shown = areas.some(isActive) ? areas.filter(isActive) : areas;
-    for (const volume of shown) scene.shapes.push({ style: isActive(volume) ? "active" : "soon", flight, ring: outlineOf(volume) });
+    for (const volume of shown) {
+      const style = obstacles.has(flight.key) ? "selected" : isActive(volume) ? "active" : "soon";
+      scene.shapes.push({ style, flight, ring: outlineOf(volume) });
+    }
   }
 
   function addCells(flight, selected) {
@@ -154,17 +166,23 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
     if (selected) scene.focus.push(point);
   }
 
+  const flown = new Set(scene.aircraft.map(({ flight }) => flight));
   for (const flight of flights) {
     const selected = selectedFlights.has(flight.key);
     if (!selected && !flight.offPlan && !bandInLevels(flight)) continue;
     const before = scene.shapes.length + scene.aircraft.length;
     if (selected) addSelectedVolumes(flight);
-    else if (flight.justDeclared && instant < flight.start) addPlannedVolumes(flight);
     else addAreas(flight);
     addCells(flight, selected);
     addDeclaredAircraft(flight, selected);
     if (flight.seen) addReportedAircraft(flight, `seen ${flight.key}`, flight.seen.position, flight.seen.at, selected, { levelText: flight.name });
-    if (scene.shapes.length + scene.aircraft.length > before) scene.flightCount += 1;
+    const isDrawn = () => scene.shapes.length + scene.aircraft.length > before;
+    if (isSoon(flight)) {
+      scene.soon.push(flight);
+      if (!isDrawn() && !flown.has(flight) && flight.hasRoom) addUpcoming(flight);
+      if (!isDrawn() && !flown.has(flight)) scene.omitted += 1;
+    }
+    if (isDrawn()) scene.flightCount += 1;
   }
 
   // ---- Keep-outs. No filter hides them, and a few get a full data block.

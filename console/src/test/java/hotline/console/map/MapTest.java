@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.airspace.Datum;
 import hotline.api.query.Past;
 import hotline.api.view.FlightViews;
-import hotline.api.view.MessagingViews;
 import hotline.api.view.traffic.FlightCoverage;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.TrackState;
@@ -226,13 +225,13 @@ class MapTest {
   }
 
   @Test
-  void coarseCellsAreSentOnlyForTheSelectionOrTheirLayer() {
-    assertThat(flightsWithCells("/map.json")).isEmpty();
+  void coarseCellsAreSentOnlyForTheNextMinutesAndTheSelection() {
+    assertThat(flightsWithCells("/map.json")).containsExactly("S-0287");
     assertThat(flightsWithCells("/map.json?select=flight:" + Samples.entityId(288)))
         .contains("S-0288");
-    assertThat(flightsWithCells("/map.json?cells=all")).containsExactly("S-0287");
     assertThat(flightsWithCells("/map.json?cells=all&ahead=60")).containsExactly("S-0288");
-    assertThat(flightsWithCells("/map.json?cells=x&ahead=-1&select=flight:/")).isEmpty();
+    assertThat(flightsWithCells("/map.json?cells=x&ahead=-1&select=flight:/"))
+        .containsExactly("S-0287");
   }
 
   private List<String> flightsWithCells(String address) {
@@ -245,26 +244,29 @@ class MapTest {
   }
 
   @Test
-  void flightThatWasJustDeclaredIsSentWithItsOutlinesAlthoughItStartsLater() {
-    FlightViews.Notice sample =
-        line.notices.stream()
-            .filter(each -> each.own() && each.start().isAfter(Samples.NOW))
-            .findFirst()
-            .orElseThrow();
+  void roomGoesToTheFlightsThatStartSoonest() {
+    FlightViews.Notice sample = line.notices().notice("N-0412").orElseThrow();
     line.notices.clear();
-    line.notices.add(declaredAt(sample, Samples.NOW.minusSeconds(299)));
-    assertThat(fetchJson("/map.json?ahead=600").at("/notices/0/justDeclared").asBoolean(false))
-        .isTrue();
-    assertThat(fetchJson("/map.json?ahead=600").at("/notices/0/volumes/0/outline")).isNotEmpty();
+    for (int i = 30; i > 0; i--) {
+      line.notices.add(startingAt(sample, i, Samples.NOW.plusSeconds(20L * i)));
+    }
 
-    line.notices.set(0, declaredAt(sample, Samples.NOW.minusSeconds(301)));
-    assertThat(fetchJson("/map.json?ahead=600").at("/notices/0").has("justDeclared")).isFalse();
-    assertThat(fetchJson("/map.json?ahead=600").at("/notices/0/volumes")).isEmpty();
+    assertThat(
+            fetchJson("/map.json")
+                .get("notices")
+                .valueStream()
+                .filter(flight -> flight.path("hasRoom").asBoolean(false))
+                .peek(flight -> assertThat(flight.get("volumes")).hasSameSizeAs(sample.volumes()))
+                .map(flight -> flight.get("start").asLong()))
+        .hasSize(MapDetail.FLIGHTS_WITH_ROOM_MAX)
+        .allMatch(start ->
+            start <= Samples.NOW.plusSeconds(20L * MapDetail.FLIGHTS_WITH_ROOM_MAX).toEpochMilli());
   }
 
-  private static FlightViews.Notice declaredAt(FlightViews.Notice flight, Instant sent) {
+  private static FlightViews.Notice startingAt(
+      FlightViews.Notice flight, int number, Instant start) {
     return new FlightViews.Notice(
-        flight.entity(),
+        Samples.entityId(number),
         flight.reference(),
         flight.party(),
         true,
@@ -273,7 +275,7 @@ class MapTest {
         flight.category(),
         flight.label(),
         flight.band(),
-        flight.start(),
+        start,
         flight.end(),
         flight.startsInSeconds(),
         false,
@@ -282,7 +284,7 @@ class MapTest {
         flight.cellTokens(),
         0,
         List.of(),
-        new MessagingViews.Delivery(sent, sent, sent, null, null, null, null, null, null),
+        flight.delivery(),
         flight.mode(),
         List.of(),
         List.of(),

@@ -57,7 +57,7 @@ class OfficerKeySigningTest {
   }
 
   @Test
-  void everyPageExplainsWhyTheOfficerDoesNotSign() {
+  void everyPageKnowsWhyTheOfficerDoesNotSign() {
     assertThat(fetchPage("/settings", Visitor.ANYBODY, ""))
         .contains("Not signed in: messages carry only");
     for (String path : List.of("/", "/status", "/messages/new", "/terms", "/watch")) {

@@ -103,6 +103,12 @@ public final class NodeApi implements LineApi {
   }
 
   @Override
+  public Reply updateReply(Reply earlier) {
+    RequestService current = requestServiceSupplier.get();
+    return current == null ? earlier : current.updateReply(earlier);
+  }
+
+  @Override
   public Reply submit(Request request) {
     Optional<UrgentProfile> excluding = profileExcluding(request);
     if (excluding.isPresent()) {

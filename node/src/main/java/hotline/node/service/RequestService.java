@@ -28,6 +28,7 @@ import hotline.api.request.TodoRequest;
 import hotline.api.request.TrafficRequest;
 import hotline.api.request.WaitingItemRequest;
 import hotline.api.request.WatchRequest;
+import hotline.api.view.EntryVerdict;
 import hotline.node.alert.AlertTracker;
 import hotline.node.base.RunningTasks;
 import hotline.node.conformance.ConformanceMonitor;
@@ -38,6 +39,7 @@ import hotline.node.record.snapshot.PastStates;
 import hotline.node.service.check.FlightCheckService;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.SigningKeyCheck;
+import hotline.node.service.common.ViewContext;
 import hotline.node.service.guidance.GuidanceService;
 import hotline.node.service.health.HealthService;
 import hotline.node.service.imports.ImportService;
@@ -74,6 +76,8 @@ import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the services that are available while the record is open, and dispatches each request to
@@ -253,6 +257,7 @@ public final class RequestService implements Closeable {
     casework =
         new CaseworkService(
             context,
+            context.record(),
             context.changes(),
             services.messageViews,
             this.alerts,
@@ -298,6 +303,22 @@ public final class RequestService implements Closeable {
     return context.isParty()
         ? keyedDeclarations.declareAll(key, requests)
         : submitAll(List.copyOf(requests));
+  }
+
+  Reply updateReply(Reply earlier) {
+    return Optional.ofNullable(earlier.id())
+        .flatMap(ViewContext::parseStatementId)
+        .flatMap(context.statements()::findResult)
+        .filter(result -> !result.done() || isAccepted(result.index()))
+        .map(earlier::updatedBy)
+        .orElse(earlier);
+  }
+
+  /** A result that is no longer in memory is rebuilt from the record, without its outcome. */
+  private boolean isAccepted(@Nullable Long index) {
+    return index != null
+        && services.recordService.entries(index, 1).stream()
+            .anyMatch(entry -> entry.verdict() == EntryVerdict.ACCEPTED);
   }
 
   Reply submit(Request request) {

@@ -5,6 +5,8 @@ import { ink, sideColour } from "./map-ink.js";
 
 const CROWD = 150; // Beyond this many areas, fills and dashes cost more time than they help.
 const DIMMED = 0.4;
+const DEPARTURE_RADIUS_PX = 6;
+const LINE_REACH_PX = 6;
 const edgePen = createPen(1, 1);
 
 /** @typedef {MapShape & { pixels: Pixel[], box: Box }} PaintedShape */
@@ -157,16 +159,30 @@ function paintShapes(pen, screen, shapes, dimmed) {
   const areas = shapes.filter(({ style }) => style === "active" || style === "soon");
   for (const area of areas) paintArea(pen, area, { dimmed, crowded: areas.length > CROWD });
   for (const route of groupsOf("route").flat()) paintCentreLine(pen, screen, route, 0.85);
-  for (const group of groupsOf("planned")) {
-    const strength = dimmed ? DIMMED : 1;
-    paintUnion(pen, group, { fillAlpha: 0.08 * strength, edgeAlpha: 0.5 * strength });
-    for (const shape of group) paintCentreLine(pen, screen, shape, strength);
+  for (const route of [...groupsOf("planned"), ...groupsOf("track")].flat()) {
+    paintCentreLine(pen, screen, route, dimmed ? DIMMED : 1);
+    pen.beginPath();
+    pen.arc(route.pixels[0][0], route.pixels[0][1], DEPARTURE_RADIUS_PX, 0, 2 * Math.PI);
+    pen.stroke();
   }
   for (const group of groupsOf("selected")) {
     paintUnion(pen, group, { fillAlpha: 0.18, edgeAlpha: group[0].flight.own ? 0.7 : 1 });
     for (const shape of group) paintCentreLine(pen, screen, shape, 1);
   }
 }
+
+/**
+ * @param {Pixel[]} line
+ * @param {Pixel} pixel
+ */
+const isNearLine = (line, [x, y]) =>
+  line.slice(1).some(([x1, y1], i) => {
+    const [x0, y0] = line[i];
+    const [dx, dy] = [x1 - x0, y1 - y0];
+    const along = ((x - x0) * dx + (y - y0) * dy) / (dx * dx + dy * dy || 1);
+    const share = Math.max(0, Math.min(1, along));
+    return Math.hypot(x0 + share * dx - x, y0 + share * dy - y) <= LINE_REACH_PX;
+  });
 
 /** @param {import("./map-base.js").BaseMap} base */
 export function addAirspaceLayer({ map, chart }) {
@@ -210,10 +226,11 @@ export function addAirspaceLayer({ map, chart }) {
      * @param {Pixel} pixel
      */
     flightsAt(pixel) {
-      const hit = painted.filter(
-        ({ box, pixels }) =>
-          ol.extent.containsCoordinate(box, pixel) &&
-          new ol.geom.Polygon([[...pixels, pixels[0]]]).intersectsCoordinate(pixel),
+      const hit = painted.filter(({ style, box, pixels }) =>
+        style === "planned"
+          ? isNearLine(pixels, pixel)
+          : ol.extent.containsCoordinate(box, pixel) &&
+            new ol.geom.Polygon([[...pixels, pixels[0]]]).intersectsCoordinate(pixel),
       );
       hit.sort((a, b) => ol.extent.getArea(a.box) - ol.extent.getArea(b.box));
       return [...new Set(hit.map(({ flight }) => flight))];

@@ -73,7 +73,7 @@ function markerLabel({ marker, pixel, box }, dimmed) {
 }
 
 /**
- * Returns a label at the top of each flight's first shape.
+ * Returns a label at the top of each flight's first shape, or at the start of its route.
  *
  * @param {PaintedShape[]} shapes
  * @param {MapScene} scene
@@ -84,17 +84,20 @@ function flightLabels(shapes, scene, full) {
   const firstShapes = new Map(shapes.toReversed().map((shape) => [shape.flight, shape]));
   if (firstShapes.size > LABELS_MAX) return [];
   return [...firstShapes].map(([flight, { pixels, style }]) => {
-    const { key, name, levels, period, offPlan, unseen, side } = flight;
+    const { key, party, name, levels, period, offPlan, unseen, side } = flight;
     const lines = [
-      ...linesOf("title", name),
+      ...linesOf("title", party ? `${party} ${name}` : name),
       ...linesOf("plain", levels, period),
       ...linesOf("alert", offPlan),
       ...linesOf("title", scene.isUnseen(flight) && unseen),
     ];
-    const pixel = pixels.reduce((top, each) => (each[1] < top[1] ? each : top));
+    const pixel =
+      style === "planned" || style === "track"
+        ? pixels[0]
+        : pixels.reduce((top, each) => (each[1] < top[1] ? each : top));
     /** @type {typeof FULL} */
     const brief = {
-      gaps: style === "planned" ? [4, 24, 44] : [4, 24],
+      gaps: style === "planned" ? [10, 26, 44] : [4, 24],
       need: "important",
       full: false,
     };
@@ -172,7 +175,9 @@ export function chooseLabels(scene, { prominent, ordinary, markers, shapes }, { 
   const isProminent = ({ style, selected, flight }) =>
     style === "selected" || selected || flight.offPlan;
   const minorShapes = unexplained.filter(
-    (shape) => !isProminent(shape) && (shape.style !== "cells" || scene.isUnseen(shape.flight)),
+    (shape) =>
+      !isProminent(shape) &&
+      (shape.style !== "cells" || shape.named || scene.isUnseen(shape.flight)),
   );
   const marked = markers
     .filter(({ marker, box }) => box || marker.symbol !== "conflict")

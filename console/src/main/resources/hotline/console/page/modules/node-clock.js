@@ -35,6 +35,9 @@ export function showTime() {
   for (const timer of document.querySelectorAll(`${scope} time.runs`)) {
     const leftMs = Date.parse(timer.getAttribute("datetime") ?? "") - Date.now() - offsetMs;
     const seconds = Math.floor(Math.abs(leftMs) / 1000);
+    const label = timer.nextElementSibling;
+    if (leftMs <= 0 && label?.hasAttribute("data-after"))
+      writeText(label, label.getAttribute("data-after") ?? "");
     if (seconds < TIMER_SECONDS_MAX) {
       writeText(
         timer,

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Approximates the geographical area that a line covers, in order to notice imported items and
@@ -23,7 +24,8 @@ import java.util.Optional;
  */
 public final class LineArea {
   private static final long FAR_FROM_AREA_THRESHOLD_NM = 50;
-  private static final int SAMPLED_NOTICES_MAX = 50;
+  private static final long NEAR_OWN_FLIGHT_MM = 100 * TypedDistance.NAUTICAL_MILE_MM;
+  static final int SAMPLED_NOTICES_MAX = 50;
 
   private final List<Circle> coveringCircles;
 
@@ -60,11 +62,13 @@ public final class LineArea {
 
   /**
    * Returns whether a place may be named without its country. It must lie in or near the area or,
-   * if the area is unknown, be a large city.
+   * if the area is unknown, be a large city or lie near one of this party's flights.
    */
-  boolean acceptsBareNameOf(Position place) {
+  boolean acceptsBareNameOf(Position place, Supplier<List<Position>> ownFlights) {
     return coveringCircles.isEmpty()
         ? WorldGazetteer.isLargeCity(place)
+            || ownFlights.get().stream()
+                .anyMatch(each -> each.distanceMm(place) <= NEAR_OWN_FLIGHT_MM)
         : distanceToAreaNm(place, 0) <= FAR_FROM_AREA_THRESHOLD_NM;
   }
 

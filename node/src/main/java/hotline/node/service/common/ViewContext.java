@@ -1,5 +1,6 @@
 package hotline.node.service.common;
 
+import hotline.airspace.Cells;
 import hotline.airspace.Position;
 import hotline.airspace.typed.BandReader;
 import hotline.airspace.typed.EarthSurface;
@@ -10,6 +11,7 @@ import hotline.api.view.SignedBy;
 import hotline.api.view.UrgentProfile;
 import hotline.atlas.WorldGazetteer;
 import hotline.line.LineState;
+import hotline.line.notice.Notice;
 import hotline.line.party.Genesis;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The context of a service that answers queries. It provides the state of the line, the clock and
@@ -118,8 +121,26 @@ public interface ViewContext {
             WorldGazetteer.INSTANCE,
             place ->
                 terms
-                    .filter(known -> new LineArea(known, List.of()).acceptsBareNameOf(place))
-                    .isPresent());
+                    .filter(known ->
+                        new LineArea(known, List.of())
+                            .acceptsBareNameOf(place, this::ownFlightPositions))
+                    .isPresent(),
+            this::ownFlightPositions);
+  }
+
+  /** Returns roughly where some of this party's flights begin and end. */
+  private List<Position> ownFlightPositions() {
+    List<Notice> flights =
+        read(state ->
+            state.notices().liveNotices().stream()
+                .filter(notice -> notice.party().equals(party()))
+                .limit(LineArea.SAMPLED_NOTICES_MAX)
+                .toList());
+    return flights.stream()
+        .flatMap(notice -> Stream.of(notice.extents().getFirst(), notice.extents().getLast()))
+        .map(extent -> Cells.corners(extent.cells().ids()[0]).getFirst())
+        .distinct()
+        .toList();
   }
 
   /** Returns a parser for floors and ceilings that uses this node's terrain. */

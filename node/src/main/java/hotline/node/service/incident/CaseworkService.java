@@ -16,6 +16,7 @@ import hotline.line.body.Kind;
 import hotline.line.rule.Refusals;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Micros;
+import hotline.node.record.LocalRecord;
 import hotline.node.service.common.InputParser;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.StatementService;
@@ -29,11 +30,14 @@ import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.text.Sentence;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -51,9 +55,11 @@ public final class CaseworkService implements CaseworkApi {
   private final SealedFiles sealedFiles;
   private final IncidentDrafts drafts;
   private final WaitingItems waitingItems;
+  private final FlightHistory flightHistory;
 
   public CaseworkService(
       SigningContext context,
+      LocalRecord record,
       ChangeCounter changeCounter,
       MessageViews messages,
       AlertApi alerts,
@@ -65,6 +71,7 @@ public final class CaseworkService implements CaseworkApi {
     sealedFiles = new SealedFiles(context.config().data());
     drafts = new IncidentDrafts(context, messages, traffic, recorder);
     waitingItems = new WaitingItems(context, changeCounter);
+    flightHistory = new FlightHistory(record);
   }
 
   @Override
@@ -113,6 +120,15 @@ public final class CaseworkService implements CaseworkApi {
     return sha256.matches("\\p{XDigit}{64}")
         ? sealedFiles.storedLength(InputParser.parseHash(sha256)).map(StoredFile::new)
         : Optional.empty();
+  }
+
+  @Override
+  public List<FlightEvent> flightEvents(Set<String> entities, Instant from, Instant to) {
+    try {
+      return flightHistory.find(entities, from, to);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the record", e);
+    }
   }
 
   /** Opens an incident, or replies with the one that this party has already opened. */

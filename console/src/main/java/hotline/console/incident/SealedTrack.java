@@ -1,0 +1,211 @@
+package hotline.console.incident;
+
+import hotline.api.view.casefile.CaseViews;
+import hotline.api.view.casefile.ExhibitState;
+import hotline.console.page.PageContext;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The track of one aircraft, read from a sealed CSV file that this node stores. The file may come
+ * from another party, so one that is large or malformed is simply not shown as a track.
+ *
+ * @param name the exhibit's label, followed by the call sign or address if the file states one
+ * @param callSign the call sign; empty if the file states none
+ * @param points at least two positions, in order of time
+ */
+public record SealedTrack(CaseViews.By by, String name, String callSign, List<Point> points) {
+  private static final int FILES_MAX = 8;
+  private static final long FILE_BYTES_MAX = 1 << 20;
+  private static final int NAME_LENGTH_MAX = 12;
+  private static final double METRES_PER_DEGREE = 111_195;
+
+  /** No position is inferred between reports that are further apart. */
+  private static final Duration GAP_MAX = Duration.ofMinutes(1);
+
+  /** A position in degrees, with its pressure altitude if that is known. */
+  public record Point(Instant at, double lat, double lng, @Nullable Double feet) {
+    /** Returns the latitude and longitude in nanodegrees. */
+    public List<Long> latLng() {
+      return List.of(Math.round(lat * 1e9), Math.round(lng * 1e9));
+    }
+  }
+
+  /** The positions of two aircraft at the same instant. */
+  public record Approach(Point first, Point second) {
+    private double eastMetres() {
+      return Math.IEEEremainder(second.lng - first.lng, 360)
+          * METRES_PER_DEGREE
+          * Math.cos(Math.toRadians((first.lat + second.lat) / 2));
+    }
+
+    private double northMetres() {
+      return (second.lat - first.lat) * METRES_PER_DEGREE;
+    }
+
+    public double metres() {
+      return Math.hypot(eastMetres(), northMetres());
+    }
+  }
+
+  /** Returns the tracks among an incident's exhibits, without those that were retracted. */
+  public static List<SealedTrack> listFor(PageContext page, CaseViews.Incident incident) {
+    Set<String> digests = new HashSet<>();
+    return incident.exhibits().stream()
+        .filter(each -> each.state() != ExhibitState.RETRACTED)
+        .filter(each -> each.bytes() != null && each.bytes() <= FILE_BYTES_MAX)
+        .filter(each ->
+            each.digest() != null && page.api().casework().storedFile(each.digest()).isPresent())
+        .filter(each -> digests.add(Objects.requireNonNull(each.digest())))
+        .limit(FILES_MAX)
+        .flatMap(each ->
+            read(page, each.by(), IncidentTimeline.exhibitLabel(incident.exhibits(), each))
+                .stream())
+        .toList();
+  }
+
+  private static Optional<SealedTrack> read(PageContext page, CaseViews.By by, String label) {
+    try {
+      return page.api()
+          .sealedFiles()
+          .sealedContent(by.id())
+          .flatMap(bytes -> parse(by, label, new String(bytes, StandardCharsets.UTF_8)));
+    } catch (IOException damaged) {
+      // The exhibit's download reports the damage.
+      return Optional.empty();
+    }
+  }
+
+  /** Parses a file that begins with the columns time, lat and lng, and describes one aircraft. */
+  public static Optional<SealedTrack> parse(CaseViews.By by, String label, String csv) {
+    List<List<String>> rows =
+        csv.lines()
+            .filter(line -> !line.isBlank())
+            .map(line -> List.of(line.split(",", -1)))
+            .toList();
+    if (rows.size() < 3 || !csv.startsWith("time,lat,lng")) {
+      return Optional.empty();
+    }
+    List<String> header = rows.getFirst();
+    int heightColumn = Math.max(header.indexOf("pressure_ft"), header.indexOf("height_ft_std"));
+    int aircraftColumn = header.indexOf("aircraft");
+    int callSignColumn = header.indexOf("callsign");
+    String aircraft = field(rows.get(1), aircraftColumn);
+    String callSign = "";
+    List<Point> points = new ArrayList<>();
+    try {
+      for (List<String> row : rows.subList(1, rows.size())) {
+        String height = field(row, heightColumn);
+        points.add(
+            new Point(
+                Instant.parse(field(row, 0)),
+                number(field(row, 1), 90),
+                number(field(row, 2), 180),
+                height.isEmpty() ? null : number(height, 200_000)));
+        if (!field(row, aircraftColumn).equals(aircraft)
+            || points.getLast().at.isBefore(Instant.EPOCH)
+            || field(row, 0).startsWith("+")) {
+          return Optional.empty();
+        }
+        callSign = callSign.isEmpty() ? field(row, callSignColumn) : callSign;
+      }
+    } catch (DateTimeParseException | NumberFormatException malformed) {
+      return Optional.empty();
+    }
+    points.sort(Comparator.comparing(Point::at));
+    String name = callSign.isEmpty() ? aircraft : callSign;
+    boolean isPlain = name.length() <= NAME_LENGTH_MAX && name.matches("[\\w/. -]+");
+    return Optional.of(
+        new SealedTrack(by, isPlain ? label + " " + name : label, callSign, List.copyOf(points)));
+  }
+
+  private static String field(List<String> row, int column) {
+    return column >= 0 && column < row.size() ? row.get(column).strip() : "";
+  }
+
+  private static double number(String text, double magnitudeMax) {
+    double value = Double.parseDouble(text);
+    if (Double.isNaN(value) || Math.abs(value) > magnitudeMax) {
+      throw new NumberFormatException("out of range");
+    }
+    return value;
+  }
+
+  /** Returns where two tracks were horizontally closest, or empty if they share no time. */
+  public Optional<Approach> closestApproachTo(SealedTrack other) {
+    List<Approach> candidates = new ArrayList<>();
+    Approach previous = null;
+    for (Instant at :
+        Stream.concat(points.stream(), other.points.stream())
+            .map(Point::at)
+            .distinct()
+            .sorted()
+            .toList()) {
+      Approach current = approachAt(other, at);
+      if (current != null) {
+        candidates.add(current);
+        if (previous != null) {
+          Stream.ofNullable(approachAt(other, closestInstant(previous, current)))
+              .forEach(candidates::add);
+        }
+      }
+      previous = current;
+    }
+    return candidates.stream().min(Comparator.comparingDouble(Approach::metres));
+  }
+
+  /** Between two reports both aircraft fly straight, so their distance has one minimum. */
+  private static Instant closestInstant(Approach from, Approach to) {
+    double east = to.eastMetres() - from.eastMetres();
+    double north = to.northMetres() - from.northMetres();
+    double squared = east * east + north * north;
+    double share =
+        squared == 0 ? 0 : -(from.eastMetres() * east + from.northMetres() * north) / squared;
+    long millis = Duration.between(from.first.at, to.first.at).toMillis();
+    return from.first.at.plusMillis(Math.round(Math.clamp(share, 0, 1) * millis));
+  }
+
+  private @Nullable Approach approachAt(SealedTrack other, Instant at) {
+    Point first = pointAt(at);
+    Point second = other.pointAt(at);
+    return first == null || second == null ? null : new Approach(first, second);
+  }
+
+  private @Nullable Point pointAt(Instant at) {
+    int found =
+        Collections.binarySearch(
+            points, new Point(at, 0, 0, null), Comparator.comparing(Point::at));
+    if (found >= 0) {
+      return points.get(found);
+    }
+    int next = -found - 1;
+    if (next == 0 || next == points.size()) {
+      return null;
+    }
+    Point from = points.get(next - 1);
+    Point to = points.get(next);
+    Duration gap = Duration.between(from.at, to.at);
+    if (gap.compareTo(GAP_MAX) > 0) {
+      return null;
+    }
+    double share = (double) Duration.between(from.at, at).toNanos() / gap.toNanos();
+    return new Point(
+        at,
+        from.lat + share * (to.lat - from.lat),
+        Math.IEEEremainder(from.lng + share * Math.IEEEremainder(to.lng - from.lng, 360), 360),
+        from.feet == null || to.feet == null ? null : from.feet + share * (to.feet - from.feet));
+  }
+}

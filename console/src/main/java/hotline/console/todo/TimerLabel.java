@@ -1,0 +1,51 @@
+package hotline.console.todo;
+
+import hotline.api.query.TodoItem;
+import hotline.api.view.MessagingViews.Message;
+import hotline.api.view.OpenItems;
+import hotline.api.view.traffic.PositionViews;
+import hotline.console.message.MessageText;
+import hotline.console.page.PageContext;
+
+/** What the timer of a to-do item measures, before and after its instant. */
+public enum TimerLabel {
+  ACKNOWLEDGE("todo.timer.to-acknowledge", "todo.timer.overdue"),
+  ANSWER("todo.timer.to-answer", "todo.timer.overdue"),
+  START("todo.timer.to-start", "todo.timer.since-start"),
+  END("todo.timer.to-end", "todo.timer.since-end"),
+  ENTRY("todo.timer.to-entry", "todo.timer.since-entry"),
+  LOSS("todo.timer.to-loss", "todo.timer.since-loss"),
+  /** The instant is in the future only if the other party's clock is ahead. */
+  SENT("todo.timer.since-sent", "todo.timer.since-sent"),
+  AGE("todo.timer.ago", "todo.timer.ago");
+
+  public final String keyBefore;
+  public final String keyAfter;
+
+  TimerLabel(String keyBefore, String keyAfter) {
+    this.keyBefore = keyBefore;
+    this.keyAfter = keyAfter;
+  }
+
+  public static TimerLabel of(PageContext page, TodoItem item) {
+    if (item.subject() instanceof Message newest) {
+      OpenItems.Flood flood = item.flood();
+      MessageText text = new MessageText(page, flood == null ? newest : flood.oldest());
+      if (text.timerInstant().equals(text.firstPassedAt())) {
+        return SENT;
+      }
+      return text.isAwaitingAcknowledgement() ? ACKNOWLEDGE : ANSWER;
+    }
+    if (item.subject() instanceof PositionViews.ReportedAlert alert) {
+      return alert.aircraft() == null ? ENTRY : LOSS;
+    }
+    return switch (item.kind()) {
+      case PREDICTED_SEPARATION_LOSS, SEPARATION_LOSS -> LOSS;
+      case PROXIMITY -> ENTRY;
+      case KEEP_OUT, KEEP_OUT_OVER, OFFER, WAITING_OFFER, SIGN_IN_LAPSE -> END;
+      case UNRECORDED_QUESTION -> item.state() == TodoItem.State.QUIET ? AGE : ANSWER;
+      case RESTORATION, UNRECORDED_STATUS, UNRECORDED_ANSWER, UNRECORDED_ENDED -> AGE;
+      default -> START;
+    };
+  }
+}
