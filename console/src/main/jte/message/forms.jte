@@ -44,7 +44,7 @@
 @endif
 @if(!message.own() && !message.urgent() && page.isInCurrentMode(message) && page.api().urgentOnly().isEmpty())@template.incident.handOff(page, message.id())@endif
 @if(!text.freeText().isEmpty() && message.understood().keepOut() == null && message.understood().translates() == null && message.alarm() != MessageAlarm.UNACCEPTED
-    && page.offers(Right.INTERPRET))
+    && page.offers(Right.INTERPRET) && !page.hasUrgentProfile())
   !{var form = Form.forAction(page, "/act/translations/" + message.id()).withFields("words", "into");}
   @template.part.pane("mi", page.text("message.interpreter"), aside = page.text("message.original-counts"), body = @`
     @template.part.fold(form, page.text("message.translate"), body = @`

@@ -29,7 +29,7 @@
           <dd>${page.localise(notice.seen().words())} · ${Format.timeToTheSecond(notice.seen().at(), page.now())}</dd>
         @endif
         @template.notice.facts(page, flight)
-        @if(flight.hasCallSign())@template.part.fact(page.text("flight.reference"), Format.isolateValue(notice.reference()))@endif
+        @if(flight.hasCallSign() && !page.hasUrgentProfile())@template.part.fact(page.text("flight.reference"), Format.isolateValue(notice.reference()))@endif
         @if(notice.own() && notice.delivery().confirmed() == null && !page.hasUrgentProfile())
           @template.part.fact(page.text("notice.progress"), page.text("flights.remark.unconfirmed"))
         @endif

@@ -10,9 +10,11 @@
 !{var wrong = draft.errorsFor(clause);}
 !{var invalid = wrong.isEmpty() ? null : "true";}
 !{var rows = draft.rowClauseFor(clause).orElse(null);}
-@if(rows != null)
+!{boolean excluded = page.hasUrgentProfile() && clause.values().isEmpty()
+    && (name.equals("effective") || name.equals("shared-positions"));}
+@if(!excluded && rows != null)
   @template.terms.rows(page, draft, clause, rows)
-@else
+@elseif(!excluded)
   <div class="${wrong.isEmpty() ? "clause" : "clause p2"}" data-shape="${name.equals("area") ? "area" : null}">
     <label for="f-${name}">${page.localise(clause.what())}</label>
     @if(clause.many())

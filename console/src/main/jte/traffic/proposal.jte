@@ -4,6 +4,7 @@
 @param ConformanceViews.Flight flight
 <p>${hotline.console.traffic.TrafficText.describeConformance(page, flight)}</p>
 @if(flight.proposal() != null && !page.isReadOnly())
+  @if(page.hasUrgentProfile())<p>${page.text("profile.deviation", page.line().urgentProfile().displayName())}</p>@endif
   !{var form = page.form(NoticeRequest.ChangeState.class, flight.entity());}
   @template.part.form(form, css = "row", body = @`
     @template.part.button(form, "state", flight.proposal(), page.word("traffic.report", flight.proposal()))

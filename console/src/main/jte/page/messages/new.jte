@@ -38,7 +38,7 @@
     `)
   `)
   @template.part.pane("nl", page.text("message.about"), body = @`
-    <p>${page.text("message.about.ways")}</p>
+    @if(!page.hasUrgentProfile())<p>${page.text("message.about.ways")}</p>@endif
     <p>${page.text("message.about.later")}</p>
     <p>${page.text("message.about.silence")}</p>
   `)

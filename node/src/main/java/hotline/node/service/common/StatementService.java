@@ -518,7 +518,7 @@ public final class StatementService {
       return recorded.followedBy(
           Sentence.of("profile.terms-file", urgentProfile.get().displayName()));
     }
-    return kind == Kind.NOTICE.code()
+    return kind == Kind.NOTICE.code() || kind == Kind.NOTICE_STATE.code()
         ? recorded.followedBy(urgentProfile.get().sentence())
         : recorded;
   }
