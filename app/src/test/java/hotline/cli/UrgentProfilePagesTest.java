@@ -15,7 +15,7 @@ import hotline.api.query.LineApi;
 import hotline.console.Console;
 import hotline.console.page.Navigation;
 
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads every page of a node whose other party receives urgent messages only. */
-@GateTest
+@LongTest
 class UrgentProfilePagesTest {
   @TempDir private Path folder;
 
