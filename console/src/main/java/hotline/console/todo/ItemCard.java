@@ -187,7 +187,11 @@ public final class ItemCard {
       case RULE_FAILED -> page.text("todo.fault");
       case RULE_PENDING -> Html.empty();
       case NO_TERMS -> link(page, page.text("todo.no-terms.why"), FirstSteps.PATH);
-      case NO_WATCH -> link(page.text(page.hasUrgentProfile() ? "desk.nobody" : "todo.no-watch.why"), "/watch", page.text("todo.take-watch"));
+      case NO_WATCH ->
+          link(
+              page.text(page.hasUrgentProfile() ? "desk.nobody" : "todo.no-watch.why"),
+              "/watch",
+              page.text("todo.take-watch"));
       case SIGN_IN_LAPSE ->
           link(page.text("todo.sign-in.why"), "/sign-in", page.text("todo.sign-in.again"));
       case SOUND_TEST_FAILED ->

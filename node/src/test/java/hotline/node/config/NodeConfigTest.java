@@ -345,7 +345,7 @@ class NodeConfigTest {
             "host = 'south'\nfollow = 'http://127.0.0.1:1'\nfollow = 'http://127.0.0.1:2'",
             "posts = ['a']",
             "officer = 'Ann'",
- "profiles = {south = 'urgent'}",
+            "profiles = {south = 'urgent'}",
             "peers = {south = 'http://127.0.0.1:1'}",
             "witnesses = {'" + WITNESS_VERIFIER_KEY + "' = 'https://w.example/'}",
             "separation = {lookahead = '60s'}",

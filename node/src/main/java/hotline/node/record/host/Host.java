@@ -428,6 +428,6 @@ public final class Host
     publisher.close();
     tilePruner.close();
     cosignatureRequesters.forEach(CosignatureRequester::close);
- warnings.clear(WarningKind.AWAITING_PEERS);
+    warnings.clear(WarningKind.AWAITING_PEERS);
   }
 }

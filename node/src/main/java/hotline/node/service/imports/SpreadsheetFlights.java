@@ -185,7 +185,9 @@ public final class SpreadsheetFlights {
       }
     }
     Sentence result =
-        context.withProfileNote(Sentence.of("import.sent", chosen.size() - refusals.size(), chosen.size()))
+        context
+            .withProfileNote(
+                Sentence.of("import.sent", chosen.size() - refusals.size(), chosen.size()))
             .followedBy(Sentence.join(" ", refusals.stream().limit(QUOTED_REFUSALS_MAX).toList()));
     boolean queued = replies.stream().anyMatch(each -> each.state() == Reply.State.QUEUED);
     return refusals.isEmpty()
