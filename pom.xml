@@ -41,6 +41,7 @@
     <module>casebook</module>
     <module>cli</module>
     <module>demo</module>
+    <module>interop</module>
     <module>app</module>
   </modules>
 
@@ -100,6 +101,7 @@
       <dependency><groupId>hotline</groupId><artifactId>hotline-casebook</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-demo</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-interop</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-atlas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-formats</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-spreadsheet</artifactId><version>${project.version}</version></dependency>

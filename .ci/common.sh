@@ -34,6 +34,8 @@ require gpg gpg
 require gpg-agent gpg-agent
 "${PYTHON:-/usr/bin/python3}" -c 'import openpyxl' 2>/dev/null || missing="$missing python3-openpyxl"
 "${PYTHON:-/usr/bin/python3}" -c 'import aiosmtpd' 2>/dev/null || missing="$missing python3-aiosmtpd"
+"${PYTHON:-/usr/bin/python3}" -c 'import cbor2' 2>/dev/null || missing="$missing python3-cbor2"
+"${PYTHON:-/usr/bin/python3}" -c 'import cryptography' 2>/dev/null || missing="$missing python3-cryptography"
 for tool in curl git jq unzip zip; do
   require $tool $tool
 done
@@ -49,6 +51,16 @@ install_taky() {
   echo "ci: installing taky"
   "${PYTHON:-/usr/bin/python3}" -m venv "${TAKY_BIN%/bin}"
   "$TAKY_BIN/pip" install -q taky==0.10 'setuptools<81'
+}
+
+# Installs the CDDL validator zcbor from PyPI into an environment of its own, for CddlSchemaTest.
+ZCBOR_BIN=${XDG_CACHE_HOME:-$HOME/.cache}/hotline-ci/zcbor-0.9.1/bin
+export ZCBOR_BIN
+install_zcbor() {
+  [ ! -x "$ZCBOR_BIN/zcbor" ] || return 0
+  echo "ci: installing zcbor"
+  "${PYTHON:-/usr/bin/python3}" -m venv "${ZCBOR_BIN%/bin}"
+  "$ZCBOR_BIN/pip" install -q zcbor==0.9.1 cbor2==5.6.5
 }
 
 install_missing() {

@@ -7,6 +7,7 @@ import hotline.cli.check.ExchangeFileCheck;
 import hotline.cli.check.PartyFiles;
 import hotline.cli.check.ProofCheck;
 import hotline.cli.check.ProofKeys;
+import hotline.cli.check.StatementExplanation;
 import hotline.cli.client.FileException;
 import hotline.cli.command.ExitCode;
 import hotline.cli.command.NodeOptions;
@@ -141,13 +142,15 @@ public final class ProofCommand {
 
   @Command(
       description = {
-        "Checks who signed a statement from \"hotline status export\", and shows its content.",
-        "This does not prove that the statement is in the record."
+        "Explains a statement field by field, and says whether a node would accept its content.",
+        "With --terms, it also checks who signed the statement, and only that check decides the"
+            + " exit code. This does not prove that the statement is in the record."
       },
       footer = "hotline proof statement --genesis line.genesis --terms terms.cbor it.statement")
   int statement(
       @Mixin NodeOptions node,
-      @Parameters(paramLabel = "FILE", description = "The signed bytes of a statement.") Path file,
+      @Parameters(paramLabel = "FILE", description = "A statement, as bytes or in hexadecimal.")
+          Path file,
       @Option(
               names = "--genesis",
               paramLabel = "FILE",
@@ -155,10 +158,9 @@ public final class ProofCommand {
           @Nullable Path genesis,
       @Option(
               names = "--terms",
-              required = true,
               paramLabel = "FILE",
               description = "The terms that name the signer's key.")
-          Path terms,
+          @Nullable Path terms,
       @Option(
               names = "--enrolment",
               paramLabel = "FILE",
@@ -173,19 +175,56 @@ public final class ProofCommand {
                   "The proof of the entry that enrolled the officer who signed inside the"
                       + " statement.")
           @Nullable Path officer) {
-    ProofCheck.Result result =
-        new ProofCheck(
-                node.readFile(file),
-                readProofKeys(node, genesis, terms),
-                null,
-                enrolment == null ? null : node.readFile(enrolment),
-                officer == null ? null : node.readFile(officer))
-            .runOnStatement();
-    node.print(
-        result,
-        (output, found) ->
-            printResult(output, found.held(), List.of(), found.fault(), found.open()));
+    if (terms == null && (genesis != null || enrolment != null || officer != null)) {
+      throw node.usageError("A signature is checked with the terms: give --terms FILE.");
+    }
+    byte[] bytes = StatementExplanation.decodeIfHexadecimal(node.readFile(file));
+    StatementExplanation explanation = StatementExplanation.of(bytes);
+    ProofCheck.Result signature =
+        terms == null
+            ? null
+            : new ProofCheck(
+                    bytes,
+                    readProofKeys(node, genesis, terms),
+                    null,
+                    enrolment == null ? null : node.readFile(enrolment),
+                    officer == null ? null : node.readFile(officer))
+                .runOnStatement();
+    StatementResult result =
+        signature == null
+            ? new StatementResult(
+                List.of(),
+                explanation.fault(),
+                List.of("The signature was not checked. To check it, give --terms FILE."),
+                explanation)
+            : new StatementResult(
+                signature.held(), signature.fault(), signature.open(), explanation);
+    node.print(result, ProofCommand::printStatement);
     return result.fault() == null ? ExitCode.SUCCESS : ExitCode.REFUSED;
+  }
+
+  /** The members of {@link ProofCheck.Result}, and the statement's explanation. */
+  private record StatementResult(
+      List<String> held,
+      @Nullable String fault,
+      List<String> open,
+      StatementExplanation explanation) {}
+
+  private static void printStatement(Output output, StatementResult result) {
+    StatementExplanation explanation = result.explanation();
+    explanation
+        .fields()
+        .forEach(field -> output.printLine("%-22s %s".formatted(field.name(), field.value())));
+    String refusal = explanation.fault();
+    if (refusal == null) {
+      output.printLine(
+          "A node would accept this content, subject to the signature and the state of the line.");
+    } else if (refusal.equals(result.fault())) {
+      output.printLine("A node would not accept this statement.", Tone.BAD);
+    } else {
+      output.printLine("A node would not accept this statement. " + refusal, Tone.BAD);
+    }
+    printResult(output, result.held(), List.of(), result.fault(), result.open());
   }
 
   private static ProofCheck.Result verifyWithPolicy(

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /** Explains why the content of a statement cannot be read. */
-final class UnreadableContent {
+public final class UnreadableContent {
   /** The names of a message's fields, as format.md lists them for the keys from 1. */
   private static final List<String> MESSAGE_FIELDS =
       List.of(
@@ -25,7 +25,7 @@ final class UnreadableContent {
   private UnreadableContent() {}
 
   /** Returns the field and the rule that it breaks, for the sender's engineer. */
-  static String describe(Kind kind, Statement statement) {
+  public static String describe(Kind kind, Statement statement) {
     String field = kind.isMessage() ? " Field " + findField(kind, statement) + ":" : "";
     return "The content of this %s cannot be read.%s %s."
         .formatted(kind.displayName(), field, kind.decode(statement.content()).fault().orElse(""));

@@ -1,0 +1,235 @@
+package hotline.interop;
+
+import hotline.interop.PeerOperator.PeerScreen;
+import hotline.interop.TesterInbox.PeerArrival;
+import hotline.line.body.Body;
+import hotline.line.body.Kind;
+import hotline.line.body.MessageBody;
+import hotline.node.peer.PeerEndpoints.PeerReply;
+import hotline.node.peer.PeerProblems;
+import hotline.record.signature.SigningKey;
+import hotline.record.statement.Statement;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/**
+ * The steps from which the checks are built. A step throws {@link DutyFailure} if the peer does not
+ * behave as expected, and {@link IOException} if the test itself cannot continue.
+ */
+final class PeerSession {
+  private static final int QUOTED_TEXT_LENGTH_MAX = 40;
+
+  final TemporaryLine line;
+  final TesterNetwork network;
+  final TesterInbox inbox;
+  final PeerOperator operator;
+
+  /** The key with which the host currently signs. */
+  SigningKey nodeKey;
+
+  private final Path folder;
+  private final Duration timeout;
+  private int messageCount;
+
+  PeerSession(
+      TemporaryLine line,
+      TesterNetwork network,
+      PeerOperator operator,
+      Path folder,
+      Duration timeout) {
+    this.line = line;
+    this.network = network;
+    this.inbox = new TesterInbox(line);
+    this.operator = operator;
+    this.nodeKey = line.nodeKey;
+    this.folder = folder;
+    this.timeout = timeout;
+  }
+
+  Path writeFile(String name, byte[] bytes) throws IOException {
+    return Files.write(folder.resolve(name).toAbsolutePath(), bytes);
+  }
+
+  /** Returns a text by which a person can tell a message from all others. */
+  String nextText() {
+    return "Test " + ++messageCount + ".";
+  }
+
+  static MessageBody.Message message(Kind kind, String text) {
+    return new MessageBody.Message(
+        kind,
+        List.of(),
+        Optional.empty(),
+        Optional.of(text),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of());
+  }
+
+  Statement sign(Body body) {
+    return line.signUrgent(nodeKey, body);
+  }
+
+  Statement signMessage(Kind kind) {
+    return sign(message(kind, nextText()));
+  }
+
+  /** Names a statement for a person, such as {@code the STOP "Test 3."}. */
+  static String describe(Statement statement) {
+    String kind = Kind.ofCode(statement.header().kind()).map(Kind::displayName).orElse("statement");
+    return "the "
+        + kind
+        + Body.of(statement, MessageBody.Message.class)
+            .flatMap(MessageBody.Message::text)
+            .map(text ->
+                text.codePointCount(0, text.length()) <= QUOTED_TEXT_LENGTH_MAX
+                    ? text
+                    : text.substring(0, text.offsetByCodePoints(0, QUOTED_TEXT_LENGTH_MAX)) + "…")
+            .map(text -> " “" + text + "”")
+            .orElse("");
+  }
+
+  /** Calls the peer, and repeats the call while it gets no response. */
+  PeerReply post(byte[] body) {
+    PollingDeadline deadline = new PollingDeadline(timeout);
+    while (true) {
+      try {
+        return network.post(body);
+      } catch (IOException e) {
+        DutyFailure.require(
+            deadline.pause(),
+            "No response from %s: %s.%s"
+                .formatted(line.peer.urls(), e.getMessage(), network.describeTlsProblems()));
+      }
+    }
+  }
+
+  /** Sends a statement that the peer must accept. */
+  Statement deliver(Statement statement) {
+    PeerReply reply = post(statement.bytes());
+    DutyFailure.require(
+        reply.status() == 204,
+        "Status %d instead of 204 for %s: %s."
+            .formatted(reply.status(), describe(statement), PeerProblems.detail(reply)));
+    return statement;
+  }
+
+  /** Sends a statement that the peer must refuse with the given code. */
+  void expectRefusal(byte[] statement, String code, String description) {
+    PeerReply reply = post(statement);
+    DutyFailure.require(
+        reply.status() == 422,
+        "Status %d instead of 422 for %s.".formatted(reply.status(), description));
+    DutyFailure.require(
+        PeerProblems.code(reply).equals(code),
+        "Field code: the problem document has %s instead of %s for %s."
+            .formatted(PeerProblems.code(reply), code, description));
+  }
+
+  /** Waits for a condition, and fails at once if the peer sends a faulty statement meanwhile. */
+  void await(BooleanSupplier condition, String failure) {
+    PollingDeadline deadline = new PollingDeadline(timeout);
+    while (!condition.getAsBoolean()) {
+      failOnFaultyStatement();
+      DutyFailure.require(deadline.pause(), failure + network.describeTlsProblems());
+    }
+  }
+
+  void failOnFaultyStatement() {
+    inbox
+        .takeFault()
+        .ifPresent(fault -> {
+          try {
+            Path file = writeFile("faulty-" + ++messageCount + ".statement", fault.bytes());
+            throw new DutyFailure(fault.reason() + " See: hotline proof statement " + file);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
+  }
+
+  /** Returns a mark for {@link #awaitArrival} that excludes everything received so far. */
+  int mark() {
+    return inbox.arrivals().size();
+  }
+
+  Optional<PeerArrival> findArrival(int mark, Predicate<PeerArrival> filter) {
+    return inbox.arrivals().stream().skip(mark).filter(filter).findFirst();
+  }
+
+  PeerArrival awaitArrival(int mark, Predicate<PeerArrival> filter, String failure) {
+    await(() -> findArrival(mark, filter).isPresent(), failure);
+    return findArrival(mark, filter).orElseThrow();
+  }
+
+  static Predicate<PeerArrival> isReceiptFor(Statement message) {
+    return arrival -> arrival.body().equals(new MessageBody.Delivered(message.id()));
+  }
+
+  /** Sends a message, and waits for its receipt. */
+  Statement deliverWithReceipt(Statement message) {
+    int mark = mark();
+    deliver(message);
+    awaitArrival(
+        mark,
+        isReceiptFor(message),
+        "No DELIVERED arrived whose field message is the id of " + describe(message) + ".");
+    return message;
+  }
+
+  /** Requires that the peer has ignored the messages, judged after it has handled a later one. */
+  void expectNoReceipt(List<Statement> messages) {
+    deliverWithReceipt(signMessage(Kind.LINE_CHECK));
+    for (Statement message : messages) {
+      DutyFailure.require(
+          findArrival(0, isReceiptFor(message)).isEmpty(),
+          "The peer signed a DELIVERED for " + describe(message) + ".");
+    }
+  }
+
+  void perform(String command, String instruction) throws IOException {
+    boolean isDone = operator.perform(command, instruction);
+    failOnFaultyStatement();
+    DutyFailure.require(isDone, "The peer could not do this: " + instruction);
+  }
+
+  void expectOnScreen(String claim, Predicate<PeerScreen> check) throws IOException {
+    DutyFailure.require(operator.confirms(claim, check), "This was not so: " + claim);
+  }
+
+  /** Has the peer's officer send a message, and returns it without sending a receipt. */
+  Statement request(Kind kind) throws IOException {
+    int mark = mark();
+    String text = nextText();
+    String command = kind == Kind.LINE_CHECK ? "check" : kind.name().toLowerCase(Locale.ROOT);
+    perform(command + " " + text, "Send a " + kind.displayName() + " with the text: " + text);
+    PeerArrival arrival =
+        awaitArrival(
+            mark,
+            each ->
+                each.body() instanceof MessageBody.Message message
+                    && message
+                        .text()
+                        .filter(typed -> typed.contains(text.replace(".", "")))
+                        .isPresent(),
+            "No message arrived whose field text is “" + text + "”.");
+    DutyFailure.require(
+        arrival.body().kind() == kind,
+        "Field kind: a %s has the kind %d.".formatted(kind.displayName(), kind.code()));
+    return arrival.statement();
+  }
+
+  /** Sends the host's receipt for a message of the peer. */
+  void confirm(Statement message) {
+    deliver(sign(new MessageBody.Delivered(message.id())));
+  }
+}

@@ -1,0 +1,181 @@
+package hotline.interop;
+
+import hotline.line.disclosure.PartyFile;
+import hotline.line.disclosure.TlsAuthority;
+import hotline.node.base.Warnings;
+import hotline.node.config.NodeConfig;
+import hotline.node.config.TlsConfig;
+import hotline.node.config.TrafficConfig;
+import hotline.node.keys.LineFolder;
+import hotline.node.peer.HttpPeerTransport;
+import hotline.node.peer.PeerCallLimiter;
+import hotline.node.peer.PeerEndpoints;
+import hotline.node.peer.PeerEndpoints.PeerReply;
+import hotline.node.peer.PeerRole;
+import hotline.node.tls.NodeTls;
+import hotline.node.tls.TlsIdentity;
+import hotline.node.web.PeerServer;
+import hotline.record.statement.Mode;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connections of the test's host, and those of an impostor whose certificate has the host's
+ * name but another authority. The impostor holds the host's port until {@link #startHost}.
+ */
+final class TesterNetwork implements Closeable {
+  private static final InstantSource CLOCK = InstantSource.system();
+  private static final int IMPOSTOR_READ_TIMEOUT_MS = 10_000;
+
+  final TlsAuthority authority;
+
+  private final InetSocketAddress address;
+  private final PartyFile peer;
+  private final Warnings warnings = new Warnings(CLOCK, () -> {});
+  private final NodeTls tls;
+  private final NodeTls impostorTls;
+  private final HttpPeerTransport transport;
+  private final ServerSocket impostorPort = new ServerSocket();
+  private final AtomicBoolean wasImpostorCalled = new AtomicBoolean();
+  private final AtomicBoolean wasImpostorTrusted = new AtomicBoolean();
+  private final Thread impostorThread;
+  private @Nullable PeerServer server;
+
+  /** Creates both TLS identities in {@code folder}, and opens the impostor's port. */
+  TesterNetwork(Path folder, String host, byte[] peerFile, InetSocketAddress address)
+      throws IOException {
+    this.address = address;
+    this.peer = PartyFile.parseAndVerify(peerFile).orElseThrow();
+    this.tls = openTls(folder.resolve("host"), host, peerFile, warnings);
+    this.impostorTls =
+        openTls(folder.resolve("impostor"), host, peerFile, new Warnings(CLOCK, () -> {}));
+    this.authority =
+        TlsIdentity.loadOrCreateAuthority(
+            folder.resolve("host"), host, CLOCK, TemporaryLine.RANDOM);
+    try {
+      impostorPort.bind(address);
+    } catch (IOException e) {
+      impostorPort.close();
+      throw new IOException(
+          "Cannot listen on port %d: %s. Give another --port."
+              .formatted(address.getPort(), e.getMessage()),
+          e);
+    }
+    this.transport = newTransport(tls);
+    // The client context presents the impostor's certificate in either role.
+    SSLSocketFactory sockets = impostorTls.context(peer.party()).getSocketFactory();
+    this.impostorThread =
+        Thread.ofPlatform().daemon().name("impostor").start(() -> serveAsImpostor(sockets));
+  }
+
+  private static NodeTls openTls(Path folder, String host, byte[] peerFile, Warnings warnings)
+      throws IOException {
+    Files.createDirectories(folder);
+    PartyFile _ = new LineFolder(folder).importPartyFile(peerFile);
+    NodeConfig config =
+        new NodeConfig(
+            folder,
+            host,
+            TemporaryLine.NODE,
+            "127.0.0.1",
+            0,
+            host,
+            Map.of(),
+            List.of("ops"),
+            host,
+            Mode.TEST,
+            TlsConfig.NO_TLS,
+            List.of(),
+            TrafficConfig.WITHOUT_FEEDS);
+    return NodeTls.open(config, CLOCK, TemporaryLine.RANDOM, warnings);
+  }
+
+  private HttpPeerTransport newTransport(NodeTls identity) {
+    List<URI> urls = peer.urls().stream().map(URI::create).toList();
+    return new HttpPeerTransport(Map.of(peer.party(), urls), identity, CLOCK);
+  }
+
+  private void serveAsImpostor(SSLSocketFactory sockets) {
+    while (!impostorPort.isClosed()) {
+      try (Socket plain = impostorPort.accept()) {
+        plain.setSoTimeout(IMPOSTOR_READ_TIMEOUT_MS);
+        try (SSLSocket socket = (SSLSocket) sockets.createSocket(plain, null, true)) {
+          if (socket.getInputStream().read() >= 0) {
+            wasImpostorTrusted.set(true);
+          }
+        } finally {
+          wasImpostorCalled.set(true);
+        }
+      } catch (IOException _) {
+        // The peer has broken off the handshake, as it should, or the port has been closed.
+      }
+    }
+  }
+
+  boolean wasImpostorCalled() {
+    return wasImpostorCalled.get();
+  }
+
+  /** Returns whether the peer has sent a request to the impostor. */
+  boolean wasImpostorTrusted() {
+    return wasImpostorTrusted.get();
+  }
+
+  /** Replaces the impostor with the real host. */
+  void startHost(PeerEndpoints endpoints) throws IOException {
+    impostorPort.close();
+    try {
+      // The port is free only when the thread has left accept().
+      boolean _ = impostorThread.join(Duration.ofMillis(2L * IMPOSTOR_READ_TIMEOUT_MS));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    server = PeerServer.start(address, tls, endpoints, _ -> PeerRole.MEMBER, new PeerCallLimiter());
+  }
+
+  /** Makes the call {@code urgent} as the host. */
+  PeerReply post(byte[] body) throws IOException {
+    return transport.post(peer.party(), PeerEndpoints.Call.URGENT, body);
+  }
+
+  /** Returns whether the peer serves a heartbeat of the impostor. */
+  boolean servesImpostor() {
+    try (HttpPeerTransport impostor = newTransport(impostorTls)) {
+      int status = impostor.post(peer.party(), PeerEndpoints.Call.URGENT, new byte[0]).status();
+      return status != 401 && status != 403;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /** Returns what a node would tell its officer about TLS, with a space before each sentence. */
+  String describeTlsProblems() {
+    return warnings.activeWarnings().stream()
+        .map(warning -> " " + warning.sentence())
+        .collect(Collectors.joining());
+  }
+
+  @Override
+  public void close() throws IOException {
+    impostorPort.close();
+    if (server != null) {
+      server.close();
+    }
+    transport.close();
+  }
+}
