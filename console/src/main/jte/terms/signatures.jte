@@ -1,5 +1,6 @@
 <%-- Who has signed, and this party's decision. A party that joins signs before it can say anything else. --%>
 @import hotline.console.page.Format
+@import hotline.console.terms.AgreementText
 @import hotline.api.input.Distances
 @import hotline.api.request.TermsRequest
 @import hotline.api.view.TermsState
@@ -37,6 +38,9 @@
     <dd>@for(var zone : terms.zones())<p>${zone.title()} (${zone.zone()})</p>@else${page.text("page.none")}@endfor</dd>
     <dt>${page.text("terms.categories")}</dt><dd>${page.localise(terms.categories())}</dd>
   </dl>
+  @for(String title : new AgreementText(terms).zonesWithSmallerMinimaAtAllHeights())
+    <p class="v warn">${page.text("terms.zone.all-heights", title)}</p>
+  @endfor
   @if(terms.state() != TermsState.PROPOSED)
     @template.part.details(page, body = @`<p>${page.text("terms.hash")}: ${Format.isolateWrappableValue(terms.hash())}</p>`)
   @endif

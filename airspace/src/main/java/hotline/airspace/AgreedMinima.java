@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * The separation minima that apply at each place and height: the general minima, those of zones
  * that have their own, and 2,000 ft above FL410.
  *
- * <p>Inside a zone, its minima replace the general ones. Where several zones apply, the largest
+ * <p>Inside a zone, and between the floor and the ceiling of its minima, they replace the general ones. Where several zones apply, the largest
  * horizontal and the largest vertical minimum count. Two aircraft must keep the larger of their two
  * values. {@link #at} applies these rules to an aircraft, and {@link DeclaredVolume} to every place
  * at which a declared flight may be.
@@ -27,8 +27,34 @@ public record AgreedMinima(Minima general, List<Zone> zones, long highVerticalFe
    * A region with minima of its own.
    *
    * @param title the name that officers read
+   * @param floorFeet the lowest pressure altitude at which the minima apply, or {@link #NO_FLOOR}
+   * @param ceilingFeet the highest one, or {@link #NO_CEILING}
    */
-  public record Zone(String title, Cells cells, Minima minima) {}
+  public record Zone(String title, Cells cells, Minima minima, long floorFeet, long ceilingFeet) {
+    /** The floor of minima that apply down to the surface. */
+    public static final long NO_FLOOR = Long.MIN_VALUE;
+
+    /** The ceiling of minima that have no upper limit. */
+    public static final long NO_CEILING = Long.MAX_VALUE;
+
+    /** Creates a zone whose minima apply at all heights. */
+    public Zone(String title, Cells cells, Minima minima) {
+      this(title, cells, minima, NO_FLOOR, NO_CEILING);
+    }
+
+    /** Returns whether the minima have a floor or a ceiling. */
+    public boolean hasLevels() {
+      return floorFeet != NO_FLOOR || ceilingFeet != NO_CEILING;
+    }
+
+    boolean appliesAtAnyOf(long lowestFeet, long highestFeet) {
+      return lowestFeet <= ceilingFeet && highestFeet >= floorFeet;
+    }
+
+    boolean appliesAtAllOf(long lowestFeet, long highestFeet) {
+      return lowestFeet >= floorFeet && highestFeet <= ceilingFeet;
+    }
+  }
 
   /**
    * The minima between two particular flights, and where they come from.
@@ -77,11 +103,26 @@ public record AgreedMinima(Minima general, List<Zone> zones, long highVerticalFe
 
   /** Returns the minima of an aircraft at a position and pressure altitude. */
   public Applied at(Position position, long pressureFt) {
+    return between(position, pressureFt, pressureFt, pressureFt > HIGH_LEVELS_ABOVE_FEET);
+  }
+
+  /**
+   * Returns the largest minima of an aircraft that is at a position, and anywhere in a range of
+   * pressure altitudes.
+   *
+   * @param isHigh whether the rule for levels above FL410 applies
+   */
+  public Applied between(Position position, long lowestFeet, long highestFeet, boolean isHigh) {
     BitSet containing = new BitSet();
+    boolean staysInside = false;
     for (int i = 0; i < zones.size(); i++) {
-      containing.set(i, zones.get(i).cells().contains(position));
+      Zone zone = zones.get(i);
+      if (zone.appliesAtAnyOf(lowestFeet, highestFeet) && zone.cells().contains(position)) {
+        containing.set(i);
+        staysInside |= zone.appliesAtAllOf(lowestFeet, highestFeet);
+      }
     }
-    return combine(containing, false, pressureFt > HIGH_LEVELS_ABOVE_FEET);
+    return combine(containing, !staysInside, isHigh);
   }
 
   /** Returns the largest minima that apply anywhere. */

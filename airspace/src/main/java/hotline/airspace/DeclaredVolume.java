@@ -3,6 +3,8 @@ package hotline.airspace;
 import static hotline.airspace.AgreedMinima.HIGH_LEVELS_ABOVE_FEET;
 import static hotline.airspace.Datum.TENTHS_OF_MM_PER_FOOT;
 
+import java.util.stream.LongStream;
+import java.util.LongSummaryStatistics;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * the rule for high levels, applies to a pair if one aircraft may be inside it and the other may be
  * near it. The general minima apply too, unless both aircraft stay wholly inside zones. Because
  * both volumes must be near a rule, each party can tell from its own volume how far around it to
- * look, and both find the same conflicts.
+ * look, and both find the same conflicts. A zone whose minima have a floor or a ceiling ends there.
  *
  * <p>This class is thread-safe.
  */
@@ -28,14 +30,28 @@ public final class DeclaredVolume {
   private final Volume volume;
   private final @Nullable FlightPath path;
   private final AgreedMinima agreed;
+
+  /** The zones that the aircraft passes over, under or through. */
   private final BitSet enteredZones = new BitSet();
+
+  /** The zones that are near the aircraft in the horizontal plane. */
   private final BitSet nearZones = new BitSet();
-  private final boolean staysInsideZones;
+
+  private final Location location;
+  private final Map<Long, Location> locationByClimbFeet = new HashMap<>(0);
+  private final Map<BitSet, Boolean> isCoveredByZones = new HashMap<>(0);
+  private final boolean nearsZoneWithLevels;
+
+  /** The lowest pressure altitude at which the aircraft may be. */
+  private final long bottomFeet;
 
   /** The highest pressure altitude at which the aircraft may be. */
   private final long topFeet;
 
   private final Map<Minima, ProtectedVolume> protectedByMinima = new HashMap<>(2);
+
+  /** The zones that the aircraft enters and nears at some level, and whether it stays in them. */
+  private record Location(BitSet entered, BitSet near, boolean staysInside) {}
 
   /**
    * Locates a volume among the zones and levels of the agreed minima.
@@ -47,22 +63,29 @@ public final class DeclaredVolume {
     this.path = path;
     this.agreed = agreed;
     Datum datum = volume.heights().datum();
-    long top =
-        path == null
-            ? volume.heights().ceiling()
-            : path.points().stream().mapToLong(PathPoint::height).max().orElseThrow();
-    topFeet =
-        Math.ceilDiv(datum.toTenthsOfMm(top), TENTHS_OF_MM_PER_FOOT)
-            + (datum == Datum.STANDARD_PRESSURE ? 0 : agreed.general().datumMarginFeet());
-    staysInsideZones = !agreed.zones().isEmpty() && locateAmongZones();
+    LongSummaryStatistics heights =
+        (path == null
+                ? LongStream.of(volume.heights().floor(), volume.heights().ceiling())
+                : path.points().stream().mapToLong(PathPoint::height))
+            .map(datum::toTenthsOfMm)
+            .summaryStatistics();
+    long marginFeet = datum == Datum.STANDARD_PRESSURE ? 0 : agreed.general().datumMarginFeet();
+    bottomFeet = Math.floorDiv(heights.getMin(), TENTHS_OF_MM_PER_FOOT) - marginFeet;
+    topFeet = Math.ceilDiv(heights.getMax(), TENTHS_OF_MM_PER_FOOT) + marginFeet;
+    nearsZoneWithLevels = !agreed.zones().isEmpty() && locateAmongZones();
+    location = locateAfter(0);
+  }
+
+  private GroundFigure groundFigure() {
+    return path == null ? GroundFigure.of(volume.footprint()) : GroundFigure.of(path);
   }
 
   /**
-   * Finds the zones that the aircraft enters or nears, and returns whether it stays inside them.
+   * Finds the zones that the aircraft enters or nears in the horizontal plane, and returns whether
+   * any of them has a floor or a ceiling.
    */
   private boolean locateAmongZones() {
-    GroundFigure figure =
-        path == null ? GroundFigure.of(volume.footprint()) : GroundFigure.of(path);
+    GroundFigure figure = groundFigure();
     var ground = new CoveringRegion(List.of(figure));
     var surroundings =
         new CoveringRegion(
@@ -74,10 +97,55 @@ public final class DeclaredVolume {
         enteredZones.set(i, cells.meets(ground));
       }
     }
-    return !enteredZones.isEmpty()
-        && CellSets.cover(
-            enteredZones.stream().mapToObj(i -> agreed.zones().get(i).cells()).toList(),
-            Cells.covering(ground, Cells.LEVEL_MAX, COVERING_CELLS_MAX));
+    return nearZones.stream().anyMatch(i -> agreed.zones().get(i).hasLevels());
+  }
+
+  private Location locationAfter(long climbFeet) {
+    if (climbFeet == 0 || !nearsZoneWithLevels) {
+      return location;
+    }
+    synchronized (this) {
+      return locationByClimbFeet.computeIfAbsent(climbFeet, this::locateAfter);
+    }
+  }
+
+  private Location locateAfter(long climbFeet) {
+    if (nearZones.isEmpty()) {
+      return new Location(enteredZones, nearZones, false);
+    }
+    long lowest = bottomFeet + climbFeet;
+    long highest = topFeet + climbFeet;
+    long reach = agreed.largest().verticalFeet();
+    BitSet entered = new BitSet();
+    BitSet near = new BitSet();
+    BitSet enclosing = new BitSet();
+    for (int i = nearZones.nextSetBit(0); i >= 0; i = nearZones.nextSetBit(i + 1)) {
+      AgreedMinima.Zone zone = agreed.zones().get(i);
+      near.set(i, zone.appliesAtAnyOf(lowest - reach, highest + reach));
+      entered.set(i, enteredZones.get(i) && zone.appliesAtAnyOf(lowest, highest));
+      enclosing.set(i, enteredZones.get(i) && zone.appliesAtAllOf(lowest, highest));
+    }
+    return new Location(
+        entered,
+        near,
+        !enclosing.isEmpty() && isCoveredByZones.computeIfAbsent(enclosing, this::isCoveredBy));
+  }
+
+  private boolean isCoveredBy(BitSet zones) {
+    return CellSets.cover(
+        zones.stream().mapToObj(i -> agreed.zones().get(i).cells()).toList(),
+        Cells.covering(
+            new CoveringRegion(List.of(groundFigure())), Cells.LEVEL_MAX, COVERING_CELLS_MAX));
+  }
+
+  /** Returns whether a change of level can take the aircraft into or out of a zone's minima. */
+  public boolean nearsZoneWithLevels() {
+    return nearsZoneWithLevels;
+  }
+
+  /** Returns whether a change of level changes the zones that the aircraft enters or nears. */
+  public boolean changesZonesAfter(long climbFeet) {
+    return !locationAfter(climbFeet).equals(location);
   }
 
   /** Returns whether the aircraft may be above FL410 after it has climbed by {@code climbFeet}. */
@@ -92,23 +160,37 @@ public final class DeclaredVolume {
   /**
    * Returns the minima between this volume and another one under the same agreed minima.
    *
-   * @param climbFeet by how much this volume is raised first; the result never shrinks as it grows
+   * @param climbFeet by how much this volume is raised first; unless {@link #nearsZoneWithLevels},
+   *     the result never shrinks as it grows
    */
   public AgreedMinima.Applied minimaWith(DeclaredVolume other, long climbFeet) {
-    BitSet zones = (BitSet) enteredZones.clone();
-    zones.or(other.enteredZones);
-    zones.and(nearZones);
-    zones.and(other.nearZones);
-    return agreed.combine(
-        zones,
-        !staysInsideZones || !other.staysInsideZones,
+    return combine(
+        locationAfter(climbFeet),
+        other.location,
         (isHighAfter(climbFeet) || other.isHighAfter(0))
             && isNearHighAfter(climbFeet)
             && other.isNearHighAfter(0));
   }
 
   /**
-   * Returns the largest minima that can apply between this volume and any other.
+   * Returns the minima between this volume and another one, with the rule for high levels if either
+   * is above FL410, however far below it the other is.
+   */
+  public Minima minimaIfNear(DeclaredVolume other) {
+    return combine(location, other.location, isHighAfter(0) || other.isHighAfter(0)).minima();
+  }
+
+  private AgreedMinima.Applied combine(Location own, Location other, boolean isHigh) {
+    BitSet zones = (BitSet) own.entered().clone();
+    zones.or(other.entered());
+    zones.and(own.near());
+    zones.and(other.near());
+    return agreed.combine(zones, !own.staysInside() || !other.staysInside(), isHigh);
+  }
+
+  /**
+   * Returns the largest minima that can apply between this volume and any other. Nearby zones count
+   * whatever their levels, so the result also holds after a descent.
    *
    * @param climbFeet by how much this volume may be raised
    */

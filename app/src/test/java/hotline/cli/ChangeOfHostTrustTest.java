@@ -101,7 +101,7 @@ class ChangeOfHostTrustTest {
     Files.write(line.path("south.line"), file);
 
     assertThat(line.refusal("east", "line continue", line.file("south.line")))
-        .contains("back from rules 2 to rules 1");
+        .contains("back from rules 4 to rules 1");
   }
 
   /** Listens in the place of the stopped host, and answers every call with the given status. */

@@ -3,6 +3,9 @@ package hotline.line;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import hotline.line.terms.ZoneMinima;
+import hotline.line.terms.ZoneLevels;
+import hotline.line.terms.Zone;
 import hotline.line.base.RulesVersion;
 import hotline.line.base.UnsupportedRulesException;
 import hotline.line.body.ChainBody;
@@ -118,6 +121,30 @@ class RulesVersionTest {
   }
 
   @Test
+  void zoneLevelsAreRefusedUnlessRulesFourAreInForceOrSelected() {
+    upgradeToRulesTwo();
+    Zone east = line.terms().zones().getFirst();
+    var minima = new ZoneMinima(926_000, 250, new ZoneLevels(Optional.empty(), Optional.of(5_000L)));
+    var zones = List.of(new Zone(east.zone(), east.title(), east.cells(), east.outline(), minima));
+    line.submitAccepted("north", new TermsBody.KnowRules(4));
+    line.submitAccepted("south", new TermsBody.KnowRules(3));
+    line.agreeOnTerms(
+        line.terms().draftSuccessor().set(Clauses.RULES, Optional.of(RulesVersion.THREE)).build());
+    Terms underThree = line.terms().draftSuccessor().set(Zone.CLAUSE, zones).build();
+    Terms underFour = underThree.toDraft().set(Clauses.RULES, Optional.of(RulesVersion.FOUR)).build();
+
+    assertThat(line.submit("north", proposalBody(underFour)).code()).isEqualTo("terms-invalid");
+    line.submitAccepted("south", new TermsBody.KnowRules(4));
+    Outcome refused = line.submit("north", proposalBody(underThree));
+    assertThat(refused.code()).isEqualTo("terms-invalid");
+    assertThat(refused.effectsDigest()).isEqualTo(digestOfFirstEffect(refused));
+
+    line.agreeOnTerms(underFour);
+    line.agreeOnTerms(line.terms().draftSuccessor().set(Clauses.RULES, Optional.empty()).build());
+    assertThat(line.terms().zones()).isEqualTo(zones);
+  }
+
+  @Test
   void rulesVersionIsNeverDowngraded() {
     upgradeToRulesTwo();
     // Terms that name no rules version leave the current version unchanged.
@@ -170,38 +197,38 @@ class RulesVersionTest {
   }
 
   /**
-   * Returns a proposal of terms that specify rules version 4, which this release does not support.
+   * Returns a proposal of terms that specify rules version 5, which this release does not support.
    * It is made by overwriting the last byte of the encoded terms, which holds the rules version.
    */
   private TermsBody proposalOfUnknownRules() {
     byte[] terms = termsWithRulesTwo().encode();
-    terms[terms.length - 1] = 4;
+    terms[terms.length - 1] = 5;
     return new TermsBody.Propose(new CborBytes(terms));
   }
 
   @Test
   void unknownRulesAreRefusedUnlessAllPartiesSupportThem() {
-    line.submit("north", new TermsBody.KnowRules(4));
+    line.submit("north", new TermsBody.KnowRules(5));
 
     assertThat(line.submit("north", proposalOfUnknownRules()).code()).isEqualTo("terms-invalid");
   }
 
   @Test
   void applyThrowsWhenAllPartiesAgreeOnRulesUnknownToThisProgram() {
-    line.submit("north", new TermsBody.KnowRules(4));
-    line.submit("south", new TermsBody.KnowRules(4));
+    line.submit("north", new TermsBody.KnowRules(5));
+    line.submit("south", new TermsBody.KnowRules(5));
     long size = line.state.appliedEntryCount();
 
     assertThatExceptionOfType(UnsupportedRulesException.class)
         .isThrownBy(() -> line.submit("north", proposalOfUnknownRules()))
-        .withMessageContaining("under rules 4, and this program knows rules 1 to 3. Install");
+        .withMessageContaining("under rules 5, and this program knows rules 1 to 4. Install");
     assertThat(line.state.appliedEntryCount()).as("the entry is not applied").isEqualTo(size);
   }
 
   @Test
   void recordCheckReportsFirstEntryWithUnknownRules() {
     byte[] genesis = line.genesis.encoded().encode();
-    genesis[1] = 4;
+    genesis[1] = 5;
     Genesis newer = Genesis.decode(genesis).orElseThrow();
     TestSigner root =
         new TestSigner(newer.lineId(), "north", "root", TestKeys.signingKey("north/root"), 1);

@@ -1,5 +1,6 @@
 package hotline.planner;
 
+import java.util.function.IntPredicate;
 import hotline.airspace.Datum;
 import hotline.airspace.Minima;
 import hotline.airspace.ProtectedVolume;
@@ -49,11 +50,7 @@ final class ConflictTable {
             to >= relativeGrid.levelSteps().first();
             to = from - 1) {
           Minima minima = a.minimaWith(b, to * relativeGrid.stepFeet(), bothFlightsMayMove);
-          from = relativeGrid.levelSteps().first();
-          while (!a.minimaWith(b, from * relativeGrid.stepFeet(), bothFlightsMayMove)
-              .equals(minima)) {
-            from++;
-          }
+          from = firstLevelOfRun(a, b, to, minima, relativeGrid, bothFlightsMayMove);
           ProtectedVolume.Part one = a.protectedBy(minima);
           ProtectedVolume.Part other = b.protectedBy(minima);
           StepRange levels =
@@ -72,6 +69,28 @@ final class ConflictTable {
       }
     }
     return of(cells, relativeGrid);
+  }
+
+  /** Returns the lowest level step from which the minima are the same up to step {@code last}. */
+  private static int firstLevelOfRun(
+      FlightGeometry.Part a,
+      FlightGeometry.Part b,
+      int last,
+      Minima minima,
+      MoveGrid grid,
+      boolean bothFlightsMayMove) {
+    IntPredicate hasSameMinima =
+        step -> a.minimaWith(b, step * grid.stepFeet(), bothFlightsMayMove).equals(minima);
+    int lowest = grid.levelSteps().first();
+    // Away from a zone's floor and ceiling, the minima never shrink with height.
+    if (!a.volume().nearsZoneWithLevels() && hasSameMinima.test(lowest)) {
+      return lowest;
+    }
+    int first = last;
+    while (first > lowest && hasSameMinima.test(first - 1)) {
+      first--;
+    }
+    return first;
   }
 
   /** Returns the table of the given cells of {@code relativeGrid}. */

@@ -71,9 +71,6 @@ record FlightGeometry(
    * @param index the position of the part in {@link ProtectedVolume#parts}
    */
   record Part(DeclaredVolume volume, int index, TimeInterval times, BoundingBall boundingBall) {
-    /** A change of level beyond every limit. */
-    private static final long ANY_CLIMB_FEET = Integer.MAX_VALUE;
-
     ProtectedVolume.Part protectedBy(Minima minima) {
       return volume.protectedBy(minima).parts().get(index);
     }
@@ -91,18 +88,13 @@ record FlightGeometry(
      * Returns the minima after this part has changed its level relative to the other.
      *
      * <p>If both flights may move, the relative change does not determine their levels. The minima
-     * above FL410 are then used if either part is there now. {@link MoveClearance} checks the moves
-     * that take a flight there.
+     * of their present levels are then used, including those above FL410 if either part is there.
+     * {@link MoveClearance} checks the moves that take a flight to levels with other minima.
      */
     Minima minimaWith(Part other, long climbFeet, boolean bothFlightsMayMove) {
-      if (!bothFlightsMayMove) {
-        return volume.minimaWith(other.volume, climbFeet).minima();
-      }
-      return volume.isHighAfter(0)
-          ? other.volume.minimaWith(volume, ANY_CLIMB_FEET).minima()
-          : volume
-              .minimaWith(other.volume, other.volume.isHighAfter(0) ? ANY_CLIMB_FEET : 0)
-              .minima();
+      return bothFlightsMayMove
+          ? volume.minimaIfNear(other.volume)
+          : volume.minimaWith(other.volume, climbFeet).minima();
     }
   }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
 /**
  * Checks what a move needs beyond free airspace at its end: an airborne flight needs a clear way to
  * its new level, a block that is moved in time needs a gap to other flights, and a flight that
- * climbs above FL410 needs the larger minimum to its party's other flights.
+ * climbs above FL410, or passes a zone's floor or ceiling, needs the minima of its new level to its party's other flights.
  *
  * <p>These conditions depend on a flight's own move and not only on the relative move of a pair, so
  * a {@link ConflictTable} cannot express them. This class is not thread-safe.
@@ -84,7 +84,7 @@ final class MoveClearance<K> {
   /**
    * Returns a rejection for each flight that is in the way of an airborne flight's change of level.
    * An own flight that moves too is in the way where it is, where it will be, and in between. An
-   * own flight is also in the way if it conflicts with one that has climbed above FL410.
+   * own flight is also in the way if it conflicts with one whose new level has other minima.
    *
    * @param moves moves that {@link MoveRules} permits
    */
@@ -92,7 +92,7 @@ final class MoveClearance<K> {
     List<Rejection<K>> rejections = new ArrayList<>();
     for (OwnFlight<K> flight : problem.own()) {
       if (moves.containsKey(flight.id())) {
-        rejections.addAll(findConflictsAtHighLevels(flight, moves));
+        rejections.addAll(findConflictsUnderOtherMinima(flight, moves));
       }
       List<FlightVolume> blocks =
           levelChangeOf(flight, moves.getOrDefault(flight.id(), Displacement.NONE));
@@ -117,20 +117,21 @@ final class MoveClearance<K> {
     return rejections;
   }
 
-  private List<Rejection<K>> findConflictsAtHighLevels(
+  private List<Rejection<K>> findConflictsUnderOtherMinima(
       OwnFlight<K> flight, Map<K, Displacement> moves) {
     Displacement move = moves.getOrDefault(flight.id(), Displacement.NONE);
-    if (move.feet() <= 0
-        || presentGeometryOf(flight).volumes().stream()
-            .allMatch(each -> each.isHighAfter(move.feet()) == each.isHighAfter(0))) {
+    if (presentGeometryOf(flight).volumes().stream()
+        .noneMatch(each ->
+            (each.isHighAfter(move.feet()) && !each.isHighAfter(0))
+                || each.changesZonesAfter(move.feet()))) {
       return List.of();
     }
-    FlightGeometry climbed = geometryAfter(flight, moves);
+    FlightGeometry moved = geometryAfter(flight, moves);
     return problem.own().stream()
         .filter(other ->
             !other.id().equals(flight.id())
-                && climbed.boundingBall().intersects(presentGeometryOf(other).boundingBall())
-                && climbed.conflictsWith(geometryAfter(other, moves)))
+                && moved.boundingBall().intersects(presentGeometryOf(other).boundingBall())
+                && moved.conflictsWith(geometryAfter(other, moves)))
         .map(other -> new Rejection<>(flight.id(), Obstacle.OWN_FLIGHTS, other.id()))
         .toList();
   }

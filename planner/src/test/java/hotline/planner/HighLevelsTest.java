@@ -32,7 +32,7 @@ class HighLevelsTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void planCreatesNoConflictAndListsExactlyThoseThatRemain(long seed) {
-    PlanningProblem<String> problem = problemAroundFl410(Chance.of(seed));
+    PlanningProblem<String> problem = problemAroundFl410(Chance.of(seed), false);
     assertCreatesNoConflict(problem, Planner.resolve(problem));
   }
 
@@ -40,8 +40,40 @@ class HighLevelsTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
   void briefPlanIsJustAsSafe(long seed) {
-    PlanningProblem<String> problem = problemAroundFl410(Chance.of(seed));
+    PlanningProblem<String> problem = problemAroundFl410(Chance.of(seed), false);
     assertCreatesNoConflict(problem, Planner.resolveBriefly(problem));
+  }
+
+  @GateTest
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void planThroughTheFloorOrCeilingOfAZoneCreatesNoConflict(long seed) {
+    PlanningProblem<String> problem = problemAroundFl410(Chance.of(seed), true);
+
+    assertCreatesNoConflict(problem, Planner.resolve(problem));
+  }
+
+  /** Two own flights are 300 ft apart, which is enough only below the zone's ceiling. */
+  @Test
+  void flightsThatLeaveAZoneTogetherGetTheGeneralMinimum() {
+    Cells cells = Cells.covering(new Circle(Position.ofDegrees(47, 8), 50_000_000), 12, 16);
+    var zone =
+        new AgreedMinima.Zone("Low", cells, new Minima(926_000, 250), AgreedMinima.Zone.NO_FLOOR, 20_000);
+    PlanningProblem<String> problem =
+        new PlanningProblem<>(
+            List.of(
+                new OwnFlight<>("lower", block(19_000, 19_100)),
+                new OwnFlight<>("upper", block(19_400, 19_500))),
+            List.of(new OtherFlight<>("other", block(10_000, 19_900))),
+            AgreedMinima.of(new Minima(9_260_000, 1_000), List.of(zone)),
+            new MoveLimits(500, 4_000, 60_000_000, 0),
+            0,
+            MoveRestrictions.none());
+
+    Resolution<String> plan = Planner.resolve(problem);
+
+    assertCreatesNoConflict(problem, plan);
+    assertThat(plan.moves()).isNotEmpty();
   }
 
   /**
@@ -99,7 +131,7 @@ class HighLevelsTest {
     assertThat(plan.remaining()).hasSize(after);
   }
 
-  private static PlanningProblem<String> problemAroundFl410(Chance chance) {
+  private static PlanningProblem<String> problemAroundFl410(Chance chance, boolean hasLevels) {
     PlanningProblem<String> low = RandomProblems.randomProblemWithoutRounding(chance, 5, 4);
     Displacement up = new Displacement(37_500, 0);
     Position somewhere =
@@ -113,6 +145,12 @@ class HighLevelsTest {
             "Zone",
             Cells.covering(new Circle(somewhere, chance.between(1_000_000, 30_000_000)), 12, 16),
             new Minima(chance.pick(List.of(2_000_000L, 15_000_000L)), 500 * chance.between(1, 3)));
+    if (hasLevels) {
+      long floorFeet = 37_500 + 500 * chance.between(0, 10);
+      zone =
+          new AgreedMinima.Zone(
+              zone.title(), Cells.covering(new Circle(somewhere, 200_000_000), 12, 16), zone.minima(), floorFeet, floorFeet + 500 * chance.between(1, 8));
+    }
     return new PlanningProblem<>(
         low.own().stream()
             .map(each -> new OwnFlight<>(each.id(), MoveValidator.applyMove(each.volumes(), up)))

@@ -146,8 +146,22 @@ public final class TermsViews {
     /** The seats of a party in the working group. */
     public record Seats(String party, List<String> seats) {}
 
-    /** A zone that the terms define, with its outline for drawing on a map. */
-    public record Zone(String zone, String title, List<Long> outlineLatLngNanodegrees) {}
+    /**
+     * A zone that the terms define, with its outline for drawing on a map.
+     *
+     * @param minima the zone's own minima; null if it has none
+     */
+    public record Zone(
+        String zone, String title, List<Long> outlineLatLngNanodegrees, @Nullable ZoneMinima minima) {}
+
+    /**
+     * The minima that replace the general ones in a zone.
+     *
+     * @param floorFeet the lowest pressure altitude at which they apply; null for the surface
+     * @param ceilingFeet the highest one; null if there is no upper limit
+     */
+    public record ZoneMinima(
+        long horizontalMm, long verticalFeet, @Nullable Long floorFeet, @Nullable Long ceilingFeet) {}
 
     /**
      * A boundary line or corridor that the terms define, with its points for drawing on a map.

@@ -78,7 +78,7 @@ final class EveryFeatureWriter {
     site.start("north", "south", "east");
     site.run(
         "north",
-        "terms draft --category patrol --category transit --out FOLDER/first.terms"
+        "terms draft --set rules=2 --category patrol --category transit --out FOLDER/first.terms"
             + " --zone 'alps=Alps=47.7 N 9.0 E;47.7 N 10.6 E;46.1 N 10.6 E;46.1 N 9.0 E'");
     site.run("north", "terms propose FOLDER/first.terms");
     sign(site.sha256("first.terms"), "south", "east");
@@ -99,7 +99,7 @@ final class EveryFeatureWriter {
   private String changeHost() throws Exception {
     String formerId = site.run("south", "line show").get("id").asString();
     site.stop("east", "south", "north");
-    JsonNode result = site.run("south", "line continue --host south --out FOLDER/south.line");
+    JsonNode result = site.run("south", "line continue --rules 2 --host south --out FOLDER/south.line");
     site.run("east", "line continue" + withPhrase("south.line"));
     addReading("", "record verify FOLDER/south/former/" + formerId.substring(0, 16));
     return result.get("terms").asString();

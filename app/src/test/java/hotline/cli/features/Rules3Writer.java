@@ -117,7 +117,7 @@ final class Rules3Writer {
   private void agreeOnSharing() throws Exception {
     site.run(
         "east",
-        "terms draft --category patrol --category transit --out FOLDER/first.terms"
+        "terms draft --set rules=3 --category patrol --category transit --out FOLDER/first.terms"
             + " --set 'shared-positions=east = south = transit = 1 s = always = continue'");
     site.run("east", "terms propose FOLDER/first.terms");
     String terms = site.sha256("first.terms");

@@ -1,5 +1,6 @@
 package hotline.cli.founding;
 
+import hotline.line.base.RulesVersion;
 import hotline.api.RefusalCodes;
 import hotline.cli.command.ExitCode;
 import hotline.cli.command.NodeOptions;
@@ -82,6 +83,14 @@ public final class ContinueCommand implements Callable<Integer> {
       paramLabel = "TEXT",
       description = "At the new host: the line's name (default: the names of its parties).")
   private @Nullable String lineName;
+
+  @Option(
+      names = "--rules",
+      paramLabel = "VERSION",
+      description =
+          "At the new host: the newest rules that the line may get (default: the newest that"
+              + " all its nodes have announced). The rules in force are always retained.")
+  private int rulesMax = RulesVersion.NEWEST.number();
 
   @Option(
       names = "--out",
@@ -197,7 +206,7 @@ public final class ContinueCommand implements Callable<Integer> {
         }
         dialog.confirmFingerprint(each.getValue(), phrases, each.getKey());
       }
-      return succession.found(remaining, newerFiles, lineName);
+      return succession.found(remaining, newerFiles, lineName, rulesMax);
     }
     succession.requireValid(received);
     dialog

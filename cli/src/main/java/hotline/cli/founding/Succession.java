@@ -76,14 +76,14 @@ final class Succession {
   }
 
   /** Returns the rules in force, or newer ones if all remaining parties have announced them. */
-  private RulesVersion nextRules(List<String> remaining) {
+  private RulesVersion nextRules(List<String> remaining, int rulesMax) {
     int announced =
         rules.parties().stream()
             .filter(each -> remaining.contains(each.party()))
             .mapToInt(each -> Math.min(each.knows(), RulesVersion.NEWEST.number()))
             .min()
             .orElse(0);
-    return RulesVersion.of(Math.max(announced, rulesInForce())).orElseThrow();
+    return RulesVersion.of(Math.max(Math.min(announced, rulesMax), rulesInForce())).orElseThrow();
   }
 
   /** Returns the parties of the current line that are not on the next one. */
@@ -98,8 +98,9 @@ final class Succession {
    * arguments returns the same file.
    *
    * @param newerFiles party files that replace the stored ones, by party
+   * @param rulesMax the newest rules to which the line may move
    */
-  LineFile found(List<String> remaining, Map<String, byte[]> newerFiles, @Nullable String name)
+  LineFile found(List<String> remaining, Map<String, byte[]> newerFiles, @Nullable String name, int rulesMax)
       throws IOException {
     Map<String, byte[]> stored = storedPartyFiles();
     List<CborBytes> files = new ArrayList<>();
@@ -133,7 +134,8 @@ final class Succession {
           LineFile.decode(Files.readAllBytes(prepared))
               .toOptional()
               .filter(each -> each.files().equals(files) && each.genesis().name().equals(title))
-              .filter(each -> each.genesis().rules().number() >= rulesInForce());
+              .filter(each -> each.genesis().rules().number() >= rulesInForce())
+              .filter(each -> each.genesis().rules().number() <= Math.max(rulesMax, rulesInForce()));
       if (earlier.isPresent()) {
         return earlier.get();
       }
@@ -142,7 +144,7 @@ final class Succession {
     new SecureRandom().nextBytes(nonce);
     LineFile next =
         new LineFile(
-            config.party(), new Genesis(nextRules(remaining), title, founders, nonce), files);
+            config.party(), new Genesis(nextRules(remaining, rulesMax), title, founders, nonce), files);
     StoredFiles.replace(config.data(), LineSwitch.PREPARED_LINE_FILE, next.encode());
     return next;
   }
@@ -286,8 +288,6 @@ final class Succession {
         .set(PartyClauses.WITNESSES, List.of())
         .set(Clauses.EFFECTIVE_US, Optional.empty())
         .set(Clauses.RULES, Optional.empty())
-        // The new line begins under older rules, which do not have this clause.
-        .set(PositionSharing.CLAUSE, List.of())
         .build();
   }
 

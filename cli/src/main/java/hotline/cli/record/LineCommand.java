@@ -74,7 +74,7 @@ public final class LineCommand {
               paramLabel = "VERSION",
               converter = RulesVersionConverter.class,
               description =
-                  "The initial version of the rules, 1 to 3 (default: 2). A party that"
+                  "The initial version of the rules, 1 to 4 (default: 2). A party that"
                       + " runs release 0.1.0 needs 1.")
           @Nullable RulesVersion rules,
       @Parameters(

@@ -1,5 +1,8 @@
 package hotline.cli.terms;
 
+import hotline.api.query.LineApi;
+import java.util.concurrent.locks.LockSupport;
+import java.time.Duration;
 import hotline.api.RefusedException;
 import hotline.api.query.TermsSheetApi;
 import hotline.cli.client.FileException;
@@ -19,6 +22,11 @@ import java.util.Optional;
 
 /** Selects the newest rules that every party's node has announced for a line's first terms. */
 final class AnnouncedRules {
+  /** How long announcements may still be in transit when the nodes have only just started. */
+  private static final Duration TRANSIT_TIME_MAX = Duration.ofSeconds(5);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
   private AnnouncedRules() {}
 
   /**
@@ -31,10 +39,7 @@ final class AnnouncedRules {
       try {
         int _ =
             node.withClient(client -> {
-              TermsSheetApi.Sheet offered = client.termsSheets().termsSheet();
-              offered.clauses().stream()
-                  .filter(each -> offered.number() == 1 && each.name().equals(Clauses.RULES.name()))
-                  .forEach(each -> versions.addAll(each.values()));
+              versions.addAll(awaitOfferedRules(client));
               return ExitCode.SUCCESS;
             });
       } catch (FileException | RefusedException | UncheckedIOException _) {
@@ -46,6 +51,27 @@ final class AnnouncedRules {
             .filter(each -> versions.contains(each.toString()))
             .findFirst();
     return Sheet.forFirstTerms(sheet.initialTerms().toDraft().set(Clauses.RULES, rules).build());
+  }
+
+  private static List<String> awaitOfferedRules(LineApi api) {
+    long deadlineNs = System.nanoTime() + TRANSIT_TIME_MAX.toNanos();
+    while (mayAnnounceSoon(api) && deadlineNs - System.nanoTime() > 0) {
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+    }
+    TermsSheetApi.Sheet offered = api.termsSheets().termsSheet();
+    return offered.clauses().stream()
+        .filter(each -> offered.number() == 1 && each.name().equals(Clauses.RULES.name()))
+        .flatMap(each -> each.values().stream())
+        .toList();
+  }
+
+  private static boolean mayAnnounceSoon(LineApi api) {
+    TermsSheetApi.Sheet offered = api.termsSheets().termsSheet();
+    return offered.number() == 1
+        && (api.line().record().size() == 0
+            || api.rulesVersion().rules().inForce() == RulesVersion.AT_SETUP.number())
+        && offered.clauses().stream()
+            .anyMatch(each -> each.name().equals(Clauses.RULES.name()) && each.values().isEmpty());
   }
 
   private static boolean isRunning(Path data) {

@@ -85,6 +85,21 @@ public record AgreementText(TermsViews.Terms terms) {
         .findFirst();
   }
 
+  /** Returns the titles of the zones whose minima are smaller than usual and apply at all heights. */
+  public List<String> zonesWithSmallerMinimaAtAllHeights() {
+    return terms.zones().stream()
+        .filter(zone -> {
+          TermsViews.Terms.ZoneMinima own = zone.minima();
+          return own != null
+              && own.ceilingFeet() == null
+              && (own.floorFeet() == null || own.floorFeet() <= 0)
+              && (own.horizontalMm() < terms.minimumHorizontalMm()
+                  || own.verticalFeet() < terms.minimumVerticalFeet());
+        })
+        .map(TermsViews.Terms.Zone::title)
+        .toList();
+  }
+
   /** Returns the zones, lines and points. */
   public List<Shape> shapes() {
     List<Shape> all = new ArrayList<>();

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 @SuppressWarnings("ImmutableEnumChecker") // The lists are unmodifiable.
 public enum RowClause {
-  ZONES(List.of("name", "title", "positions"), List.of("horizontal", "vertical")),
+  ZONES(List.of("name", "title", "positions"), List.of("horizontal", "vertical", "band")),
   POINTS(List.of("name", "title", "position"), List.of()),
   LINES(
       List.of("name", "title", "sort", "positions"),
@@ -130,7 +130,7 @@ public enum RowClause {
     boolean needsAll =
         this == ZONES && optional.stream().anyMatch(each -> !row.get(each).isBlank());
     for (String column : optional) {
-      if (needsAll || !row.get(column).isBlank()) {
+      if ((needsAll && !column.equals("band")) || !row.get(column).isBlank()) {
         parts.add((KEYWORD_COLUMNS.contains(column) ? column + " " : "") + row.get(column));
       }
     }

@@ -243,6 +243,11 @@ class StatusAndTermsPagesTest {
   }
 
   @Test
+  void termsPageWarnsOfSmallerMinimaAtAllHeights() {
+    assertThat(screen.fetchHtml("/terms")).contains("Alpine zone", "apply at all heights");
+  }
+
+  @Test
   void termsPageShowsWhoMustUpgradeUntilNewRulesCanBeProposed() {
     assertThat(screen.fetchHtml("/terms"))
         .contains("Rules of the line")

@@ -32,6 +32,7 @@ public enum Correction {
   OWN_NOTICE_IDS(RulesVersion.TWO),
   OVERTAKEN(RulesVersion.THREE),
   MOVES_WHILE_SUSPENDED(RulesVersion.THREE),
+  MINIMA_BY_HEIGHT(RulesVersion.FOUR),
   ;
 
   private final RulesVersion firstRulesVersion;

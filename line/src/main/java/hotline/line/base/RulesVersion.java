@@ -20,10 +20,12 @@ public enum RulesVersion {
    * Refuses a statement that was recorded too late to be safe, and lets a flight leave a conflict
    * during a suspension.
    */
-  THREE(3);
+  THREE(3),
+  /** Lets the minima of a zone have a floor and a ceiling. */
+  FOUR(4);
 
   /** The newest rules version that this program supports, which the node announces. */
-  public static final RulesVersion NEWEST = THREE;
+  public static final RulesVersion NEWEST = FOUR;
 
   /**
    * The version with which setup founds a line. The other parties' releases are not known at that

@@ -7,6 +7,7 @@ import static hotline.line.terms.Unit.FEET;
 import static hotline.line.terms.Unit.HOUR_US;
 import static hotline.line.terms.Unit.SECOND_US;
 
+import java.util.Optional;
 import hotline.airspace.AgreedMinima;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Minima;
@@ -104,7 +105,10 @@ public record SeparationTerms(
     for (Zone zone : zones) {
       ZoneMinima own = zone.minima();
       if (own != null) {
-        withMinima.add(new AgreedMinima.Zone(zone.title(), zone.cells(), own.minima()));
+        Optional<ZoneLevels> levels = Optional.ofNullable(own.levels());
+        withMinima.add(new AgreedMinima.Zone(zone.title(), zone.cells(), own.minima(),
+            levels.flatMap(ZoneLevels::floorFt).orElse(AgreedMinima.Zone.NO_FLOOR),
+            levels.flatMap(ZoneLevels::ceilingFt).orElse(AgreedMinima.Zone.NO_CEILING)));
       }
     }
     return AgreedMinima.of(minima(), withMinima);

@@ -1,5 +1,8 @@
 package hotline.line.terms;
 
+import hotline.record.cbor.CborInt;
+import hotline.record.cbor.CborValue;
+import hotline.line.base.Correction;
 import hotline.airspace.AgreedMinima;
 import hotline.line.base.Codecs;
 import hotline.line.base.Require;
@@ -93,12 +96,25 @@ public final class Terms {
   }
 
   /**
-   * Decodes terms as the given rules do. A clause that belongs to later rules is an unknown key, as
-   * it is for the releases that know only those rules.
+   * Decodes terms as the given rules do. A field that belongs to later rules makes the terms invalid,
+   * as it does for the releases that know only those rules.
+   *
+   * <p>Terms that select rules 4 may already use the fields of those rules. No older release
+   * accepts such terms: it refuses them until every party has announced rules 4, as this one does,
+   * and stops at them afterwards.
    */
   public static Decoded<Terms> decode(byte[] bytes, RulesVersion rules) {
     return CborReader.read(bytes, ENCODED_BYTES_MAX)
-        .then(value -> Field.decode(value, field -> field.map(fields -> read(fields, rules))));
+        .then(value ->
+            Field.decode(
+                value, field -> field.map(fields -> read(fields, rulesForReading(value, rules)))));
+  }
+
+  private static RulesVersion rulesForReading(CborValue terms, RulesVersion inForce) {
+    return terms instanceof CborMap map
+            && map.get(Clauses.RULES.key()).orElse(null) instanceof CborInt(long selected)
+        ? RulesVersion.of(selected).filter(each -> each.isAtLeast(RulesVersion.FOUR)).orElse(inForce)
+        : inForce;
   }
 
   private static Terms read(Fields fields, RulesVersion rules) {
@@ -112,7 +128,15 @@ public final class Terms {
             clause.key() != PositionSharing.CLAUSE.key()
                 || rules.isAtLeast(PositionSharing.FIRST_RULES))
         .forEach(clause -> clause.read(fields, draft));
-    return draft.build();
+    Terms terms = draft.build();
+    Require.that(terms.areLevelsAllowedBy(rules), "refused.levels-need-rules", RulesVersion.FOUR);
+    return terms;
+  }
+
+  /** Returns false if a zone's minima have a floor or a ceiling, and the rules do not allow that. */
+  public boolean areLevelsAllowedBy(RulesVersion rules) {
+    return rules.has(Correction.MINIMA_BY_HEIGHT)
+        || zones().stream().allMatch(zone -> zone.minima() == null || zone.minima().levels() == null);
   }
 
   /** Returns the canonical encoding, which is what is signed and hashed. */

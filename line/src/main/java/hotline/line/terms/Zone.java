@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public record Zone(
     String zone, String title, Cells cells, List<Position> outline, @Nullable ZoneMinima minima) {
   private static final String SHEET_SYNTAX =
-      "NAME = TITLE = CORNER; CORNER; CORNER… = 3 NM = 1000 ft";
+      "NAME = TITLE = CORNER; CORNER; CORNER… = 3 NM = 1000 ft = SFC to FL100";
 
   /**
    * The maximum number of grid cells that are used to cover the polygon that a user enters for a
@@ -103,11 +103,11 @@ public record Zone(
    */
   private static Zone parse(String text, Terms previousTerms) {
     String[] parts = SheetText.splitAtEqualsSigns(text, 3, SHEET_SYNTAX);
-    Require.that(parts.length == 3 || parts.length == 5, "clause.error.form", SHEET_SYNTAX);
+    Require.that(parts.length == 3 || parts.length == 5 || parts.length == 6, "clause.error.form", SHEET_SYNTAX);
     ZoneMinima minima =
         parts.length == 3
             ? null
-            : new ZoneMinima(TypedDistance.mm(parts[3]), TypedDistance.feet(parts[4]));
+            : new ZoneMinima(TypedDistance.mm(parts[3]), TypedDistance.feet(parts[4]), parts.length == 6 ? ZoneLevels.parse(parts[5]).orElse(null) : null);
     List<Position> outline = SheetText.parsePositions(parts[2]);
     Cells cells =
         previousTerms.zones().stream()

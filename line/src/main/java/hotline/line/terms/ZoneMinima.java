@@ -1,7 +1,10 @@
 package hotline.line.terms;
 
+import static hotline.record.cbor.Key.addedKey;
 import static hotline.record.cbor.Key.key;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 import hotline.airspace.Minima;
 import hotline.line.base.Codecs;
 import hotline.line.base.QuantityFormat;
@@ -14,14 +17,22 @@ import hotline.text.Sentence;
  *
  * @param horizontalMm the minimum horizontal distance, unless there is vertical separation
  * @param verticalFt the minimum vertical distance, unless there is horizontal separation
+ * @param levels where the minima apply, or null if they apply at all heights
  */
-public record ZoneMinima(long horizontalMm, long verticalFt) {
+public record ZoneMinima(long horizontalMm, long verticalFt, @Nullable ZoneLevels levels) {
   static final Codec<ZoneMinima> CODEC =
       RecordCodec.of(
               key(0, "horizontalMm", Codecs.NON_NEGATIVE_INTEGER, ZoneMinima::horizontalMm),
               key(1, "verticalFt", Codecs.NON_NEGATIVE_INTEGER, ZoneMinima::verticalFt),
-              ZoneMinima::new)
+              addedKey(2, "levels", ZoneLevels.CODEC, each -> Optional.ofNullable(each.levels())),
+              (horizontalMm, verticalFt, levels) ->
+                  new ZoneMinima(horizontalMm, verticalFt, levels.orElse(null)))
           .inArray();
+
+  /** Creates minima that apply at all heights. */
+  public ZoneMinima(long horizontalMm, long verticalFt) {
+    this(horizontalMm, verticalFt, null);
+  }
 
   public ZoneMinima {
     Unit.DISTANCE.requireInRange(
@@ -36,11 +47,15 @@ public record ZoneMinima(long horizontalMm, long verticalFt) {
   }
 
   Sentence describe() {
-    return Sentence.of(
+    Sentence distances = Sentence.of(
         "clause.text.separation", Unit.DISTANCE.format(horizontalMm), Unit.FEET.format(verticalFt));
+    return levels == null
+        ? distances
+        : Sentence.of("clause.text.minima-levels", distances, levels.floorText(), levels.ceilingText());
   }
 
   String toSheetText() {
-    return QuantityFormat.formatDistance(horizontalMm) + " = " + SheetText.formatFeet(verticalFt);
+    return QuantityFormat.formatDistance(horizontalMm) + " = " + SheetText.formatFeet(verticalFt)
+ + (levels == null ? "" : " = " + levels.floorText() + " to " + levels.ceilingText());
   }
 }

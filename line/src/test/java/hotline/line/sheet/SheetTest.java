@@ -342,6 +342,26 @@ class SheetTest {
   }
 
   @Test
+  void minimaOfAZoneCanHaveAFloorAndACeiling() {
+    String zone = clauseValues("zones").getFirst() + " = 0.5 NM = 250 ft";
+    for (String levels : List.of("SFC to FL050", "FL290 to UNL", "1250 ft STD to FL100")) {
+      Terms changed =
+          requireValidTerms(
+              SAMPLE_SHEET.buildTerms(Map.of("zones", List.of(zone + " = " + levels)), NOW_US));
+      assertThat(Terms.decode(changed.encode())).isEqualTo(new Decoded.Value<>(changed));
+      assertThat(Sheet.forNextTerms(changed).clause("zones").orElseThrow().values().getFirst())
+          .endsWith("250 ft = " + levels);
+      assertThat(changed.toString()).contains("from " + levels);
+    }
+    for (String levels :
+        List.of("FL100 to FL100", "FL100 to SFC", "SFC to 3000 ft AMSL", "SFC to 900 m W84", "FL50")) {
+      assertThat(SAMPLE_SHEET.buildTerms(Map.of("zones", List.of(zone + " = " + levels)), NOW_US))
+          .as(levels)
+          .isInstanceOf(SheetResult.Invalid.class);
+    }
+  }
+
+  @Test
   void unknownClauseNameIsReported() {
     assertThat(SAMPLE_SHEET.buildTerms(Map.of("reply-bye", List.of("1 s")), NOW_US))
         .isEqualTo(

@@ -17,15 +17,17 @@ import java.util.Optional;
  * <p>Reported heights jitter, so each of two aircraft that are correctly 1,000 ft apart may be
  * reported up to 100 ft closer to the other. The configured jitter is subtracted from every
  * vertical minimum, but never more than half of it. For the same reason, the larger minimum applies
- * only above 41,000 ft plus the jitter.
+ * only above 41,000 ft plus the jitter. The floor and ceiling of a zone get no such allowance.
  */
 public final class TermsMinima implements LiveWatch.MinimaByPlace {
   private final AgreedMinima agreed;
   private final int jitterFt;
+  private final boolean hasZonesWithLevels;
 
   private TermsMinima(AgreedMinima agreed, int jitterFt) {
     this.agreed = agreed;
     this.jitterFt = jitterFt;
+    hasZonesWithLevels = agreed.zones().stream().anyMatch(AgreedMinima.Zone::hasLevels);
   }
 
   /**
@@ -66,7 +68,30 @@ public final class TermsMinima implements LiveWatch.MinimaByPlace {
 
   /** Returns the agreed minima of an aircraft, before the jitter is subtracted from them. */
   public AgreedMinima.Applied agreedAt(Position position, int pressureFt) {
-    return agreed.at(position, (long) pressureFt - jitterFt);
+    return agreed.between(position, pressureFt, pressureFt, isHigh(pressureFt));
+  }
+
+  /**
+   * Returns the agreed minima of an aircraft without a pressure altitude. It has the smaller minima
+   * of a zone only if it is between their floor and ceiling by more than the datum margin.
+   */
+  public AgreedMinima.Applied agreedAtGeometricHeight(Position position, int heightFt) {
+    long marginFt = agreed.general().datumMarginFeet();
+    return agreed.between(position, heightFt - marginFt, heightFt + marginFt, isHigh(heightFt));
+  }
+
+  private boolean isHigh(int heightFt) {
+    return (long) heightFt - jitterFt > AgreedMinima.HIGH_LEVELS_ABOVE_FEET;
+  }
+
+  @Override
+  public Minima atGeometricHeight(Position position, int heightFt) {
+    return subtractJitterAllowance(agreedAtGeometricHeight(position, heightFt).minima());
+  }
+
+  @Override
+  public boolean hasZonesWithLevels() {
+    return hasZonesWithLevels;
   }
 
   @Override

@@ -2,6 +2,7 @@ package hotline.node.oracle;
 
 import static java.util.Objects.requireNonNull;
 
+import hotline.line.terms.ZoneLevels;
 import hotline.airspace.Cells;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
@@ -103,12 +104,39 @@ public final class MinimaOracle {
               List.of(centre, centre.toward(90_000, NM_MM), centre.toward(0, NM_MM)),
               minima));
     }
+    checkPairs(chance, lat, lng, zones, "seed " + seed);
+    checkPairs(
+        chance,
+        lat,
+        lng,
+        zones.stream().map(zone -> withRandomLevels(zone, chance)).toList(),
+        "seed " + seed + " with levels");
+  }
+
+  private void checkPairs(Chance chance, double lat, double lng, List<Zone> zones, String name) {
     Terms terms = baseTerms.toDraft().set(Zone.CLAUSE, zones).build();
     for (int pair = 0; pair < PAIRS_PER_SEED; pair++) {
       Aircraft a = randomAircraft(chance, lat, lng);
       Aircraft b = randomAircraft(chance, lat, lng);
-      checkPair(a, b, terms, "seed " + seed + ", " + a + " and " + b);
+      checkPair(a, b, terms, name + ", " + a + " and " + b);
     }
+  }
+
+  /** Gives a zone's minima a floor, a ceiling or both, among the levels of the aircraft. */
+  private static Zone withRandomLevels(Zone zone, Chance chance) {
+    ZoneMinima own = requireNonNull(zone.minima());
+    long floorFt = 500 * chance.between(77, 84);
+    long omitted = chance.between(0, 3);
+    var levels =
+        new ZoneLevels(
+            Optional.of(floorFt).filter(_ -> omitted != 1),
+            Optional.of(floorFt + 500 * chance.between(1, 5)).filter(_ -> omitted != 2));
+    return new Zone(
+        zone.zone(),
+        zone.title(),
+        zone.cells(),
+        zone.outline(),
+        new ZoneMinima(own.horizontalMm(), own.verticalFt(), levels));
   }
 
   private static Aircraft randomAircraft(Chance chance, double lat, double lng) {
@@ -209,16 +237,25 @@ public final class MinimaOracle {
           aircraft.speedMps() == 0
               ? aircraft.at(0).toward(second * 7_000L % 360_000, 1_490_000)
               : aircraft.at(second);
+      double feet = Math.ceil(aircraft.feetAt(second));
       long horizontalMm = 0;
       long verticalFt = 0;
       for (Zone zone : terms.zones()) {
         if (zone.cells().contains(position)) {
           ZoneMinima own = requireNonNull(zone.minima());
+          ZoneLevels levels = own.levels();
+          if (levels != null) {
+            boolean isBelow = feet < (double) levels.floorFt().orElse(0L);
+            boolean isAbove = feet > (double) levels.ceilingFt().orElse(100_000L);
+            situations.add(isBelow ? "below a floor" : isAbove ? "above a ceiling" : "within levels");
+            if (isBelow || isAbove) {
+              continue;
+            }
+          }
           horizontalMm = Math.max(horizontalMm, own.horizontalMm());
           verticalFt = Math.max(verticalFt, own.verticalFt());
         }
       }
-      double feet = aircraft.feetAt(second);
       var sample =
           new Sample(
               position,
@@ -226,7 +263,7 @@ public final class MinimaOracle {
               horizontalMm == 0 ? 5 * NM_MM : horizontalMm,
               Math.max(verticalFt == 0 ? 1_000 : verticalFt, feet > 41_000 ? 2_000 : 0));
       if (!watch
-          .at(position, (int) Math.ceil(feet))
+          .at(position, (int) feet)
           .equals(new Minima(sample.horizontalMm(), sample.verticalFt()))) {
         violations.add("other minima in the watch: " + description);
       }

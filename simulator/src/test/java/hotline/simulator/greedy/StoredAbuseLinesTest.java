@@ -48,7 +48,7 @@ class StoredAbuseLinesTest {
    * The first rules version that has not been released. The stored test files may be regenerated
    * only for this version and later ones.
    */
-  private static final RulesVersion FIRST_UNRELEASED_RULES = RulesVersion.THREE;
+  private static final RulesVersion FIRST_UNRELEASED_RULES = RulesVersion.FOUR;
 
   private static final List<String> PARTY_NAMES = List.of("north", "south");
 

@@ -62,6 +62,9 @@ public final class LiveWatch {
   /** The maximum number of cached predictors, one for each distinct set of minima. */
   private static final int CACHED_PREDICTORS_MAX = 256;
 
+  /** The step with which a climb or descent is followed through the levels of a zone. */
+  private static final int LEVEL_SAMPLE_S = 5;
+
   private final int lookAheadS;
   private final Map<Minima, Predictor> predictorsByMinima = new HashMap<>();
   private long datumMarginFt = DEFAULT_DATUM_MARGIN_FT;
@@ -108,6 +111,16 @@ public final class LiveWatch {
   public interface MinimaByPlace {
     /** Returns the minima at the given position and pressure altitude. */
     Minima at(Position place, int pressureFt);
+
+    /** Returns the minima of an aircraft that reports a height, but no pressure altitude. */
+    default Minima atGeometricHeight(Position place, int heightFt) {
+      return at(place, heightFt);
+    }
+
+    /** Returns whether the minima of some zone have a floor or a ceiling. */
+    default boolean hasZonesWithLevels() {
+      return false;
+    }
   }
 
   /** The older form of {@link MinimaByPlace}, retained for compatibility. */
@@ -181,8 +194,35 @@ public final class LiveWatch {
   }
 
   private Minima minimaAt(AircraftSnapshot at) {
-    return minimaLookup.at(
-        Position.ofDegrees(at.latDegrees(), at.lngDegrees()), (int) Math.round(at.heightFt()));
+    Position place = Position.ofDegrees(at.latDegrees(), at.lngDegrees());
+    int heightFt = (int) Math.round(at.heightFt());
+    return at.geometricOnly()
+        ? minimaLookup.atGeometricHeight(place, heightFt)
+        : minimaLookup.at(place, heightFt);
+  }
+
+  /**
+   * Predicts a loss that begins when an aircraft passes the floor or ceiling of a zone's minima.
+   * The minima at the closest approach do not reveal it, because it can occur long before or after.
+   */
+  private Optional<Prediction> predictLossAtOtherLevels(
+      AircraftSnapshot one, AircraftSnapshot other, RelativeMotion motion, HeightBasis basis) {
+    if (!minimaLookup.hasZonesWithLevels()
+        || (one.filteredClimbFps() == 0 && other.filteredClimbFps() == 0)) {
+      return Optional.empty();
+    }
+    double nearestS = motion.nearest(0, lookAheadS);
+    Minima examined = minimaAt(one.extrapolatedBy(nearestS), other.extrapolatedBy(nearestS));
+    for (int inS = LEVEL_SAMPLE_S; inS <= lookAheadS; inS += LEVEL_SAMPLE_S) {
+      Minima minima = minimaAt(one.extrapolatedBy(inS), other.extrapolatedBy(inS));
+      if (!examined.larger(minima).equals(examined)
+          && basis
+              .applyTo(minima, datumMarginFt)
+              .areLost(motion.horizontalM(inS) * 1000, motion.vertical(inS))) {
+        return Optional.of(new Prediction(inS, Cause.STRAIGHT));
+      }
+    }
+    return Optional.empty();
   }
 
   private Predictor predictorFor(Minima minima) {
@@ -340,7 +380,8 @@ public final class LiveWatch {
         predictorFor(
                 basis.applyTo(
                     minimaAt(one.extrapolatedBy(inS), other.extrapolatedBy(inS)), datumMarginFt))
-            .predict(one, other, sameParty, wasRaised);
+            .predict(one, other, sameParty, wasRaised)
+            .or(() -> predictLossAtOtherLevels(one, other, motion, basis));
     double metres = motion.horizontalM(0);
     double feet = motion.vertical(0);
     boolean lost = basis.applyTo(minimaAt(one, other), datumMarginFt).areLost(metres * 1000, feet);

@@ -2,6 +2,7 @@ package hotline.traffic.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.airspace.Position;
 import hotline.airspace.Minima;
 import hotline.testkit.GateTest;
 import hotline.traffic.report.Place;
@@ -199,6 +200,37 @@ class LiveWatchTest {
       byArea.update(now, seen.at(now), any -> false);
     }
     return !byArea.situations().isEmpty();
+  }
+
+  /** Two aircraft fly 1 NM in trail, and climb at 1,200 ft/min to the ceiling of small minima. */
+  @Test
+  void lossAboveTheCeilingOfAZoneIsPredictedBeforeTheAircraftReachIt() {
+    LiveWatch byLevel = new LiveWatch(new Minima(9_260_000, 800), 120);
+    byLevel.minima(
+        new Minima(9_260_000, 800),
+        new LiveWatch.MinimaByPlace() {
+          @Override
+          public Minima at(Position place, int pressureFt) {
+            return pressureFt <= 15_000 ? new Minima(926_000, 250) : new Minima(9_260_000, 800);
+          }
+
+          @Override
+          public boolean hasZonesWithLevels() {
+            return true;
+          }
+        });
+    Tracks seen = new Tracks();
+    int firstAlertFt = 0;
+    for (int second = 0; second < 250 && firstAlertFt == 0; second++) {
+      long now = START_US + second * SECOND_US;
+      long lat = START_LAT_NANODEGREES + second * LAT_STEP_NANODEGREES;
+      int feet = 10_000 + 20 * second;
+      seen.hear("f", report(0xa, now, lat, 0, feet));
+      seen.hear("f", report(0xb, now, lat - 16_700_000 - second * 10_000L, 0, feet));
+      byLevel.update(now, seen.at(now), track -> track.id().endsWith("a"));
+      firstAlertFt = byLevel.situations().isEmpty() ? 0 : feet;
+    }
+    assertThat(firstAlertFt).isBetween(12_500, 14_000);
   }
 
   @Test

@@ -25,7 +25,7 @@ class NewerBundleTest {
             .map(party -> new Genesis.Founder(party, SigningKey.generate(random).publicKey()))
             .toList();
     byte[] bytes = new Genesis("Line", founders, new byte[16]).encoded().encode();
-    bytes[1] = 4;
+    bytes[1] = 5;
     Genesis newer = Genesis.decode(bytes).orElseThrow();
     TreeMap<String, byte[]> files = new TreeMap<>(Map.of(BundleFiles.GENESIS_FILE_NAME, bytes));
     StatementId incident = StatementId.of(new byte[StatementId.BYTES]);
@@ -35,6 +35,6 @@ class NewerBundleTest {
 
     BundleCheck.Result result = new BundleCheck(files, Map.of()).run();
 
-    assertThat(result.fault()).contains("Install a newer version of Hotline that knows rules 4");
+    assertThat(result.fault()).contains("Install a newer version of Hotline that knows rules 5");
   }
 }

@@ -1,5 +1,6 @@
 package hotline.node.service.terms;
 
+import hotline.line.agreement.ChainEffect;
 import hotline.line.agreement.Proposal;
 import hotline.line.agreement.TermsEffect;
 import hotline.line.base.Correction;
@@ -46,7 +47,8 @@ public final class TermsScheduler implements Closeable {
 
   /**
    * How long after startup this node waits before it announces support for newer rules. A software
-   * upgrade that is rolled back within this time therefore leaves no announcement in the record.
+   * upgrade that is rolled back within this time therefore leaves no announcement in the record. A
+   * line without terms has nothing to roll back to, so its nodes do not wait.
    */
   private static final Duration RULES_ANNOUNCEMENT_DELAY = Duration.ofMinutes(2);
 
@@ -71,8 +73,11 @@ public final class TermsScheduler implements Closeable {
    */
   private final Map<Hash, Instant> lastSentAtByProposal = new HashMap<>();
 
-  /** When the rules version may next be announced. Accessed only by the loop's thread. */
-  private Instant nextRulesAnnouncementAt;
+  /** When the rules version may first be announced on a line that has terms. */
+  private final Instant upgradeSettledAt;
+
+  /** When the rules version may be announced again. Accessed only by the loop's thread. */
+  private Instant nextRulesAnnouncementAt = Instant.MIN;
 
   /** Creates the scheduler. It sends nothing until {@link #start} is called. */
   public TermsScheduler(SigningContext context, Threads threads, TermsService termsService) {
@@ -81,18 +86,18 @@ public final class TermsScheduler implements Closeable {
     this.termsService = termsService;
     this.rulesService = new RulesService(context);
     this.expiryWithdrawer = new ExpiredOfferWithdrawer(context);
-    this.nextRulesAnnouncementAt = context.clock().instant().plus(RULES_ANNOUNCEMENT_DELAY);
+    this.upgradeSettledAt = context.clock().instant().plus(RULES_ANNOUNCEMENT_DELAY);
   }
 
   public void start() {
     loop.start();
   }
 
-  /** Wakes the loop if a new entry concerns terms or statuses. */
+  /** Wakes the loop if a new entry founds the line, or concerns terms or statuses. */
   public void onRecorded(ApplyResult.Recorded recorded) {
     // This runs for every entry, so use a plain loop, which costs a tenth as much as a stream.
     for (Effect effect : recorded.outcome().effects()) {
-      if (effect instanceof TermsEffect || effect instanceof StatusEffect) {
+      if (effect instanceof TermsEffect || effect instanceof StatusEffect || effect instanceof ChainEffect.Founded) {
         loop.wake();
         return;
       }
@@ -130,14 +135,15 @@ public final class TermsScheduler implements Closeable {
 
   private void announceNewerRulesIfDue() {
     Instant now = context.clock().instant();
-    if (now.isBefore(nextRulesAnnouncementAt) || !rulesService.needsToAnnounceNewerRules()) {
+    boolean hasTerms = context.terms().isPresent();
+    if (now.isBefore(nextRulesAnnouncementAt) || (hasTerms && now.isBefore(upgradeSettledAt)) || !rulesService.needsToAnnounceNewerRules()) {
       return;
     }
-    nextRulesAnnouncementAt = now.plus(RULES_ANNOUNCEMENT_INTERVAL);
+    nextRulesAnnouncementAt = now.plus(hasTerms ? RULES_ANNOUNCEMENT_INTERVAL : RESEND_INTERVAL);
     if (context.outbox().waitingStatements().stream()
         .noneMatch(each -> each.header().kind() == Kind.RULES_KNOWN.code())) {
       TermsBody announcement = new TermsBody.KnowRules(RulesVersion.NEWEST.number());
-      if (context.terms().isPresent()) {
+      if (hasTerms) {
         var _ = context.statements().submitAsync(announcement);
       } else {
         // The node key is not valid until the first terms are in force.

@@ -1,5 +1,8 @@
 package hotline.node.service.terms;
 
+import hotline.line.terms.ZoneMinima;
+import hotline.line.terms.ZoneLevels;
+import hotline.line.base.RulesVersion;
 import hotline.airspace.Position;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
@@ -187,7 +190,7 @@ public final class TermsService implements LineQueries.TermsQueries {
         terms.zones().stream()
             .map(zone ->
                 new TermsViews.Terms.Zone(
-                    zone.zone(), zone.title(), toLatLngNanodegrees(zone.outline())))
+                    zone.zone(), zone.title(), toLatLngNanodegrees(zone.outline()), toView(zone.minima())))
             .toList(),
         terms.referencePoints().stream()
             .map(point ->
@@ -221,6 +224,18 @@ public final class TermsService implements LineQueries.TermsQueries {
                     line.band().map(PlaceText::describeBand).orElse(null)))
             .toList(),
         signers);
+  }
+
+  private static TermsViews.Terms.@Nullable ZoneMinima toView(@Nullable ZoneMinima minima) {
+    if (minima == null) {
+      return null;
+    }
+    Optional<ZoneLevels> levels = Optional.ofNullable(minima.levels());
+    return new TermsViews.Terms.ZoneMinima(
+        minima.horizontalMm(),
+        minima.verticalFt(),
+        levels.flatMap(ZoneLevels::floorFt).orElse(null),
+        levels.flatMap(ZoneLevels::ceilingFt).orElse(null));
   }
 
   public static List<Long> toLatLngNanodegrees(List<Position> vertices) {
@@ -276,7 +291,17 @@ public final class TermsService implements LineQueries.TermsQueries {
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    if (!terms.get(PositionSharing.CLAUSE).isEmpty()) {
+    RulesVersion rules =
+        terms
+            .rulesVersion()
+            .filter(selected -> selected.isAtLeast(RulesVersion.FOUR))
+            .orElseGet(() -> context.read(state -> state.agreement().rules()));
+    if (!terms.areLevelsAllowedBy(rules)) {
+      return StatementService.refused(
+          Refusals.TERMS_INVALID, Sentence.of("refused.levels-need-rules", RulesVersion.FOUR));
+    }
+    if (!terms.get(PositionSharing.CLAUSE).isEmpty()
+        && !rules.isAtLeast(PositionSharing.FIRST_RULES)) {
       Optional<Sentence> obstacle = RulesService.findObstacleToSharing(context);
       if (obstacle.isPresent()) {
         return Reply.refused(Refusals.TERMS_INVALID.code(), obstacle.get());

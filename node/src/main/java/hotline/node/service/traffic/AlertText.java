@@ -115,10 +115,13 @@ public final class AlertText {
     if (track == null || place == null) {
       return Optional.empty();
     }
-    Integer heightFt = track.pressureFt() == null ? track.geometricFt() : track.pressureFt();
+    var position = ManoeuvreNoticeFinder.toPosition(place);
+    Integer pressureFt = track.pressureFt();
     return Optional.of(
-        minima.agreedAt(
-            ManoeuvreNoticeFinder.toPosition(place), Objects.requireNonNullElse(heightFt, 0)));
+        pressureFt == null
+            ? minima.agreedAtGeometricHeight(
+                position, Objects.requireNonNullElse(track.geometricFt(), 0))
+            : minima.agreedAt(position, pressureFt));
   }
 
   static String formatSeparation(long horizontalMm, int verticalFt) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that flights without a conflict keep the minima that the watch applies to them, among zones
+ * Tests that flights without a conflict keep the minima that the watch applies to them, among zones, their floors and ceilings,
  * and around FL410.
  */
 @GateTest
@@ -27,7 +27,8 @@ class MinimaOracleTest {
     assertThat(oracle.violations()).isEmpty();
     if (System.getProperty("seed") == null) {
       assertThat(oracle.situations())
-          .contains("general", "zone", "above FL410", "margins", "clear under smaller minima");
+          .contains("general", "zone", "above FL410", "margins", "clear under smaller minima")
+.contains("below a floor", "within levels", "above a ceiling");
     }
   }
 

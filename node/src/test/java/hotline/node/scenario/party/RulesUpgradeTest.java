@@ -40,7 +40,7 @@ class RulesUpgradeTest {
       triggerRulesAnnouncements(line);
       line.waitUntil(
           () -> line.north().rulesVersion().rules().ready(),
-          "both nodes have announced rules version 3");
+          "both nodes have announced rules version 4");
       assertThat(rulesVersionAnnouncements(line.north()))
           .as("one announcement per party, refused under rules version 1")
           .hasSize(2);
@@ -52,16 +52,16 @@ class RulesUpgradeTest {
       assertSucceeded(
           line.south().submit(new TermsRequest.Decide(hash, TermsRequest.Verb.SIGN, "")));
       line.waitUntil(
-          () -> line.north().rulesVersion().rules().inForce() == 3,
-          "rules version 3 is in force at North");
+          () -> line.north().rulesVersion().rules().inForce() == 4,
+          "rules version 4 is in force at North");
       line.awaitAllEntriesConfirmedAtSouth();
       assertThat(proposed.index()).isNotNull();
 
       line.stop(SOUTH);
       line.stop(NORTH);
       line.start();
-      assertThat(line.north().rulesVersion().rules().inForce()).isEqualTo(3);
-      assertThat(line.south().rulesVersion().rules().inForce()).isEqualTo(3);
+      assertThat(line.north().rulesVersion().rules().inForce()).isEqualTo(4);
+      assertThat(line.south().rulesVersion().rules().inForce()).isEqualTo(4);
       assertThat(rulesVersionAnnouncements(line.south())).hasSize(2);
     }
   }
@@ -69,20 +69,13 @@ class RulesUpgradeTest {
   @Test
   void firstTermsSelectTheRulesThatEveryNodeHasAnnounced() throws Exception {
     try (TwoNodes line = new TwoNodes(folder, RulesVersion.AT_SETUP).start()) {
-      line.waitUntil(() -> line.south().line().record().size() > 0, "the line is founded");
-      assertThat(draftedRules(line.north())).isEmpty();
-
-      line.advanceClockMinutes(3);
-      // A statement about terms wakes the task that announces the rules.
-      assertSucceeded(line.north().submit(new TermsRequest.Propose(line.defaultTerms().encode())));
-
-      line.waitUntil(() -> draftedRules(line.north()).equals(List.of("3")), "both announcements");
+      line.waitUntil(() -> draftedRules(line.north()).equals(List.of("4")), "both announcements");
       line.agreeOnTerms(
           line.defaultTerms()
               .toDraft()
-              .set(Clauses.RULES, Optional.of(RulesVersion.THREE))
+              .set(Clauses.RULES, Optional.of(RulesVersion.FOUR))
               .build());
-      assertThat(line.north().rulesVersion().rules().inForce()).isEqualTo(3);
+      assertThat(line.north().rulesVersion().rules().inForce()).isEqualTo(4);
     }
   }
 

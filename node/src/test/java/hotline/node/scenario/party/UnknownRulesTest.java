@@ -42,13 +42,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests a line that moves to rules version 4, which this program does not support. The node stops
+ * Tests a line that moves to rules version 5, which this program does not support. The node stops
  * following the record, but urgent messages still work.
  */
 @GateTest
 class UnknownRulesTest {
   private static final String UPGRADE_ADVICE =
-      "Install a newer version of Hotline that knows rules 4";
+      "Install a newer version of Hotline that knows rules 5";
 
   @TempDir Path folder;
 
@@ -58,7 +58,7 @@ class UnknownRulesTest {
       for (String party : List.of(NORTH, SOUTH)) {
         Path genesis = line.dataFolder(party).resolve(LineFolder.GENESIS_FILE);
         byte[] bytes = Files.readAllBytes(genesis);
-        bytes[1] = 4;
+        bytes[1] = 5;
         Files.write(genesis, bytes);
       }
       line.start();
@@ -71,8 +71,8 @@ class UnknownRulesTest {
   @Test
   void termsWithNewerRulesHaltFollowerAndHost() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).useRatis().start().agreeOnTerms()) {
-      Statement north = announceSupportForRulesVersion4(line, NORTH);
-      Statement south = announceSupportForRulesVersion4(line, SOUTH);
+      Statement north = announceSupportForRulesVersion5(line, NORTH);
+      Statement south = announceSupportForRulesVersion5(line, SOUTH);
       assertThat(north.id()).isNotEqualTo(south.id());
       line.waitUntil(() -> areAllEntriesConfirmed(line), "all entries are confirmed");
       byte[] terms =
@@ -81,7 +81,7 @@ class UnknownRulesTest {
               .set(Clauses.RULES, Optional.of(RulesVersion.TWO))
               .build()
               .encode();
-      terms[terms.length - 1] = 4;
+      terms[terms.length - 1] = 5;
       Statement upgrade = sign(line, SOUTH, south, new TermsBody.Propose(new CborBytes(terms)));
       line.unreachableTargets.put("south ADD_CHECKPOINT", true);
       long size = line.south().line().record().size();
@@ -99,7 +99,7 @@ class UnknownRulesTest {
       line.waitUntil(
           () -> warningText(line.north(), "sequencer-failed").contains(UPGRADE_ADVICE),
           "North reports the unsupported rules");
-      String message = new UnsupportedRulesException(4).getMessage();
+      String message = new UnsupportedRulesException(5).getMessage();
       assertThat(warningText(line.north(), "sequencer-failed"))
           .isEqualTo(Sentence.of("warning.sequencer-rules", message).toString());
       assertStopsWorkBothWays(line);
@@ -129,13 +129,13 @@ class UnknownRulesTest {
   }
 
   /**
-   * Announces, in a new chain, that the party supports rules version 4, as a newer release of
+   * Announces, in a new chain, that the party supports rules version 5, as a newer release of
    * Hotline would.
    */
-  private static Statement announceSupportForRulesVersion4(TwoNodes line, String party)
+  private static Statement announceSupportForRulesVersion5(TwoNodes line, String party)
       throws IOException {
     Statement begin = sign(line, party, null, new ChainBody.Begin(List.of(), Optional.empty()));
-    Statement announcement = sign(line, party, begin, new TermsBody.KnowRules(4));
+    Statement announcement = sign(line, party, begin, new TermsBody.KnowRules(5));
     for (Statement each : List.of(begin, announcement)) {
       assertThat(
               line.peerEndpoints(NORTH).post(PeerEndpoints.Call.STATEMENTS, each.bytes()).status())
