@@ -68,6 +68,7 @@ final class AnnouncedRules {
   private static boolean mayAnnounceSoon(LineApi api) {
     TermsSheetApi.Sheet offered = api.termsSheets().termsSheet();
     return offered.number() == 1
+        && api.line().urgentProfile() == null
         && (api.line().record().size() == 0
             || api.rulesVersion().rules().inForce() == RulesVersion.AT_SETUP.number())
         && offered.clauses().stream()

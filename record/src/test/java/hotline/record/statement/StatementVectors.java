@@ -59,7 +59,8 @@ final class StatementVectors {
     vectors.rootNode.put(
         "about",
         "Statements of a line, version 1, as spec/format.md sets down in section 3. Bytes"
-            + " are in hexadecimal. statements: read, and signed by the key named. unsigned: read,"
+            + " are in hexadecimal. These are envelopes only: their contents are arbitrary maps, which"
+            + " the rules would refuse. line-vectors.json has valid contents. statements: read, and signed by the key named. unsigned: read,"
             + " not signed by the key named. refused: no statements, with the code. chains: the"
             + " verdict on each step, given those admitted before it.");
     vectors.rootNode.put("line", HEX_FORMAT.formatHex(SampleStatements.LINE_ID.bytes()));

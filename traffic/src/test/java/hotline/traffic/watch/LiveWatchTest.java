@@ -202,7 +202,7 @@ class LiveWatchTest {
     return !byArea.situations().isEmpty();
   }
 
-  /** Two aircraft fly 1 NM in trail, and climb at 1,200 ft/min to the ceiling of small minima. */
+  /** Two aircraft fly 3 NM in trail, and climb at 1,200 ft/min to the ceiling of small minima. */
   @Test
   void lossAboveTheCeilingOfAZoneIsPredictedBeforeTheAircraftReachIt() {
     LiveWatch byLevel = new LiveWatch(new Minima(9_260_000, 800), 120);
@@ -225,9 +225,9 @@ class LiveWatchTest {
       long now = START_US + second * SECOND_US;
       long lat = START_LAT_NANODEGREES + second * LAT_STEP_NANODEGREES;
       int feet = 10_000 + 20 * second;
-      seen.hear("f", report(0xa, now, lat, 0, feet));
-      seen.hear("f", report(0xb, now, lat - 16_700_000 - second * 10_000L, 0, feet));
-      byLevel.update(now, seen.at(now), track -> track.id().endsWith("a"));
+      seen.hear("f", reportBuilder(0xa, now, lat, 0, feet).climbFpm(1_200).build());
+      seen.hear("f", reportBuilder(0xb, now, lat - 50_000_000, 0, feet).climbFpm(1_200).build());
+      byLevel.update(now, seen.at(now), any -> false);
       firstAlertFt = byLevel.situations().isEmpty() ? 0 : feet;
     }
     assertThat(firstAlertFt).isBetween(12_500, 14_000);
