@@ -114,7 +114,7 @@ final class RulesRecord {
     incidents(breaches());
     cases();
     laterTerms();
-    limits();
+    smallLimits();
   }
 
   private void found() {
@@ -443,7 +443,7 @@ final class RulesRecord {
     ok(north, new TermsBody.Begin(later.hash()));
   }
 
-  private void limits() {
+  private void smallLimits() {
     Body offer = offer();
     repeat("offers-full", east, "", _ -> offer);
     long laterUs = line.nowUs + 1_000 * HOUR_US;
@@ -451,6 +451,10 @@ final class RulesRecord {
     StatementId breach = ok(south, DisputeSamples.breachClaim("east"));
     repeat("said-enough", east, "", _ -> breachAnswer(breach));
     repeat("relayed-enough", east, "the unit is n in decimal", n -> relayOfNotice(3, new ThirdPartyBody.To.Unit("" + n)));
+  }
+
+  /** Continues the record up to the limits that take hundreds or thousands of entries. */
+  void reachLargeLimits() {
     StatementId incident = ok(south, DisputeSamples.openIncidentBody());
     repeat("file-full", east, "", _ -> new IncidentBody.Account(incident, "x"));
     repeat("files-full", east, "", _ -> DisputeSamples.openIncidentBody());

@@ -2,6 +2,7 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.LongTest;
 import hotline.line.base.Correction;
 import hotline.line.base.RulesVersion;
 import hotline.line.body.Kind;
@@ -56,9 +57,21 @@ class RulesVectorsTest {
   private static final RulesRecord RECORD = new RulesRecord();
 
   @Test
-  void recordMatchesThePublishedOne() throws IOException {
+  void publishedRecordBeginsWithTheGeneratedOne() throws IOException {
     assertThat(RECORD.mismatches).isEmpty();
-    String generated = generateJson();
+    String generated = generateJson(RECORD);
+    assertThat(Files.readString(VECTORS_FILE).startsWith(generated.substring(0, generated.lastIndexOf("\n],"))))
+        .as("%s is current", VECTORS_FILE)
+        .isTrue();
+  }
+
+  @LongTest
+  @Test
+  void wholeRecordMatchesThePublishedOne() throws IOException {
+    RulesRecord whole = new RulesRecord();
+    whole.reachLargeLimits();
+    assertThat(whole.mismatches).isEmpty();
+    String generated = generateJson(whole);
     if ("write".equals(System.getProperty("hotline.golden"))) {
       Files.writeString(VECTORS_FILE, generated);
     }
@@ -70,7 +83,12 @@ class RulesVectorsTest {
   @Test
   void everyCodeHasEitherAVectorOrAReason() throws IOException {
     List<String> codes = new ArrayList<>(codesInTables(section("Codes without a vector")));
-    RECORD.line.outcomes.stream().map(Outcome::code).distinct().forEach(codes::add);
+    Pattern.compile("\"code\": \"([a-z-]+)\"")
+        .matcher(Files.readString(VECTORS_FILE))
+        .results()
+        .map(each -> each.group(1))
+        .distinct()
+        .forEach(codes::add);
     codes.remove(Outcome.OK);
     assertThat(codes).containsExactlyInAnyOrderElementsOf(allCodes());
   }
@@ -81,7 +99,7 @@ class RulesVectorsTest {
   }
 
   @Test
-  void everyKindIsAcceptedAndItsSectionNamesItsEffects() throws IOException {
+  void everyKindIsAcceptedAndHasASectionAndEveryEffectIsNamed() throws IOException {
     List<String> sections = List.of(readRules().split("\n(?=##)"));
     Set<Kind> accepted = EnumSet.noneOf(Kind.class);
     Set<String> examined = new HashSet<>();
@@ -149,13 +167,13 @@ class RulesVectorsTest {
         .toList();
   }
 
-  private static String generateJson() {
-    TestLine line = RECORD.line;
+  private static String generateJson(RulesRecord record) {
+    TestLine line = record.line;
     StringJoiner items = new StringJoiner(",\n");
     for (int i = 0; i < line.entries.size(); i++) {
       int index = i;
       Optional<RulesRecord.Run> run =
-          RECORD.runs.stream().filter(each -> each.firstIndex() < index && index <= each.lastIndex()).findFirst();
+          record.runs.stream().filter(each -> each.firstIndex() < index && index <= each.lastIndex()).findFirst();
       if (run.isEmpty()) {
         items.add("{\"index\": %d, \"entry\": \"%s\", %s}".formatted(i, hex(line.entries.get(i)), describe(line.outcomes.get(i))));
       } else if (i == run.get().lastIndex()) {
