@@ -9,10 +9,10 @@ import java.util.stream.Stream;
  * The separation minima that apply at each place and height: the general minima, those of zones
  * that have their own, and 2,000 ft above FL410.
  *
- * <p>Inside a zone, and between the floor and the ceiling of its minima, they replace the general ones. Where several zones apply, the largest
- * horizontal and the largest vertical minimum count. Two aircraft must keep the larger of their two
- * values. {@link #at} applies these rules to an aircraft, and {@link DeclaredVolume} to every place
- * at which a declared flight may be.
+ * <p>Inside a zone, and between the floor and the ceiling of its minima, they replace the general
+ * ones. Where several zones apply, the largest horizontal and the largest vertical minimum count.
+ * Two aircraft must keep the larger of their two values. {@link #at} applies these rules to an
+ * aircraft, and {@link DeclaredVolume} to every place at which a declared flight may be.
  *
  * @param general the minima outside all zones; their datum margin applies everywhere
  * @param highVerticalFeet the least vertical minimum above {@link #HIGH_LEVELS_ABOVE_FEET}

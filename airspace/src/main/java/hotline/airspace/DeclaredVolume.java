@@ -3,12 +3,12 @@ package hotline.airspace;
 import static hotline.airspace.AgreedMinima.HIGH_LEVELS_ABOVE_FEET;
 import static hotline.airspace.Datum.TENTHS_OF_MM_PER_FOOT;
 
-import java.util.stream.LongStream;
-import java.util.LongSummaryStatistics;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**

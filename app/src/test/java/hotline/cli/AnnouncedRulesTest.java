@@ -2,8 +2,8 @@ package hotline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.api.view.TermsViews;
 import hotline.api.query.LineApi;
+import hotline.api.view.TermsViews;
 import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(400)
 class AnnouncedRulesTest {
   @Test
-  void draftedTermsSelectTheNewestRulesAndAChangeOfHostRetainsThemWithSharedPositions(@TempDir Path folder)
-      throws IOException {
+  void draftedTermsSelectTheNewestRulesAndAChangeOfHostRetainsThemWithSharedPositions(
+      @TempDir Path folder) throws IOException {
     try (ThreePartyLine line = new ThreePartyLine(folder)) {
       line.foundWithoutTerms();
       line.await("north", "the announcements", AnnouncedRulesTest::offersRulesFour);
@@ -27,8 +27,10 @@ class AnnouncedRulesTest {
           "north",
           "terms draft --category patrol --out",
           line.path("first.cbor"),
-          "--zone", Cli.singleArgument("low=Low=47 N 8 E;47 N 9 E;46 N 9 E=0.5 NM=250 ft=SFC to FL050"),
-          "--add", Cli.singleArgument("shared-positions=south=east=patrol=4 s=always=pause"));
+          "--zone",
+          Cli.singleArgument("low=Low=47 N 8 E;47 N 9 E;46 N 9 E=0.5 NM=250 ft=SFC to FL050"),
+          "--add",
+          Cli.singleArgument("shared-positions=south=east=patrol=4 s=always=pause"));
       line.run("north", "terms propose", line.path("first.cbor"));
       line.sign(line.api("north").terms().currentTerms().getFirst().hash(), "south", "east");
       assertThat(line.api("east").rulesVersion().rules().inForce()).isEqualTo(4);

@@ -73,8 +73,8 @@ import java.util.stream.LongStream;
 
 /**
  * Builds the published record that reaches every code under the newest rules. Each step names the
- * code that spec/rules.md gives it. Cells are hard-coded, because two machines may compute different
- * cells for the same outline.
+ * code that spec/rules.md gives it. Cells are hard-coded, because two machines may compute
+ * different cells for the same outline.
  */
 final class RulesRecord {
   private static final long HOUR_US = 3_600 * TestLine.SECOND_US;
@@ -123,7 +123,10 @@ final class RulesRecord {
     line.recordGenesis();
     expect("unknown-key", north, TestLine.beginChainBody());
     expect("no-terms", northRoot, TEXT);
-    expect("genesis-again", signer("north", "root"), new ChainBody.Begin(List.of(), Optional.of(line.genesis)));
+    expect(
+        "genesis-again",
+        signer("north", "root"),
+        new ChainBody.Begin(List.of(), Optional.of(line.genesis)));
     expect("terms-invalid", northRoot, new TermsBody.Propose(new CborBytes(new byte[] {0})));
     expect("terms-not-next", northRoot, propose(first.draftSuccessor().build()));
     expect("terms-parties", northRoot, propose(Membership.withoutParty(first, "east")));
@@ -133,20 +136,31 @@ final class RulesRecord {
 
   private Terms firstTerms() {
     List<Position> outline =
-        List.of(AirspaceSamples.position(45, 7), AirspaceSamples.position(45, 9), AirspaceSamples.position(47, 8));
+        List.of(
+            AirspaceSamples.position(45, 7),
+            AirspaceSamples.position(45, 9),
+            AirspaceSamples.position(47, 8));
     var minima = new ZoneMinima(926_000, 250, new ZoneLevels(empty(), Optional.of(5_000L)));
     List<String> deciding = List.of("north", "south");
     return line.firstTerms()
         .toDraft()
         .set(Clauses.HOST, "north")
-        .set(Zone.CLAUSE, List.of(new Zone("low", "Low", Cells.of(0x4784000000000000L), outline, minima)))
+        .set(
+            Zone.CLAUSE,
+            List.of(new Zone("low", "Low", Cells.of(0x4784000000000000L), outline, minima)))
         .set(Area.CLAUSE, Optional.of(new Area(Cells.of(0x4790000000000000L), outline)))
         .set(Granularity.CLAUSE, new Granularity(10, 128, 60_000_000, 300_000, 1_000))
         .set(
             RequiredSigners.CLAUSE,
-            List.of(new RequiredSigners(ConsentSubject.OFFER, deciding), new RequiredSigners(ConsentSubject.PROPOSAL, deciding)))
-        .set(PartyClauses.OBSERVERS, List.of(new Observer("observer", "Observer", key("observer/one"))))
-        .set(PartyClauses.WITNESSES, List.of(new WitnessParty("witness", "Witness", key("witness/one"))))
+            List.of(
+                new RequiredSigners(ConsentSubject.OFFER, deciding),
+                new RequiredSigners(ConsentSubject.PROPOSAL, deciding)))
+        .set(
+            PartyClauses.OBSERVERS,
+            List.of(new Observer("observer", "Observer", key("observer/one"))))
+        .set(
+            PartyClauses.WITNESSES,
+            List.of(new WitnessParty("witness", "Witness", key("witness/one"))))
         .build();
   }
 
@@ -160,7 +174,11 @@ final class RulesRecord {
     expect("wrong-line", north, TEXT, draft -> draft.lineId = LineId.of(new byte[LineId.BYTES]));
     expect("observer-silent", signer("observer", "one"), STOP);
     expect("witness-silent", signer("witness", "one"), STOP);
-    expect("bad-signature", north, STOP, draft -> draft.signingKey = new TestKeys.ZeroSignatureSigner(key("north/one")));
+    expect(
+        "bad-signature",
+        north,
+        STOP,
+        draft -> draft.signingKey = new TestKeys.ZeroSignatureSigner(key("north/one")));
     expect("unknown-kind", north, TEXT, draft -> draft.kindCode = 999);
     expect("basis-unknown", north, TEXT, draft -> draft.withBasis(new Basis(1, Merkle.EMPTY_ROOT)));
     expect("wrong-lane", north, STOP, draft -> draft.inLane(Lane.ROUTINE));
@@ -177,10 +195,18 @@ final class RulesRecord {
     expect("time-went-back", north, TEXT, draft -> draft.withTime(1));
     expect("sequence-used", north, TEXT, draft -> draft.sequence -= 2);
     expect("double-used", north, TEXT, draft -> draft.sequence--);
-    expect("withdraw-names-nothing", north, new ChainBody.Withdraw(NO_ID), draft -> draft.content = CborMap.builder().build());
+    expect(
+        "withdraw-names-nothing",
+        north,
+        new ChainBody.Withdraw(NO_ID),
+        draft -> draft.content = CborMap.builder().build());
 
     Statement withdrawn = line.draft(north, TEXT).sign();
-    expect("ok", north, new ChainBody.Withdraw(withdrawn.id()), draft -> draft.withTime(withdrawn.header().timeUs()));
+    expect(
+        "ok",
+        north,
+        new ChainBody.Withdraw(withdrawn.id()),
+        draft -> draft.withTime(withdrawn.header().timeUs()));
     check("withdrawn", line.appendEntry(withdrawn));
     TestSigner.Draft original = line.draft(north, TEXT);
     TestSigner.Draft late = line.draft(north, new ChainBody.Withdraw(original.sign().id()));
@@ -197,7 +223,11 @@ final class RulesRecord {
     expect("key-by-terms", northRoot, new KeyBody.Revoke(key("north/log"), ""));
     ok(northRoot, new KeyBody.Revoke(enrol.key(), "Stolen."));
     expect("key-spent", northRoot, enrol);
-    expect("key-revoked", north, STOP, draft -> draft.signingKey = TestKeys.signingKey("north/second"));
+    expect(
+        "key-revoked",
+        north,
+        STOP,
+        draft -> draft.signingKey = TestKeys.signingKey("north/second"));
 
     SigningKey officer = TestKeys.signingKey("north/officer");
     expect("officer-unknown", north, TEXT, draft -> draft.signAsOfficer(officer, 1));
@@ -205,9 +235,21 @@ final class RulesRecord {
     ok(northRoot, new KeyBody.EnrolOfficer("Duty officer", officer.publicKey()));
     expect("ok", north, TEXT, draft -> draft.signAsOfficer(officer, 1));
     expect("officer-replayed", north, TEXT, draft -> draft.signAsOfficer(officer, 1));
-    expect("officer-stale", north, TEXT, draft -> draft.signAsOfficer(officer, 2, draft.timeUs - HOUR_US));
-    expect("officer-signature", north, TEXT, draft -> draft.signAsOfficer(officer, 3).withMode(Mode.TEST));
-    expect("post-unknown", north, new WatchBody.Take("none", "A"), draft -> draft.signAsOfficer(officer, 4));
+    expect(
+        "officer-stale",
+        north,
+        TEXT,
+        draft -> draft.signAsOfficer(officer, 2, draft.timeUs - HOUR_US));
+    expect(
+        "officer-signature",
+        north,
+        TEXT,
+        draft -> draft.signAsOfficer(officer, 3).withMode(Mode.TEST));
+    expect(
+        "post-unknown",
+        north,
+        new WatchBody.Take("none", "A"),
+        draft -> draft.signAsOfficer(officer, 4));
     ok(northRoot, new KeyBody.Revoke(officer.publicKey(), ""));
     expect("officer-revoked", north, TEXT, draft -> draft.signAsOfficer(officer, 5));
   }
@@ -217,14 +259,21 @@ final class RulesRecord {
     ok(north, new TermsBody.KnowRules(4));
     expect("terms-host", north, propose(successor().set(Clauses.EPOCH, 2L).build()));
     Terms revoked =
-        successor().set(PartyClauses.OBSERVERS, List.of(new Observer("observer", "Observer", key("north/second")))).build();
+        successor()
+            .set(
+                PartyClauses.OBSERVERS,
+                List.of(new Observer("observer", "Observer", key("north/second"))))
+            .build();
     expect("needs-root", north, propose(revoked));
     expect("terms-key-revoked", northRoot, propose(revoked));
 
     Terms next = successor().build();
     Hash hash = next.hash();
     expect("terms-unknown", south, new TermsBody.Sign(hash));
-    ok(north, new TermsBody.Propose(new CborBytes(next.encode()), Optional.of(line.nowUs + 5 * TestLine.SECOND_US)));
+    ok(
+        north,
+        new TermsBody.Propose(
+            new CborBytes(next.encode()), Optional.of(line.nowUs + 5 * TestLine.SECOND_US)));
     expect("terms-signed", north, new TermsBody.Sign(hash));
     expect("others-terms", south, new TermsBody.Withdraw(hash, ""));
     expect("terms-not-agreed", south, new TermsBody.Begin(hash));
@@ -242,7 +291,8 @@ final class RulesRecord {
     Terms joined = successor().set(PartyClauses.PARTIES, parties).build();
     line.agreeOnTerms(joined);
     expect("terms-join", north, new TermsBody.Join(new CborBytes(new byte[] {0})));
-    Statement signature = signer("west", "root").draft(new TermsBody.Sign(joined.hash()), line.nowUs).sign();
+    Statement signature =
+        signer("west", "root").draft(new TermsBody.Sign(joined.hash()), line.nowUs).sign();
     ok(north, new TermsBody.Join(new CborBytes(signature.bytes())));
 
     TestSigner west = signer("west", "root");
@@ -261,7 +311,8 @@ final class RulesRecord {
     ok(north, new WatchBody.Take("watch", "B"));
     TestSigner restarted = signer("north", "one");
     ok(restarted, TestLine.beginChainBody());
-    expect("overtaken", restarted, new WatchBody.Take("watch", "C"), draft -> draft.withBasis(before));
+    expect(
+        "overtaken", restarted, new WatchBody.Take("watch", "C"), draft -> draft.withBasis(before));
   }
 
   private void notices() {
@@ -284,7 +335,8 @@ final class RulesRecord {
     ok(east, first);
 
     var dispute = new NoticeBody.Dispute(entityId(1), 1, NoticeBody.Ground.TIME, "Too late.");
-    expect("own-notice", south, new NoticeBody.Dispute(entityId(2), 1, NoticeBody.Ground.OTHER, ""));
+    expect(
+        "own-notice", south, new NoticeBody.Dispute(entityId(2), 1, NoticeBody.Ground.OTHER, ""));
     ok(south, dispute);
     var activation = new NoticeBody.ChangeState(entityId(1), 1, NoticeState.ACTIVATED);
     ok(north, activation);
@@ -309,7 +361,9 @@ final class RulesRecord {
     ok(north, new MessageBody.Displayed(query, "duty"));
     ok(north, new MessageBody.Accepted(query, "duty", "A"));
     ok(north, new MessageBody.Answer(query, Word.STANDBY, empty(), empty()));
-    ok(north, new MessageBody.Answer(query, Word.AFFIRM, Optional.of("Yes."), Optional.of(notice(1, 2))));
+    ok(
+        north,
+        new MessageBody.Answer(query, Word.AFFIRM, Optional.of("Yes."), Optional.of(notice(1, 2))));
     expect("message-unknown", north, new MessageBody.Displayed(NO_ID, "none"));
     ok(north, new MessageBody.Delivered(NO_ID));
 
@@ -327,13 +381,19 @@ final class RulesRecord {
     ok(north, new WorkingGroupBody.HandOff(query, empty(), ""));
     ok(north, new ThirdPartyBody.Reach("rescue", true, "By telephone."));
     var civil = new ThirdPartyBody.To.ThirdParty("civil");
-    ok(north, new ThirdPartyBody.Relay(new ThirdPartyBody.What.Message(query), civil, ThirdPartyBody.Step.HANDED_ON, empty()));
+    ok(
+        north,
+        new ThirdPartyBody.Relay(
+            new ThirdPartyBody.What.Message(query), civil, ThirdPartyBody.Step.HANDED_ON, empty()));
     expect("not-released", south, relayOfNotice(2, civil));
   }
 
   private void statuses() {
     var nowhere = new Scope(Optional.of("none"), empty());
-    expect("unknown-zone", north, new StatusBody.State(ChannelState.SUSPENDED, 0, empty(), "", nowhere));
+    expect(
+        "unknown-zone",
+        north,
+        new StatusBody.State(ChannelState.SUSPENDED, 0, empty(), "", nowhere));
     var low = new Scope(Optional.of("low"), empty());
     ok(north, new StatusBody.State(ChannelState.SUSPENDED, line.nowUs, empty(), "Low only.", low));
     expect("suspended", north, noticeDeclaration(3, 1, extent(10_000, FIRST_CELL)));
@@ -360,7 +420,11 @@ final class RulesRecord {
   private StatementId breaches() {
     expect("party-unknown", south, DisputeSamples.breachClaim("south"));
     var against = new BreachBody.Against.Declared(notice(1, 1));
-    expect("breach-not-theirs", south, new BreachBody.Claim("east", against, DisputeSamples.EVENT_TIME, empty(), empty(), empty(), "Low."));
+    expect(
+        "breach-not-theirs",
+        south,
+        new BreachBody.Claim(
+            "east", against, DisputeSamples.EVENT_TIME, empty(), empty(), empty(), "Low."));
     StatementId breach = ok(south, DisputeSamples.breachClaim("north"));
     expect("breach-unknown", north, breachAnswer(NO_ID));
     expect("breach-of-another", east, breachAnswer(breach));
@@ -385,7 +449,8 @@ final class RulesRecord {
     expect("own-item", north, new IncidentBody.Assess(evidence, IncidentBody.View.ACCEPTS, ""));
     ok(south, new IncidentBody.Assess(evidence, IncidentBody.View.DISPUTES, "Edited."));
     Optional<StatementId> wide = Optional.of(ok(south, DisputeSamples.incidentClaimBody(file)));
-    StatementId narrow = ok(south, new IncidentBody.Claim(file, "Less.", DisputeSamples.EVENT_TIME, empty(), wide));
+    StatementId narrow =
+        ok(south, new IncidentBody.Claim(file, "Less.", DisputeSamples.EVENT_TIME, empty(), wide));
     ok(south, new FileBody.Retract(narrow, "Wrong."));
     expect("item-ended", south, new FileBody.Retract(narrow, "Wrong."));
 
@@ -400,7 +465,10 @@ final class RulesRecord {
     expect("no-veto", south, new FileBody.Veto(finding, "all", "No.", empty()));
     ok(south, new FileBody.Agree(finding, Optional.of("But."), empty()));
     ok(north, new FileBody.Retract(finding, "Too early."));
-    ok(south, new FileBody.DueDone(ok(north, new FileBody.Due(incident, "south", "The tape.", line.nowUs)), ""));
+    ok(
+        south,
+        new FileBody.DueDone(
+            ok(north, new FileBody.Due(incident, "south", "The tape.", line.nowUs)), ""));
 
     expect("file-open", north, new FileBody.Reopen(incident, "More.", empty()));
     line.nodeSigners.values().forEach(each -> ok(each, new FileBody.Close(incident, "", empty())));
@@ -424,7 +492,15 @@ final class RulesRecord {
   private void laterTerms() {
     List<PartyTerms> parties =
         line.terms().parties().stream()
-            .map(each -> new PartyTerms(each.party(), each.rootKey(), each.nodes(), each.logKey(), each.outcomeKey(), each.cosignerKey(), List.of("duty")))
+            .map(each ->
+                new PartyTerms(
+                    each.party(),
+                    each.rootKey(),
+                    each.nodes(),
+                    each.logKey(),
+                    each.outcomeKey(),
+                    each.cosignerKey(),
+                    List.of("duty")))
             .toList();
     Terms later =
         successor()
@@ -447,10 +523,18 @@ final class RulesRecord {
     Body offer = offer();
     repeat("offers-full", east, "", _ -> offer);
     long laterUs = line.nowUs + 1_000 * HOUR_US;
-    repeat("statuses-full", east, "effectiveUs is n greater", n -> new StatusBody.State(ChannelState.IN_FORCE, laterUs + n, empty(), ""));
+    repeat(
+        "statuses-full",
+        east,
+        "effectiveUs is n greater",
+        n -> new StatusBody.State(ChannelState.IN_FORCE, laterUs + n, empty(), ""));
     StatementId breach = ok(south, DisputeSamples.breachClaim("east"));
     repeat("said-enough", east, "", _ -> breachAnswer(breach));
-    repeat("relayed-enough", east, "the unit is n in decimal", n -> relayOfNotice(3, new ThirdPartyBody.To.Unit("" + n)));
+    repeat(
+        "relayed-enough",
+        east,
+        "the unit is n in decimal",
+        n -> relayOfNotice(3, new ThirdPartyBody.To.Unit("" + n)));
   }
 
   /** Continues the record up to the limits that take hundreds or thousands of entries. */
@@ -460,11 +544,25 @@ final class RulesRecord {
     repeat("files-full", east, "", _ -> DisputeSamples.openIncidentBody());
     StatementId opened = ok(south, DisputeSamples.openCaseBody());
     String longest = "—" + "x".repeat(7_999);
-    repeat("room-full", east, "", _ -> new WorkingGroupBody.Minutes(opened, longest, empty(), "scribe"));
-    repeat("keys-full", northRoot, "the key has the name spare/n, with n in decimal", n -> new KeyBody.Revoke(key("spare/" + n), ""));
+    repeat(
+        "room-full",
+        east,
+        "",
+        _ -> new WorkingGroupBody.Minutes(opened, longest, empty(), "scribe"));
+    repeat(
+        "keys-full",
+        northRoot,
+        "the key has the name spare/n, with n in decimal",
+        n -> new KeyBody.Revoke(key("spare/" + n), ""));
     Extent[] extents = new Extent[8];
-    Arrays.fill(extents, extent(20_000, LongStream.range(0, 128).map(i -> FIRST_CELL + (i << 42)).toArray()));
-    repeat("too-many-notices", south, "the entity is 100 + n as 8 big-endian bytes, followed by their complement", n -> noticeDeclaration(100 + n, 1, extents));
+    Arrays.fill(
+        extents,
+        extent(20_000, LongStream.range(0, 128).map(i -> FIRST_CELL + (i << 42)).toArray()));
+    repeat(
+        "too-many-notices",
+        south,
+        "the entity is 100 + n as 8 big-endian bytes, followed by their complement",
+        n -> noticeDeclaration(100 + n, 1, extents));
   }
 
   private void repeat(String code, TestSigner signer, String variation, IntFunction<Body> bodies) {
@@ -487,7 +585,8 @@ final class RulesRecord {
     check(code, line.submit(signer, body));
   }
 
-  private void expect(String code, TestSigner signer, Body body, Consumer<TestSigner.Draft> change) {
+  private void expect(
+      String code, TestSigner signer, Body body, Consumer<TestSigner.Draft> change) {
     TestSigner.Draft draft = line.draft(signer, body);
     change.accept(draft);
     check(code, line.submit(signer, draft));
@@ -504,7 +603,8 @@ final class RulesRecord {
   }
 
   private TestSigner signer(String party, String node) {
-    return new TestSigner(line.lineId(), party, node, TestKeys.signingKey(party + "/" + node), nextIncarnation++);
+    return new TestSigner(
+        line.lineId(), party, node, TestKeys.signingKey(party + "/" + node), nextIncarnation++);
   }
 
   private static PublicKey key(String name) {
@@ -521,7 +621,8 @@ final class RulesRecord {
 
   private Body offer() {
     var rule = new Condition.Rule(Optional.of("transit"), empty());
-    return new StatusBody.Offer(Optional.of(new Condition("Transit only.", List.of(rule))), "", line.nowUs + HOUR_US);
+    return new StatusBody.Offer(
+        Optional.of(new Condition("Transit only.", List.of(rule))), "", line.nowUs + HOUR_US);
   }
 
   private static Extent extent(long floorFt, long... cells) {
@@ -532,7 +633,15 @@ final class RulesRecord {
   }
 
   private static Body declaration(int leaves, List<String> release) {
-    return new NoticeBody.Declare(entityId(1), 1, "transit", List.of(extent(10_000, FIRST_CELL)), Merkle.EMPTY_ROOT, leaves, empty(), release);
+    return new NoticeBody.Declare(
+        entityId(1),
+        1,
+        "transit",
+        List.of(extent(10_000, FIRST_CELL)),
+        Merkle.EMPTY_ROOT,
+        leaves,
+        empty(),
+        release);
   }
 
   private static NoticeRef notice(long number, long version) {
@@ -540,7 +649,8 @@ final class RulesRecord {
   }
 
   private static Body message(Kind kind, List<Address> to, NoticeRef... notices) {
-    return new MessageBody.Message(kind, to, empty(), empty(), empty(), empty(), empty(), List.of(notices));
+    return new MessageBody.Message(
+        kind, to, empty(), empty(), empty(), empty(), empty(), List.of(notices));
   }
 
   private static Body breachAnswer(StatementId breach) {
@@ -548,6 +658,10 @@ final class RulesRecord {
   }
 
   private static Body relayOfNotice(long version, ThirdPartyBody.To to) {
-    return new ThirdPartyBody.Relay(new ThirdPartyBody.What.Declared(notice(1, version)), to, ThirdPartyBody.Step.HANDED_ON, empty());
+    return new ThirdPartyBody.Relay(
+        new ThirdPartyBody.What.Declared(notice(1, version)),
+        to,
+        ThirdPartyBody.Step.HANDED_ON,
+        empty());
   }
 }

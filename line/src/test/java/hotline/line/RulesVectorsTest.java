@@ -2,7 +2,6 @@ package hotline.line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.LongTest;
 import hotline.line.base.Correction;
 import hotline.line.base.RulesVersion;
 import hotline.line.body.Kind;
@@ -25,6 +24,7 @@ import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import hotline.testkit.ProjectRoot;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,12 +60,14 @@ class RulesVectorsTest {
   void publishedRecordBeginsWithTheGeneratedOne() throws IOException {
     assertThat(RECORD.mismatches).isEmpty();
     String generated = generateJson(RECORD);
-    assertThat(Files.readString(VECTORS_FILE).startsWith(generated.substring(0, generated.lastIndexOf("\n],"))))
+    assertThat(
+            Files.readString(VECTORS_FILE)
+                .startsWith(generated.substring(0, generated.lastIndexOf("\n],"))))
         .as("%s is current", VECTORS_FILE)
         .isTrue();
   }
 
-  @LongTest
+  @LongTest(slice = 5)
   @Test
   void wholeRecordMatchesThePublishedOne() throws IOException {
     RulesRecord whole = new RulesRecord();
@@ -119,7 +121,9 @@ class RulesVectorsTest {
       if (examined.add(kind.name())) {
         assertThat(sections)
             .as("a section for %s", kind)
-            .anyMatch(each -> List.of(each.lines().findFirst().orElseThrow().split("[ ,]+")).contains(kind.displayName()));
+            .anyMatch(each ->
+                List.of(each.lines().findFirst().orElseThrow().split("[ ,]+"))
+                    .contains(kind.displayName()));
       }
     }
     assertThat(accepted).containsExactly(Kind.values());
@@ -128,9 +132,16 @@ class RulesVectorsTest {
   @Test
   void listOfOlderRulesHasOneRowForEachCorrection() throws IOException {
     List<String> rows =
-        section("Older rules").lines().filter(row -> row.matches("\\| \\d+ \\|.*")).map(row -> row.split(" ", -1)[1]).toList();
+        section("Older rules")
+            .lines()
+            .filter(row -> row.matches("\\| \\d+ \\|.*"))
+            .map(row -> row.split(" ", -1)[1])
+            .toList();
     assertThat(rows)
-        .isEqualTo(Stream.of(Correction.values()).map(each -> each.firstRulesVersion().toString()).toList());
+        .isEqualTo(
+            Stream.of(Correction.values())
+                .map(each -> each.firstRulesVersion().toString())
+                .toList());
   }
 
   private static String readRules() throws IOException {
@@ -145,17 +156,29 @@ class RulesVectorsTest {
   }
 
   private static Set<String> codesInTables(String text) {
-    return CODE_ROW_PATTERN.matcher(text).results().map(each -> each.group(1)).collect(Collectors.toSet());
+    return CODE_ROW_PATTERN
+        .matcher(text)
+        .results()
+        .map(each -> each.group(1))
+        .collect(Collectors.toSet());
   }
 
   private static List<String> allCodes() {
     StatementId id = StatementId.of(new byte[StatementId.BYTES]);
     List<ChainVerdict> verdicts =
         List.of(
-            new ChainVerdict.Duplicate(), new ChainVerdict.Used(0), new ChainVerdict.DoubleUsed(id),
-            new ChainVerdict.Withdrawn(id), new ChainVerdict.TooLate(id), new ChainVerdict.Gap(0),
-            new ChainVerdict.WrongPrevious(id), new ChainVerdict.NotBegun(), new ChainVerdict.BegunAgain(),
-            new ChainVerdict.TimeWentBack(0), new ChainVerdict.NamesNothing(), new ChainVerdict.ChainsFull());
+            new ChainVerdict.Duplicate(),
+            new ChainVerdict.Used(0),
+            new ChainVerdict.DoubleUsed(id),
+            new ChainVerdict.Withdrawn(id),
+            new ChainVerdict.TooLate(id),
+            new ChainVerdict.Gap(0),
+            new ChainVerdict.WrongPrevious(id),
+            new ChainVerdict.NotBegun(),
+            new ChainVerdict.BegunAgain(),
+            new ChainVerdict.TimeWentBack(0),
+            new ChainVerdict.NamesNothing(),
+            new ChainVerdict.ChainsFull());
     assertThat(ChainVerdict.class.getPermittedSubclasses())
         .as("these verdicts and Admitted")
         .hasSize(verdicts.size() + 1);
@@ -173,13 +196,21 @@ class RulesVectorsTest {
     for (int i = 0; i < line.entries.size(); i++) {
       int index = i;
       Optional<RulesRecord.Run> run =
-          record.runs.stream().filter(each -> each.firstIndex() < index && index <= each.lastIndex()).findFirst();
+          record.runs.stream()
+              .filter(each -> each.firstIndex() < index && index <= each.lastIndex())
+              .findFirst();
       if (run.isEmpty()) {
-        items.add("{\"index\": %d, \"entry\": \"%s\", %s}".formatted(i, hex(line.entries.get(i)), describe(line.outcomes.get(i))));
+        items.add(
+            "{\"index\": %d, \"entry\": \"%s\", %s}"
+                .formatted(i, hex(line.entries.get(i)), describe(line.outcomes.get(i))));
       } else if (i == run.get().lastIndex()) {
         items.add(
             "{\"index\": %d, \"copies\": %d, \"variation\": \"%s\", %s}"
-                .formatted(i, i - run.get().firstIndex(), run.get().variation(), describe(line.outcomes.get(i))));
+                .formatted(
+                    i,
+                    i - run.get().firstIndex(),
+                    run.get().variation(),
+                    describe(line.outcomes.get(i))));
       }
     }
     Frontier outcomes = Frontier.EMPTY;
@@ -197,12 +228,17 @@ class RulesVectorsTest {
     "outcome_root": "%s"
     }
     """
-        .formatted(RulesVersion.NEWEST, line.lineId(), items, line.currentBasis().root(), outcomes.root());
+        .formatted(
+            RulesVersion.NEWEST, line.lineId(), items, line.currentBasis().root(), outcomes.root());
   }
 
   private static String describe(Outcome outcome) {
     return "\"verdict\": %d, \"code\": \"%s\", \"effects\": %s, \"digest\": \"%s\""
-        .formatted(outcome.verdict().code(), outcome.code(), toJson(CborArray.of(digestedEffects(outcome), each -> each)), outcome.effectsDigest());
+        .formatted(
+            outcome.verdict().code(),
+            outcome.code(),
+            toJson(CborArray.of(digestedEffects(outcome), each -> each)),
+            outcome.effectsDigest());
   }
 
   private static List<CborArray> digestedEffects(Outcome outcome) {
@@ -216,7 +252,10 @@ class RulesVectorsTest {
       case CborNull _ -> "null";
       case CborText(String text) -> '"' + text + '"';
       case CborBytes bytes -> "\"h'" + hex(bytes.bytes()) + "'\"";
-      case CborArray array -> array.items().stream().map(RulesVectorsTest::toJson).collect(Collectors.joining(",", "[", "]"));
+      case CborArray array ->
+          array.items().stream()
+              .map(RulesVectorsTest::toJson)
+              .collect(Collectors.joining(",", "[", "]"));
       // The maps in effects are contents and conditions, whose keys run from 1 to at most 9.
       case CborMap map ->
           IntStream.rangeClosed(1, 9)

@@ -3,9 +3,6 @@ package hotline.line;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import hotline.line.terms.ZoneMinima;
-import hotline.line.terms.ZoneLevels;
-import hotline.line.terms.Zone;
 import hotline.line.base.RulesVersion;
 import hotline.line.base.UnsupportedRulesException;
 import hotline.line.body.ChainBody;
@@ -17,6 +14,9 @@ import hotline.line.party.Genesis;
 import hotline.line.terms.Clauses;
 import hotline.line.terms.PositionSharing;
 import hotline.line.terms.Terms;
+import hotline.line.terms.Zone;
+import hotline.line.terms.ZoneLevels;
+import hotline.line.terms.ZoneMinima;
 import hotline.record.cbor.CborBytes;
 import hotline.record.statement.Statement;
 import java.util.List;
@@ -124,14 +124,16 @@ class RulesVersionTest {
   void zoneLevelsAreRefusedUnlessRulesFourAreInForceOrSelected() {
     upgradeToRulesTwo();
     Zone east = line.terms().zones().getFirst();
-    var minima = new ZoneMinima(926_000, 250, new ZoneLevels(Optional.empty(), Optional.of(5_000L)));
+    var minima =
+        new ZoneMinima(926_000, 250, new ZoneLevels(Optional.empty(), Optional.of(5_000L)));
     var zones = List.of(new Zone(east.zone(), east.title(), east.cells(), east.outline(), minima));
     line.submitAccepted("north", new TermsBody.KnowRules(4));
     line.submitAccepted("south", new TermsBody.KnowRules(3));
     line.agreeOnTerms(
         line.terms().draftSuccessor().set(Clauses.RULES, Optional.of(RulesVersion.THREE)).build());
     Terms underThree = line.terms().draftSuccessor().set(Zone.CLAUSE, zones).build();
-    Terms underFour = underThree.toDraft().set(Clauses.RULES, Optional.of(RulesVersion.FOUR)).build();
+    Terms underFour =
+        underThree.toDraft().set(Clauses.RULES, Optional.of(RulesVersion.FOUR)).build();
 
     assertThat(line.submit("north", proposalBody(underFour)).code()).isEqualTo("terms-invalid");
     line.submitAccepted("south", new TermsBody.KnowRules(4));

@@ -1,11 +1,11 @@
 package hotline.planner;
 
-import java.util.function.IntPredicate;
 import hotline.airspace.Datum;
 import hotline.airspace.Minima;
 import hotline.airspace.ProtectedVolume;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.IntPredicate;
 
 /**
  * The relative moves under which two flights are in conflict. A relative move is the first flight's

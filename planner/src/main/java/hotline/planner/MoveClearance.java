@@ -13,7 +13,8 @@ import java.util.Optional;
 /**
  * Checks what a move needs beyond free airspace at its end: an airborne flight needs a clear way to
  * its new level, a block that is moved in time needs a gap to other flights, and a flight that
- * climbs above FL410, or passes a zone's floor or ceiling, needs the minima of its new level to its party's other flights.
+ * climbs above FL410, or passes a zone's floor or ceiling, needs the minima of its new level to its
+ * party's other flights.
  *
  * <p>These conditions depend on a flight's own move and not only on the relative move of a pair, so
  * a {@link ConflictTable} cannot express them. This class is not thread-safe.

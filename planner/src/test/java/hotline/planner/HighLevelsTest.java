@@ -58,7 +58,8 @@ class HighLevelsTest {
   void flightsThatLeaveAZoneTogetherGetTheGeneralMinimum() {
     Cells cells = Cells.covering(new Circle(Position.ofDegrees(47, 8), 50_000_000), 12, 16);
     var zone =
-        new AgreedMinima.Zone("Low", cells, new Minima(926_000, 250), AgreedMinima.Zone.NO_FLOOR, 20_000);
+        new AgreedMinima.Zone(
+            "Low", cells, new Minima(926_000, 250), AgreedMinima.Zone.NO_FLOOR, 20_000);
     PlanningProblem<String> problem =
         new PlanningProblem<>(
             List.of(
@@ -149,7 +150,11 @@ class HighLevelsTest {
       long floorFeet = 37_500 + 500 * chance.between(0, 10);
       zone =
           new AgreedMinima.Zone(
-              zone.title(), Cells.covering(new Circle(somewhere, 200_000_000), 12, 16), zone.minima(), floorFeet, floorFeet + 500 * chance.between(1, 8));
+              zone.title(),
+              Cells.covering(new Circle(somewhere, 200_000_000), 12, 16),
+              zone.minima(),
+              floorFeet,
+              floorFeet + 500 * chance.between(1, 8));
     }
     return new PlanningProblem<>(
         low.own().stream()

@@ -152,7 +152,10 @@ public final class TermsViews {
      * @param minima the zone's own minima; null if it has none
      */
     public record Zone(
-        String zone, String title, List<Long> outlineLatLngNanodegrees, @Nullable ZoneMinima minima) {}
+        String zone,
+        String title,
+        List<Long> outlineLatLngNanodegrees,
+        @Nullable ZoneMinima minima) {}
 
     /**
      * The minima that replace the general ones in a zone.
@@ -161,7 +164,10 @@ public final class TermsViews {
      * @param ceilingFeet the highest one; null if there is no upper limit
      */
     public record ZoneMinima(
-        long horizontalMm, long verticalFeet, @Nullable Long floorFeet, @Nullable Long ceilingFeet) {}
+        long horizontalMm,
+        long verticalFeet,
+        @Nullable Long floorFeet,
+        @Nullable Long ceilingFeet) {}
 
     /**
      * A boundary line or corridor that the terms define, with its points for drawing on a map.

@@ -99,7 +99,8 @@ final class EveryFeatureWriter {
   private String changeHost() throws Exception {
     String formerId = site.run("south", "line show").get("id").asString();
     site.stop("east", "south", "north");
-    JsonNode result = site.run("south", "line continue --rules 2 --host south --out FOLDER/south.line");
+    JsonNode result =
+        site.run("south", "line continue --rules 2 --host south --out FOLDER/south.line");
     site.run("east", "line continue" + withPhrase("south.line"));
     addReading("", "record verify FOLDER/south/former/" + formerId.substring(0, 16));
     return result.get("terms").asString();

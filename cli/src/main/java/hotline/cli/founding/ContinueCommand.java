@@ -1,6 +1,5 @@
 package hotline.cli.founding;
 
-import hotline.line.base.RulesVersion;
 import hotline.api.RefusalCodes;
 import hotline.cli.command.ExitCode;
 import hotline.cli.command.NodeOptions;
@@ -8,6 +7,7 @@ import hotline.cli.print.Output;
 import hotline.cli.print.QuantityText;
 import hotline.cli.setup.PartyFolder;
 import hotline.cli.setup.ServiceCommands;
+import hotline.line.base.RulesVersion;
 import hotline.line.disclosure.PartyFile;
 import hotline.line.party.Genesis;
 import hotline.line.terms.Terms;

@@ -10,7 +10,6 @@ import hotline.line.party.PartyTerms;
 import hotline.line.terms.Clauses;
 import hotline.line.terms.Membership;
 import hotline.line.terms.PartyClauses;
-import hotline.line.terms.PositionSharing;
 import hotline.line.terms.Terms;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
@@ -100,7 +99,8 @@ final class Succession {
    * @param newerFiles party files that replace the stored ones, by party
    * @param rulesMax the newest rules to which the line may move
    */
-  LineFile found(List<String> remaining, Map<String, byte[]> newerFiles, @Nullable String name, int rulesMax)
+  LineFile found(
+      List<String> remaining, Map<String, byte[]> newerFiles, @Nullable String name, int rulesMax)
       throws IOException {
     Map<String, byte[]> stored = storedPartyFiles();
     List<CborBytes> files = new ArrayList<>();
@@ -135,7 +135,8 @@ final class Succession {
               .toOptional()
               .filter(each -> each.files().equals(files) && each.genesis().name().equals(title))
               .filter(each -> each.genesis().rules().number() >= rulesInForce())
-              .filter(each -> each.genesis().rules().number() <= Math.max(rulesMax, rulesInForce()));
+              .filter(
+                  each -> each.genesis().rules().number() <= Math.max(rulesMax, rulesInForce()));
       if (earlier.isPresent()) {
         return earlier.get();
       }
@@ -144,7 +145,9 @@ final class Succession {
     new SecureRandom().nextBytes(nonce);
     LineFile next =
         new LineFile(
-            config.party(), new Genesis(nextRules(remaining, rulesMax), title, founders, nonce), files);
+            config.party(),
+            new Genesis(nextRules(remaining, rulesMax), title, founders, nonce),
+            files);
     StoredFiles.replace(config.data(), LineSwitch.PREPARED_LINE_FILE, next.encode());
     return next;
   }

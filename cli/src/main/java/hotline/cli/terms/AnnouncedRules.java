@@ -1,9 +1,7 @@
 package hotline.cli.terms;
 
-import hotline.api.query.LineApi;
-import java.util.concurrent.locks.LockSupport;
-import java.time.Duration;
 import hotline.api.RefusedException;
+import hotline.api.query.LineApi;
 import hotline.api.query.TermsSheetApi;
 import hotline.cli.client.FileException;
 import hotline.cli.command.ExitCode;
@@ -15,10 +13,12 @@ import hotline.node.store.DataLock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /** Selects the newest rules that every party's node has announced for a line's first terms. */
 final class AnnouncedRules {

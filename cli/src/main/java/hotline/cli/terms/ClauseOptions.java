@@ -10,8 +10,9 @@ final class ClauseOptions {
   @Option(
       names = "--zone",
       paramLabel = "NAME=TITLE=POSITION;POSITION;…",
-      description = "A zone to add, with at least three corners. For minima of its own, append"
- + " \"=1 NM=500 ft\" or \"=1 NM=500 ft=SFC to FL050\". May be repeated.")
+      description =
+          "A zone to add, with at least three corners. For minima of its own, append"
+              + " \"=1 NM=500 ft\" or \"=1 NM=500 ft=SFC to FL050\". May be repeated.")
   private List<String> zones = List.of();
 
   @Option(

@@ -85,7 +85,9 @@ public record AgreementText(TermsViews.Terms terms) {
         .findFirst();
   }
 
-  /** Returns the titles of the zones whose minima are smaller than usual and apply at all heights. */
+  /**
+   * Returns the titles of the zones whose minima are smaller than usual and apply at all heights.
+   */
   public List<String> zonesWithSmallerMinimaAtAllHeights() {
     return terms.zones().stream()
         .filter(zone -> {

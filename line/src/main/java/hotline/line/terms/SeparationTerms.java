@@ -7,13 +7,13 @@ import static hotline.line.terms.Unit.FEET;
 import static hotline.line.terms.Unit.HOUR_US;
 import static hotline.line.terms.Unit.SECOND_US;
 
-import java.util.Optional;
 import hotline.airspace.AgreedMinima;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Minima;
 import hotline.line.body.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The agreed separation minima, and the buffers that are added around a flight path.
@@ -106,9 +106,13 @@ public record SeparationTerms(
       ZoneMinima own = zone.minima();
       if (own != null) {
         Optional<ZoneLevels> levels = Optional.ofNullable(own.levels());
-        withMinima.add(new AgreedMinima.Zone(zone.title(), zone.cells(), own.minima(),
-            levels.flatMap(ZoneLevels::floorFt).orElse(AgreedMinima.Zone.NO_FLOOR),
-            levels.flatMap(ZoneLevels::ceilingFt).orElse(AgreedMinima.Zone.NO_CEILING)));
+        withMinima.add(
+            new AgreedMinima.Zone(
+                zone.title(),
+                zone.cells(),
+                own.minima(),
+                levels.flatMap(ZoneLevels::floorFt).orElse(AgreedMinima.Zone.NO_FLOOR),
+                levels.flatMap(ZoneLevels::ceilingFt).orElse(AgreedMinima.Zone.NO_CEILING)));
       }
     }
     return AgreedMinima.of(minima(), withMinima);

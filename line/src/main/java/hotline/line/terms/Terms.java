@@ -1,10 +1,8 @@
 package hotline.line.terms;
 
-import hotline.record.cbor.CborInt;
-import hotline.record.cbor.CborValue;
-import hotline.line.base.Correction;
 import hotline.airspace.AgreedMinima;
 import hotline.line.base.Codecs;
+import hotline.line.base.Correction;
 import hotline.line.base.Require;
 import hotline.line.base.RulesVersion;
 import hotline.line.body.Kind;
@@ -13,8 +11,10 @@ import hotline.line.party.Observer;
 import hotline.line.party.PartyTerms;
 import hotline.line.party.ThirdParty;
 import hotline.line.party.WitnessParty;
+import hotline.record.cbor.CborInt;
 import hotline.record.cbor.CborMap;
 import hotline.record.cbor.CborReader;
+import hotline.record.cbor.CborValue;
 import hotline.record.cbor.Decoded;
 import hotline.record.cbor.Field;
 import hotline.record.cbor.Fields;
@@ -96,8 +96,8 @@ public final class Terms {
   }
 
   /**
-   * Decodes terms as the given rules do. A field that belongs to later rules makes the terms invalid,
-   * as it does for the releases that know only those rules.
+   * Decodes terms as the given rules do. A field that belongs to later rules makes the terms
+   * invalid, as it does for the releases that know only those rules.
    *
    * <p>Terms that select rules 4 may already use the fields of those rules. No older release
    * accepts such terms: it refuses them until every party has announced rules 4, as this one does,
@@ -113,7 +113,9 @@ public final class Terms {
   private static RulesVersion rulesForReading(CborValue terms, RulesVersion inForce) {
     return terms instanceof CborMap map
             && map.get(Clauses.RULES.key()).orElse(null) instanceof CborInt(long selected)
-        ? RulesVersion.of(selected).filter(each -> each.isAtLeast(RulesVersion.FOUR)).orElse(inForce)
+        ? RulesVersion.of(selected)
+            .filter(each -> each.isAtLeast(RulesVersion.FOUR))
+            .orElse(inForce)
         : inForce;
   }
 
@@ -133,10 +135,13 @@ public final class Terms {
     return terms;
   }
 
-  /** Returns false if a zone's minima have a floor or a ceiling, and the rules do not allow that. */
+  /**
+   * Returns false if a zone's minima have a floor or a ceiling, and the rules do not allow that.
+   */
   public boolean areLevelsAllowedBy(RulesVersion rules) {
     return rules.has(Correction.MINIMA_BY_HEIGHT)
-        || zones().stream().allMatch(zone -> zone.minima() == null || zone.minima().levels() == null);
+        || zones().stream()
+            .allMatch(zone -> zone.minima() == null || zone.minima().levels() == null);
   }
 
   /** Returns the canonical encoding, which is what is signed and hashed. */

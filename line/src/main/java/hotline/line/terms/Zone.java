@@ -103,11 +103,17 @@ public record Zone(
    */
   private static Zone parse(String text, Terms previousTerms) {
     String[] parts = SheetText.splitAtEqualsSigns(text, 3, SHEET_SYNTAX);
-    Require.that(parts.length == 3 || parts.length == 5 || parts.length == 6, "clause.error.form", SHEET_SYNTAX);
+    Require.that(
+        parts.length == 3 || parts.length == 5 || parts.length == 6,
+        "clause.error.form",
+        SHEET_SYNTAX);
     ZoneMinima minima =
         parts.length == 3
             ? null
-            : new ZoneMinima(TypedDistance.mm(parts[3]), TypedDistance.feet(parts[4]), parts.length == 6 ? ZoneLevels.parse(parts[5]).orElse(null) : null);
+            : new ZoneMinima(
+                TypedDistance.mm(parts[3]),
+                TypedDistance.feet(parts[4]),
+                parts.length == 6 ? ZoneLevels.parse(parts[5]).orElse(null) : null);
     List<Position> outline = SheetText.parsePositions(parts[2]);
     Cells cells =
         previousTerms.zones().stream()

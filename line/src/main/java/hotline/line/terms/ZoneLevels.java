@@ -2,8 +2,8 @@ package hotline.line.terms;
 
 import static hotline.record.cbor.Key.key;
 
-import hotline.airspace.typed.Typed;
 import hotline.airspace.Datum;
+import hotline.airspace.typed.Typed;
 import hotline.airspace.typed.TypedHeight;
 import hotline.line.base.Require;
 import hotline.record.cbor.Codec;

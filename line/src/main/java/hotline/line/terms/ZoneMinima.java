@@ -3,14 +3,14 @@ package hotline.line.terms;
 import static hotline.record.cbor.Key.addedKey;
 import static hotline.record.cbor.Key.key;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import hotline.airspace.Minima;
 import hotline.line.base.Codecs;
 import hotline.line.base.QuantityFormat;
 import hotline.record.cbor.Codec;
 import hotline.record.cbor.RecordCodec;
 import hotline.text.Sentence;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The separation minima of a zone, where they differ from the general minima.
@@ -47,15 +47,21 @@ public record ZoneMinima(long horizontalMm, long verticalFt, @Nullable ZoneLevel
   }
 
   Sentence describe() {
-    Sentence distances = Sentence.of(
-        "clause.text.separation", Unit.DISTANCE.format(horizontalMm), Unit.FEET.format(verticalFt));
+    Sentence distances =
+        Sentence.of(
+            "clause.text.separation",
+            Unit.DISTANCE.format(horizontalMm),
+            Unit.FEET.format(verticalFt));
     return levels == null
         ? distances
-        : Sentence.of("clause.text.minima-levels", distances, levels.floorText(), levels.ceilingText());
+        : Sentence.of(
+            "clause.text.minima-levels", distances, levels.floorText(), levels.ceilingText());
   }
 
   String toSheetText() {
-    return QuantityFormat.formatDistance(horizontalMm) + " = " + SheetText.formatFeet(verticalFt)
- + (levels == null ? "" : " = " + levels.floorText() + " to " + levels.ceilingText());
+    return QuantityFormat.formatDistance(horizontalMm)
+        + " = "
+        + SheetText.formatFeet(verticalFt)
+        + (levels == null ? "" : " = " + levels.floorText() + " to " + levels.ceilingText());
   }
 }

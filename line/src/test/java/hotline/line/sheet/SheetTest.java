@@ -354,7 +354,8 @@ class SheetTest {
       assertThat(changed.toString()).contains("from " + levels);
     }
     for (String levels :
-        List.of("FL100 to FL100", "FL100 to SFC", "SFC to 3000 ft AMSL", "SFC to 900 m W84", "FL50")) {
+        List.of(
+            "FL100 to FL100", "FL100 to SFC", "SFC to 3000 ft AMSL", "SFC to 900 m W84", "FL50")) {
       assertThat(SAMPLE_SHEET.buildTerms(Map.of("zones", List.of(zone + " = " + levels)), NOW_US))
           .as(levels)
           .isInstanceOf(SheetResult.Invalid.class);

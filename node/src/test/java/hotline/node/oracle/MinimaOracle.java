@@ -2,7 +2,6 @@ package hotline.node.oracle;
 
 import static java.util.Objects.requireNonNull;
 
-import hotline.line.terms.ZoneLevels;
 import hotline.airspace.Cells;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
@@ -24,6 +23,7 @@ import hotline.line.planning.NoticeVolumes;
 import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
 import hotline.line.terms.Zone;
+import hotline.line.terms.ZoneLevels;
 import hotline.line.terms.ZoneMinima;
 import hotline.node.feed.TermsMinima;
 import hotline.testkit.Chance;
@@ -247,7 +247,8 @@ public final class MinimaOracle {
           if (levels != null) {
             boolean isBelow = feet < (double) levels.floorFt().orElse(0L);
             boolean isAbove = feet > (double) levels.ceilingFt().orElse(100_000L);
-            situations.add(isBelow ? "below a floor" : isAbove ? "above a ceiling" : "within levels");
+            situations.add(
+                isBelow ? "below a floor" : isAbove ? "above a ceiling" : "within levels");
             if (isBelow || isAbove) {
               continue;
             }

@@ -19,6 +19,8 @@ import hotline.line.disclosure.Telemetry;
 import hotline.line.evidence.accusation.Accusation;
 import hotline.line.evidence.accusation.Violation;
 import hotline.line.party.Genesis;
+import hotline.node.peer.StatementBatch;
+import hotline.node.stick.OfflineTransferFile;
 import hotline.record.cbor.CborArray;
 import hotline.record.cbor.CborMap;
 import hotline.record.cbor.CborValue;
@@ -47,11 +49,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
-
 import org.jspecify.annotations.Nullable;
-import hotline.node.peer.StatementBatch;
-import hotline.node.stick.OfflineTransferFile;
+import org.junit.jupiter.api.Test;
 
 /**
  * Checks the published examples of the formats that carry statements and documents between the
@@ -67,7 +66,9 @@ class TransportVectorsTest {
       new Genesis(
           RulesVersion.TWO,
           "Example",
-          PARTIES.stream().map(each -> new Genesis.Founder(each, key(each + "/root").publicKey())).toList(),
+          PARTIES.stream()
+              .map(each -> new Genesis.Founder(each, key(each + "/root").publicKey()))
+              .toList(),
           new byte[Genesis.NONCE_BYTES]);
 
   private final StringJoiner json = new StringJoiner(",\n", "{\n", "\n}\n");
@@ -93,10 +94,25 @@ class TransportVectorsTest {
   private void addDocuments() throws IOException {
     var flight = new EntityId(new byte[EntityId.LENGTH_BYTES]);
     var telemetry =
-        new Telemetry(new NoticeRef(flight, 1), TIME_US, new Position(47_000_000_000L, 8_000_000_000L), Optional.of(31_000), Optional.of(90_000), Optional.empty());
+        new Telemetry(
+            new NoticeRef(flight, 1),
+            TIME_US,
+            new Position(47_000_000_000L, 8_000_000_000L),
+            Optional.of(31_000),
+            Optional.of(90_000),
+            Optional.empty());
     add("telemetry", document(DocumentType.TELEMETRY, telemetry.toPayload()));
     var report =
-        new PositionBatch.Report(flight, 500, 4_700_000, 800_000, Optional.of(31_000), Optional.empty(), Optional.of(900), Optional.of(420), Optional.of(-500));
+        new PositionBatch.Report(
+            flight,
+            500,
+            4_700_000,
+            800_000,
+            Optional.of(31_000),
+            Optional.empty(),
+            Optional.of(900),
+            Optional.of(420),
+            Optional.of(-500));
     var positions = new PositionBatch(PositionBatch.Status.COMPLETE, List.of(report));
     add("positions", document(DocumentType.POSITIONS, PositionBatch.CODEC.encode(positions)));
 
@@ -106,7 +122,10 @@ class TransportVectorsTest {
             .results()
             .map(each -> HexFormat.of().parseHex(each.group(1)))
             .toList();
-    add("exchanges", SignedExchange.encodeFile(List.of(SignedExchange.parse(documents.get(0), documents.get(1)).orElseThrow())));
+    add(
+        "exchanges",
+        SignedExchange.encodeFile(
+            List.of(SignedExchange.parse(documents.get(0), documents.get(1)).orElseThrow())));
   }
 
   private void addFiles() {
@@ -135,21 +154,52 @@ class TransportVectorsTest {
     Statement second = statement(1, begin.id(), new WatchBody.Take("duty", "B"));
     List<Statement> both = List.of(begin, first);
     add("batch", StatementBatch.encode(both));
-    add("stick_file", new OfflineTransferFile(genesis.lineId(), "south", Instant.ofEpochSecond(TIME_US / 1_000_000), 1, 1, both).bytes());
-    add("accusation", new Accusation(genesis.lineId(), Violation.DOUBLE_USED, "south", Map.of("first", first.bytes(), "second", second.bytes())).encode());
-    add("reverse_call", new CarriedCall(7, "statements", Map.of("content-type", "application/cose"), Optional.of(begin.bytes()), 65_536, true).encode());
+    add(
+        "stick_file",
+        new OfflineTransferFile(
+                genesis.lineId(), "south", Instant.ofEpochSecond(TIME_US / 1_000_000), 1, 1, both)
+            .bytes());
+    add(
+        "accusation",
+        new Accusation(
+                genesis.lineId(),
+                Violation.DOUBLE_USED,
+                "south",
+                Map.of("first", first.bytes(), "second", second.bytes()))
+            .encode());
+    add(
+        "reverse_call",
+        new CarriedCall(
+                7,
+                "statements",
+                Map.of("content-type", "application/cose"),
+                Optional.of(begin.bytes()),
+                65_536,
+                true)
+            .encode());
     var reply = new Poll.ReplyPart(7, 503, Map.of(), 0, new byte[0], true);
     add("reverse_poll", new Poll("one", 0, true, Optional.of(reply)).encode());
   }
 
   private Statement statement(long sequence, @Nullable StatementId previous, Body body) {
     var chain = new Chain("south", "one", new Incarnation(1, 1), Lane.ROUTINE);
-    var header = new Header(genesis.lineId(), chain, sequence, previous, null, null, Mode.LIVE, body.kind().code(), TIME_US);
+    var header =
+        new Header(
+            genesis.lineId(),
+            chain,
+            sequence,
+            previous,
+            null,
+            null,
+            Mode.LIVE,
+            body.kind().code(),
+            TIME_US);
     return Statements.sign(key("south/one"), header, body.content());
   }
 
   private byte[] document(DocumentType type, CborMap payload) {
-    var header = new Document.Header(genesis.lineId(), "south", "one", "north", type, NONCE, TIME_US);
+    var header =
+        new Document.Header(genesis.lineId(), "south", "one", "north", type, NONCE, TIME_US);
     return Document.sign(key("south/one"), header, payload).bytes();
   }
 
@@ -170,7 +220,8 @@ class TransportVectorsTest {
   }
 
   private static SigningKey key(String name) {
-    return SigningKey.fromSeed(Arrays.copyOf(name.getBytes(StandardCharsets.US_ASCII), SigningKey.SEED_BYTES));
+    return SigningKey.fromSeed(
+        Arrays.copyOf(name.getBytes(StandardCharsets.US_ASCII), SigningKey.SEED_BYTES));
   }
 
   private void add(String name, byte[] bytes) {

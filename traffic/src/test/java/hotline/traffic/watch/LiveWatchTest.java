@@ -2,8 +2,8 @@ package hotline.traffic.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.airspace.Position;
 import hotline.airspace.Minima;
+import hotline.airspace.Position;
 import hotline.testkit.GateTest;
 import hotline.traffic.report.Place;
 import hotline.traffic.report.TargetReport;

@@ -97,7 +97,9 @@ public final class TermsScheduler implements Closeable {
   public void onRecorded(ApplyResult.Recorded recorded) {
     // This runs for every entry, so use a plain loop, which costs a tenth as much as a stream.
     for (Effect effect : recorded.outcome().effects()) {
-      if (effect instanceof TermsEffect || effect instanceof StatusEffect || effect instanceof ChainEffect.Founded) {
+      if (effect instanceof TermsEffect
+          || effect instanceof StatusEffect
+          || effect instanceof ChainEffect.Founded) {
         loop.wake();
         return;
       }
@@ -136,7 +138,9 @@ public final class TermsScheduler implements Closeable {
   private void announceNewerRulesIfDue() {
     Instant now = context.clock().instant();
     boolean hasTerms = context.terms().isPresent();
-    if (now.isBefore(nextRulesAnnouncementAt) || (hasTerms && now.isBefore(upgradeSettledAt)) || !rulesService.needsToAnnounceNewerRules()) {
+    if (now.isBefore(nextRulesAnnouncementAt)
+        || (hasTerms && now.isBefore(upgradeSettledAt))
+        || !rulesService.needsToAnnounceNewerRules()) {
       return;
     }
     nextRulesAnnouncementAt = now.plus(hasTerms ? RULES_ANNOUNCEMENT_INTERVAL : RESEND_INTERVAL);

@@ -1,8 +1,5 @@
 package hotline.node.service.terms;
 
-import hotline.line.terms.ZoneMinima;
-import hotline.line.terms.ZoneLevels;
-import hotline.line.base.RulesVersion;
 import hotline.airspace.Position;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
@@ -16,6 +13,7 @@ import hotline.line.agreement.EndedProposal;
 import hotline.line.agreement.Proposal;
 import hotline.line.agreement.ProposalEnd;
 import hotline.line.agreement.TermsInForce;
+import hotline.line.base.RulesVersion;
 import hotline.line.body.Kind;
 import hotline.line.body.TermsBody;
 import hotline.line.rule.Refusals;
@@ -24,6 +22,8 @@ import hotline.line.terms.Membership;
 import hotline.line.terms.PositionSharing;
 import hotline.line.terms.Terms;
 import hotline.line.terms.TermsText;
+import hotline.line.terms.ZoneLevels;
+import hotline.line.terms.ZoneMinima;
 import hotline.node.base.Micros;
 import hotline.node.record.LocalRecord;
 import hotline.node.record.follower.Follower;
@@ -190,7 +190,10 @@ public final class TermsService implements LineQueries.TermsQueries {
         terms.zones().stream()
             .map(zone ->
                 new TermsViews.Terms.Zone(
-                    zone.zone(), zone.title(), toLatLngNanodegrees(zone.outline()), toView(zone.minima())))
+                    zone.zone(),
+                    zone.title(),
+                    toLatLngNanodegrees(zone.outline()),
+                    toView(zone.minima())))
             .toList(),
         terms.referencePoints().stream()
             .map(point ->

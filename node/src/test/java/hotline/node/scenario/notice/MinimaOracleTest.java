@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that flights without a conflict keep the minima that the watch applies to them, among zones, their floors and ceilings,
- * and around FL410.
+ * Tests that flights without a conflict keep the minima that the watch applies to them, among
+ * zones, their floors and ceilings, and around FL410.
  */
 @GateTest
 class MinimaOracleTest {
@@ -28,7 +28,7 @@ class MinimaOracleTest {
     if (System.getProperty("seed") == null) {
       assertThat(oracle.situations())
           .contains("general", "zone", "above FL410", "margins", "clear under smaller minima")
-.contains("below a floor", "within levels", "above a ceiling");
+          .contains("below a floor", "within levels", "above a ceiling");
     }
   }
 

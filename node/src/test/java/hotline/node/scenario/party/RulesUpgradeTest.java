@@ -71,10 +71,7 @@ class RulesUpgradeTest {
     try (TwoNodes line = new TwoNodes(folder, RulesVersion.AT_SETUP).start()) {
       line.waitUntil(() -> draftedRules(line.north()).equals(List.of("4")), "both announcements");
       line.agreeOnTerms(
-          line.defaultTerms()
-              .toDraft()
-              .set(Clauses.RULES, Optional.of(RulesVersion.FOUR))
-              .build());
+          line.defaultTerms().toDraft().set(Clauses.RULES, Optional.of(RulesVersion.FOUR)).build());
       assertThat(line.north().rulesVersion().rules().inForce()).isEqualTo(4);
     }
   }
