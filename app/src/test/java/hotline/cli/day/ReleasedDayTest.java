@@ -143,6 +143,7 @@ class ReleasedDayTest {
    *   <li>Current nodes reuse answers, so the last disclosure may be in the other direction.
    *   <li>The releases counted the lifting of a STOP as an unanswered WARNING.
    *   <li>A typed edge along the parallel 50 N gets a corner on that parallel.
+   *   <li>A node announces its rules before the first terms, so the others have heard from it.
    * </ul>
    */
   private static boolean isIntendedChange(Exchange exchange, String difference) {
@@ -154,6 +155,7 @@ class ReleasedDayTest {
       case "south: notice end ${conflict/0/ownReference}" ->
           difference.endsWith("/conflicts was 0, is 1");
       case "north: record disclosures --limit 1" -> difference.startsWith("/0/direction ");
+      case "north! watch take duty Ann" -> difference.startsWith("/parties/1/heard was null");
       case "north: breach statistics" -> difference.equals("/answers/2/unanswered was 2, is 1");
       default -> false;
     };
