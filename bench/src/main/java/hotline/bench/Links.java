@@ -6,8 +6,10 @@ import static hotline.bench.LoopbackLine.SOUTH;
 
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
+import hotline.bench.busysky.PlanningRoundTrips;
 import hotline.testkit.link.TcpRelay;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -15,8 +17,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Measures how two nodes with mutual TLS perform on slow, interrupted and one-way network links. It
@@ -28,6 +33,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class Links {
   private static final Duration SHORT_ROUND_TRIP = Duration.ofMillis(100);
+  private static final String ROUND_TRIPS = "round-trips";
 
   /**
    * The network scenarios that can be selected on the command line. Each makes one or more
@@ -53,13 +59,24 @@ public final class Links {
   private Links() {}
 
   /**
-   * Runs the selected network scenarios. Usage: {@code Links
-   * [open|cut|slow|backlog|catch-up|nat|notices|idle]...}. By default all scenarios run, which
-   * takes about six minutes.
+   * Runs the selected network scenarios. Usage: {@code Links [--launcher PATH] [--beside PATH]
+   * [open|cut|slow|backlog|catch-up|nat|notices|idle|round-trips]...}. By default all scenarios
+   * run, which takes about seven minutes.
+   *
+   * <p>The scenario {@code round-trips} runs its nodes as processes of {@code --launcher}, which is
+   * {@code ./hotline} by default. With {@code --beside}, it also measures the launcher of another
+   * release, alone and in both mixed pairs.
    */
   public static void main(String[] args) {
-    List<String> known = Arrays.stream(Scenario.values()).map(Scenario::commandLineName).toList();
-    List<String> chosen = args.length == 0 ? known : List.of(args);
+    List<String> known =
+        Stream.concat(
+                Arrays.stream(Scenario.values()).map(Scenario::commandLineName),
+                Stream.of(ROUND_TRIPS))
+            .toList();
+    List<String> named = new ArrayList<>(List.of(args));
+    Path launcher = takePathOption(named, "--launcher").orElse(Path.of("hotline").toAbsolutePath());
+    Optional<Path> otherLauncher = takePathOption(named, "--beside");
+    List<String> chosen = named.isEmpty() ? known : named;
     if (!known.containsAll(chosen)) {
       System.out.println("Unknown scenario. Choose from: " + String.join(" ", known));
       System.exit(2);
@@ -76,7 +93,67 @@ public final class Links {
         runScenario(scenario).forEach(System.out::println);
       }
     }
+    if (chosen.contains(ROUND_TRIPS)) {
+      measureRoundTrips(launcher, otherLauncher).forEach(System.out::println);
+    }
     idle.join().forEach(System.out::println);
+  }
+
+  /** Removes an option and its value from the arguments, and returns the value. */
+  private static Optional<Path> takePathOption(List<String> args, String option) {
+    int index = args.indexOf(option);
+    if (index < 0 || index == args.size() - 1) {
+      return Optional.empty();
+    }
+    args.remove(index);
+    return Optional.of(Path.of(args.remove(index)).toAbsolutePath());
+  }
+
+  /** Measures the pairs of nodes at the same time, because they mostly wait for their links. */
+  private static List<String> measureRoundTrips(Path current, Optional<Path> otherLauncher) {
+    List<CompletableFuture<List<String>>> pairs = new ArrayList<>();
+    pairs.add(startRoundTrips("this build", current, current, true));
+    otherLauncher.ifPresent(other -> {
+      pairs.add(startRoundTrips("other release", other, other, false));
+      pairs.add(startRoundTrips("host of the other release", other, current, false));
+      pairs.add(startRoundTrips("follower of the other release", current, other, false));
+    });
+    return pairs.stream().flatMap(each -> each.join().stream()).toList();
+  }
+
+  private static CompletableFuture<List<String>> startRoundTrips(
+      String builds, Path host, Path follower, boolean hasGoals) {
+    String link = formatRoundTrip(PlanningRoundTrips.ROUND_TRIP.toMillis()) + ", " + builds;
+    return CompletableFuture.supplyAsync(
+        () -> {
+          Links table = new Links();
+          try {
+            PlanningRoundTrips result = PlanningRoundTrips.measure(host, follower);
+            table.addRoundTripsRow(
+                link,
+                "the follower's flight is recorded and verified",
+                result.untilVerified(),
+                hasGoals ? OptionalInt.of(2) : OptionalInt.empty());
+            table.addRoundTripsRow(
+                link,
+                "both nodes know its conflict exactly",
+                result.untilExact(),
+                hasGoals ? OptionalInt.of(3) : OptionalInt.empty());
+          } catch (IOException | RuntimeException e) {
+            table.addRow(link, "failed", e.toString(), "", false);
+          }
+          return table.tableRows;
+        },
+        Thread.ofPlatform()::start);
+  }
+
+  private void addRoundTripsRow(String link, String event, double count, OptionalInt goal) {
+    addRow(
+        link,
+        "round trips until " + event,
+        String.format(Locale.ROOT, "%.1f", count),
+        goal.isPresent() ? Integer.toString(goal.getAsInt()) : "",
+        goal.isEmpty() || count <= goal.getAsInt());
   }
 
   private static List<String> runScenario(Scenario scenario) {

@@ -274,9 +274,15 @@ final class RecordWiring implements Closeable {
                     environment.clock(),
                     environment.threads(),
                     confirmations,
+                    this::waitingStatements,
                     base.changes()::increment)));
     follower = Optional.of(newFollower);
     return new RemoteSubmitter(genesis.lineId(), keyring, base.transport(), newFollower::onPromise);
+  }
+
+  /** Reads the outbox, which is opened after the follower is created but before it is started. */
+  private List<Statement> waitingStatements() {
+    return outbox.waitingStatements();
   }
 
   private ChainSigner newChainSigner(String nodeName) {

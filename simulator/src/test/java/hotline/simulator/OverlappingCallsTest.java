@@ -15,6 +15,7 @@ import hotline.simulator.world.Machine;
 import hotline.simulator.world.Seed;
 import hotline.simulator.world.World;
 import hotline.testkit.GateTest;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,9 +23,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests that simulated nodes overlap their requests for details and their rules, as real nodes do.
- */
+/** Tests that simulated nodes overlap their calls and their rules, as real nodes do. */
 @GateTest
 class OverlappingCallsTest {
   private static final int FLIGHT_COUNT = 8;
@@ -59,6 +58,32 @@ class OverlappingCallsTest {
       assertThat(south.conflicts().conflicts(false)).hasSize(FLIGHT_COUNT);
       assertThat(Set.copyOf(storedAnswersAtEachCall))
           .hasSizeLessThan(storedAnswersAtEachCall.size());
+    }
+  }
+
+  @Test
+  void checkpointsOfTheRecordOvertakeThoseOfTheOutcomes() {
+    try (World world = new World(new Seed(0), 2)) {
+      new LineSetup(world).createLine();
+      StringBuilder cosignedLogs = new StringBuilder();
+      world
+          .network()
+          .addObserver((_, _, call, body, answer) -> {
+            if (call == PeerEndpoints.Call.ADD_CHECKPOINT && answer.status() == 200) {
+              boolean isOutcomes = new String(body, StandardCharsets.UTF_8).contains("/outcomes");
+              cosignedLogs.append(isOutcomes ? 'O' : 'R');
+            }
+          });
+      LineApi north = world.machine("north").api();
+      for (int i = 0; i < 40; i++) {
+        var _ = north.submit(MessageRequest.Send.toAll(MessageKind.TEXT, "text " + i, "en"));
+        boolean _ = world.runUntil(Duration.ofMillis(10), () -> false, _ -> {});
+      }
+      runFor(world, 5);
+
+      assertThat(cosignedLogs.toString()).contains("ORR").endsWith("O");
+      assertThat(north.line().record().confirmedSize()).isEqualTo(north.line().record().size());
+      assertThat(world.violations()).isEmpty();
     }
   }
 

@@ -157,7 +157,7 @@ final class BusyDay {
    * Waits until both nodes show the same number of conflicts, all exact and notified, and returns
    * that number. The list is costly to build, so it is read only while both nodes are inactive.
    */
-  private int awaitConflicts() {
+  int awaitConflicts() {
     Duration quietPeriod = QUIET_PERIOD.plus(roundTrip.multipliedBy(2));
     long deadlineNs = System.nanoTime() + STEP_TIMEOUT.toNanos();
     Activity last = activity();

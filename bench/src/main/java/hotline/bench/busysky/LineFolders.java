@@ -17,9 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Creates the data folders of a new line, whose two nodes use mutual TLS over a simulated link. */
 final class LineFolders {
@@ -70,6 +72,14 @@ final class LineFolders {
                 usual.enquiryDurationUs(),
                 ENQUIRIES_PER_MINUTE))
         .build();
+  }
+
+  static void delete(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(each);
+      }
+    }
   }
 
   private static Party createParty(

@@ -69,6 +69,12 @@ final class ConnectionPool {
   /** The number of calls that are waiting for a connection, excluding heartbeats. */
   private int waitingCallCount;
 
+  /**
+   * How many of those calls request details. More than two wait at once only after the link has
+   * proved fast enough for their answers, and a handshake is no larger than a typical answer.
+   */
+  private int waitingDetailCallCount;
+
   private @Nullable IOException lastFailure;
   private boolean sparesDisabled;
   private boolean closed;
@@ -85,15 +91,16 @@ final class ConnectionPool {
   }
 
   /**
-   * Waits for a free connection and returns it. The caller must {@link #release} the connection.
-   *
-   * @param isHeartbeat whether the call is a heartbeat, which lets all other waiting calls go first
+   * Waits for a free connection and returns it. The caller must {@link #release} the connection. A
+   * heartbeat lets all other waiting calls go first.
    */
   @SuppressWarnings("ReferenceEquality") // Each new failure is a new object.
-  synchronized PeerConnection acquire(boolean isHeartbeat) throws IOException {
+  synchronized PeerConnection acquire(PeerRequest request) throws IOException {
+    boolean isHeartbeat = request.isHeartbeat();
     long startNs = System.nanoTime();
     IOException failureBefore = lastFailure;
     waitingCallCount += isHeartbeat ? 0 : 1;
+    waitingDetailCallCount += request.isForDetails() ? 1 : 0;
     try {
       while (!closed) {
         closeExpiredIdleConnections();
@@ -123,6 +130,7 @@ final class ConnectionPool {
       throw new InterruptedIOException("interrupted");
     } finally {
       waitingCallCount -= isHeartbeat ? 0 : 1;
+      waitingDetailCallCount -= request.isForDetails() ? 1 : 0;
     }
   }
 
@@ -167,7 +175,9 @@ final class ConnectionPool {
     int concurrentHandshakesMax =
         urgentPool == null
             ? URGENT_CONNECTIONS_MIN
-            : linkMeter.uploadWindow().windowBytes() / ESTIMATED_TLS_HANDSHAKE_BYTES;
+            : Math.max(
+                linkMeter.uploadWindow().windowBytes() / ESTIMATED_TLS_HANDSHAKE_BYTES,
+                waitingDetailCallCount > 2 ? waitingDetailCallCount : 0);
     if (openingConnections.size()
         < Math.max(1, Math.min(waitingCallCount, concurrentHandshakesMax))) {
       startConnecting();

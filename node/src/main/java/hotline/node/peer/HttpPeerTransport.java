@@ -206,7 +206,7 @@ public final class HttpPeerTransport implements PeerTransport {
 
   @Override
   public PeerReply readFile(String party, Log log, String path, int bytesMax) throws IOException {
-    String fullPath = log.name().toLowerCase(Locale.ROOT) + "/" + path;
+    String fullPath = fullPathOf(log, path);
     if (!path.startsWith("tile/")) {
       return send(party, PeerRequest.get(fullPath, Map.of(), bytesMax)).reply().toPeerReply();
     }
@@ -222,6 +222,15 @@ public final class HttpPeerTransport implements PeerTransport {
               }
               return send(party, range);
             });
+  }
+
+  @Override
+  public void offerTilePrefix(String party, Log log, String path, byte[] prefix) {
+    linkTo(party).downloads().offerPrefix(fullPathOf(log, path), prefix);
+  }
+
+  private static String fullPathOf(Log log, String path) {
+    return log.name().toLowerCase(Locale.ROOT) + "/" + path;
   }
 
   private synchronized int addressReloadCount() {

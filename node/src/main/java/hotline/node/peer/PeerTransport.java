@@ -26,6 +26,12 @@ public interface PeerTransport extends Closeable {
   PeerEndpoints.PeerReply readFile(String party, PeerEndpoints.Log log, String path, int bytesMax)
       throws IOException;
 
+  /**
+   * Offers the first bytes of a tile that is about to be read, so that they need not be downloaded.
+   * If the party's tile begins differently, it is still read correctly.
+   */
+  default void offerTilePrefix(String party, PeerEndpoints.Log log, String path, byte[] prefix) {}
+
   /** Returns the current measurements of the link to a party, without waiting. */
   default LinkStatus linkStatus(String party) {
     return LinkStatus.UNMEASURED;

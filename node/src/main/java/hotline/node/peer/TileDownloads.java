@@ -44,9 +44,18 @@ final class TileDownloads {
     this.linkMeter = linkMeter;
   }
 
+  /** Retains the first bytes of a tile, unless more of it has been downloaded already. */
+  void offerPrefix(String path, byte[] prefix) {
+    cacheTilePrefix(tileOf(path), prefix);
+  }
+
+  private static String tileOf(String path) {
+    return path.replaceFirst("\\.p/[0-9]+$", "");
+  }
+
   /** Reads a tile as {@link PeerTransport#readFile} does. */
   PeerReply read(String path, int bytesMax, RequestSender sender) throws IOException {
-    String tile = path.replaceFirst("\\.p/[0-9]+$", "");
+    String tile = tileOf(path);
     byte[] known = cachedTilePrefix(tile);
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     // The last byte is requested again, so that the range is not empty if the tile has not grown.

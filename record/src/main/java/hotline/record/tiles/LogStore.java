@@ -326,6 +326,11 @@ public final class LogStore implements AutoCloseable {
     return tileReader.readHash(0, Objects.checkIndex(index, size()));
   }
 
+  /** Returns the root of a complete subtree, which must lie inside the log. */
+  Hash node(int height, long index) throws IOException {
+    return tileReader.node(height, index);
+  }
+
   /** Returns a copy of the entry at the given index. */
   public byte[] entry(long index) throws IOException {
     Objects.checkIndex(index, size());

@@ -2,6 +2,7 @@ package hotline.record.tiles;
 
 import hotline.record.merkle.Frontier;
 import hotline.record.merkle.Hash;
+import hotline.record.merkle.Merkle;
 import hotline.record.merkle.MerkleProofs;
 import hotline.record.note.Checkpoint;
 import java.io.IOException;
@@ -57,6 +58,24 @@ public final class VerifiedLog {
       throw new DamageLocator(source).partialTiles(checkpoint, tiles);
     }
     return log;
+  }
+
+  /**
+   * Opens the log that consists of a trusted copy followed by untrusted entries. No hash tiles are
+   * needed for this. While the result is in use, the copy may grow but must not shrink.
+   *
+   * @return the log, or empty if its size or root differs from the checkpoint's
+   */
+  public static Optional<VerifiedLog> extending(
+      LogStore copy, List<byte[]> added, Checkpoint checkpoint) throws IOException {
+    Frontier edge = copy.frontier();
+    long baseSize = edge.size();
+    for (byte[] entry : added) {
+      edge = edge.append(Merkle.leaf(entry));
+    }
+    return edge.size() == checkpoint.size() && edge.root().equals(checkpoint.root())
+        ? Optional.of(open(new ExtendedTiles(copy, baseSize, List.copyOf(added)), checkpoint))
+        : Optional.empty();
   }
 
   /** Returns the checkpoint against which this log is verified. */

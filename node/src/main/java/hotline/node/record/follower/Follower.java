@@ -27,6 +27,7 @@ import hotline.record.note.Note;
 import hotline.record.note.NoteSigner;
 import hotline.record.note.SignedCheckpoint;
 import hotline.record.note.VerifierKey;
+import hotline.record.statement.Statement;
 import hotline.record.tiles.LogStore;
 import hotline.record.witness.AddCheckpointRequest;
 import hotline.record.witness.Witness;
@@ -128,6 +129,7 @@ public final class Follower implements Closeable {
    *
    * @param others supplies the current parties that have a configured address
    * @param party supplies whether this node currently belongs to a party
+   * @param waitingStatements supplies the statements in the outbox, oldest first
    */
   public record FollowerDependencies(
       Path data,
@@ -141,6 +143,7 @@ public final class Follower implements Closeable {
       InstantSource clock,
       Threads threads,
       Confirmations confirmations,
+      Supplier<List<Statement>> waitingStatements,
       Runnable changed) {}
 
   private Follower(
@@ -180,7 +183,8 @@ public final class Follower implements Closeable {
             threads,
             evidence,
             promises,
-            catchUpProgress);
+            catchUpProgress,
+            dependencies.waitingStatements());
     this.recordLogOrigin = keys.recordLogKey().name();
     this.entriesWitness =
         new Witness(dependencies.cosigner(), this::logKeysOf, new VerifyingWitnessStore(true));

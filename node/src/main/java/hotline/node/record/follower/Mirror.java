@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,7 @@ final class Mirror {
   private final PromiseStore promises;
   private final ForkDetector forkDetector;
   private final CatchUpProgress catchUpProgress;
+  private final Supplier<List<Statement>> waitingStatements;
 
   /** The monitor that is notified whenever new entries have been applied to the record. */
   private final Object recordGrowthMonitor = new Object();
@@ -96,7 +98,9 @@ final class Mirror {
       Threads threads,
       EvidenceStore evidenceStore,
       PromiseStore promises,
-      CatchUpProgress catchUpProgress) {
+      CatchUpProgress catchUpProgress,
+      Supplier<List<Statement>> waitingStatements) {
+    this.waitingStatements = waitingStatements;
     this.catchUpProgress = catchUpProgress;
     this.promises = promises;
     this.forkDetector = new ForkDetector(evidenceStore);
@@ -117,8 +121,8 @@ final class Mirror {
   }
 
   /**
-   * Fetches from the host and applies the entries that the checkpoint adds. When this method
-   * returns, the entries are durable but not yet published.
+   * {@linkplain NewEntries Obtains} and applies the entries that the checkpoint adds. When this
+   * method returns, the entries are durable but not yet published.
    *
    * @throws FollowRefusedException if this node refuses to copy the host's record
    * @throws IOException if the host or the disk failed; the call can be retried
@@ -138,8 +142,11 @@ final class Mirror {
     try {
       if (record.size() < checkpoint.size()) {
         VerifiedLog log =
-            VerifiedLog.open(
-                new PeerLog(transport, keys.host(), PeerEndpoints.Log.RECORD), checkpoint);
+            NewEntries.open(
+                record.entries(),
+                checkpoint,
+                unrecordedOwnStatements(checkpoint.size() - record.size()),
+                new PeerLog(transport, keys.host(), PeerEndpoints.Log.RECORD));
         while (record.size() < checkpoint.size()) {
           applyBatch(log.entries(record.size(), ENTRIES_PER_READ), signedCheckpoint, log);
         }
@@ -155,6 +162,13 @@ final class Mirror {
     record.flushReceiveTimes();
     promises.checkPromisesAgainstCheckpoint(
         keys.host(), checkpoint, signedCheckpoint, record.entries());
+  }
+
+  private List<Statement> unrecordedOwnStatements(long countMax) {
+    return waitingStatements.get().stream()
+        .filter(each -> record.indexOf(each.id()).isEmpty())
+        .limit(countMax)
+        .toList();
   }
 
   /**

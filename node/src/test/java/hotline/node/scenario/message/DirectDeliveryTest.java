@@ -183,9 +183,11 @@ class DirectDeliveryTest {
 
   @Test
   void senderIsWarnedIfHostPromisesButRejectsDirectDelivery() {
-    // North records the statement and returns a promise, but South cannot download the new entry.
-    // North also answers direct deliveries with HTTP 404, as a node of an older release does.
+    // North records the statement and returns a promise, but South cannot download the entry before
+    // it. North also answers direct deliveries with HTTP 404, as a node of an older release does.
     line.unreachableTargets.put(NORTH + " FILES", true);
+    var _ =
+        submitAndGetId(line.north(), MessageRequest.Send.toAll(MessageKind.TEXT, "Hello.", "en"));
     stubNorthResponses(call -> call == Call.DIRECT ? 404 : 0);
     assertThat(line.south().submit(SUSPEND_REQUEST).state()).isEqualTo(Reply.State.QUEUED);
     line.waitUntil(() -> directCallReceived, "south tries to deliver it");
