@@ -94,7 +94,7 @@ public final class Links {
       }
     }
     if (chosen.contains(ROUND_TRIPS)) {
-      measureRoundTrips(launcher, otherLauncher).forEach(System.out::println);
+      printRoundTrips(launcher, otherLauncher);
     }
     idle.join().forEach(System.out::println);
   }
@@ -110,7 +110,7 @@ public final class Links {
   }
 
   /** Measures the pairs of nodes at the same time, because they mostly wait for their links. */
-  private static List<String> measureRoundTrips(Path current, Optional<Path> otherLauncher) {
+  private static void printRoundTrips(Path current, Optional<Path> otherLauncher) {
     List<CompletableFuture<List<String>>> pairs = new ArrayList<>();
     pairs.add(startRoundTrips("this build", current, current, true));
     otherLauncher.ifPresent(other -> {
@@ -118,7 +118,7 @@ public final class Links {
       pairs.add(startRoundTrips("host of the other release", other, current, false));
       pairs.add(startRoundTrips("follower of the other release", current, other, false));
     });
-    return pairs.stream().flatMap(each -> each.join().stream()).toList();
+    pairs.forEach(each -> each.join().forEach(System.out::println));
   }
 
   private static CompletableFuture<List<String>> startRoundTrips(
