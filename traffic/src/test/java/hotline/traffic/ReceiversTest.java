@@ -51,7 +51,7 @@ class ReceiversTest {
     for (int i = 1; i <= reports.size(); i++) {
       long nowUs = reports.get(i - 1).timeUs();
       if (i == reports.size() || reports.get(i).timeUs() > nowUs) {
-        watch.update(nowUs, fuseIntoTracks(reports.subList(0, i)), _ -> false);
+        watch.update(nowUs, fuseIntoTracks(reports.subList(0, i)), _ -> true);
       }
     }
     return watch.situations();

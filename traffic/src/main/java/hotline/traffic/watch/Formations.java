@@ -1,5 +1,6 @@
 package hotline.traffic.watch;
 
+import org.jspecify.annotations.Nullable;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +21,16 @@ public final class Formations {
 
   private Formations(Map<String, List<String>> groupsByTrackId) {
     this.groupsByTrackId = groupsByTrackId;
+  }
+
+  /**
+   * Returns whether two aircraft are near enough to fly together. They join within 1.5 NM and 500
+   * ft, and part beyond 2 NM or 700 ft.
+   *
+   * @param wereTogether the previous result for the two aircraft
+   */
+  public static boolean isFormationDistance(double metres, double feet, boolean wereTogether) {
+    return wereTogether ? metres <= 2 * 1_852 && feet <= 700 : metres <= 1.5 * 1_852 && feet <= 500;
   }
 
   /** Creates the formations from groups of track IDs, no two of which may share an ID. */
@@ -43,6 +54,12 @@ public final class Formations {
 
   /** Returns whether two tracks are the same, or belong to one group. */
   public boolean areTogether(String oneId, String otherId) {
-    return groupOf(oneId).contains(otherId);
+    return groupOf(oneId).getFirst().equals(groupOf(otherId).getFirst());
+  }
+
+  /** Returns the lowest ID in a track's group, or null if the aircraft flies alone. */
+  public @Nullable String idOf(String trackId) {
+    List<String> group = groupOf(trackId);
+    return group.size() > 1 ? group.getFirst() : null;
   }
 }

@@ -1,5 +1,6 @@
 package hotline.traffic.watch;
 
+import java.util.Collection;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Minima;
 import hotline.airspace.Position;
@@ -41,6 +42,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Every state that an aircraft may have is checked ({@link Reading}), and all states of two
  * aircraft share one situation. Doubt about a position therefore only adds alerts.
  *
+ * <p>Aircraft that fly together raise no alert against each other while they close slowly. These
+ * are the members of a flight ({@link #setOwnFlights}), and other parties' aircraft that have flown
+ * together since they were first seen.
+ *
  * <p>This class is not thread-safe.
  */
 public final class LiveWatch {
@@ -65,7 +70,11 @@ public final class LiveWatch {
   /** The step with which a climb or descent is followed through the levels of a zone. */
   private static final int LEVEL_SAMPLE_S = 5;
 
+  /** How long a track counts as new. The motion of one on a slow feed takes this long to derive. */
+  private static final long FIRST_SIGHT_US = 30_000_000;
+
   private final int lookAheadS;
+  private final FormationTracker formationTracker = new FormationTracker();
   private final Map<Minima, Predictor> predictorsByMinima = new HashMap<>();
   private long datumMarginFt = DEFAULT_DATUM_MARGIN_FT;
   private CandidatePairFinder candidateFinder;
@@ -177,6 +186,14 @@ public final class LiveWatch {
   }
 
   /**
+   * Sets the track IDs of the members of each of this party's flights, for the next updates. An
+   * aircraft can be a member of several flights.
+   */
+  public void setOwnFlights(Collection<? extends Set<String>> flights) {
+    formationTracker.setOwnFlights(flights);
+  }
+
+  /**
    * Restricts the next updates to the pairs that a filter accepts. The filter is asked about each
    * pair that is close enough to lose separation within the look-ahead.
    */
@@ -258,13 +275,17 @@ public final class LiveWatch {
     }
     watchedTracks.endUpdate(nowUs);
     watchedTrackCount = readings.size();
-    scene = toScene(readings, ids, nowUs);
     readings.addAll(otherReadings);
     lastUpdateComplete = true;
     followMergedTracks(tracks);
     reviewSituations(tracks, ids, silent, nowUs);
     expireSituations(nowUs);
-    checkPairs(readings, own, nowUs);
+    CandidatePairFinder.CandidatePairs pairs =
+        candidateFinder.findPairs(readings.stream().map(Reading::state).toList(), datumMarginFt);
+    lastUpdateComplete &= pairs.isComplete();
+    Formations formations = findFormations(readings, pairs, own, nowUs);
+    scene = toScene(readings.subList(0, watchedTrackCount), ids, formations, nowUs);
+    checkPairs(readings, pairs, own, nowUs);
     expireSituations(nowUs);
     lastUpdateUs = nowUs;
   }
@@ -278,7 +299,7 @@ public final class LiveWatch {
         : known.withDeclaredPath(declarations.bestMatchingPath(track.id(), known, nowUs));
   }
 
-  private Scene toScene(List<Reading> shown, List<String> ids, long nowUs) {
+  private Scene toScene(List<Reading> shown, List<String> ids, Formations formations, long nowUs) {
     Map<String, TrackAssessment> assessments = new HashMap<>();
     for (Reading each : shown) {
       if (each.track().isDoubtful() || !each.isMain()) {
@@ -295,7 +316,7 @@ public final class LiveWatch {
         lookAheadS,
         datumMarginFt,
         assessments,
-        Formations.NONE);
+        formations);
   }
 
   /** Transfers the situations of a track that has merged into another, or ends the duplicates. */
@@ -343,11 +364,29 @@ public final class LiveWatch {
     });
   }
 
+  private Formations findFormations(
+      List<Reading> readings,
+      CandidatePairFinder.CandidatePairs pairs,
+      Predicate<Track> own,
+      long nowUs) {
+    Predicate<TrackIdPair> isFirstSight =
+        pair ->
+            !openSituations.containsKey(pair)
+                && (watchedTracks.isNewSince(pair.first(), nowUs - FIRST_SIGHT_US)
+                    || watchedTracks.isNewSince(pair.second(), nowUs - FIRST_SIGHT_US));
+    for (int[] pair : pairs.indexPairs()) {
+      Reading one = readings.get(pair[0]);
+      Reading other = readings.get(pair[1]);
+      if (one.isMain() && other.isMain() && one.isComparableWith(other)) {
+        boolean involvesOwn = own.test(one.track()) || own.test(other.track());
+        formationTracker.observe(one, other, involvesOwn, isFirstSight, datumMarginFt, nowUs);
+      }
+    }
+    return formationTracker.endUpdate(nowUs);
+  }
+
   /** Checks the main readings first. The others count only for pairs that are not in conflict. */
-  private void checkPairs(List<Reading> readings, Predicate<Track> own, long nowUs) {
-    CandidatePairFinder.CandidatePairs pairs =
-        candidateFinder.findPairs(readings.stream().map(Reading::state).toList(), datumMarginFt);
-    lastUpdateComplete &= pairs.isComplete();
+  private void checkPairs(List<Reading> readings, CandidatePairFinder.CandidatePairs pairs, Predicate<Track> own, long nowUs) {
     for (boolean isMainPass : new boolean[] {true, false}) {
       for (int[] pair : pairs.indexPairs()) {
         Reading one = readings.get(pair[0]);
@@ -358,8 +397,25 @@ public final class LiveWatch {
                 || pairFilter.test(
                     one.shown().toAircraftState(one.track().id()),
                     other.shown().toAircraftState(other.track().id())))) {
-          checkPair(one, other, own.test(one.track()) && own.test(other.track()), nowUs);
+          boolean isOneOwn = own.test(one.track());
+          boolean isOtherOwn = own.test(other.track());
+          if (formationTracker.isSilent(one, other, isOneOwn || isOtherOwn, datumMarginFt)) {
+            closeIfPast(TrackIdPair.of(one.track().mainId(), other.track().mainId()));
+          } else {
+            checkPair(one, other, isOneOwn && isOtherOwn, nowUs);
+          }
         }
+      }
+    }
+  }
+
+  /** Closes an ended alert within a formation, so that the next fast closure is a new alert. */
+  private void closeIfPast(TrackIdPair aircraft) {
+    OpenSituation known = openSituations.get(aircraft);
+    if (known != null && known.isPast() && known.lostContact == null) {
+      openSituations.remove(aircraft);
+      if (known.alertState.isRaised()) {
+        endedSituations.addLast(known.toSituation());
       }
     }
   }
@@ -474,6 +530,14 @@ public final class LiveWatch {
    */
   public Scene scene() {
     return scene;
+  }
+
+  /**
+   * Returns which aircraft fly together. Unlike those of the {@link #scene}, these groups keep an
+   * aircraft for a minute after its last report, so that its alerts stay with those of its group.
+   */
+  public Formations formations() {
+    return formationTracker.rememberedFormations();
   }
 
   /** Returns whether the last update checked every pair. It is false if a limit was reached. */

@@ -22,6 +22,9 @@ final class WatchedTrack {
 
   final String id;
 
+  /** The time of the first update in which the track was live and airborne. */
+  long firstSeenUs = Long.MAX_VALUE;
+
   /** The position of the track in the last update; −1 before its first. */
   int index = -1;
 
@@ -62,6 +65,7 @@ final class WatchedTrack {
    * Returns the track's state extrapolated to the given time, or null if no prediction is possible.
    */
   @Nullable AircraftSnapshot snapshotAt(long nowUs, Track track, Place place) {
+    firstSeenUs = Math.min(firstSeenUs, nowUs);
     lastSeenUs = nowUs;
     boolean hasChanged = !source.equals(track.source()) || doubt != track.doubt();
     boolean isDisputed = hasChanged || !track.assessment().alternatives().isEmpty();

@@ -31,6 +31,12 @@ final class WatchedTracks {
     return found;
   }
 
+  /** Returns whether a track has appeared, taken off or resumed since the given time. */
+  boolean isNewSince(String id, long timeUs) {
+    WatchedTrack found = byId.get(id);
+    return found != null && found.firstSeenUs >= timeUs;
+  }
+
   /** Ends an update, and forgets the tracks that it did not include. */
   void endUpdate(long nowUs) {
     if (current.size() < byId.size()) {

@@ -105,7 +105,7 @@ class LiveWatchTest {
       report.tracker(tracker).trackNumber(8).pressureFt(feet).motion(466, course);
       Place crossing = new Place(START_LAT_NANODEGREES, second * 3_100_000L);
       tracks.hear("f", report.place(course == 0 ? new Place(lat, 0) : crossing).build());
-      watch.update(now, tracks.at(now), any -> false);
+      watch.update(now, tracks.at(now), any -> true);
     }
     assertThat(watch.watched()).isEqualTo(1 + alerts);
     assertThat(watch.situations())
