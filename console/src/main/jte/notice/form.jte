@@ -83,6 +83,13 @@
         @template.part.note("category", form.note("category"))
       </label>
     </div>
+    !{var members = notes.notesByField().get("members");}
+    <label>
+      ${page.text("formation.members")}
+      <input name="members" value="${typed.formField("members")}" maxlength="1000" dir="auto" autocomplete="off"
+             aria-invalid="${members != null && members.isError() ? "true" : null}">
+      @template.part.note("members", members)
+    </label>
     <label class="tick">
       <input type="checkbox" name="enteredLater" value="yes" checked="${!typed.formField("enteredLater").isEmpty()}">
       ${page.text("notice.form.later")}

@@ -1,4 +1,4 @@
-<%-- A loss of separation: the advice, for our aircraft first, and the place. --%>
+<%-- A loss of separation: the advice, for our aircraft first, and the place. The card of a formation has several alerts. --%>
 @import hotline.console.page.Format
 @import hotline.console.traffic.TrafficText
 @import hotline.api.request.AlertRequest
@@ -8,21 +8,24 @@
 @import hotline.api.view.traffic.TrafficViews
 @import hotline.console.todo.AdviceMode
 @param hotline.console.page.PageContext page
-@param TrafficViews.Alert alert
+@param java.util.List<TrafficViews.Alert> alerts
 @param AdviceMode advice
+!{var alert = alerts.getFirst();}
+!{var nearest = TrafficText.nearestLoss(alerts);}
+!{var warned = TrafficText.warningTime(alerts);}
 !{boolean live = alert.state() != AlertState.PAST;}
 @if(alert.contactLost() != null)<p><b>${page.text("todo.contact-lost.why")}</b></p>@endif
 <p>
   <span data-advice="${alert.number()}" data-kept="${advice == AdviceMode.KEPT}">
     @if(advice == AdviceMode.INCLUDED)${hotline.console.todo.ItemCard.advice(page, alert)}@endif
   </span>
-  @if(alert.state() != AlertState.PREDICTED)
-    ${page.text("todo.traffic.nearest", Format.isolateValue(Distances.formatSeparation(alert.closestMm())), alert.closestFt())}
+  @if(nearest != null)
+    ${page.text("todo.traffic.nearest", Format.isolateValue(Distances.formatSeparation(nearest.closestMm())), nearest.closestFt())}
   @endif
   ${TrafficText.describeHeightComparison(page, alert)}
-  @if(alert.life().warned() != null)${page.text("todo.traffic.warned", alert.life().warned())}@endif
+  @if(warned != null)${page.text("todo.traffic.warned", warned)}@endif
 </p>
-@if(live && alert.life().warned() == null && page.offers(Right.RESPOND))
+@if(live && warned == null && page.offers(Right.RESPOND))
   !{var form = page.form(AlertRequest.Warn.class, alert.number());}
   @template.part.form(form, body = @`
     @template.message.post(form)
@@ -31,6 +34,7 @@
     </button>
   `)
 @endif
+@template.traffic.join(page, alerts)
 @if(alert.contactLost() != null)
   @for(var party : page.otherParties())@template.message.call(page, party.party())@endfor
 @endif

@@ -69,6 +69,7 @@
       `)
     @endif
     @template.traffic.accept(page, List.of(alert))
+    @template.traffic.join(page, List.of(alert))
     !{var form = page.form(AlertRequest.Nuisance.class, alert.number());}
     !{boolean marked = alert.life().nuisance() != null;}
     @template.traffic.press(page, form, body = @`

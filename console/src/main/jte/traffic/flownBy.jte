@@ -23,6 +23,8 @@
       preset = known.map(by -> by.squawk()).orElse(""))
     @template.part.field(form, "track", page.text("traffic.match.hand"), max = 64,
       preset = known.map(by -> by.track()).orElse(""))
+    @template.part.field(form, "members", page.text("formation.members"), max = 1000,
+      preset = known.map(by -> by.members()).map(names -> String.join(", ", names)).orElse(""))
     <button class="btn big">${page.text("page.save")}</button>
   `)
 `)

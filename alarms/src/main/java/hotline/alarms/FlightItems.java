@@ -4,6 +4,7 @@ import hotline.api.alarm.Severity;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.query.TodoItem.State;
+import hotline.api.view.ConformanceViews;
 import hotline.api.view.traffic.AlertAlarm;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.FlightCoverage;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the to-do items for losses of separation, and for flights that are not seen. */
 final class FlightItems {
@@ -60,23 +62,16 @@ final class FlightItems {
   private static TodoItem toAlertItem(TrafficViews.Alert alert, Duration timeOffset) {
     boolean past = alert.state() == AlertState.PAST;
     boolean current = alert.state() == AlertState.CURRENT;
-    String key =
-        past ? "todo.traffic.past" : current ? "todo.traffic.current" : "todo.traffic.predicted";
     ItemKind live = current ? ItemKind.SEPARATION_LOSS : ItemKind.PREDICTED_SEPARATION_LOSS;
     boolean secondIsOurs = alert.second().own() && !alert.first().own();
     var first = aircraftName(secondIsOurs ? alert.second() : alert.first());
     var second = aircraftName(secondIsOurs ? alert.first() : alert.second());
     TrafficViews.ContactLoss loss = alert.contactLost();
+    Sentence title = title(alert.state(), loss, first, second);
     if (loss != null) {
       return ContactLossItems.withOutage(
-          TodoItem.of(
-              ItemKind.CONTACT_LOST,
-              "contact-lost:" + alert.number(),
-              alert,
-              ContactLossItems.title(loss, first, second)),
-          loss);
+          TodoItem.of(ItemKind.CONTACT_LOST, "contact-lost:" + alert.number(), alert, title), loss);
     }
-    Sentence title = Sentence.of(key, first, second);
     TodoItem item =
         TodoItem.of(
                 past ? ItemKind.PAST_SEPARATION_LOSS : live,
@@ -90,6 +85,31 @@ final class FlightItems {
       item = item.withSeverity(Severity.MAJOR);
     }
     return alert.life().alarm() == AlertAlarm.ACCEPTED ? item.withState(State.ACCEPTED) : item;
+  }
+
+  /** Returns the title of an alert between two aircraft or formations. */
+  static Sentence title(
+      AlertState state, TrafficViews.@Nullable ContactLoss loss, Object first, Object second) {
+    return switch (state) {
+      case PREDICTED -> Sentence.of("todo.traffic.predicted", first, second);
+      case CURRENT -> Sentence.of("todo.traffic.current", first, second);
+      case PAST ->
+          loss == null
+              ? Sentence.of("todo.traffic.past", first, second)
+              : ContactLossItems.title(loss, first, second);
+    };
+  }
+
+  /** Returns an item for each of this party's formations that has split up. */
+  static List<TodoItem> splitFormationItems(RuleContext context) {
+    return context.api().ownAircraft().formations().stream()
+        .filter(ConformanceViews.Formation::splitUp)
+        .map(each -> {
+          String name = Objects.requireNonNullElse(each.label(), each.reference());
+          Sentence title = Sentence.of("todo.formation-split", new TitleNames.Identifier(name));
+          return TodoItem.of(ItemKind.FORMATION_SPLIT, "formation:" + each.entity(), each, title);
+        })
+        .toList();
   }
 
   private static TitleNames.Identifier aircraftName(TrafficViews.Aircraft aircraft) {

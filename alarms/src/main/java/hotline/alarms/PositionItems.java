@@ -52,11 +52,7 @@ public final class PositionItems {
 
   /** Returns the title of an alert, which names the party on whose report it rests. */
   public static Sentence title(ReportedAlert alert) {
-    Sentence reported =
-        Sentence.of(
-            "positions.aircraft",
-            new TitleNames.Identifier(alert.reference()),
-            TitleNames.party(alert.party()));
+    Sentence reported = reportedName(new TitleNames.Identifier(alert.reference()), alert.party());
     TrafficViews.Aircraft aircraft = alert.aircraft();
     TrafficViews.ContactLoss loss = alert.contactLost();
     if (aircraft == null) {
@@ -72,14 +68,11 @@ public final class PositionItems {
     }
     var seen =
         new TitleNames.Identifier(Objects.requireNonNullElse(aircraft.callsign(), aircraft.id()));
-    return switch (alert.state()) {
-      case PREDICTED -> Sentence.of("todo.traffic.predicted", seen, reported);
-      case CURRENT -> Sentence.of("todo.traffic.current", seen, reported);
-      case PAST ->
-          loss == null
-              ? Sentence.of("todo.traffic.past", seen, reported)
-              : ContactLossItems.title(loss, seen, reported);
-    };
+    return FlightItems.title(alert.state(), loss, seen, reported);
+  }
+
+  static Sentence reportedName(TitleNames.Identifier flight, String party) {
+    return Sentence.of("positions.aircraft", flight, TitleNames.party(party));
   }
 
   private static boolean needsAttention(SharingLink link) {

@@ -20,6 +20,7 @@ enum Rule {
   PILOTS(PagingTopic.OTHER),
   UNDECLARED(PagingTopic.OTHER),
   UNSEEN(PagingTopic.OTHER),
+  FORMATIONS(PagingTopic.OTHER),
   UNRELIABLE(PagingTopic.FAULT),
   TRAFFIC(PagingTopic.TRAFFIC),
   PROXIMITY(PagingTopic.PROXIMITY),
@@ -55,6 +56,7 @@ enum Rule {
       case PILOTS -> PilotItems.of(context);
       case UNDECLARED -> UncheckedFlightItems.undeclaredItems(context);
       case UNSEEN -> FlightItems.unseenItems(context);
+      case FORMATIONS -> FlightItems.splitFormationItems(context);
       case UNRELIABLE -> UnreliableTrafficItems.of(context);
       case TRAFFIC -> FlightItems.alertItems(context);
       case PROXIMITY -> ProximityItems.of(context);

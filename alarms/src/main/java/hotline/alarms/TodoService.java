@@ -60,6 +60,9 @@ public final class TodoService implements TodoApi {
   /** The results from which the list was last built. */
   private volatile Evaluation latest;
 
+  /** The cards that grouped several alerts when the list was last built. */
+  private volatile List<TodoItem> latestCards = List.of();
+
   /** Whether this node was an observer when the line was last read. Nothing sounds there. */
   private volatile boolean observer;
 
@@ -101,7 +104,8 @@ public final class TodoService implements TodoApi {
     synchronized (occurrences) {
       evaluation = new Evaluation(runners, faults, now);
       latest = evaluation;
-      open = occurrences.update(evaluation, nanoTime.getAsLong());
+      open = FormationCards.merge(occurrences.update(evaluation, nanoTime.getAsLong()));
+      latestCards = open.stream().filter(item -> item.parts().size() > 1).toList();
     }
     persistInBackground();
     List<TodoItem> items =
@@ -187,7 +191,11 @@ public final class TodoService implements TodoApi {
           RefusalCodes.NOT_UNDERSTOOD, Sentence.of("todo.reply.name-them", ITEMS_PER_REQUEST_MAX));
     }
     SourceRequests sources = new SourceRequests(request.post(), request.officer());
-    Set<String> names = new LinkedHashSet<>(request.items());
+    Set<String> names = new LinkedHashSet<>();
+    request.items().forEach(name -> names.addAll(FormationCards.keysIn(name)));
+    latestCards.stream()
+        .filter(card -> request.items().contains(card.id()))
+        .forEach(card -> names.addAll(FormationCards.keysIn(card.key())));
     List<TodoItem> items = findItems(names);
     if (items.isEmpty() && names.stream().allMatch(name -> sources.forName(name).isEmpty())) {
       var _ = readList(Patience.BRIEF);
@@ -248,7 +256,10 @@ public final class TodoService implements TodoApi {
 
   @Override
   public void acknowledgeItems(List<TodoItem> items, Acknowledgement acknowledgement) {
-    record(items, acknowledgement, _ -> false);
+    record(
+        items.stream().flatMap(item -> item.parts().stream()).toList(),
+        acknowledgement,
+        _ -> false);
     acknowledgedItems.persist();
   }
 

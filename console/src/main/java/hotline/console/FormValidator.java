@@ -63,7 +63,7 @@ final class FormValidator {
     } else if (type == NoticeRequest.Shift.class) {
       FlightShift.parseAndValidate(form, notes);
     } else if (type == TrafficRequest.FlownBy.class) {
-      for (String field : List.of("callsign", "address", "squawk", "track")) {
+      for (String field : List.of("callsign", "address", "squawk", "track", "members")) {
         notes.recordParsedValue(
             field, () -> reader.validateAircraft(Map.of(field, form.formField(field))));
       }

@@ -312,6 +312,11 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   }
 
   @Override
+  public List<ConformanceViews.Formation> formations() {
+    return List.of();
+  }
+
+  @Override
   public Optional<ConformanceViews.FlownBy> aircraftIdentifiers(String notice) {
     return conformance().stream()
         .filter(each -> each.entity().equals(notice))

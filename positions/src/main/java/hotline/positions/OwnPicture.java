@@ -14,6 +14,7 @@ import java.util.Set;
  * @param ownTrackIds those that are its own aircraft
  * @param alerts the alerts between those tracks, including the recently ended ones
  * @param areas its declared airspace, which a reported aircraft should not enter
+ * @param formations the tracks of the members of each of its flights that has several aircraft
  */
 public record OwnPicture(
     long nowUs,
@@ -21,4 +22,16 @@ public record OwnPicture(
     Set<String> ownTrackIds,
     List<Situation> alerts,
     List<ProtectedArea> areas,
-    long datumMarginFt) {}
+    long datumMarginFt,
+    List<Set<String>> formations) {
+  /** Creates a picture in which each of the receiver's flights has one aircraft. */
+  public OwnPicture(
+      long nowUs,
+      List<Track> tracks,
+      Set<String> ownTrackIds,
+      List<Situation> alerts,
+      List<ProtectedArea> areas,
+      long datumMarginFt) {
+    this(nowUs, tracks, ownTrackIds, alerts, areas, datumMarginFt, List.of());
+  }
+}

@@ -10,6 +10,7 @@ import hotline.traffic.track.IdentityMatcher;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.AircraftAdvice;
 import hotline.traffic.watch.AircraftState;
+import hotline.traffic.watch.Formations;
 import hotline.traffic.watch.LiveWatch;
 import hotline.traffic.watch.PairAdvisor;
 import hotline.traffic.watch.Situation;
@@ -75,7 +76,8 @@ public final class ReportWatch {
       List<PairAlert> alerts,
       List<AreaWarning> intrusions,
       Set<String> checkedIds,
-      boolean complete) {}
+      boolean complete,
+      Formations formations) {}
 
   /** What is remembered of an alert that has been shown. */
   private static final class Shown {
@@ -141,7 +143,8 @@ public final class ReportWatch {
             && (isReported(one.id())
                 ? areDistinct(one, other, own, delaysUs)
                 : areDistinct(other, one, own, delaysUs)));
-    watch.update(own.nowUs(), all, _ -> false);
+    watch.setOwnFlights(own.formations());
+    watch.update(own.nowUs(), all, track -> own.ownTrackIds().contains(track.id()));
 
     List<AircraftState> checked =
         watch.scene().states().stream().filter(each -> isReported(each.id())).toList();
@@ -161,7 +164,8 @@ public final class ReportWatch {
         collectAlerts(own),
         areaWatch.warnings(),
         checked.stream().map(AircraftState::id).collect(Collectors.toUnmodifiableSet()),
-        watch.isWhole() && areaWatch.isComplete());
+        watch.isWhole() && areaWatch.isComplete(),
+        watch.formations());
   }
 
   private boolean isReported(String trackId) {

@@ -19,6 +19,13 @@ public interface ConformanceApi {
       summary = "This party's current flights, and whether each aircraft conforms to its notice")
   List<ConformanceViews.Flight> conformance();
 
+  /** Returns those of the current flights that have several aircraft. */
+  @Query(
+      value = "/formations",
+      summary =
+          "This party's current flights with several aircraft, and whether they have split up")
+  List<ConformanceViews.Formation> formations();
+
   /**
    * Returns the saved identifiers of the aircraft that flies one of this party's notices, or empty
    * if there are none.

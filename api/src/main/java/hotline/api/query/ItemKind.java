@@ -27,6 +27,7 @@ import hotline.api.query.HealthApi.HealthCheck;
 import hotline.api.query.UnrecordedStatementApi.Unrecorded;
 import hotline.api.view.CallViews.VoiceCall;
 import hotline.api.view.ConformanceViews.Flight;
+import hotline.api.view.ConformanceViews.Formation;
 import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.KeepOutViews.KeepOut;
 import hotline.api.view.MessagingViews.Message;
@@ -115,6 +116,8 @@ public enum ItemKind {
   /** This party's aircraft that is outside its flight, and has not been reported so yet. */
   OWN_AIRCRAFT_OFF_PLAN(
       Flight.class, PagingTopic.OFF_PLAN, STANDING, MAJOR, UNACCEPTED, CAUSE_GONE),
+  /** This party's flight from which a member has split off. */
+  FORMATION_SPLIT(Formation.class, PagingTopic.OTHER, STANDING, MINOR, QUIET, CAUSE_GONE),
   /** A flight that is activated outside its time. It sounds if other traffic is there soon. */
   OUT_OF_TIME_FLIGHT(
       OutOfTimeFlight.class, PagingTopic.OFF_PLAN, STANDING, MAJOR, UNACCEPTED, CAUSE_GONE),

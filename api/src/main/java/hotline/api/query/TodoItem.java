@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
@@ -61,6 +62,7 @@ public record TodoItem(
    * @param flood the flood that it summarises
    * @param section its section while it is silent, if its rank does not decide that
    * @param cause identifies a cause that the item may share with others; see {@link #withCause}
+   * @param parts the items of the alerts that its card groups; otherwise empty
    */
   public record Facts(
       @Nullable Instant raised,
@@ -69,7 +71,8 @@ public record TodoItem(
       @Nullable String statementId,
       @Nullable Flood flood,
       @Nullable TodoSection section,
-      @Nullable String cause) {}
+      @Nullable String cause,
+      List<TodoItem> parts) {}
 
   /** The degrees of urgency, in order. */
   public enum Rank {
@@ -106,7 +109,7 @@ public record TodoItem(
   /** Creates an item whose title is computed only if it is needed. */
   public static TodoItem withDeferredTitle(
       ItemKind kind, String key, @Nullable Object subject, Supplier<Sentence> title) {
-    Facts none = new Facts(null, null, null, null, null, null, null);
+    Facts none = new Facts(null, null, null, null, null, null, null, List.of());
     return new TodoItem(
         kind,
         key,
@@ -151,7 +154,8 @@ public record TodoItem(
             facts.statementId,
             facts.flood,
             facts.section,
-            facts.cause));
+            facts.cause,
+            facts.parts));
   }
 
   public TodoItem withTime(@Nullable Instant next) {
@@ -163,7 +167,8 @@ public record TodoItem(
             facts.statementId,
             facts.flood,
             facts.section,
-            facts.cause));
+            facts.cause,
+            facts.parts));
   }
 
   public TodoItem withParty(@Nullable String next) {
@@ -175,13 +180,21 @@ public record TodoItem(
             facts.statementId,
             facts.flood,
             facts.section,
-            facts.cause));
+            facts.cause,
+            facts.parts));
   }
 
   public TodoItem withStatement(@Nullable String next) {
     return withFacts(
         new Facts(
-            facts.raised, facts.time, facts.party, next, facts.flood, facts.section, facts.cause));
+            facts.raised,
+            facts.time,
+            facts.party,
+            next,
+            facts.flood,
+            facts.section,
+            facts.cause,
+            facts.parts));
   }
 
   public TodoItem withFlood(@Nullable Flood next) {
@@ -193,7 +206,8 @@ public record TodoItem(
             facts.statementId,
             next,
             facts.section,
-            facts.cause));
+            facts.cause,
+            facts.parts));
   }
 
   public TodoItem inSection(@Nullable TodoSection next) {
@@ -205,7 +219,8 @@ public record TodoItem(
             facts.statementId,
             facts.flood,
             next,
-            facts.cause));
+            facts.cause,
+            facts.parts));
   }
 
   /**
@@ -222,7 +237,27 @@ public record TodoItem(
             facts.statementId,
             facts.flood,
             facts.section,
-            next));
+            next,
+            facts.parts));
+  }
+
+  /** Makes this the card of several items, of which the first gives it its ids. */
+  public TodoItem withParts(List<TodoItem> next) {
+    return withFacts(
+        new Facts(
+            facts.raised,
+            facts.time,
+            facts.party,
+            facts.statementId,
+            facts.flood,
+            facts.section,
+            facts.cause,
+            List.copyOf(next)));
+  }
+
+  /** Returns the items that this card groups, or else only this item. */
+  public List<TodoItem> parts() {
+    return facts.parts.isEmpty() ? List.of(this) : facts.parts;
   }
 
   /**
@@ -252,7 +287,7 @@ public record TodoItem(
 
   /** Returns the id under which this occurrence is acknowledged. It changes with the key. */
   public String occurrenceId() {
-    return opaqueId(key);
+    return opaqueId(parts().getFirst().key);
   }
 
   /** Returns the text with which the occurrence ids of a topic begin. */

@@ -7,6 +7,7 @@ import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.TrafficViews;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ final class UrgencyOrder {
     OWN_FEED_ALERT,
     OTHER,
     REPORTED_ALERT,
-    /** An acknowledged alert whose aircraft do not converge, such as those of a formation. */
+    /** An acknowledged alert whose aircraft do not converge, such as those of an escort. */
     STEADY_ALERT
   }
 
@@ -67,6 +68,12 @@ final class UrgencyOrder {
   private static @Nullable Instant closestApproachOf(TodoItem item) {
     if (item.rank() != Rank.IMMEDIATE) {
       return null;
+    }
+    if (item.parts().size() > 1) {
+      return item.parts().stream()
+          .flatMap(each -> Stream.ofNullable(closestApproachOf(each)))
+          .min(Comparator.naturalOrder())
+          .orElse(null);
     }
     return switch (item.subject()) {
       case TrafficViews.Alert alert -> alert.closestApproach();

@@ -3,8 +3,8 @@ package hotline.api.request;
 import java.util.List;
 
 /**
- * Requests that acknowledge a traffic alert, mark it as a nuisance, or warn the other parties about
- * it.
+ * Requests that acknowledge a traffic alert, mark it as a nuisance, warn the other parties about
+ * it, or state that its aircraft fly together.
  */
 public sealed interface AlertRequest extends Request {
   /**
@@ -28,6 +28,16 @@ public sealed interface AlertRequest extends Request {
       guests = true)
   record Nuisance(long number, boolean nuisance, String post, @Acting String officer)
       implements AlertRequest {}
+
+  /**
+   * Makes one aircraft of an alert a member of the flight of the other, which must be this party's,
+   * and acknowledges its alerts against that flight.
+   */
+  @Operation(
+      path = "/alerts/{number}/join",
+      summary = "Make the aircraft of an alert members of one flight; nothing is sent",
+      right = Right.SPEAK)
+  record Join(long number, String post, @Acting String officer) implements AlertRequest {}
 
   @Operation(
       path = "/alerts/{number}/warn",

@@ -1,5 +1,6 @@
 package hotline.api.request;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.api.query.FlightAttentionApi;
 import hotline.api.view.DisputeGround;
 import hotline.api.view.NoticeStatus;
@@ -23,6 +24,9 @@ public sealed interface NoticeRequest extends Request {
    * @param enteredLater true if the flight has already taken place, and is being added to the
    *     record afterwards
    * @param route the flight as a route; null if {@code volumes} are given
+   * @param members the further aircraft of a formation, which never leave the node; null keeps
+   *     those of an amended flight. Null is not written, so that a request has the same digest as
+   *     in earlier releases.
    */
   @Operation(path = "/notices", summary = "Declare or amend a notice", right = Right.SPEAK)
   record Declare(
@@ -34,7 +38,8 @@ public sealed interface NoticeRequest extends Request {
       @Nullable List<String> release,
       @Nullable Integer version,
       @Nullable Boolean enteredLater,
-      @Nullable Route route)
+      @Nullable Route route,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> members)
       implements NoticeRequest {
     /**
      * Replaces a null list of volumes with an empty list, so that a request with a route can omit
@@ -43,6 +48,25 @@ public sealed interface NoticeRequest extends Request {
      */
     public Declare {
       volumes = Objects.requireNonNullElse(volumes, List.of());
+    }
+
+    /** Creates a request that names no members. */
+    public Declare(
+        @Nullable String entity,
+        String category,
+        @Nullable String label,
+        List<Volume> volumes,
+        @Nullable String answers,
+        @Nullable List<String> release,
+        @Nullable Integer version,
+        @Nullable Boolean enteredLater,
+        @Nullable Route route) {
+      this(entity, category, label, volumes, answers, release, version, enteredLater, route, null);
+    }
+
+    public Declare withMembers(@Nullable List<String> names) {
+      return new Declare(
+          entity, category, label, volumes, answers, release, version, enteredLater, route, names);
     }
 
     /** Returns the request for a new flight along a route. */

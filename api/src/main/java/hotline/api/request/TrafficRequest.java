@@ -1,5 +1,6 @@
 package hotline.api.request;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Requests that start or stop a traffic feed, or identify the aircraft that flies a notice. */
@@ -15,6 +16,8 @@ public sealed interface TrafficRequest extends Request {
    * Sets the identifiers, such as the call sign, of the aircraft that flies one of this party's
    * notices. They are stored on this node only. If all are null, the notice's label is used as the
    * call sign.
+   *
+   * @param members the further aircraft of a formation; null keeps the present ones
    */
   @Operation(
       path = "/notices/{notice}/flown-by",
@@ -27,6 +30,17 @@ public sealed interface TrafficRequest extends Request {
       @Nullable String callsign,
       @Nullable String address,
       @Nullable String squawk,
-      @Nullable String track)
-      implements TrafficRequest {}
+      @Nullable String track,
+      @InForm(lines = true) @Nullable List<String> members)
+      implements TrafficRequest {
+    /** Creates a request that keeps the members. */
+    public FlownBy(
+        String notice,
+        @Nullable String callsign,
+        @Nullable String address,
+        @Nullable String squawk,
+        @Nullable String track) {
+      this(notice, callsign, address, squawk, track, null);
+    }
+  }
 }

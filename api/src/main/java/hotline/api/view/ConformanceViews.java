@@ -1,8 +1,10 @@
 package hotline.api.view;
 
+import hotline.api.view.traffic.MemberState;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.text.Sentence;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Query results that show whether aircraft are flying inside the volumes of their notices. */
@@ -26,12 +28,47 @@ public final class ConformanceViews {
    * @param squawk a discrete transponder code, as four octal digits
    * @param track the id of one of this node's tracks, which takes precedence over the other
    *     identifiers
+   * @param members the names of the further aircraft of a formation; null if there are none
    */
   public record FlownBy(
       @Nullable String callsign,
       @Nullable String address,
       @Nullable String squawk,
-      @Nullable String track) {}
+      @Nullable String track,
+      @Nullable List<String> members) {
+    /** Creates the identifiers of a single aircraft. */
+    public FlownBy(
+        @Nullable String callsign,
+        @Nullable String address,
+        @Nullable String squawk,
+        @Nullable String track) {
+      this(callsign, address, squawk, track, null);
+    }
+  }
+
+  /**
+   * One of this party's flights that has several aircraft.
+   *
+   * @param leader the track whose position is shared for the flight; null if there is none
+   * @param splitUp whether a member has split off
+   * @param words a summary of where the members are
+   */
+  public record Formation(
+      String entity,
+      String reference,
+      @Nullable String label,
+      @Nullable String leader,
+      List<FormationMember> members,
+      boolean splitUp,
+      Sentence words) {}
+
+  /**
+   * An aircraft of a formation.
+   *
+   * @param name the call sign, address, squawk or track by which an officer identified it
+   * @param track the id of its track; null if no single track matches
+   */
+  public record FormationMember(String name, @Nullable String track, MemberState state) {}
 
   /**
    * One of this party's notices, with the aircraft that flies it and whether that aircraft is

@@ -30,6 +30,14 @@ final class VolumeOptions {
   private @Nullable String label;
 
   @Option(
+      names = "--member",
+      paramLabel = "AIRCRAFT",
+      description =
+          "A further aircraft of a formation: its call sign, transponder address or squawk. May be"
+              + " repeated.")
+  private @Nullable List<String> members;
+
+  @Option(
       names = "--at",
       paramLabel = "POSITION",
       description = "A corner of the outline (three or more), or the centre of a circle.")
@@ -114,21 +122,23 @@ final class VolumeOptions {
           releaseRecipients,
           version,
           enteredLater,
-          buildRoute(node));
+          buildRoute(node),
+          members);
     }
     if (level != null || speed != null) {
       throw node.usageError(
           "--level and --speed apply to a route only. Give --route, or remove them.");
     }
     return new NoticeRequest.Declare(
-        entity,
-        category,
-        label,
-        buildVolumes(node),
-        answers,
-        releaseRecipients,
-        version,
-        enteredLater);
+            entity,
+            category,
+            label,
+            buildVolumes(node),
+            answers,
+            releaseRecipients,
+            version,
+            enteredLater)
+        .withMembers(members);
   }
 
   private NoticeRequest.Route buildRoute(NodeOptions node) {

@@ -93,6 +93,19 @@ public final class AlertCommand {
     return node.submit(new AlertRequest.Warn(number, post, officer));
   }
 
+  @Command(
+      description =
+          "Makes one aircraft of an alert a member of the flight of the other, which must be this"
+              + " party's.",
+      footer = "hotline alert join --data north --post duty 7")
+  int join(
+      @Mixin NodeOptions node,
+      @Option(names = "--post", defaultValue = "duty", paramLabel = "POST") String post,
+      @Option(names = "--officer", defaultValue = "", paramLabel = "NAME") String officer,
+      @Parameters(paramLabel = "ALERT") long number) {
+    return node.submit(new AlertRequest.Join(number, post, officer));
+  }
+
   private static void printCounts(Output output, AlertViews.Counts counts) {
     output.printLine(
         counts.raised()

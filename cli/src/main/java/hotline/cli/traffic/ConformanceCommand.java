@@ -39,7 +39,7 @@ public final class ConformanceCommand {
         "Identifies the aircraft that flies one of this party's notices. This is stored only on"
             + " this node.",
         "It replaces any earlier identifiers. Without options, only the notice's label is used for"
-            + " matching."
+            + " matching. To change only the members of a formation, use the command members."
       },
       footer = "hotline conformance flown-by --data north --track 4b1805 N-GR7SJ")
   int flownBy(
@@ -63,6 +63,38 @@ public final class ConformanceCommand {
     return node.submit(line ->
         new TrafficRequest.FlownBy(
             NoticeCommand.findNotice(line, reference).entity(), callsign, address, squawk, track));
+  }
+
+  @Command(
+      description = {
+        "Sets the further aircraft of a formation. This is stored only on this node.",
+        "It replaces any earlier members. Without an aircraft, it removes them."
+      },
+      footer = "hotline conformance members --data north N-GR7SJ VIPER2 4b1806")
+  int members(
+      @Mixin NodeOptions node,
+      @Parameters(index = "0", paramLabel = "NOTICE", description = "The notice's reference or id.")
+          String reference,
+      @Parameters(
+              index = "1..*",
+              arity = "0..*",
+              paramLabel = "AIRCRAFT",
+              description = "A call sign, a transponder address, a squawk or a track.")
+          @Nullable List<String> names) {
+    return node.submit(line -> {
+      String flight = NoticeCommand.findNotice(line, reference).entity();
+      ConformanceViews.FlownBy leader =
+          line.ownAircraft()
+              .aircraftIdentifiers(flight)
+              .orElseGet(() -> new ConformanceViews.FlownBy(null, null, null, null));
+      return new TrafficRequest.FlownBy(
+          flight,
+          leader.callsign(),
+          leader.address(),
+          leader.squawk(),
+          leader.track(),
+          names == null ? List.of() : names);
+    });
   }
 
   private static void printFlights(Output output, List<ConformanceViews.Flight> flights) {

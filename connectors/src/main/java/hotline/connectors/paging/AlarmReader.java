@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -189,7 +190,13 @@ final class AlarmReader {
           toTrafficAlarm(
               item,
               "/alerts/" + alert.number(),
-              List.of(callsignOrId(alert.first()) + ", " + callsignOrId(alert.second())));
+              List.of(
+                  item.parts().stream()
+                      .map(each -> each.subjectAs(TrafficViews.Alert.class))
+                      .flatMap(each -> Stream.of(each.first(), each.second()))
+                      .distinct()
+                      .map(AlarmReader::callsignOrId)
+                      .collect(Collectors.joining(", "))));
       case ProximityViews.Warning warning ->
           toTrafficAlarm(
               item,

@@ -6,6 +6,7 @@ import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
 import hotline.api.request.InForm;
 import hotline.api.request.NoticeRequest;
+import hotline.api.view.ConformanceViews;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,11 +39,17 @@ final class BaseFlight {
   private final FlightViews.Notice notice;
   private final @Nullable EnteredFlight entered;
   private final FieldReader reader;
+  private final List<String> members;
 
   BaseFlight(LineApi api, FlightViews.Notice notice) {
     this.notice = notice;
     this.entered = api.notices().enteredFlight(notice.entity(), notice.version()).orElse(null);
     this.reader = api.fieldReader();
+    this.members =
+        api.ownAircraft()
+            .aircraftIdentifiers(notice.entity())
+            .map(ConformanceViews.FlownBy::members)
+            .orElse(List.of());
   }
 
   /** Returns the flight that a form names, if this node has its volumes. */
@@ -79,6 +87,13 @@ final class BaseFlight {
   Map<String, List<String>> fields(Duration later) {
     Map<String, List<String>> fields = new HashMap<>();
     fields.put("label", List.of(Objects.requireNonNullElse(notice.label(), "")));
+    // The number of a track does not identify the same aircraft on another day.
+    fields.put(
+        "members",
+        List.of(
+            members.stream()
+                .filter(name -> later.isZero() || !name.contains("/"))
+                .collect(Collectors.joining(", "))));
     fields.put("category", List.of(notice.category()));
     fields.put("release", notice.release());
     AIRSPACE_FIELDS.forEach(name -> fields.put(name, List.of(airspaceField(name, later))));

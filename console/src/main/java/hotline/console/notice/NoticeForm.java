@@ -40,7 +40,7 @@ public final class NoticeForm {
    * was-NAME}.
    */
   public static final List<String> EDITABLE_FIELDS =
-      List.of("label", "where", "levels", "when", "speed", "category", "release");
+      List.of("label", "members", "where", "levels", "when", "speed", "category", "release");
 
   private static final List<String> HIDDEN_FIELDS =
       List.of("entity", "version", "answers", "enteredLater", "repeats");
@@ -205,7 +205,16 @@ public final class NoticeForm {
         fieldLines(form.form(), "release"),
         FlightShift.readVersion(form),
         isEnteredLater(),
-        isRoute ? readRoute() : null);
+        isRoute ? readRoute() : null,
+        readMembers());
+  }
+
+  /**
+   * Returns null if the field is unchanged, which keeps a member that has joined in the meantime.
+   */
+  private @Nullable List<String> readMembers() {
+    List<String> typed = fieldLines(form.form(), "members");
+    return typed.equals(fieldLines(form.form(), "was-members")) ? null : typed;
   }
 
   /** Returns the call sign. Null keeps the present one, so one that was deleted is sent empty. */
@@ -262,6 +271,11 @@ public final class NoticeForm {
    * speed.
    */
   public void validateFields(FieldFeedback notes, Instant now) {
+    if (!form.formField("members").isBlank()) {
+      notes.recordParsedValue(
+          "members",
+          () -> api.fieldReader().validateAircraft(Map.of("members", form.formField("members"))));
+    }
     if (base != null && base.keepsVolumes(typedForm)) {
       base.validateMove(typedForm, notes, now);
       return;

@@ -122,7 +122,10 @@ public final class NoticePage {
    */
   public static String formatAircraftIdentifiers(LineApi api, String entity) {
     return api.ownAircraft().aircraftIdentifiers(entity).stream()
-        .flatMap(by -> Stream.of(by.callsign(), by.address(), by.squawk(), by.track()))
+        .flatMap(by ->
+            Stream.concat(
+                Stream.of(by.callsign(), by.address(), by.squawk(), by.track()),
+                Stream.ofNullable(by.members()).flatMap(List::stream)))
         .filter(Objects::nonNull)
         .collect(Collectors.joining(" ", "[", "]"));
   }

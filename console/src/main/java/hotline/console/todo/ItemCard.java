@@ -6,6 +6,7 @@ import hotline.api.query.HealthApi.HealthCheck;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.view.CallViews;
+import hotline.api.view.ConformanceViews;
 import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.KeepOutViews;
 import hotline.api.view.MessagingViews.Message;
@@ -137,13 +138,24 @@ public final class ItemCard {
       case PREDICTED_SEPARATION_LOSS, SEPARATION_LOSS, PAST_SEPARATION_LOSS, CONTACT_LOST ->
           new Template(
               "todo/traffic",
-              Map.of("page", page, "alert", item.subjectAs(Object.class), "advice", advice));
+              Map.of(
+                  "page",
+                  page,
+                  "alerts",
+                  item.parts().stream().map(TodoItem::subject).toList(),
+                  "advice",
+                  advice));
       case PROXIMITY, PAST_PROXIMITY, PROXIMITY_CONTACT_LOST ->
           ofSubject(page, item, "todo/proximity", "warning");
       case CONFLICT, DISTANT_CONFLICT -> ofSubject(page, item, "todo/conflict", "conflict");
       case CONFLICT_BATCH -> Template.of("todo/conflicts", page);
       case OFF_PLAN_FLIGHT -> ofSubject(page, item, "todo/offPlan", "flight");
       case OWN_AIRCRAFT_OFF_PLAN -> ofSubject(page, item, "todo/ownAircraft", "flight");
+      case FORMATION_SPLIT -> {
+        var formation = item.subjectAs(ConformanceViews.Formation.class);
+        yield link(
+            page, page.localise(formation.words()), page.noticeUrl(formation.entity()) + "#nc");
+      }
       case OUT_OF_TIME_FLIGHT -> ofSubject(page, item, "todo/outOfTime", "flight");
       case PILOT_INSTRUCTION -> ofSubject(page, item, "todo/pilots", "group");
       case OWN_CONFLICT -> ofSubject(page, item, "todo/ownConflict", "conflict");

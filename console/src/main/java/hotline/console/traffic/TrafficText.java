@@ -19,8 +19,10 @@ import hotline.console.page.PageContext;
 import hotline.console.page.Texts;
 import hotline.text.Sentence;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -46,6 +48,32 @@ public final class TrafficText {
                 .words()
                 .replace(
                     Sentence.of("conformance.says.proposal", proposal.name()), Sentence.EMPTY));
+  }
+
+  /** Returns the alert whose aircraft came closest, or null if every loss is only predicted. */
+  public static TrafficViews.@Nullable Alert nearestLoss(List<TrafficViews.Alert> alerts) {
+    return alerts.stream()
+        .filter(each -> each.state() != AlertState.PREDICTED)
+        .min(Comparator.comparingLong(TrafficViews.Alert::closestMm))
+        .orElse(null);
+  }
+
+  /** Returns when a WARNING about any of the alerts was sent, or null if none was. */
+  public static @Nullable Instant warningTime(List<TrafficViews.Alert> alerts) {
+    return alerts.stream()
+        .flatMap(each -> Stream.ofNullable(each.life().warned()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns the oldest alert of each aircraft that can join a flight, in a stable order. */
+  public static List<TrafficViews.Alert> oneAlertForEachJoinableAircraft(
+      List<TrafficViews.Alert> alerts) {
+    Set<String> seen = new HashSet<>();
+    return alerts.stream()
+        .sorted(Comparator.comparingLong(TrafficViews.Alert::number))
+        .filter(each -> each.joinable() != null && seen.add(each.joinable()))
+        .toList();
   }
 
   public static String displayName(TrafficViews.Aircraft aircraft) {

@@ -12,6 +12,7 @@ import hotline.node.base.Loop;
 import hotline.node.base.Warnings;
 import hotline.node.config.ConformanceConfig;
 import hotline.node.details.DetailExchange;
+import hotline.node.details.MemberNames;
 import hotline.node.details.PrivateStore;
 import hotline.node.feed.LiveTraffic;
 import hotline.node.record.ApplyResult;
@@ -32,7 +33,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +78,12 @@ public final class ConformanceMonitor implements Closeable {
    */
   private final Map<EntityId, WatchedNotice> watchedNotices = new HashMap<>();
 
-  private String lastPublishedStatusSummary = "";
+  private final Map<EntityId, WatchedFormation> watchedFormations = new HashMap<>();
+
+  /** The members that were identified by a track's number, and whose track has been lost since. */
+  private final Set<String> lostTrackNumbers = ConcurrentHashMap.newKeySet();
+
+  private String lastPublishedStatusSummary = "[]";
 
   /**
    * The NONCONFORMING reports that are waiting to be sent or have been sent. The lock on this set
@@ -86,6 +94,8 @@ public final class ConformanceMonitor implements Closeable {
   private final Deque<NonconformanceReport> nonconformanceReportQueue = new ArrayDeque<>();
 
   private volatile List<ConformanceStatus> statuses = List.of();
+  private volatile List<FormationStatus> formations = List.of();
+  private volatile List<Set<String>> formationTrackIds = List.of();
   private volatile Set<String> ownTrackIds = Set.of();
   private volatile Supplier<List<IdentifiedFlight>> identifiedFlightsSupplier = List::of;
   private volatile boolean disclosedPathsNeedReload;
@@ -122,7 +132,11 @@ public final class ConformanceMonitor implements Closeable {
   public void attach(LiveTraffic traffic) {
     traffic.setTermsSource(() -> record.read(LineState::terms));
     traffic.setTrackObserver(this::checkConformance);
-    traffic.setClockStepListener(watchedNotices::clear);
+    traffic.setClockStepListener(() -> {
+      watchedNotices.clear();
+      watchedFormations.clear();
+    });
+    traffic.setOwnFormationsSource(() -> formationTrackIds);
     traffic.setOwnTrackPredicate(this::isOwnAircraft);
     traffic.setDeclarationsSource(() -> declaredPaths);
   }
@@ -149,16 +163,11 @@ public final class ConformanceMonitor implements Closeable {
   /** Checks the tracks against this party's notices. Runs on the traffic thread. */
   void checkConformance(long nowUs, List<Track> tracks) {
     Collection<OwnNotice> all = ownNoticeCache.refreshAndGetNotices();
-    TrackMatcher matcher = new TrackMatcher(all, tracks, nowUs);
+    TrackMatcher matcher = new TrackMatcher(all, tracks, Set.copyOf(lostTrackNumbers), nowUs);
     ownTrackIds = matcher.ownTrackIds();
     List<OwnNotice> noticesCopy = List.copyOf(all);
     identifiedFlightsSupplier =
-        () ->
-            noticesCopy.stream()
-                .map(each ->
-                    new IdentifiedFlight(
-                        each.notice(), each.volumes(), matcher.identifiedTrackIds(each.flownBy())))
-                .toList();
+        () -> noticesCopy.stream().map(each -> identify(each, matcher)).toList();
     declaredPaths = new Declarations(matcher.declaredPaths(all), disclosedPaths.pathsAt(nowUs));
     disclosedPathsNeedReload = disclosedPaths.isStale();
     if (disclosedPathsNeedReload) {
@@ -182,19 +191,78 @@ public final class ConformanceMonitor implements Closeable {
         record.read(
             state -> state.terms().map(terms -> terms.separation().datumMarginFt()).orElse(0L));
     List<ConformanceStatus> results = new ArrayList<>();
+    List<FormationStatus> formationResults = new ArrayList<>();
     for (OwnNotice each : checked) {
       EntityId entity = each.notice().entity();
-      results.add(
+      ConformanceStatus status =
           watchedNotices
               .computeIfAbsent(entity, _ -> new WatchedNotice(config, nowUs))
-              .updateConformance(each, matcher.matchFor(entity), datumMarginFt, nowUs));
+              .updateConformance(each, matcher.matchFor(entity), datumMarginFt, nowUs);
+      if (!each.members().isEmpty()) {
+        WatchedFormation.Result result =
+            watchedFormations
+                .computeIfAbsent(entity, _ -> new WatchedFormation(config))
+                .update(each, status, matcher, datumMarginFt, nowUs);
+        formationResults.add(result.formation());
+        status = result.conformance();
+      }
+      results.add(status);
     }
+    publishFormations(formationResults, matcher);
     Set<EntityId> checkedIds =
         checked.stream().map(each -> each.notice().entity()).collect(Collectors.toSet());
     var _ = watchedNotices.keySet().retainAll(checkedIds);
     statuses = List.copyOf(results);
     queueNonconformanceReports(results);
     publishChanges(results);
+  }
+
+  private IdentifiedFlight identify(OwnNotice notice, TrackMatcher matcher) {
+    Set<String> tracks = matcher.identifiedTrackIds(notice.flownBy());
+    notice
+        .members()
+        .forEach(
+            name -> tracks.addAll(matcher.identifiedTrackIds(MemberNames.toIdentifiers(name))));
+    Set<String> wingmen = new HashSet<>();
+    if (!notice.members().isEmpty()) {
+      formationOf(notice.notice().entity()).ifPresent(each -> wingmen.addAll(each.wingmen()));
+    }
+    return new IdentifiedFlight(notice.notice(), notice.volumes(), tracks, wingmen);
+  }
+
+  private void publishFormations(List<FormationStatus> results, TrackMatcher matcher) {
+    Set<EntityId> flights = new HashSet<>();
+    Set<String> names = new HashSet<>();
+    for (FormationStatus each : results) {
+      flights.add(each.notice().entity());
+      for (FormationStatus.Member member : each.members()) {
+        names.add(member.name());
+        Track track = member.track();
+        if (track != null
+            && track.state() == Track.State.LOST
+            && MemberNames.isTrackNumber(member.name())) {
+          lostTrackNumbers.add(member.name());
+        }
+      }
+    }
+    var _ = lostTrackNumbers.retainAll(names);
+    var _ = watchedFormations.keySet().retainAll(flights);
+    formationTrackIds = flights.stream().map(matcher::formationOf).toList();
+    formations = List.copyOf(results);
+  }
+
+  /** Returns the current or imminent flights that have several aircraft. */
+  public List<FormationStatus> formations() {
+    return formations;
+  }
+
+  public Optional<FormationStatus> formationOf(EntityId flight) {
+    return formations.stream().filter(each -> each.notice().entity().equals(flight)).findFirst();
+  }
+
+  /** Lets a track number identify a member again, because an officer has just confirmed it. */
+  public void onMemberIdentified(String trackId) {
+    lostTrackNumbers.remove(trackId);
   }
 
   private void queueNonconformanceReports(List<ConformanceStatus> results) {
@@ -278,11 +346,15 @@ public final class ConformanceMonitor implements Closeable {
     }
     String summary =
         results.stream()
-            .map(each ->
-                Reference.ofNotice(each.notice().entity())
-                    + each.state()
-                    + (each.proposal() == null ? "" : each.proposal()))
-            .collect(Collectors.joining(","));
+                .map(each ->
+                    Reference.ofNotice(each.notice().entity())
+                        + each.state()
+                        + (each.proposal() == null ? "" : each.proposal()))
+                .collect(Collectors.joining(","))
+            + formations.stream()
+                .flatMap(each -> each.members().stream())
+                .map(FormationStatus.Member::state)
+                .toList();
     if (!summary.equals(lastPublishedStatusSummary)) {
       lastPublishedStatusSummary = summary;
       changeCounter.increment();

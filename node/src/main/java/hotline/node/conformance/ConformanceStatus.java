@@ -34,4 +34,22 @@ public record ConformanceStatus(
     Fit.@Nullable Outside fit,
     @Nullable Integer leavesInS,
     @Nullable NoticeState proposal,
-    boolean datumsDiffer) {}
+    boolean datumsDiffer) {
+  /**
+   * Returns this result for a member, as the result of the flight that the given aircraft leads.
+   */
+  ConformanceStatus withAircraftOf(ConformanceStatus leader) {
+    return new ConformanceStatus(
+        notice,
+        flownBy,
+        leader.track,
+        leader.by,
+        leader.several,
+        state,
+        sinceUs,
+        fit,
+        leavesInS,
+        proposal,
+        datumsDiffer);
+  }
+}

@@ -10,6 +10,8 @@ import java.util.Set;
  * its aircraft, such as the call sign.
  *
  * @param volumes the notice's exact volumes; empty if this node does not have them
- * @param tracks the IDs of the matching tracks
+ * @param tracks the IDs of the matching tracks, including those of all members
+ * @param wingmen those of the tracks that fly with the leader, and so need not follow its path
  */
-public record IdentifiedFlight(Notice notice, List<Volume> volumes, Set<String> tracks) {}
+public record IdentifiedFlight(
+    Notice notice, List<Volume> volumes, Set<String> tracks, Set<String> wingmen) {}

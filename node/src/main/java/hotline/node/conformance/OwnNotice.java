@@ -14,9 +14,14 @@ import java.util.List;
  *     one in the notice's label
  * @param volumes the exact volumes, or empty if this node does not have them
  * @param ways the declared flight paths, if the volumes were built around a path
+ * @param members the names of the further aircraft of a formation
  */
 record OwnNotice(
-    Notice notice, AircraftIdentifiers flownBy, List<Volume> volumes, List<DeclaredWay> ways) {
+    Notice notice,
+    AircraftIdentifiers flownBy,
+    List<Volume> volumes,
+    List<DeclaredWay> ways,
+    List<String> members) {
   /**
    * How long before the start of a notice a surveillance track may be matched to it, in
    * microseconds.
@@ -26,6 +31,12 @@ record OwnNotice(
   OwnNotice {
     volumes = List.copyOf(volumes);
     ways = List.copyOf(ways);
+  }
+
+  /** Creates a flight of one aircraft. */
+  OwnNotice(
+      Notice notice, AircraftIdentifiers flownBy, List<Volume> volumes, List<DeclaredWay> ways) {
+    this(notice, flownBy, volumes, ways, List.of());
   }
 
   boolean isFlying() {

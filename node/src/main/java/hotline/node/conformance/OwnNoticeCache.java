@@ -146,7 +146,8 @@ final class OwnNoticeCache {
         notice,
         identifiers,
         exact.stream().map(ExactVolume::volume).toList(),
-        DeclaredPaths.fromVolumes(exact, true));
+        DeclaredPaths.fromVolumes(exact, true),
+        store.aircraftIdentifiers().membersOf(notice.entity()));
   }
 
   private List<ExactVolume> readExactVolumes(Notice notice) {

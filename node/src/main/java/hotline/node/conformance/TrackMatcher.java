@@ -3,6 +3,7 @@ package hotline.node.conformance;
 import hotline.api.view.MatchedBy;
 import hotline.line.base.EntityId;
 import hotline.node.details.AircraftIdentifiers;
+import hotline.node.details.MemberNames;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.DeclaredWay;
 import java.util.ArrayList;
@@ -10,11 +11,14 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>An aircraft always counts as this party's own if its address, call sign or manual
  *       assignment matches. A squawk match counts only while the aircraft can be flying the notice,
  *       because squawks are reused.
+ *   <li>The members of a formation are matched like its leader, but can belong to several flights.
+ *       If no track matches the leader, the first member that has one takes its place.
  * </ul>
  */
 final class TrackMatcher {
@@ -50,6 +56,11 @@ final class TrackMatcher {
 
   private final Map<EntityId, Match> matchByNotice = new TreeMap<>();
   private final Set<String> ownTrackIds = new HashSet<>();
+  private final Map<EntityId, Map<String, Match>> membersByNotice = new HashMap<>();
+  private final Map<String, TrackClaim> claimsByTrack = new HashMap<>();
+  private final Set<String> lostTrackNumbers;
+
+  private record TrackClaim(OwnNotice notice, Match match, boolean isStandIn) {}
 
   /**
    * The observed tracks, indexed by kind of identifier (such as call sign or squawk) and then by
@@ -59,21 +70,41 @@ final class TrackMatcher {
 
   /** Computes the matches for all given notices and tracks. */
   TrackMatcher(Collection<OwnNotice> notices, List<Track> observedTracks, long nowUs) {
+    this(notices, observedTracks, Set.of(), nowUs);
+  }
+
+  /**
+   * Computes the matches.
+   *
+   * @param lostTrackNumbers the IDs of members' tracks that were lost. A new track with such an ID
+   *     may be another aircraft, and is not matched by it.
+   */
+  TrackMatcher(
+      Collection<OwnNotice> notices,
+      List<Track> observedTracks,
+      Set<String> lostTrackNumbers,
+      long nowUs) {
+    this.lostTrackNumbers = lostTrackNumbers;
     for (MatchedBy identifierKind : MatchedBy.values()) {
       tracksByIdentifier.put(identifierKind, new HashMap<>());
     }
     for (OwnNotice each : notices) {
-      for (MatchedBy identifierKind : MatchedBy.values()) {
-        String identifier = identifierOf(each.flownBy(), identifierKind);
-        if (identifier != null) {
-          var _ =
-              tracksByIdentifierValue(identifierKind)
-                  .computeIfAbsent(identifier, _ -> new ArrayList<>());
-        }
-      }
+      prepareIndexFor(each.flownBy());
+      each.members().forEach(name -> prepareIndexFor(MemberNames.toIdentifiers(name)));
     }
     observedTracks.forEach(this::addToIndex);
     assignTracks(notices, nowUs);
+  }
+
+  private void prepareIndexFor(AircraftIdentifiers identifiers) {
+    for (MatchedBy identifierKind : MatchedBy.values()) {
+      String identifier = identifierOf(identifiers, identifierKind);
+      if (identifier != null) {
+        var _ =
+            tracksByIdentifierValue(identifierKind)
+                .computeIfAbsent(identifier, _ -> new ArrayList<>());
+      }
+    }
   }
 
   private Map<String, List<Track>> tracksByIdentifierValue(MatchedBy identifierKind) {
@@ -113,7 +144,8 @@ final class TrackMatcher {
   private void addToIndex(Track track, MatchedBy identifierKind, @Nullable String identifier) {
     List<Track> candidates =
         identifier == null ? null : tracksByIdentifierValue(identifierKind).get(identifier);
-    if (candidates != null) {
+    if (candidates != null
+        && (track.state() == Track.State.LOST || !lostTrackNumbers.contains(identifier))) {
       candidates.add(track);
       if (identifierKind != MatchedBy.SQUAWK) {
         ownTrackIds.add(track.id());
@@ -122,21 +154,26 @@ final class TrackMatcher {
   }
 
   private void assignTracks(Collection<OwnNotice> notices, long nowUs) {
-    record TrackClaim(OwnNotice notice, Match match) {}
-    Map<String, TrackClaim> claimsByTrack = new HashMap<>();
     Comparator<TrackClaim> priority =
-        Comparator.comparing((TrackClaim each) -> each.match.by() != MatchedBy.HAND)
+        Comparator.comparing(TrackClaim::isStandIn)
+            .thenComparing(each -> each.match.by() != MatchedBy.HAND)
             .thenComparingLong(each -> each.notice.timeOutsideSpanUs(nowUs))
             .thenComparing(each -> !each.notice.isFlying())
             .thenComparing(each -> each.notice.notice().entity());
     for (OwnNotice each : notices) {
       Match match = each.isFlyingOrImminent(nowUs) ? findMatch(each.flownBy()) : Match.NONE;
+      boolean isStandIn = false;
+      if (!each.members().isEmpty() && each.isFlyingOrImminent(nowUs)) {
+        Collection<Match> members = matchMembers(each);
+        isStandIn = match.equals(Match.NONE);
+        match = isStandIn ? chooseStandIn(members) : match;
+      }
       matchByNotice.put(each.notice().entity(), match);
       Track track = match.track();
       if (track == null) {
         continue;
       }
-      TrackClaim claim = new TrackClaim(each, match);
+      TrackClaim claim = new TrackClaim(each, match, isStandIn);
       TrackClaim previous = claimsByTrack.get(track.id());
       boolean wins = previous == null || priority.compare(claim, previous) < 0;
       TrackClaim winner = wins ? claim : previous;
@@ -147,6 +184,41 @@ final class TrackMatcher {
         matchByNotice.put(loser.notice.notice().entity(), Match.NONE);
       }
     }
+  }
+
+  private Collection<Match> matchMembers(OwnNotice notice) {
+    Map<String, Match> byName = new LinkedHashMap<>();
+    notice.members().forEach(name -> byName.put(name, findMatch(MemberNames.toIdentifiers(name))));
+    membersByNotice.put(notice.notice().entity(), byName);
+    tracksOf(byName.values()).forEach(track -> ownTrackIds.add(track.id()));
+    return byName.values();
+  }
+
+  private static Match chooseStandIn(Collection<Match> members) {
+    return members.stream().filter(each -> each.track() != null).findFirst().orElse(Match.NONE);
+  }
+
+  private static Stream<Track> tracksOf(Collection<Match> matches) {
+    return matches.stream().flatMap(each -> Stream.ofNullable(each.track()));
+  }
+
+  /** Returns the match for the name of each of a flight's members. */
+  Map<String, Match> membersOf(EntityId notice) {
+    return membersByNotice.getOrDefault(notice, Map.of());
+  }
+
+  boolean leadsAnotherActiveFlight(Track track, OwnNotice notice) {
+    TrackClaim claim = claimsByTrack.get(track.id());
+    return claim != null
+        && claim.notice.isFlying()
+        && !claim.notice.notice().entity().equals(notice.notice().entity());
+  }
+
+  /** Returns the track IDs of a flight's leader and members. An ambiguous match has none. */
+  Set<String> formationOf(EntityId notice) {
+    return Stream.concat(tracksOf(List.of(matchFor(notice))), tracksOf(membersOf(notice).values()))
+        .map(Track::id)
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   private Match findMatch(AircraftIdentifiers aircraftIdentifiers) {

@@ -3,7 +3,9 @@ package hotline.node.details;
 import hotline.line.base.EntityId;
 import hotline.node.store.NodeDatabase;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,14 +18,20 @@ public final class AircraftIdentifierStore {
       "CREATE TABLE IF NOT EXISTS flown_by (entity BLOB NOT NULL PRIMARY KEY, callsign TEXT,"
           + " address TEXT, squawk TEXT, track TEXT) STRICT";
 
+  /** The names of a flight's members are separated by commas, which no name contains. */
+  static final String CREATE_MEMBERS_TABLE_SQL =
+      "CREATE TABLE IF NOT EXISTS flight_members (entity BLOB NOT NULL PRIMARY KEY,"
+          + " names TEXT NOT NULL) STRICT";
+
   private final NodeDatabase database;
 
   /**
-   * The aircraft identifiers of each notice. This map and the count of updates are guarded by this
-   * object's lock.
+   * The aircraft identifiers of each notice. The fields from here on are guarded by this object's
+   * lock.
    */
   private final Map<EntityId, AircraftIdentifiers> identifiersByNotice = new HashMap<>();
 
+  private final Map<EntityId, List<String>> membersByNotice = new HashMap<>();
   private long identifierUpdateCount;
 
   AircraftIdentifierStore(NodeDatabase database) throws IOException {
@@ -39,6 +47,37 @@ public final class AircraftIdentifierStore {
                         row.getString(2), row.getString(3), row.getString(4), row.getString(5))))) {
       identifiersByNotice.put(each.entity(), each.flownBy());
     }
+    database
+        .read(
+            "SELECT entity, names FROM flight_members WHERE names != ''",
+            row ->
+                Map.entry(new EntityId(row.getBytes(1)), List.of(row.getString(2).split(",", -1))))
+        .forEach(each -> membersByNotice.put(each.getKey(), each.getValue()));
+  }
+
+  /** Replaces the members of a flight with names that {@link MemberNames#parse} has returned. */
+  public synchronized void putMembers(EntityId noticeId, List<String> names) throws IOException {
+    if (!names.equals(membersOf(noticeId))) {
+      int _ =
+          database.executeUpdate(
+              "INSERT OR REPLACE INTO flight_members VALUES (?, ?)",
+              noticeId.bytes(),
+              String.join(",", names));
+      membersByNotice.put(noticeId, List.copyOf(names));
+      identifierUpdateCount++;
+    }
+  }
+
+  /** Adds a member to a flight, unless it has that member already. */
+  public synchronized void addMember(EntityId noticeId, String name) throws IOException {
+    List<String> names = new ArrayList<>(membersOf(noticeId));
+    names.add(name);
+    putMembers(noticeId, MemberNames.parse(names));
+  }
+
+  /** Returns the names of a flight's aircraft besides its leader. */
+  public synchronized List<String> membersOf(EntityId noticeId) {
+    return membersByNotice.getOrDefault(noticeId, List.of());
   }
 
   /** Replaces the aircraft identifiers of one of this party's notices. */

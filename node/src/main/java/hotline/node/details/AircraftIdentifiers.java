@@ -31,7 +31,7 @@ public record AircraftIdentifiers(
   private static final Pattern CALLSIGN_PATTERN = Pattern.compile("[A-Z0-9]{2,8}");
   private static final Pattern TRANSPONDER_ADDRESS_PATTERN = Pattern.compile("[0-9a-f]{6}");
   private static final Pattern SQUAWK_PATTERN = Pattern.compile("[0-7]{4}");
-  private static final int TRACK_ID_LENGTH_MAX = 64;
+  static final int TRACK_ID_LENGTH_MAX = 64;
 
   public AircraftIdentifiers {
     require(

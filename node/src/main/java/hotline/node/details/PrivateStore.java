@@ -54,6 +54,7 @@ public final class PrivateStore implements Closeable {
               + " request BLOB NOT NULL, answer BLOB NOT NULL) STRICT",
           AnsweredExtents.CREATE_TABLE_SQL,
           AircraftIdentifierStore.CREATE_TABLE_SQL,
+          AircraftIdentifierStore.CREATE_MEMBERS_TABLE_SQL,
           MoveRestrictionStore.CREATE_TABLE_SQL,
           EnteredFlightStore.CREATE_TABLE_SQL,
           AppliedPlanStore.CREATE_PLAN_TABLE_SQL,

@@ -19,6 +19,7 @@ import hotline.traffic.track.Track;
 import hotline.traffic.track.Tracks;
 import hotline.traffic.watch.AircraftState;
 import hotline.traffic.watch.Declarations;
+import hotline.traffic.watch.Formations;
 import hotline.traffic.watch.LiveWatch;
 import hotline.traffic.watch.Scene;
 import hotline.traffic.watch.Situation;
@@ -80,6 +81,8 @@ public final class LiveTraffic implements Closeable {
   private String lastSituationSummary = "";
 
   private volatile Predicate<Track> ownTrackPredicate = any -> false;
+  private volatile Supplier<List<Set<String>>> ownFormationsSource = List::of;
+  private volatile Formations formations = Formations.NONE;
   private volatile Supplier<Optional<Terms>> termsSource = Optional::empty;
   private volatile Supplier<Declarations> declarationsSource = () -> Declarations.NONE;
   private volatile TrackObserver trackObserver = (_, _) -> {};
@@ -204,6 +207,21 @@ public final class LiveTraffic implements Closeable {
     ownTrackPredicate = isOwnTrack;
   }
 
+  /** Sets the source of {@link #ownFormations}. It is queried at each traffic update. */
+  public void setOwnFormationsSource(Supplier<List<Set<String>>> source) {
+    ownFormationsSource = source;
+  }
+
+  /** Returns the track IDs of each of this party's flights that has several aircraft. */
+  public List<Set<String>> ownFormations() {
+    return ownFormationsSource.get();
+  }
+
+  /** Returns which aircraft flew together at the latest update, whoever owns them. */
+  public Formations formations() {
+    return formations;
+  }
+
   /** Returns whether a track belongs to one of this party's aircraft. */
   public boolean isOwnAircraft(Track track) {
     return ownTrackPredicate.test(track);
@@ -306,7 +324,9 @@ public final class LiveTraffic implements Closeable {
     List<TrafficViews.Feed> feedStates = feeds.feedStatusViews();
     outages = outageTracker.update(feeds, feedStates);
     separationWatch.setOutages(outages);
+    separationWatch.setOwnFlights(ownFormations());
     separationWatch.update(nowUs, allTracks, ownTrackPredicate);
+    formations = separationWatch.formations();
     scene = separationWatch.scene();
     snapshot =
         new TrafficSnapshot(

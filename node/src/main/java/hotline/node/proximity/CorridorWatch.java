@@ -55,6 +55,9 @@ final class CorridorWatch {
   private List<AircraftState> foreignAircraft = List.of();
   private final Map<EntityId, List<AircraftState>> aircraftByOwnFlight = new HashMap<>();
 
+  /** The tracks that fly with their leader. They count as following the path if it does. */
+  private final Set<String> wingmen = new HashSet<>();
+
   CorridorWatch(ViewContext context, PrivateStore store, ConflictTracker conflictTracker) {
     this.context = context;
     this.store = store;
@@ -79,10 +82,12 @@ final class CorridorWatch {
     all.forEach(each -> byId.put(each.id(), each));
     foreignAircraft = all.stream().filter(each -> !ownTracks.contains(each.id())).toList();
     aircraftByOwnFlight.clear();
+    wingmen.clear();
     for (IdentifiedFlight flight : flights) {
       aircraftByOwnFlight.put(
           flight.notice().entity(),
           flight.tracks().stream().filter(byId::containsKey).map(byId::get).toList());
+      wingmen.addAll(flight.wingmen());
     }
     Set<EntityId> offPath = findFlightsOffTheirPaths();
     var _ = offPathSinceUs.keySet().retainAll(offPath);
@@ -117,6 +122,7 @@ final class CorridorWatch {
 
   private boolean hasStrayingAircraft(NoticeRef ownFlight, DeclaredCorridor corridor) {
     return aircraftByOwnFlight.getOrDefault(ownFlight.entity(), List.of()).stream()
+        .filter(each -> !wingmen.contains(each.id()))
         .anyMatch(each -> !corridor.isFollowedBy(each, scene.nowUs(), 0));
   }
 
@@ -136,13 +142,14 @@ final class CorridorWatch {
     boolean isOwn = notice.party().equals(context.party());
     List<AircraftState> candidates =
         isOwn ? aircraftByOwnFlight.getOrDefault(notice.entity(), List.of()) : foreignAircraft;
-    List<AircraftState> followers =
-        followersOf(corridorOf(notice.versionRef(), isOwn), candidates, 0);
-    if (followers.isEmpty() || (isOwn && followers.size() < candidates.size())) {
+    DeclaredCorridor corridor = corridorOf(notice.versionRef(), isOwn);
+    List<AircraftState> followers = followersOf(corridor, candidates, 0);
+    if (followers.isEmpty() || (isOwn && hasStrayingAircraft(notice.versionRef(), corridor))) {
       return false;
     }
+    List<AircraftState> flying = isOwn ? candidates : followers;
     for (Intrusion intrusion : warning.intrusions()) {
-      if (followers.stream().anyMatch(each -> !staySeparated(each.id(), intrusion.track()))) {
+      if (flying.stream().anyMatch(each -> !staySeparated(each.id(), intrusion.track()))) {
         return false;
       }
     }

@@ -13,6 +13,7 @@ import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.base.Warnings;
 import hotline.node.details.AircraftIdentifiers;
+import hotline.node.details.MemberNames;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.keys.KeyService;
 import hotline.node.service.message.MessageViews;
@@ -77,12 +78,15 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
   public FieldReader fieldReader() {
     return new FieldReader(
         context.bandReader(),
-        fieldsByName ->
-            AircraftIdentifiers.parse(
-                fieldsByName.get("callsign"),
-                fieldsByName.get("address"),
-                fieldsByName.get("squawk"),
-                fieldsByName.get("track")));
+        fieldsByName -> {
+          var _ = MemberNames.parse(List.of(fieldsByName.getOrDefault("members", "")));
+          var _ =
+              AircraftIdentifiers.parse(
+                  fieldsByName.get("callsign"),
+                  fieldsByName.get("address"),
+                  fieldsByName.get("squawk"),
+                  fieldsByName.get("track"));
+        });
   }
 
   @Override

@@ -326,7 +326,7 @@ public final class RequestService implements Closeable {
       return SigningKeyCheck.notAPartyRefusal(context.keyring(), context.party());
     }
     return switch (request) {
-      case AlertRequest alert -> alerts.submit(alert);
+      case AlertRequest alert -> alerts.submit(alert, conformance);
       case BreachRequest breach -> services.breachService.submit(breach);
       case CallRequest _ -> throw new IllegalArgumentException("NodeApi executes calls");
       case CaseRequest group -> services.cases.submit(group);

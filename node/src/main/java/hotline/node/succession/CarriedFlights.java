@@ -10,6 +10,7 @@ import hotline.api.view.ConformanceViews;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.node.base.Warnings;
+import hotline.node.details.MemberNames;
 import hotline.node.succession.CarryOver.OpenFlight;
 import hotline.text.Sentence;
 import java.time.Instant;
@@ -178,7 +179,10 @@ final class CarriedFlights {
                   aircraft.callsign(),
                   aircraft.address(),
                   aircraft.squawk(),
-                  null));
+                  null,
+                  Objects.requireNonNullElse(aircraft.members(), List.<String>of()).stream()
+                      .filter(name -> !MemberNames.isTrackNumber(name))
+                      .toList()));
     }
   }
 

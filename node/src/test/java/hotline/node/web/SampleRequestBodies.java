@@ -171,6 +171,7 @@ final class SampleRequestBodies {
               "{\"items\": [\"a:\"], \"post\": \"p\", \"officer\": \"o\"}"),
           Map.entry(
               "post-alerts-nuisance", "{\"nuisance\": true, \"post\": \"p\", \"officer\": \"o\"}"),
+          Map.entry("post-alerts-join", "{\"post\": \"p\", \"officer\": \"o\"}"),
           Map.entry("post-alerts-warn", "{\"post\": \"p\", \"officer\": \"o\"}"),
           Map.entry("post-proximity-accept", "{\"post\": \"p\", \"officer\": \"o\"}"),
           Map.entry(

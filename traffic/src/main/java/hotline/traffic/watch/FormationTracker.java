@@ -1,8 +1,8 @@
 package hotline.traffic.watch;
 
-import hotline.traffic.track.Doubt;
 import hotline.traffic.report.AircraftLimits;
 import hotline.traffic.separation.RelativeMotion;
+import hotline.traffic.track.Doubt;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,10 +1,10 @@
 package hotline.traffic.watch;
 
-import org.jspecify.annotations.Nullable;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The groups of aircraft that fly together at one update of the watch. A group consists either of

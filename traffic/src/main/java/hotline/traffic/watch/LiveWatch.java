@@ -1,6 +1,5 @@
 package hotline.traffic.watch;
 
-import java.util.Collection;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Minima;
 import hotline.airspace.Position;
@@ -13,6 +12,7 @@ import hotline.traffic.track.TrackAssessment;
 import hotline.traffic.watch.Predictor.Prediction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -386,7 +386,11 @@ public final class LiveWatch {
   }
 
   /** Checks the main readings first. The others count only for pairs that are not in conflict. */
-  private void checkPairs(List<Reading> readings, CandidatePairFinder.CandidatePairs pairs, Predicate<Track> own, long nowUs) {
+  private void checkPairs(
+      List<Reading> readings,
+      CandidatePairFinder.CandidatePairs pairs,
+      Predicate<Track> own,
+      long nowUs) {
     for (boolean isMainPass : new boolean[] {true, false}) {
       for (int[] pair : pairs.indexPairs()) {
         Reading one = readings.get(pair[0]);

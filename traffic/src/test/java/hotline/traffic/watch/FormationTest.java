@@ -102,10 +102,12 @@ class FormationTest {
     double radius = NM_PER_S / radiansPerS;
     for (String id : List.of(A, B)) {
       double wider = id.equals(A) ? 0 : outsideNm;
-      paths.put(id, t -> {
-        double angle = (t - (id.equals(A) ? 0 : behindS)) * radiansPerS;
-        return new At((radius + wider) * Math.cos(angle), (radius + wider) * Math.sin(angle));
-      });
+      paths.put(
+          id,
+          t -> {
+            double angle = (t - (id.equals(A) ? 0 : behindS)) * radiansPerS;
+            return new At((radius + wider) * Math.cos(angle), (radius + wider) * Math.sin(angle));
+          });
     }
     declare(A, B);
     flyUntil(15);
@@ -177,8 +179,7 @@ class FormationTest {
   void strangersThatPartDoNotBecomeSilentAgain() {
     paths.put(A, northbound(0));
     paths.put(
-        B,
-        t -> new At(0.2 + Math.max(0, Math.min(t - 20, 460 - t)) * 40 / 3_600, t * NM_PER_S));
+        B, t -> new At(0.2 + Math.max(0, Math.min(t - 20, 460 - t)) * 40 / 3_600, t * NM_PER_S));
     flyUntil(500);
     assertThat(firstAlertS.get("ab")).isBetween(180, 195);
     assertThat(openAlerts()).containsExactly("ab");

@@ -92,6 +92,7 @@ public final class PositionViews {
    * @param advice the advice for this party's aircraft, or null if there is none
    * @param closestApproach when the aircraft are predicted to be closest; null unless they converge
    * @param contactLost null unless the alert is {@code PAST} because sight of an aircraft was lost
+   * @param formation the same id for all reported aircraft that fly together; otherwise null
    */
   public record ReportedAlert(
       String id,
@@ -106,5 +107,38 @@ public final class PositionViews {
       @Nullable Sentence details,
       @Nullable Sentence advice,
       @Nullable Instant closestApproach,
-      TrafficViews.@Nullable ContactLoss contactLost) {}
+      TrafficViews.@Nullable ContactLoss contactLost,
+      @Nullable String formation) {
+    /** Creates an alert about a reported aircraft that flies alone. */
+    public ReportedAlert(
+        String id,
+        AlertState state,
+        String party,
+        String entity,
+        String reference,
+        TrafficViews.@Nullable Aircraft aircraft,
+        @Nullable String airspace,
+        Instant raised,
+        Instant begins,
+        @Nullable Sentence details,
+        @Nullable Sentence advice,
+        @Nullable Instant closestApproach,
+        TrafficViews.@Nullable ContactLoss contactLost) {
+      this(
+          id,
+          state,
+          party,
+          entity,
+          reference,
+          aircraft,
+          airspace,
+          raised,
+          begins,
+          details,
+          advice,
+          closestApproach,
+          contactLost,
+          null);
+    }
+  }
 }

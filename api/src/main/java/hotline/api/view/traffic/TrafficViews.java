@@ -128,6 +128,8 @@ public final class TrafficViews {
    * @param heights how the heights were compared; null for alerts that were stored by release 0.2.0
    * @param closestApproach when the aircraft are predicted to be closest; null unless they converge
    * @param contactLost null unless the alert is {@code PAST} because sight of an aircraft was lost
+   * @param joinable the id of the aircraft that an officer may want to make a member of the other's
+   *     flight, because that one is this party's and they move alike; otherwise null
    */
   public record Alert(
       long number,
@@ -143,7 +145,42 @@ public final class TrafficViews {
       Life life,
       @Nullable AlertHeights heights,
       @Nullable Instant closestApproach,
-      @Nullable ContactLoss contactLost) {
+      @Nullable ContactLoss contactLost,
+      @Nullable String joinable) {
+    /** Creates an alert whose aircraft cannot join one flight. */
+    public Alert(
+        long number,
+        AlertState state,
+        Aircraft first,
+        Aircraft second,
+        AlertCause cause,
+        Instant raised,
+        Instant last,
+        Instant begins,
+        long closestMm,
+        int closestFt,
+        Life life,
+        @Nullable AlertHeights heights,
+        @Nullable Instant closestApproach,
+        @Nullable ContactLoss contactLost) {
+      this(
+          number,
+          state,
+          first,
+          second,
+          cause,
+          raised,
+          last,
+          begins,
+          closestMm,
+          closestFt,
+          life,
+          heights,
+          closestApproach,
+          contactLost,
+          null);
+    }
+
     /** Creates an alert that has neither a closest approach nor a lost contact. */
     public Alert(
         long number,
@@ -200,13 +237,30 @@ public final class TrafficViews {
    *
    * @param own whether it flies one of this party's notices
    * @param doubt why its position is doubtful; null if it is trusted
+   * @param formation the same id for all aircraft that fly together; null if it flies alone
    */
   public record Aircraft(
       String id,
       @Nullable String callsign,
       @Nullable Integer pressureFt,
       boolean own,
-      @Nullable TrackDoubt doubt) {
+      @Nullable TrackDoubt doubt,
+      @Nullable String formation) {
+    /** Creates an aircraft that flies alone. */
+    public Aircraft(
+        String id,
+        @Nullable String callsign,
+        @Nullable Integer pressureFt,
+        boolean own,
+        @Nullable TrackDoubt doubt) {
+      this(id, callsign, pressureFt, own, doubt, null);
+    }
+
+    /** Returns the id of its formation, or its own if it flies alone. */
+    public String formationOrId() {
+      return formation == null ? id : formation;
+    }
+
     /** Creates an aircraft whose position is trusted. */
     public Aircraft(
         String id, @Nullable String callsign, @Nullable Integer pressureFt, boolean own) {

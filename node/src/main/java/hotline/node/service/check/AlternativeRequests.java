@@ -56,7 +56,8 @@ final class AlternativeRequests {
             original.release(),
             original.version(),
             original.enteredLater(),
-            route == null ? null : movedRoute(route, first, move.feet(), start, end));
+            route == null ? null : movedRoute(route, first, move.feet(), start, end),
+            original.members());
     Sentence description =
         Sentence.of(
             "notice.check.move",

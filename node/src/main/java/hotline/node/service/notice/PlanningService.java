@@ -24,7 +24,9 @@ import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.base.RuleRefusals;
 import hotline.node.base.RunningTasks;
+import hotline.node.details.AircraftIdentifierStore;
 import hotline.node.details.DetailExchange;
+import hotline.node.details.MemberNames;
 import hotline.node.service.common.FlightTimes;
 import hotline.node.service.common.KeepOutCrossing;
 import hotline.node.service.common.NoticeText;
@@ -212,7 +214,12 @@ public final class PlanningService {
       if (pastFlightRefusal.isPresent()) {
         return pastFlightRefusal.get();
       }
+      List<String> members = parseMembers(request);
+      AircraftIdentifierStore identifiers = detailExchange.store().aircraftIdentifiers();
       detailExchange.store().enteredFlights().saveSource(ref, request);
+      if (members != null && ref.version() == 1) {
+        identifiers.putMembers(ref.entity(), members);
+      }
       Reply reply =
           declare(
               ref,
@@ -224,6 +231,10 @@ public final class PlanningService {
               normaliseReleaseRecipients(request.release()),
               terms,
               submitter);
+      // An amendment that is refused must not change the members of the flight.
+      if (members != null && reply.done()) {
+        identifiers.putMembers(ref.entity(), members);
+      }
       return flight.readBack().isEmpty() ? reply : withNoteIfSuccessful(reply, flight.readBack());
     } catch (IOException e) {
       return Reply.refused(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
@@ -232,6 +243,11 @@ public final class PlanningService {
     } catch (IllegalArgumentException e) {
       return Reply.refused(RefusalCodes.IMPOSSIBLE_VOLUME, Sentence.from(e));
     }
+  }
+
+  private static @Nullable List<String> parseMembers(NoticeRequest.Declare request) {
+    List<String> typed = request.members();
+    return typed == null ? null : MemberNames.parse(typed);
   }
 
   /** Previews a flight from what this node already knows. */
@@ -271,6 +287,7 @@ public final class PlanningService {
       VolumeParser.ParsedFlight flight =
           VolumeParser.parseFlight(request, context.bandReader(), terms.get());
       List<ExactVolume> volumes = flight.volumes();
+      var _ = parseMembers(request);
       Optional<Reply> volumeCountRefusal =
           volumeCountRefusal(volumes, terms.get()).or(() -> pastFlightRefusal(volumes, request));
       if (volumeCountRefusal.isPresent()) {

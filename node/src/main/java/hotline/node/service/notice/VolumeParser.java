@@ -135,7 +135,7 @@ final class VolumeParser {
     if (key.equals("notice.route.too-long")) {
       return "too-many-volumes";
     }
-    return key.matches("input[.](?!impossible).*")
+    return key.matches("input[.](?!impossible).*|(formation|conformance)[.]wrong[.].*")
         ? RefusalCodes.NOT_UNDERSTOOD
         : "impossible-volume";
   }

@@ -54,7 +54,8 @@ final class OwnPictureReader {
             .collect(Collectors.toSet()),
         snapshot.situations(),
         areas,
-        TermsMinima.datumMarginFt(context.node().terms()));
+        TermsMinima.datumMarginFt(context.node().terms()),
+        context.traffic().ownFormations());
   }
 
   /** Returns the flight to which an area belongs. */

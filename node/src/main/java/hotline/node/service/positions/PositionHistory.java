@@ -157,7 +157,8 @@ final class PositionHistory implements Closeable {
         null,
         null,
         alert.closestApproach(),
-        alert.contactLost());
+        alert.contactLost(),
+        alert.formation());
   }
 
   private static void insert(NodeDatabase database, String source, Instant at, byte[] bytes)

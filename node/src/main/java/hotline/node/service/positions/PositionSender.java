@@ -76,6 +76,9 @@ final class PositionSender {
             context.transport().linkStatus(party).bulkBytes() / PositionBatch.REPORT_BYTES);
     PositionSelector.Selection selection =
         PositionSelector.select(plan, ownTracks(), context.trafficUs(), limit);
+    if (omitsMemberOfFormation(plan)) {
+      selection = new PositionSelector.Selection(selection.positions(), true);
+    }
     if (switches.isSending(party)) {
       send(selection.toBatch());
       publish(
@@ -88,6 +91,13 @@ final class PositionSender {
     long elapsedNs = context.node().threads().nanoTime() - startNs;
     long intervalNs = plan.agreement().intervalUs() * 1_000;
     return Duration.ofNanos(Math.max(intervalNs / 2, intervalNs - elapsedNs));
+  }
+
+  /** A batch has one position for each flight, which is that of its leader. */
+  private boolean omitsMemberOfFormation(SharingPlan plan) {
+    return context.conformance().formations().stream()
+        .anyMatch(each ->
+            each.hasUnrepresentedMember() && plan.flights().contains(each.notice().entity()));
   }
 
   private Map<EntityId, Track> ownTracks() {

@@ -22,6 +22,7 @@ import hotline.traffic.track.Track;
 import hotline.traffic.watch.Advice;
 import hotline.traffic.watch.AircraftAdvice;
 import hotline.traffic.watch.AvoidingAction;
+import hotline.traffic.watch.Formations;
 import hotline.traffic.watch.HeightBasis;
 import hotline.traffic.watch.Situation;
 import hotline.traffic.watch.Surroundings;
@@ -95,7 +96,7 @@ final class ReportViews {
                                 ? -each.situation().lastUs()
                                 : 0))
                 .limit(LISTED_MAX)
-                .map(each -> toView(party, each)),
+                .map(each -> toView(party, each, check.formations())),
             check.intrusions().stream()
                 .sorted(
                     Comparator.comparing((AreaWarning each) -> each.state() == Situation.State.PAST)
@@ -105,7 +106,7 @@ final class ReportViews {
         .toList();
   }
 
-  private ReportedAlert toView(String party, ReportWatch.PairAlert alert) {
+  private ReportedAlert toView(String party, ReportWatch.PairAlert alert, Formations formations) {
     Situation situation = alert.situation();
     EntityId flight = ReportedTracks.flightOf(alert.reportedId());
     Track seen = seenById.get(alert.seenId());
@@ -135,7 +136,8 @@ final class ReportViews {
             seen == null ? null : seen.callsign(),
             seen == null ? null : seen.pressureFt(),
             own.ownTrackIds().contains(alert.seenId()),
-            doubt),
+            doubt,
+            formations.idOf(alert.seenId())),
         null,
         Micros.toInstant(situation.firstUs()),
         Micros.toInstant(situation.beginsUs()),
@@ -149,7 +151,8 @@ final class ReportViews {
             id ->
                 id.equals(alert.reportedId())
                     ? NoticeText.shortReference(flight)
-                    : AlertEndings.nameOf(id, seenById)));
+                    : AlertEndings.nameOf(id, seenById)),
+        formations.idOf(alert.reportedId()));
   }
 
   /** Gives no manoeuvre to an aircraft that another watch advises, since the two could conflict. */

@@ -41,10 +41,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +72,9 @@ public final class AlertService implements AlertApi {
   private static final int MANUAL_WARNINGS_PER_PERIOD_MAX = 60;
   private static final Duration WARNING_RATE_LIMIT_PERIOD = Duration.ofMinutes(10);
   private static final int ALERTS_PER_REQUEST_MAX = 10_000;
+
+  /** Aircraft whose velocities differ by more are passing each other, and are not joining up. */
+  private static final int JOINING_SPEED_MAX_KNOTS = 150;
 
   /**
    * The name that is stored as the sender of a WARNING that the node sent automatically, in place
@@ -184,7 +191,37 @@ public final class AlertService implements AlertApi {
         officerActionsView(trackedAlert),
         AlertHeights.valueOf(situation.heights().name()),
         AlertEndings.closestApproach(situation),
-        AlertEndings.toView(situation.lostContact(), tracks));
+        AlertEndings.toView(situation.lostContact(), tracks),
+        findJoinable(situation, tracks));
+  }
+
+  /** Returns the aircraft that could join the flight of the other, if the two move alike. */
+  private @Nullable String findJoinable(Situation situation, Map<String, Track> tracks) {
+    Track first = tracks.get(situation.first());
+    Track second = tracks.get(situation.second());
+    if (situation.state() == Situation.State.PAST
+        || first == null
+        || second == null
+        || !(traffic.isOwnAircraft(first) || traffic.isOwnAircraft(second))
+        || traffic.ownFormations().stream()
+            .anyMatch(each -> each.contains(first.mainId()) && each.contains(second.mainId()))
+        || relativeSpeedKnots(first, second) > JOINING_SPEED_MAX_KNOTS) {
+      return null;
+    }
+    return traffic.isOwnAircraft(first) ? second.id() : first.id();
+  }
+
+  /** Returns the difference of the reported velocities, or 0 if one is not reported. */
+  private static double relativeSpeedKnots(Track first, Track second) {
+    Integer oneSpeed = first.speedMilliknots();
+    Integer otherSpeed = second.speedMilliknots();
+    Integer oneTrack = first.trackMillidegrees();
+    Integer otherTrack = second.trackMillidegrees();
+    if (oneSpeed == null || otherSpeed == null || oneTrack == null || otherTrack == null) {
+      return 0;
+    }
+    double angle = Math.toRadians((oneTrack - otherTrack) / 1e3);
+    return Math.hypot(oneSpeed - otherSpeed * Math.cos(angle), otherSpeed * Math.sin(angle)) / 1e3;
   }
 
   private TrafficViews.Life officerActionsView(TrackedAlert trackedAlert) {
@@ -364,8 +401,10 @@ public final class AlertService implements AlertApi {
             .count());
   }
 
-  public Reply submit(AlertRequest request) {
+  public Reply submit(AlertRequest request, ConformanceService conformance) {
     return switch (request) {
+      case AlertRequest.Join(long alertNumber, String post, String officer) ->
+          join(alertNumber, watchService.resolveOfficer(post, officer), conformance);
       case AlertRequest.Accept(var alertNumbers, String post, String officer) ->
           acknowledgeAlerts(alertNumbers, watchService.resolveOfficer(post, officer));
       case AlertRequest.Nuisance(long alertNumber, boolean nuisance, String post, String officer) ->
@@ -391,6 +430,32 @@ public final class AlertService implements AlertApi {
                 : Sentence.of("alert.reply.all-accepted", acknowledgedCount));
   }
 
+  private Reply join(long alertNumber, String officer, ConformanceService conformance) {
+    List<Situation> open =
+        traffic.latestSnapshot().situations().stream()
+            .filter(each -> each.state() != Situation.State.PAST)
+            .toList();
+    Map<String, Track> tracks = tracksById();
+    UnaryOperator<String> mainId = id -> tracks.containsKey(id) ? tracks.get(id).mainId() : id;
+    BiConsumer<String, Set<String>> acknowledge =
+        (member, others) -> {
+          List<Long> numbers = new ArrayList<>();
+          for (Situation each : open) {
+            List<String> pair = List.of(mainId.apply(each.first()), mainId.apply(each.second()));
+            if (pair.contains(member) && others.contains(pair.get(1 - pair.indexOf(member)))) {
+              numbers.add(alertTracker.alertNumberOf(each));
+            }
+          }
+          int _ = alertTracker.acknowledge(numbers, officer);
+        };
+    return open.stream()
+        .filter(each -> alertTracker.alertNumberOf(each) == alertNumber)
+        .findFirst()
+        .map(each ->
+            conformance.join(mainId.apply(each.first()), mainId.apply(each.second()), acknowledge))
+        .orElseGet(AlertService::unknownAlertRefusal);
+  }
+
   private Reply markNuisance(long alertNumber, boolean isNuisance, String officer) {
     return alertTracker.markNuisance(alertNumber, officer, isNuisance)
         ? Reply.ok(
@@ -406,18 +471,30 @@ public final class AlertService implements AlertApi {
 
   /**
    * Sends a WARNING message for each open alert for which none has been sent yet, unless both
-   * aircraft belong to this party or a position is doubtful.
+   * aircraft belong to this party or a position is doubtful. The alerts between two formations
+   * share one WARNING.
    */
   private void sendAutomaticWarnings(List<TrackedAlert> openAlerts) {
     Set<String> doubtful = traffic.doubtfulTrackIds();
+    Set<Set<String>> warned = new HashSet<>();
+    openAlerts.stream()
+        .filter(each -> each.warned() != null)
+        .forEach(each -> warned.add(formationsOf(each.situation())));
     for (TrackedAlert each : openAlerts) {
-      if (each.warned() == null
+      if (!warned.contains(formationsOf(each.situation()))
           && !doubtful.contains(each.situation().first())
           && !doubtful.contains(each.situation().second())
-          && !traffic.involvesOnlyOwnAircraft(each.situation())) {
-        Reply _ = sendWarning(each.number(), AUTOMATIC_SENDER_NAME, true);
+          && !traffic.involvesOnlyOwnAircraft(each.situation())
+          && sendWarning(each.number(), AUTOMATIC_SENDER_NAME, true).done()) {
+        warned.add(formationsOf(each.situation()));
       }
     }
+  }
+
+  private Set<String> formationsOf(Situation situation) {
+    return Stream.of(situation.first(), situation.second())
+        .map(id -> traffic.formations().groupOf(id).getFirst())
+        .collect(Collectors.toSet());
   }
 
   private synchronized Reply sendWarning(long alertNumber, String senderName, boolean isAutomatic) {

@@ -11,14 +11,18 @@ import hotline.api.view.ConformanceState;
 import hotline.api.view.ConformanceViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.traffic.TrafficViews;
+import hotline.line.base.EntityId;
 import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Micros;
 import hotline.node.conformance.ConformanceMonitor;
 import hotline.node.conformance.ConformanceStatus;
+import hotline.node.conformance.FormationStatus;
+import hotline.node.details.AircraftIdentifierStore;
 import hotline.node.details.AircraftIdentifiers;
 import hotline.node.details.DetailExchange;
+import hotline.node.details.MemberNames;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.StatementService;
 import hotline.node.service.common.ViewContext;
@@ -31,7 +35,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the views that show whether this party's aircraft conform to their notices, and stores the
@@ -75,14 +85,37 @@ public final class ConformanceService implements ConformanceApi {
   public Optional<ConformanceViews.FlownBy> aircraftIdentifiers(String idOrReference) {
     return noticeService
         .findLiveNotice(idOrReference)
-        .flatMap(
-            live -> detailExchange.store().aircraftIdentifiers().findIdentifiers(live.entity()))
-        .map(ConformanceService::toView);
+        .map(Notice::entity)
+        .flatMap(flight ->
+            store()
+                .findIdentifiers(flight)
+                .or(() ->
+                    Optional.of(AircraftIdentifiers.UNKNOWN)
+                        .filter(_ -> !store().membersOf(flight).isEmpty()))
+                .map(identifiers -> toView(identifiers, flight)));
   }
 
-  private static ConformanceViews.FlownBy toView(AircraftIdentifiers identifiers) {
+  @Override
+  public List<ConformanceViews.Formation> formations() {
+    return conformanceMonitor.formations().stream()
+        .map(each ->
+            FormationViews.toView(
+                each, detailExchange.store().label(each.notice().entity()).orElse(null)))
+        .toList();
+  }
+
+  private AircraftIdentifierStore store() {
+    return detailExchange.store().aircraftIdentifiers();
+  }
+
+  private ConformanceViews.FlownBy toView(AircraftIdentifiers identifiers, EntityId flight) {
+    List<String> members = store().membersOf(flight);
     return new ConformanceViews.FlownBy(
-        identifiers.callsign(), identifiers.address(), identifiers.squawk(), identifiers.track());
+        identifiers.callsign(),
+        identifiers.address(),
+        identifiers.squawk(),
+        identifiers.track(),
+        members.isEmpty() ? null : members);
   }
 
   private ConformanceViews.Flight toView(ConformanceStatus status) {
@@ -96,7 +129,7 @@ public final class ConformanceService implements ConformanceApi {
         Math.toIntExact(notice.version()),
         NoticeStatus.valueOf(notice.state().name()),
         detailExchange.store().label(notice.entity()).orElse(null),
-        toView(identifiers),
+        toView(identifiers, notice.entity()),
         track == null
             ? null
             : new TrafficViews.Aircraft(
@@ -114,10 +147,11 @@ public final class ConformanceService implements ConformanceApi {
         status.datumsDiffer(),
         status.leavesInS(),
         status.proposal() == null ? null : NoticeStatus.valueOf(status.proposal().name()),
-        describeConformance(status));
+        describeConformance(status, conformanceMonitor.formationOf(notice.entity()).orElse(null)));
   }
 
-  private static Sentence describeConformance(ConformanceStatus status) {
+  private static Sentence describeConformance(
+      ConformanceStatus status, @Nullable FormationStatus formation) {
     Fit.Outside deviation = status.fit();
     Sentence text =
         switch (status.state()) {
@@ -144,6 +178,11 @@ public final class ConformanceService implements ConformanceApi {
         };
     if (status.datumsDiffer()) {
       text = text.followedBy(Sentence.of("alert.heights.mixed"));
+    }
+    if (formation != null) {
+      Sentence deviating = FormationViews.describeDeviating(formation);
+      text = deviating == null ? text : text.followedBy(deviating);
+      text = text.followedBy(FormationViews.describe(formation));
     }
     return status.proposal() == null
         ? text
@@ -176,6 +215,56 @@ public final class ConformanceService implements ConformanceApi {
     return all;
   }
 
+  /**
+   * Makes one of two tracks a member of the other's flight. If both have a flight, that with more
+   * members is kept, so that a tanker joins a whole formation at once.
+   *
+   * @param onJoined receives the ID of the new member, and the IDs of the flight's other aircraft
+   */
+  Reply join(String oneId, String otherId, BiConsumer<String, Set<String>> onJoined) {
+    Map.Entry<EntityId, Set<String>> flight =
+        conformanceMonitor.statuses().stream()
+            .sorted(Comparator.comparing(each -> each.track() == null))
+            .map(each -> Map.entry(each.notice().entity(), trackIdsOf(each)))
+            .filter(each -> each.getValue().contains(oneId) || each.getValue().contains(otherId))
+            .max(Comparator.comparingInt(each -> each.getValue().size()))
+            .orElse(null);
+    if (flight == null) {
+      return Reply.refused(RefusalCodes.NOT_UNDERSTOOD, Sentence.of("formation.reply.no-flight"));
+    }
+    String member = flight.getValue().contains(oneId) ? otherId : oneId;
+    try {
+      if (!flight.getValue().contains(member)) {
+        store().addMember(flight.getKey(), member);
+      }
+    } catch (IllegalArgumentException e) {
+      return Reply.refused(
+          RefusalCodes.NOT_UNDERSTOOD, Sentence.of("conformance.reply.not-kept", Sentence.from(e)));
+    } catch (IOException e) {
+      return Reply.refused(
+          RefusalCodes.DISK, Sentence.of("conformance.reply.not-kept", Sentence.from(e)));
+    }
+    conformanceMonitor.onMemberIdentified(member);
+    onJoined.accept(member, flight.getValue());
+    changeCounter.increment();
+    String name =
+        detailExchange
+            .store()
+            .label(flight.getKey())
+            .orElseGet(() -> NoticeText.shortReference(flight.getKey()));
+    return Reply.ok(Sentence.of("formation.reply.joined", name));
+  }
+
+  private Set<String> trackIdsOf(ConformanceStatus flight) {
+    return Stream.concat(
+            Stream.ofNullable(flight.track()),
+            conformanceMonitor.formationOf(flight.notice().entity()).stream()
+                .flatMap(formation -> formation.members().stream())
+                .flatMap(member -> Stream.ofNullable(member.track())))
+        .map(Track::id)
+        .collect(Collectors.toSet());
+  }
+
   public Reply setAircraftIdentifiers(TrafficRequest.FlownBy request) {
     Optional<Notice> notice = noticeService.findLiveNotice(request.notice());
     if (notice.isEmpty()) {
@@ -188,7 +277,11 @@ public final class ConformanceService implements ConformanceApi {
       AircraftIdentifiers identifiers =
           AircraftIdentifiers.parse(
               request.callsign(), request.address(), request.squawk(), request.track());
-      detailExchange.store().aircraftIdentifiers().put(notice.get().entity(), identifiers);
+      List<String> members = request.members();
+      if (members != null) {
+        store().putMembers(notice.get().entity(), MemberNames.parse(members));
+      }
+      store().put(notice.get().entity(), identifiers);
     } catch (IllegalArgumentException e) {
       return Reply.refused(
           RefusalCodes.NOT_UNDERSTOOD, Sentence.of("conformance.reply.not-kept", Sentence.from(e)));

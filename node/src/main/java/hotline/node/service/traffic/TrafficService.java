@@ -131,7 +131,8 @@ public final class TrafficService implements TrafficApi {
         track == null ? null : track.callsign(),
         track == null ? null : track.pressureFt(),
         isOwnAircraft(trackId, tracksById),
-        doubtOf(track));
+        doubtOf(track),
+        traffic.formations().idOf(trackId));
   }
 
   private static @Nullable Integer roundThousandthsToWhole(@Nullable Integer value) {

@@ -35,7 +35,7 @@ final class ScopeTable {
       /record/entries /record/entries/* /record/prove/* /unrecorded /unrecorded/*/statement
       /stick /stick/waiting /stick/brought /keys /keys/requests
       /feeds /traffic /unreliable-traffic /tracks /conformance /proximity /proximity/exclusions
-      /alerts /alerts/counts /alerts/* /alerts/*/incident
+      /alerts /alerts/counts /alerts/* /alerts/*/incident /formations
       /incidents /incidents/* /incidents/*/bundle /unattached /items/* /evidence/*/bytes
       /sealed-files/* /breaches /statistics /cases /cases/* /handed-off /waiting-items
       /third-parties /guests /relays /connectors /layers

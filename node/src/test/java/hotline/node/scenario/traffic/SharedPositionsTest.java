@@ -50,6 +50,7 @@ import hotline.node.scenario.traffic.ScriptedFlights.Aircraft;
 import hotline.record.cbor.CborMap;
 import hotline.record.merkle.Merkle;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import hotline.testkit.RecordingHttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -140,6 +141,37 @@ class SharedPositionsTest {
 
   private static Optional<ReportedAlert> adviceAtNorth(TwoNodes line) {
     return shared(line.north()).alerts().stream().filter(each -> each.advice() != null).findFirst();
+  }
+
+  @Test
+  @LongTest(slice = 9)
+  void formationHasOneReportedCardAndASplitMakesTheBatchIncomplete() throws IOException {
+    Aircraft wing = new Aircraft("4b0004", "WING", 47.005, 8.0, 31_000, 300, 90);
+    try (TwoNodes line = newLine(OURS, wing)) {
+      line.start().agreeOnTerms(termsWithSharing(line));
+      String ours = ScriptedFlights.activate(line, line.north(), "OURS", "47 N 8.1 E", 30_000);
+      String dark = ScriptedFlights.activate(line, line.south(), "DARK", "47 N 8.4 E", 30_000);
+      assertSucceeded(line.north().submit(members(ours, "WING")));
+      runFeed(line.north());
+      runFeed(line.south());
+      line.waitUntil(
+          () ->
+              items(line.north(), ItemKind.REPORTED_ALERT).stream()
+                  .anyMatch(each -> each.title().toString().startsWith("OURS + WING and ")),
+          "one card names both members");
+      assertThat(line.north().alerts().alerts(true)).isEmpty();
+      awaitState(line, line.north(), SharingState.RUNNING);
+
+      assertSucceeded(line.south().submit(members(dark, "DISTANT")));
+      awaitState(line, line.north(), SharingState.INCOMPLETE);
+      assertThat(batchesAtNorth).allMatch(each -> payloadOf(each).reports().size() <= 1);
+      assertSucceeded(line.south().submit(members(dark)));
+      awaitState(line, line.north(), SharingState.RUNNING);
+    }
+  }
+
+  private static TrafficRequest.FlownBy members(String flight, String... names) {
+    return new TrafficRequest.FlownBy(flight, null, null, null, null, List.of(names));
   }
 
   @Test

@@ -1,0 +1,14 @@
+package hotline.api.view.traffic;
+
+/** Where a member of a formation is in relation to its leader. */
+public enum MemberState {
+  /** It flies with the leader. */
+  TOGETHER,
+  /** It has left the leader, and has not been seen to rejoin or land. */
+  SPLIT_OFF,
+  /** It is apart from the leader, and flies another of this party's active flights. */
+  OWN_FLIGHT,
+  ON_GROUND,
+  /** No single track with a recent, trusted position matches it. */
+  NOT_SEEN
+}

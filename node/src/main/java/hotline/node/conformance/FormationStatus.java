@@ -1,0 +1,43 @@
+package hotline.node.conformance;
+
+import hotline.api.view.traffic.MemberState;
+import hotline.line.notice.Notice;
+import hotline.traffic.track.Track;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The current state of one of this party's flights that has several aircraft.
+ *
+ * @param leader the track whose position is shared for the flight; null if there is none
+ * @param deviating the name of the member whose deviation the flight's {@link ConformanceStatus}
+ *     describes; null if it describes the leader
+ */
+public record FormationStatus(
+    Notice notice, @Nullable Track leader, List<Member> members, @Nullable String deviating) {
+  /** An aircraft that an officer has identified by the given name. */
+  public record Member(String name, @Nullable Track track, MemberState state) {}
+
+  public boolean hasSplitUp() {
+    return members.stream().anyMatch(each -> each.state() == MemberState.SPLIT_OFF);
+  }
+
+  /** Returns the IDs of the tracks that fly with the leader. */
+  List<String> wingmen() {
+    return members.stream()
+        .filter(each -> each.state() == MemberState.TOGETHER)
+        .flatMap(each -> Stream.ofNullable(each.track()))
+        .filter(each -> !each.equals(leader))
+        .map(Track::id)
+        .toList();
+  }
+
+  /** Returns whether a member is flying for which the leader's position does not stand. */
+  public boolean hasUnrepresentedMember() {
+    boolean isLeaderSeen = leader != null && leader.state() == Track.State.LIVE;
+    return hasSplitUp()
+        || (!isLeaderSeen
+            && members.stream().anyMatch(each -> each.state() == MemberState.TOGETHER));
+  }
+}
