@@ -1,4 +1,4 @@
-<%-- Why a conflict is listed: the minima that apply, and whether only the margins overlap. --%>
+<%-- Why a conflict is listed: the minima that apply, and the reason if the paths keep them. --%>
 @param hotline.console.page.PageContext page
 @param hotline.api.view.FlightViews.Conflict conflict
 @param boolean showsMinima = true
@@ -9,4 +9,6 @@
   ${page.text("minima.margins")}
 @elseif(conflict.marginsOnly() && conflict.state() == hotline.api.view.ConflictState.OPEN)
   <b>${page.text("minima.margins.left")}</b>
+@elseif(conflict.pathsKeepMinima())
+  ${page.text("minima.margins.small")}
 @endif

@@ -17,7 +17,7 @@
   @endif
 </p>
 <p>@template.todo.conflictSummary(page, conflict)</p>
-@if(conflict.marginsOnly())<p class="note">@template.sideview.conflictReason(page, conflict, showsMinima = false)</p>@endif
+@if(conflict.marginsOnly() || conflict.pathsKeepMinima())<p class="note">@template.sideview.conflictReason(page, conflict, showsMinima = false)</p>@endif
 @if(profile != null)
   !{var found = FlightShift.recentSearch(page, profile.own());}
   @if(found == null || found.moves().isEmpty())

@@ -61,6 +61,21 @@ class CardsTest {
   }
 
   @Test
+  void conflictBeyondTheMinimaSaysWhyItIsListed() {
+    String reason = "The declared paths keep the minima";
+
+    assertThat(conflictCard(12_408_400, 0)).contains("6.7 NM and 0 ft apart", reason);
+    assertThat(conflictCard(6_852_400, 1_000)).contains(reason);
+    assertThat(conflictCard(9_259_000, 999)).doesNotContain(reason);
+  }
+
+  private String conflictCard(long horizontalMm, long verticalFeet) {
+    line.conflicts.clear();
+    line.conflicts.add(SampleConflicts.create(0, "S-0", horizontalMm, verticalFeet));
+    return textOf(card("conflict:"));
+  }
+
+  @Test
   void conflictsWithTheSameNameAreToldApartByTheirReferences() {
     Conflict first = line.conflicts.getFirst();
     String chosen =

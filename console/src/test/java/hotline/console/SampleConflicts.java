@@ -1,5 +1,8 @@
 package hotline.console;
 
+import org.jspecify.annotations.Nullable;
+import hotline.text.Sentence;
+import hotline.api.view.traffic.SeparationMinima;
 import hotline.api.view.Certainty;
 import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews.Conflict;
@@ -18,6 +21,12 @@ final class SampleConflicts {
 
   /** Returns the conflict with this index, against a flight of South with the given reference. */
   static Conflict create(int i, String otherReference) {
+    return create(i, otherReference, null, null);
+  }
+
+  /** Returns a conflict whose paths pass at the given distances, under minima of 5 NM or 1,000 ft. */
+  static Conflict create(
+      int i, String otherReference, @Nullable Long horizontalMm, @Nullable Long verticalFeet) {
     Conflict sample = Samples.conflict(ConflictState.OPEN);
     Instant start = Samples.NOW.plusSeconds(300 + 20L * i);
     boolean ours = i % 2 == 0;
@@ -36,13 +45,15 @@ final class SampleConflicts {
         sample.overlapBand(),
         sample.place(),
         null,
-        null,
-        null,
+        horizontalMm,
+        verticalFeet,
         null,
         ours,
         null,
         false,
-        null,
+        horizontalMm == null
+            ? null
+            : new SeparationMinima(9_260_000, 1_000, Sentence.of("minima.values", "5 NM", 1_000)),
         false,
         false);
   }

@@ -173,6 +173,14 @@ public final class FlightViews {
       return ConflictName.of(ownReference, otherReference);
     }
 
+    /** Returns whether the two paths are known to keep the minima when flown exactly on time. */
+    public boolean pathsKeepMinima() {
+      return minima != null
+          && horizontalMm != null
+          && verticalFeet != null
+          && (horizontalMm >= minima.horizontalMm() || verticalFeet >= minima.verticalFeet());
+    }
+
     /** Returns whether a user's text is this conflict's name or its reference, in any case. */
     public boolean isNamed(String typed) {
       return typed.strip().equalsIgnoreCase(name()) || typed.strip().equalsIgnoreCase(reference);
