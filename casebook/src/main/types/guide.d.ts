@@ -4,6 +4,7 @@ interface GuidePointer {
   party: string;
   selector: string;
   words: string;
+  press: boolean;
 }
 
 interface GuideCaption {
@@ -11,6 +12,7 @@ interface GuideCaption {
   text: string;
   table: string[][];
   paths: Record<string, string>;
+  typed: Record<string, string>;
   pointer?: GuidePointer | null;
 }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Frame;
 import com.microsoft.playwright.Page;
 import hotline.testkit.InBrowser;
+import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
@@ -12,9 +13,41 @@ import org.junit.jupiter.api.Test;
 /** Steps through the demo in a browser, and checks that the rooms show what each caption claims. */
 @InBrowser
 class DemoBrowserTest {
+  private static final List<String> STORY =
+      List.of(
+          "Each side declares",
+          "Two declared flights conflict",
+          "north presses Apply",
+          "North moves LDM118",
+          "north presses Pilot told",
+          "sees a danger",
+          "south presses STOP",
+          "STOP sounds in North's room",
+          "north presses Acknowledge",
+          "north presses WILCO",
+          "North has answered WILCO",
+          "south presses Lift",
+          "decides to suspend",
+          "south presses Suspend",
+          "South has suspended the line",
+          "must warn North to keep out",
+          "south presses Send the keep-out",
+          "names North's flights NOR3 and NOR4",
+          "north presses Acknowledge",
+          "north presses WILCO",
+          "north presses Pilot told",
+          "It would be clear at or above FL160",
+          "north presses Avoid it",
+          "NOR3 climbs to FL160",
+          "offers to restore the line",
+          "north presses Accept the offer",
+          "The line is open again",
+          "wants the record to say",
+          "Verification catches the change");
+
   @Test
-  void roomsShowTheClaimsUpToTheBusySkyAndTheVisitorsTasksTickThemselvesOff() throws Exception {
-    try (DemoVisitor visitor = DemoVisitor.start("--only", "conflict,stop,call,positions")) {
+  void roomsShowTheClaimsOfTheStoryAndTheVisitorsTasksTickThemselvesOff() throws Exception {
+    try (DemoVisitor visitor = DemoVisitor.start()) {
       Page page = visitor.openGuide();
       assertThat(visitor.assertClaim()).startsWith("Hotline keeps aircraft apart");
       Frame north = visitor.room("north");
@@ -26,7 +59,8 @@ class DemoBrowserTest {
           .as("the large room is not scaled")
           .isCloseTo(((Number) north.evaluate("innerWidth")).doubleValue(), Offset.offset(1.0));
 
-      assertThat(visitor.assertClaimsAfter("#start")).hasSize(8);
+      assertThat(visitor.assertClaimsAfter("#start"))
+          .zipSatisfy(STORY, (claim, expected) -> assertThat(claim).contains(expected));
       assertThat(visitor.readOutputUntil("checks passed"))
           .noneMatch(each -> each.contains("FAILED"));
 
@@ -82,30 +116,33 @@ class DemoBrowserTest {
 
   @Test
   void roomsShowTheClaimsOfTheBusySky() throws Exception {
-    try (DemoVisitor visitor = DemoVisitor.start("--only", "busy-sky")) {
+    try (DemoVisitor visitor = DemoVisitor.start("--only", "tampering")) {
       visitor.openGuide();
-      assertThat(visitor.assertClaimsAfter("#start")).hasSize(4);
-      assertThat(visitor.readOutputUntil("checks passed"))
-          .noneMatch(each -> each.contains("FAILED"));
+      assertThat(visitor.assertClaimsAfter("#start")).hasSize(2);
+      assertThat(visitor.assertClaimsAfter(chapterButton("Busy sky"))).hasSize(4);
+      assertThat(visitor.stopAndReadOutput()).doesNotContain("FAILED");
     }
   }
 
+  private static String chapterButton(String chapter) {
+    return "#chapters button:has-text('%s')".formatted(chapter);
+  }
+
   @Test
-  void roomsShowTheClaimsAfterTheBusySkyAndOfEachChosenChapter() throws Exception {
-    try (DemoVisitor visitor = DemoVisitor.start("--only", "suspension,tampering")) {
+  void roomsShowTheClaimsOfEachOtherChapter() throws Exception {
+    try (DemoVisitor visitor = DemoVisitor.start("--only", "spoofing,call")) {
       Page page = visitor.openGuide();
-      assertThat(visitor.assertClaimsAfter("#start")).hasSize(3);
-      List<String> chapters = page.locator("#chapters button").allInnerTexts();
-      assertThat(chapters).hasSize(6).contains("An incident", "Working group", "Cheating");
+      assertThat(visitor.assertClaimsAfter("#start")).hasSize(10);
+      List<String> chapters = new ArrayList<>(page.locator("#chapters button").allInnerTexts());
+      assertThat(chapters).hasSize(8).contains("An incident", "Working group", "Cheating");
+      chapters.remove("Busy sky");
       // The reverse of the usual order shows that no chapter depends on an earlier one.
       for (String chapter : chapters.reversed()) {
-        String button = "#chapters button:has-text('%s')".formatted(chapter);
-        assertThat(visitor.assertClaimsAfter(button)).as(chapter).isNotEmpty();
-        assertThat(page.locator(button).isDisabled()).isTrue();
+        assertThat(visitor.assertClaimsAfter(chapterButton(chapter))).as(chapter).isNotEmpty();
+        assertThat(page.locator(chapterButton(chapter)).isDisabled()).isTrue();
       }
       assertThat(page.locator("#tasks [data-done]").count()).as("the visitor did nothing").isZero();
-      assertThat(visitor.readOutputUntil("calls the pilot"))
-          .noneMatch(each -> each.contains("FAILED"));
+      assertThat(visitor.stopAndReadOutput()).doesNotContain("FAILED");
     }
   }
 }

@@ -26,22 +26,22 @@ class DemoPicturesTest {
   private final AnimatedGif animation = new AnimatedGif();
 
   @Test
-  void conflictAndStopFitIntoTwoMegabytes() throws Exception {
+  void conflictStopAndKeepOutFitIntoTwoMegabytes() throws Exception {
     try (DemoVisitor visitor = DemoVisitor.start()) {
       Page page = visitor.openGuide();
       visitor.pause();
       visitor.advance("#start");
-      assertThat(visitor.assertClaim()).startsWith("Two declared flights conflict");
+      advanceTo(visitor, page, "Two declared flights conflict");
       visitor.room("north").locator("#side-view form.commits").first().waitFor();
       record(page);
       saveWatchPage(page, visitor.room("north").url());
-      for (String expected : List.of("moves LDM118", "presses F8", "answers WILCO")) {
-        visitor.advance("#next");
-        assertThat(visitor.assertClaim()).contains(expected);
+      advanceTo(visitor, page, "STOP sounds");
+      record(page);
+      visitor.screenshot("stop");
+      for (String title :
+          List.of("South has suspended", "The keep-out still arrives", "NOR3 climbs")) {
+        advanceTo(visitor, page, title);
         record(page);
-        if (expected.equals("presses F8")) {
-          visitor.screenshot("stop");
-        }
       }
     }
     byte[] gif = animation.encode(FRAME_TIME);
@@ -50,6 +50,13 @@ class DemoPicturesTest {
     if (folder != null) {
       Files.write(Path.of(folder, "demo.gif"), gif);
     }
+  }
+
+  private static void advanceTo(DemoVisitor visitor, Page page, String title) {
+    while (!page.textContent("#title").contains(title)) {
+      assertThat(visitor.advance("#next")).as("the story reaches: %s", title).isTrue();
+    }
+    visitor.assertClaim();
   }
 
   /** Takes a frame at each of the next seconds of the room's clock. */

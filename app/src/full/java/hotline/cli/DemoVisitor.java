@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -46,6 +47,7 @@ final class DemoVisitor implements AutoCloseable {
   private final Playwright playwright = OfficerBrowser.createPlaywright();
   private final Page page;
   private final List<String> scriptErrors = new ArrayList<>();
+  private int claimCount;
 
   private DemoVisitor(Process demo) {
     this.demo = demo;
@@ -93,6 +95,13 @@ final class DemoVisitor implements AutoCloseable {
     throw new AssertionError(String.join("\n", lines));
   }
 
+  /** Stops the demo, and returns the rest of its output. */
+  String stopAndReadOutput() {
+    // Unlike Process.destroy, this leaves the output open.
+    demo.toHandle().destroy();
+    return output.lines().collect(Collectors.joining("\n"));
+  }
+
   Frame room(String party) {
     return page.waitForSelector(".room[data-party=%s] iframe".formatted(party)).contentFrame();
   }
@@ -119,7 +128,8 @@ final class DemoVisitor implements AutoCloseable {
 
   /**
    * Asserts that the caption points at an element, that this element is in view in the large room,
-   * and that it says what the caption claims. Returns the caption's title.
+   * and that it says what the caption claims. Returns the caption's title or, if the step shows a
+   * press, words such as "north presses WILCO".
    */
   String assertClaim() {
     JsonNode caption =
@@ -132,8 +142,10 @@ final class DemoVisitor implements AutoCloseable {
     assertThat(pointer.isObject()).as("the pointer of %s", caption).isTrue();
     String party = pointer.path("party").asString();
     String words = pointer.path("words").asString();
+    boolean isPress = pointer.path("press").asBoolean();
+    String claim = isPress ? "%s presses %s".formatted(party, words) : title;
     page.locator("#title", new Page.LocatorOptions().setHasText(title)).waitFor();
-    assertThat(page.textContent(".caption")).containsIgnoringCase(words);
+    assertThat(page.textContent(isPress ? "#press" : ".caption")).containsIgnoringCase(words);
     try {
       awaitLargeRoom(party);
       Locator element =
@@ -149,13 +161,14 @@ final class DemoVisitor implements AutoCloseable {
     } catch (AssertionError | PlaywrightException e) {
       throw new AssertionError("The room does not show the claim of " + caption, e);
     } finally {
-      screenshot("demo-" + title.replaceAll("[^A-Za-z]+", "-").toLowerCase(Locale.ROOT));
+      String name = claim.replaceAll("[^A-Za-z]+", "-").toLowerCase(Locale.ROOT);
+      screenshot("demo-%02d-%s".formatted(++claimCount, name));
     }
     assertThat(scriptErrors).isEmpty();
-    return title;
+    return claim;
   }
 
-  /** Presses a button, and checks every caption until the story ends. Returns their titles. */
+  /** Presses a button, and checks every caption until the story ends. Returns their claims. */
   List<String> assertClaimsAfter(String button) {
     pause();
     List<String> titles = new ArrayList<>();

@@ -1,12 +1,12 @@
 package hotline.console;
 
-import org.jspecify.annotations.Nullable;
-import hotline.text.Sentence;
-import hotline.api.view.traffic.SeparationMinima;
 import hotline.api.view.Certainty;
 import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews.Conflict;
+import hotline.api.view.traffic.SeparationMinima;
+import hotline.text.Sentence;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** Conflicts in any number, for a busy list. */
 final class SampleConflicts {
@@ -24,7 +24,9 @@ final class SampleConflicts {
     return create(i, otherReference, null, null);
   }
 
-  /** Returns a conflict whose paths pass at the given distances, under minima of 5 NM or 1,000 ft. */
+  /**
+   * Returns a conflict whose paths pass at the given distances, under minima of 5 NM or 1,000 ft.
+   */
   static Conflict create(
       int i, String otherReference, @Nullable Long horizontalMm, @Nullable Long verticalFeet) {
     Conflict sample = Samples.conflict(ConflictState.OPEN);

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
     footer = "hotline demo --fast",
     name = "demo",
     description = {
-      "Demonstrates a line between two parties, using real recorded traffic. It takes about three"
+      "Demonstrates a line between two parties, using real recorded traffic. Its story takes two"
           + " minutes.",
       "Each party's node runs as a separate process on this machine. One link shows both duty"
           + " rooms, with a caption for each step."
@@ -56,8 +56,8 @@ public final class DemoCommand implements Callable<Integer> {
       paramLabel = "PART",
       split = ",",
       description =
-          "Play only these parts: conflict, stop, call, positions, busy-sky, suspension, tampering,"
-              + " warning, host-down, conditions, incident, group or cheating.")
+          "Play only these parts: conflict, stop, suspension, tampering, call, positions, spoofing,"
+              + " busy-sky, conditions, warning, host-down, incident, group or cheating.")
   private List<String> onlyParts = List.of();
 
   @Override

@@ -90,6 +90,7 @@ final class DemoRun implements AutoCloseable {
         further.forEach(part -> runner.runPart(part.displayName(), story.chaptersOf(part)));
         further.clear();
       }
+      commentary.printStep("The story is over, and the traffic flies on. Now it is your turn.");
       runner.runPart(LAST_PART_NAME, story.ending(endState));
       boolean passed = runner.reportChecks();
       if (endState == SummaryChapter.EndState.NODES_STAY || hasVisitor) {

@@ -18,6 +18,7 @@ import hotline.demo.chapter.NoticesChapter;
 import hotline.demo.chapter.OpeningChapter;
 import hotline.demo.chapter.PositionsChapter;
 import hotline.demo.chapter.Setup;
+import hotline.demo.chapter.SpoofingChapter;
 import hotline.demo.chapter.StopChapter;
 import hotline.demo.chapter.SummaryChapter;
 import hotline.demo.chapter.SuspensionChapter;
@@ -61,9 +62,10 @@ final class DemoStory {
       case STOP -> List.of(new StopChapter());
       case CALL -> List.of(new CallChapter());
       case POSITIONS -> List.of(new PositionsChapter(sky));
+      case SPOOFING -> List.of(new SpoofingChapter(sky));
       case BUSY_SKY ->
           List.of(new NoticesChapter(), new ConflictsChapter(), new AmendmentsChapter(sky));
-      case SUSPENSION -> List.of(new SuspensionChapter());
+      case SUSPENSION -> List.of(new SuspensionChapter(sky));
       case TAMPERING -> List.of(new TamperingChapter());
       case WARNING -> List.of(new TrafficChapter(sky));
       case HOST_DOWN -> List.of(new HostDownChapter());
@@ -76,6 +78,11 @@ final class DemoStory {
       case GROUP -> List.of(new GroupChapter(incident));
       case CHEATING -> List.of(new CheatingChapter());
     };
+  }
+
+  /** Returns the chapters that follow a part that the visitor has chosen after the story. */
+  List<Chapter> aftermathOf(DemoPart part) {
+    return part == DemoPart.BUSY_SKY ? List.of(new FinalChapter(sky)) : List.of();
   }
 
   /** Returns the chapters that end the story. */

@@ -37,8 +37,8 @@ final class VisitorsTurn {
           isHandedOver = false;
           DemoPart chapter = chapters.get(chosen.getAsInt());
           runner.runPart(chapter.displayName(), story.chaptersOf(chapter));
-          // A part without chapters only returns the line to its normal state.
-          runner.runPart(chapter.displayName(), List.of());
+          // Even a part without chapters returns the line to its normal state.
+          runner.runPart(chapter.displayName(), story.aftermathOf(chapter));
         }
         if (!isHandedOver) {
           tasks.handOver();

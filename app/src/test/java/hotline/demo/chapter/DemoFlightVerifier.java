@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews;
+import hotline.api.view.Views;
 import hotline.api.view.casefile.CaseViews;
 import hotline.demo.ReferenceVolume;
 import hotline.demo.ReferenceVolume.Overlap;
@@ -50,12 +51,16 @@ public final class DemoFlightVerifier {
   private DemoFlightVerifier(DemoParty north, DemoParty south) {
     this.north = north;
     this.south = south;
-    // South's second status is its suspension, which follows the answers to all conflicts.
+    // South suspends the line after the busy hour, whose flights are most of the notices.
+    List<Views.Entry> entries = WholeRecord.readAllEntries(south);
+    List<Views.Entry> notices =
+        entries.stream().filter(each -> each.kind().equals(Kind.NOTICE.displayName())).toList();
+    long busyHourIndex = notices.get(notices.size() / 2).index();
     timeAfterMoves =
-        WholeRecord.readAllEntries(south).stream()
+        entries.stream()
+            .filter(each -> each.index() > busyHourIndex)
             .filter(each -> each.kind().equals(Kind.STATUS.displayName()))
             .filter(each -> each.party().equals(DemoNames.SOUTH))
-            .skip(1)
             .findFirst()
             .orElseThrow()
             .signed()

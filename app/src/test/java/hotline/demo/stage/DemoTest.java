@@ -37,19 +37,23 @@ class DemoTest {
     ChildProgram.ProcessResult result =
         new ChildProgram.ProcessResult(demo.onExit().join().exitValue(), output);
     assertThat(result.exitCode()).as(result.output()).isZero();
-    assertThat(result.output()).doesNotContain("FAILED").contains("46 of 46 checks passed");
+    assertThat(result.output()).doesNotContain("FAILED").contains("50 of 50 checks passed");
     assertThat(result.output())
         .containsSubsequence(
             "Open both duty rooms:  http://127.0.0.1:",
-            "\n 1  Two declared flights conflict: LDM118 and RYR248Z",
-            "North's officer moves LDM118",
-            "presses F8 for STOP",
+            "\n 2  Two declared flights conflict: LDM118 and RYR248Z",
+            "North moves LDM118",
+            "STOP sounds in North's room",
+            "South has suspended the line",
+            "The keep-out still arrives",
+            "NOR3 climbs to FL160",
+            "The line is open again",
+            "Verification catches the change",
             "The call from North rings",
             "An aircraft without a transponder",
+            "NOR7 is not reliably checked",
             "declare 270 real flights",
             "The planners resolve",
-            "South suspends the line",
-            "Somebody changes one byte",
             "An undeclared aircraft converges",
             "The shared record is switched off",
             "North opens an incident",
@@ -58,8 +62,8 @@ class DemoTest {
             "The story is over");
     assertThat(result.output().strip()).endsWith("./hotline casebook");
     assertThat(result.output().lines().count())
-        .as("the story can be read in about a minute")
-        .isLessThanOrEqualTo(60);
+        .as("the story and all chapters can be read in a few minutes")
+        .isLessThanOrEqualTo(75);
     for (String party : List.of("north", "south")) {
       Path data = savedDataDirectory.resolve(party);
       assertThat(data.resolve("record/checkpoint")).exists();

@@ -43,6 +43,12 @@ export function showCaption({ title, text, table }) {
   );
 }
 
+/** @param {GuideState} state */
+function describePress({ rooms, playback: { caption } }) {
+  const room = rooms.find(({ party }) => party === caption.pointer?.party);
+  return room && caption.pointer?.press ? `${room.name} presses “${caption.pointer.words}”.` : "";
+}
+
 /**
  * @param {GuideState} state
  * @param {boolean} isPausedByRoom
@@ -82,6 +88,7 @@ export function showControls(state, isPausedByRoom) {
   write(byId("pause"), paused ? "Resume" : "Pause");
   byId("next").ariaDisabled = String(stage !== "READING");
   write(byId("status"), describeStatus(state, isPausedByRoom));
+  write(byId("press"), describePress(state));
   byId("progress").toggleAttribute("data-running", stage === "READING" && progress > 0);
   byId("progress").style.transform = `scaleX(${stage === "READING" ? Math.min(1, progress) : 0})`;
   [...byId("parts").children].forEach((item, index) => {

@@ -23,6 +23,21 @@ function find({ selector, words }) {
 }
 
 /**
+ * Fills in the fields of an element's form that are still empty.
+ * @param {Element} element
+ * @param {Record<string, string>} typed
+ */
+function fillForm(element, typed) {
+  for (const [name, value] of Object.entries(typed)) {
+    const field = element.closest("form")?.elements.namedItem(name);
+    if (field && "value" in field && !field.value && field instanceof Element) {
+      field.value = value;
+      field.dispatchEvent(new Event("input", { bubbles: true }));
+    }
+  }
+}
+
+/**
  * @param {Element} element
  * @returns {GuideBox | null} The part of the element that is inside the window.
  */
@@ -39,20 +54,24 @@ function visibleBox(element) {
  * Keeps an element in view and reports its box, until the next call. Live updates can add, move or
  * replace the element at any time.
  * @param {GuidePointer | null} pointer Null stops pointing.
+ * @param {Record<string, string>} typed The values for the form around the element.
  * @param {(box: GuideBox | null) => void} report
  */
-export function follow(pointer, report) {
+export function follow(pointer, typed, report) {
   clearInterval(timer);
   report(null);
   if (!pointer) return;
   let reported = "null";
-  timer = setInterval(() => {
+  const update = () => {
     const element = find(pointer);
+    if (element) fillForm(element, typed);
     const before = element ? visibleBox(element) : null;
     if (!before || JSON.stringify(before) !== reported)
       element?.scrollIntoView({ block: "nearest" });
     const box = element ? visibleBox(element) : null;
     if (JSON.stringify(box) !== reported) report(box);
     reported = JSON.stringify(box);
-  }, FOLLOW_INTERVAL_MS);
+  };
+  update();
+  timer = setInterval(update, FOLLOW_INTERVAL_MS);
 }

@@ -8,7 +8,7 @@
   const guide = document.currentScript.dataset.guide;
   const report = (type, more) => window.parent.postMessage({ type, ...more }, guide);
   const pointing = import(new URL("pointer.js", document.currentScript.src));
-  const point = (pointer) => pointing.then(({ follow }) => follow(pointer, (box) => report("pointed", { box })));
+  const point = (pointer, typed = {}) => pointing.then(({ follow }) => follow(pointer, typed, (box) => report("pointed", { box })));
 
   // Until the story starts, the guide page's Start button replaces the item "The sound is off".
   const beforeStart = new CSSStyleSheet();
@@ -51,10 +51,10 @@
   const press = (type, key) => document.body.dispatchEvent(new KeyboardEvent(type, { key, bubbles: true, cancelable: true }));
   const handlers = {
     started({ started }) { setTimeout(() => { beforeStart.disabled = started; }, SOUND_START_MS); },
-    step({ path, pointer, tidies }) {
+    step({ path, pointer, typed, tidies }) {
       if (tidies) tidy(pointer).catch(() => {});
       if (path) open(path);
-      point(pointer);
+      point(pointer, typed);
     },
     wake() { press("keydown", "Unidentified"); }, // The console starts its sound at any key.
     key({ key }) { point(null); press("keydown", key); press("keyup", key); },

@@ -93,7 +93,10 @@ export function closeRooms() {
 
 /** @param {GuideCaption} caption Enlarges the room at which a new caption points. */
 export function turnTo({ pointer }) {
-  for (const { ring } of rooms) ring.hidden = true;
+  for (const { ring } of rooms) {
+    ring.hidden = true;
+    ring.toggleAttribute("data-press", Boolean(pointer?.press));
+  }
   if (pointer && rooms.length > 0) enlarge(pointer.party);
 }
 
@@ -112,7 +115,8 @@ export function steerRooms({ parts, playback: { step, stage, caption } }) {
         type: "step",
         path: caption.paths[room.view.party],
         pointer,
-        tidies: parts.length > 0,
+        typed: caption.typed,
+        tidies: parts.length > 0 && !caption.pointer?.press,
       });
     }
     Object.assign(room, { started, step });

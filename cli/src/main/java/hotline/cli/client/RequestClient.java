@@ -11,6 +11,7 @@ import hotline.api.request.Operation;
 import hotline.api.request.Operations;
 import hotline.api.request.Request;
 import hotline.api.view.BundleFile;
+import hotline.api.view.FlightMoves;
 import hotline.api.view.Views;
 import hotline.cli.client.UnreachableException.ConnectionLostException;
 import java.lang.reflect.RecordComponent;
@@ -113,6 +114,13 @@ public final class RequestClient {
         ApiConnection.requireSuccess(
             connection.post("notices/" + ApiConnection.urlEncode(entity) + "/find-shift", null));
     return Optional.ofNullable(connection.parseJson(found, FoundShift.class).shift());
+  }
+
+  public FlightMoves findMoves(String entity) {
+    byte[] found =
+        ApiConnection.requireSuccess(
+            connection.post("notices/" + ApiConnection.urlEncode(entity) + "/find-moves", null));
+    return connection.parseJson(found, FlightMoves.class);
   }
 
   public BundleFile exportIncident(String incident, @Nullable Integer version) {

@@ -28,17 +28,22 @@ public final class CallChapter implements Chapter {
   public void perform(DemoContext demo) {
     DemoParty north = demo.north();
     DemoParty south = demo.south();
+    demo.show(
+        Caption.of("North's officer wants to call South.", "It takes one key, F7.")
+            .showing(DemoNames.NORTH, "/")
+            .showing(DemoNames.SOUTH, "/")
+            .pointingAt(DemoNames.NORTH, RoomElements.CALL_BUTTON, "F7"));
+    demo.showPress(north, RoomElements.CALL_BUTTON, "F7");
     ring(demo);
     demo.show(
         Caption.of(
-                "North's officer presses F7. The call from North rings at every post of South.",
+                "The call from North rings at every post of South.",
                 "It needs no telephone, and works while the line is suspended.")
-            .showing(DemoNames.NORTH, "/")
-            .showing(DemoNames.SOUTH, "/")
             .pointingAt(DemoNames.SOUTH, RoomElements.CALL_CARD, "call from North"));
     if (!isAnswered(south) && callAt(south).state() != CallState.RINGING) {
       ring(demo); // The visitor has declined the call, or paused until it stopped ringing.
     }
+    demo.showPress(south, RoomElements.CARD_BUTTON, "Answer");
     south.submitUnlessDone(
         "answer the call",
         new CallRequest.AnswerCall(callId, DemoNames.DUTY_POST, south.officerName()),
@@ -50,6 +55,7 @@ public final class CallChapter implements Chapter {
                 "South's officer answers. Both parties record this call.",
                 "Each node signs what its side says.")
             .pointingAt(DemoNames.NORTH, RoomElements.CALL_CARD, "both parties record this call"));
+    demo.showPress(north, RoomElements.CARD_BUTTON, "Hang up");
     north.submitUnlessDone("hang up", new CallRequest.HangUp(callId), () -> hasEnded(north));
     for (DemoParty side : demo.parties()) {
       side.await(side.displayName() + ": the call has ended", () -> hasEnded(side));

@@ -1,21 +1,15 @@
 package hotline.demo.chapter;
 
-import hotline.api.Reply;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.StatusRequest;
 import hotline.api.view.DisputeGround;
 import hotline.api.view.FlightViews;
-import hotline.api.view.Views;
 import hotline.casebook.guide.Caption;
-import hotline.cli.print.Output.Tone;
-import hotline.cli.print.QuantityText;
 import hotline.demo.stage.DemoChecks;
 import hotline.demo.stage.DemoContext;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.RoomElements;
-import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConditionsChapter implements Chapter {
   private static final String POSITION_OUTSIDE_ZONE = "46°30'N 006°40'E";
-  private static final long OFFER_VALIDITY_S = 600;
-  private static final String CONDITION_TEXT = "Only patrol flights, only in the east.";
   private static final String DISPUTE_REASON = "Outside what was agreed today.";
 
+  private @Nullable TimedStop stopDuringSuspension;
   private @Nullable TimedStop stopAfterRestoration;
   private @Nullable String coveredNoticeId;
   private @Nullable String uncoveredNoticeId;
@@ -42,6 +35,10 @@ public final class ConditionsChapter implements Chapter {
   @Override
   public void perform(DemoContext demo) {
     SuspensionChapter.suspendLine(demo);
+    TimedStop earlier = TimedStop.sendAndAwaitAlarm(demo, demo.north(), null);
+    stopDuringSuspension = earlier;
+    earlier.acknowledgeAndAnswer("WILCO", "Holding, suspended or not.");
+    earlier.lift();
     restoreLine(demo);
     declareUnderCondition(demo);
     TimedStop stop = TimedStop.sendAndAwaitAlarm(demo, demo.south(), "Condition or none: stop.");
@@ -52,10 +49,13 @@ public final class ConditionsChapter implements Chapter {
         Caption.of(
                 "South suspends the line again, and reopens it on a condition that North accepts.",
                 "The condition is: %s Both nodes check every flight against it."
-                    .formatted(CONDITION_TEXT))
+                    .formatted(Restoration.CONDITION_TEXT))
             .showing(DemoNames.NORTH, "/status")
             .showing(DemoNames.SOUTH, "/status")
-            .pointingAt(DemoNames.NORTH, RoomElements.statusOf(DemoNames.SOUTH), CONDITION_TEXT));
+            .pointingAt(
+                DemoNames.NORTH,
+                RoomElements.statusOf(DemoNames.SOUTH),
+                Restoration.CONDITION_TEXT));
     String disputed = Objects.requireNonNull(uncoveredNoticeId);
     demo.show(
         Caption.of(
@@ -67,63 +67,16 @@ public final class ConditionsChapter implements Chapter {
   }
 
   private void restoreLine(DemoContext demo) {
-    String firstOffer = submitOffer(demo);
+    String firstOffer = Restoration.submitOffer(demo);
     demo.north()
         .submitOrFail(
             "refuse the offer",
             new StatusRequest.Decide(
                 firstOffer, StatusRequest.Verb.REFUSE, "We want to read it with our interpreter."));
-    awaitOffer(demo.south(), firstOffer, "REFUSED");
+    Restoration.awaitOffer(demo.south(), firstOffer, "REFUSED");
     demo.narrate("North refuses it: \"We want to read it with our interpreter.\"");
-    String secondOffer = submitOffer(demo);
-    demo.north()
-        .submitOrFail(
-            "accept the offer",
-            new StatusRequest.Decide(secondOffer, StatusRequest.Verb.ACCEPT, ""));
-    awaitOffer(demo.south(), secondOffer, "ACCEPTED");
-    for (String party : List.of(DemoNames.NORTH, DemoNames.SOUTH)) {
-      demo.north()
-          .await(
-              "both see " + party + " in force on the condition",
-              () ->
-                  demo.parties().stream()
-                      .allMatch(side ->
-                          SuspensionChapter.findStatus(side, party, "IN_FORCE")
-                              .filter(each -> each.condition() != null)
-                              .isPresent()));
-    }
-    demo.narrate("North accepts: both are in force again, on that condition.", Tone.GOOD);
-  }
-
-  private static String submitOffer(DemoContext demo) {
-    Views.Condition condition =
-        new Views.Condition(
-            CONDITION_TEXT,
-            List.of(new Views.Condition.Rule(DemoNames.PATROL_CATEGORY, DemoNames.CONDITION_ZONE)));
-    Reply reply =
-        demo.south()
-            .submitOrFail(
-                "offer to restore",
-                new StatusRequest.Offer(condition, CONDITION_TEXT, OFFER_VALIDITY_S));
-    String id = Optional.ofNullable(reply.id()).orElseThrow();
-    Views.Offer offer = awaitOffer(demo.north(), id, "OPEN");
-    demo.narrate(
-        "South offers to restore: \"%s\" (category %s in zone %s; lapses %s)"
-            .formatted(
-                offer.words(),
-                DemoNames.PATROL_CATEGORY,
-                DemoNames.CONDITION_ZONE,
-                QuantityText.formatTime(offer.lapses())));
-    return id;
-  }
-
-  private static Views.Offer awaitOffer(DemoParty observer, String id, String state) {
-    return observer.await(
-        observer.displayName() + " sees the offer " + state.toLowerCase(Locale.ROOT),
-        () ->
-            observer.client().restorationOffers().offers().stream()
-                .filter(each -> each.id().equals(id) && each.state().name().equalsIgnoreCase(state))
-                .findFirst());
+    String secondOffer = Restoration.submitOffer(demo);
+    Restoration.accept(demo, secondOffer);
   }
 
   private void declareUnderCondition(DemoContext demo) {
@@ -168,6 +121,9 @@ public final class ConditionsChapter implements Chapter {
 
   @Override
   public void checkResult(DemoContext demo, DemoChecks checks) {
+    checks.recordCheck(
+        stopDuringSuspension != null && stopDuringSuspension.hasReachedAllStates(),
+        "STOP was delivered and answered during the suspension");
     checks.recordCheck(
         stopAfterRestoration != null && stopAfterRestoration.hasReachedAllStates(),
         "STOP was delivered and answered under the condition");

@@ -72,19 +72,30 @@ public final class ConflictsChapter implements Chapter {
     String callsign = AmendmentsChapter.callsignOf(demo, demo.north(), example.ownEntity());
     Caption caption =
         Caption.of(
-            "%s pairs of these flights would come too close."
-                .formatted(QuantityText.formatCount(conflictsAtNorth.size())),
-            "Both sides find the same conflicts. Here is one of the first, that of %s."
+            "Both sides find %s. In %s of them, the aircraft would lose separation."
+                .formatted(
+                    QuantityText.formatCount(conflictsAtNorth.size(), "conflict"),
+                    conflictsAtNorth.stream().filter(ConflictsChapter::losesSeparation).count()),
+            "Here is one, that of %s. The other pairs leave too little margin for a small deviation."
                 .formatted(callsign));
     demo.show(
         selectingInBothRooms(caption, example)
             .pointingAt(DemoNames.NORTH, RoomElements.SIDE_VIEW, callsign));
   }
 
-  /** Returns the conflict with the closest approach among the first that North must resolve. */
+  /** Applies the monitored minima, because recorded levels 1,000 ft apart differ by 25 ft or so. */
+  private static boolean losesSeparation(FlightViews.Conflict conflict) {
+    Minima minima = DemoEncounter.MONITORED_MINIMA;
+    return conflict.horizontalMm() != null
+        && conflict.verticalFeet() != null
+        && conflict.horizontalMm() < minima.horizontalMm()
+        && conflict.verticalFeet() < minima.verticalFeet();
+  }
+
+  /** Returns the closest of the first losses of separation that North must resolve. */
   private FlightViews.Conflict clearestEarlyConflict() {
     return conflictsAtNorth.stream()
-        .filter(each -> each.toMove().equals(DemoNames.NORTH))
+        .filter(each -> each.toMove().equals(DemoNames.NORTH) && losesSeparation(each))
         .limit(CONFLICTS_SHOWN_MAX)
         .min(
             Comparator.comparingLong(

@@ -56,8 +56,6 @@ public final class FinalChapter implements Chapter {
         }
       }
     }
-    demo.commentary()
-        .printStep("The story is over, and the traffic flies on. Now it is your turn.");
   }
 
   private static void markWaitingItemsAsSeen(DemoParty side) {

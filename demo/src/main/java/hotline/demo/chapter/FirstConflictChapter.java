@@ -1,7 +1,7 @@
 package hotline.demo.chapter;
 
+import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;
-import hotline.api.view.PlanViews;
 import hotline.casebook.guide.Caption;
 import hotline.cli.print.QuantityText;
 import hotline.demo.stage.DemoChecks;
@@ -10,15 +10,19 @@ import hotline.demo.stage.DemoContext.NoticePair;
 import hotline.demo.stage.DemoException;
 import hotline.demo.stage.DemoFlight;
 import hotline.demo.stage.DemoNames;
+import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.DemoSky;
 import hotline.demo.stage.RoomElements;
 import hotline.demo.stage.SwissHours;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The chapter in which two aircraft enter the area on flights that conflict. North's planner finds
+ * The chapter in which two aircraft enter the area on flights that conflict. North's node finds
  * another level, and its aircraft moves there.
  */
 public final class FirstConflictChapter implements Chapter {
@@ -31,6 +35,10 @@ public final class FirstConflictChapter implements Chapter {
   private final DemoSky sky;
   private NoticePair expectedPair = new NoticePair("", "");
   private Set<NoticePair> conflictingPairs = Set.of();
+  private FlightViews.@Nullable Conflict foundConflict;
+  private long declaredFloor;
+  private long proposedFeet;
+  private int northAircraft;
   private int amendmentCount;
   private int remainingConflictCount = -1;
 
@@ -45,40 +53,83 @@ public final class FirstConflictChapter implements Chapter {
 
   @Override
   public void perform(DemoContext demo) {
+    demo.showWhile(
+        Caption.of(
+                "Each side declares one more flight.",
+                "Neither shows the other its route. Their servers exchange exact positions only where two flights come close.")
+            .pointingAt(DemoNames.NORTH, RoomElements.MAP, ""),
+        () -> declareAndFindMove(demo));
+    FlightViews.Conflict conflict = Objects.requireNonNull(foundConflict);
+    showConflict(demo, conflict);
+    demo.showPress(
+        demo.north(),
+        RoomElements.SIDE_VIEW + " [data-key$=':%d:0'] button".formatted(proposedFeet),
+        "Apply");
+    demo.north()
+        .submitUnlessDone(
+            "move its flight",
+            new NoticeRequest.Shift(
+                expectedPair.north(), proposedFeet, null, conflict.messageId(), 1, true),
+            () -> northNotice(demo).version() > 1);
+    for (DemoParty side : demo.parties()) {
+      side.await(
+          side.displayName() + ": the conflict is over",
+          () ->
+              !ConflictsChapter.noticePairs(demo, side, openConflicts(side))
+                  .contains(expectedPair));
+    }
+    remainingConflictCount = openConflicts(demo.north()).size();
+    FlightViews.Notice moved = northNotice(demo);
+    amendmentCount = moved.version() - 1;
+    showMove(demo, moved.band().floor() - declaredFloor);
+  }
+
+  private void declareAndFindMove(DemoContext demo) {
     DemoEncounter flights =
         DemoEncounter.of(SwissHours.read(), NORTH_CALLSIGN, SOUTH_CALLSIGN, TIME_TO_LOSS);
-    int northAircraft = sky.add(flights.north());
+    northAircraft = sky.add(flights.north());
     sky.add(flights.south());
     // The party that declares later must move.
     String south = NoticesChapter.declareOne(demo, demo.south(), flights.south());
     String north = NoticesChapter.declareOne(demo, demo.north(), flights.north());
     expectedPair = new NoticePair(north, south);
-    FlightViews.Conflict conflict = awaitConflict(demo);
-    FlightViews.Band declaredBand = northNotice(demo).band();
-    showConflict(demo, conflict);
+    foundConflict = awaitConflict(demo);
+    declaredFloor = northNotice(demo).band().floor();
+    proposedFeet =
+        demo
+            .north()
+            .await(
+                "North's node has searched for moves",
+                () ->
+                    Optional.of(demo.north().client().planner().findMoves(north))
+                        .filter(found -> found.problem() == null))
+            .moves()
+            .stream()
+            .filter(each -> each.seconds() == 0)
+            .findFirst()
+            .orElseThrow(() -> new DemoException("No change of level resolves the conflict."))
+            .feet();
+  }
 
-    PlanViews.Plan plan = Planners.computePlan(demo, demo.north(), false);
-    // The plan is empty if the visitor has already resolved the conflict.
-    if (!plan.moves().isEmpty()) {
-      Planners.applyPlan(demo, demo.north(), plan);
-    }
-    remainingConflictCount = ConflictsChapter.awaitStableConflicts(demo).north().size();
-    FlightViews.Notice moved = northNotice(demo);
-    amendmentCount = moved.version() - 1;
-    long feet = moved.band().floor() - declaredBand.floor();
-    sky.changeLevel(northAircraft, feet);
+  private static List<FlightViews.Conflict> openConflicts(DemoParty side) {
+    return side.client().conflicts().conflicts(false);
+  }
+
+  private void showMove(DemoContext demo, long feet) {
+    // The visitor may have resolved the conflict in another way.
     String title =
         feet == 0
             ? "The conflict of %s is over.".formatted(NORTH_CALLSIGN)
-            : "North's officer moves %s %s, and the conflict is gone."
+            : "North moves %s %s, and the conflict is gone."
                 .formatted(NORTH_CALLSIGN, new DemoFlight.FlightShift(feet, 0));
     demo.show(
-        Caption.of(
-                title,
-                "The planner checked the move against every declared flight. The pilot has been told, so North has nothing to do now.")
-            .selecting(DemoNames.NORTH, "flight:" + north)
-            .selecting(DemoNames.SOUTH, "flight:" + south)
-            .pointingAt(DemoNames.NORTH, RoomElements.EMPTY_LIST, "nothing to do"));
+        Caption.of(title, "So far, only the plan has changed. The officer must tell the pilot.")
+            .selecting(DemoNames.NORTH, "flight:" + expectedPair.north())
+            .selecting(DemoNames.SOUTH, "flight:" + expectedPair.south())
+            .pointingAt(DemoNames.NORTH, RoomElements.CARD, NORTH_CALLSIGN));
+    sky.changeLevel(northAircraft, feet);
+    demo.showPress(demo.north(), RoomElements.CARD_BUTTON, "Pilot told");
+    Housekeeping.tellPilots(demo.north());
   }
 
   private FlightViews.Conflict awaitConflict(DemoContext demo) {
@@ -100,17 +151,15 @@ public final class FirstConflictChapter implements Chapter {
 
   private static void showConflict(DemoContext demo, FlightViews.Conflict conflict) {
     String title =
-        "Two declared flights conflict: %s and %s would pass %s apart at %s."
+        "Two declared flights conflict: %s and %s would pass %s and %s apart."
             .formatted(
                 NORTH_CALLSIGN,
                 SOUTH_CALLSIGN,
                 QuantityText.formatNauticalMiles(conflict.horizontalMm()),
-                QuantityText.formatTime(conflict.closestAt()));
+                QuantityText.formatFeet(conflict.verticalFeet()));
     demo.narrate(title);
     Caption caption =
-        Caption.of(
-            title,
-            "The nodes disclose exact routes only where they meet. North declared later, so North must move.");
+        Caption.of(title, "They need 5 NM or 1,000 ft. North declared later, so it must move.");
     demo.show(
         ConflictsChapter.selectingInBothRooms(caption, conflict)
             .pointingAt(

@@ -18,28 +18,32 @@ public final class StopChapter implements Chapter {
 
   @Override
   public void perform(DemoContext demo) {
+    demo.show(
+        Caption.of("South's officer sees a danger, and needs North to stop.", "It takes one key.")
+            .showing(DemoNames.SOUTH, "/")
+            .pointingAt(DemoNames.SOUTH, RoomElements.STOP_BUTTON, "STOP"));
+    demo.showPress(demo.south(), RoomElements.STOP_BUTTON, "STOP");
     TimedStop stop = TimedStop.sendAndAwaitAlarm(demo, demo.south(), null);
     sentStop = Optional.of(stop);
     demo.show(
         Caption.of(
-                "South's officer presses F8 for STOP. The alarm sounds in North's room after %s."
-                    .formatted(stop.formatTimeToAlarm()),
+                "South's STOP sounds in North's room after %s.".formatted(stop.formatTimeToAlarm()),
                 "It sounds until an officer acknowledges it.")
-            .showing(DemoNames.NORTH, "/")
             .showing(DemoNames.SOUTH, "/messages/" + stop.id())
             .pointingAt(DemoNames.NORTH, RoomElements.ALARM_BANNER, "STOP"));
-    stop.acknowledgeAndAnswer("WILCO", "Holding all departures.");
+    stop.pressAcknowledge();
+    stop.pressWilco();
     stop.awaitAtSender("STOP is confirmed", each -> each.delivery().confirmed() != null);
     stop.printDeliveryTimes();
     String answer =
         String.valueOf(stop.awaitAtSender("the message", any -> true).delivery().answer());
     demo.show(
         Caption.of(
-                "North's officer acknowledges the STOP, and answers %s.".formatted(answer),
-                "South sees each stage with its time. Silence never counts as consent.")
+                "South sees that North has answered %s.".formatted(answer),
+                "Every stage has its time, so silence never passes for consent.")
             .showing(DemoNames.SOUTH, "/messages/" + stop.id())
             .pointingAt(DemoNames.SOUTH, RoomElements.MESSAGE_PANE, answer));
-    stop.lift();
+    stop.pressLift();
   }
 
   @Override

@@ -18,24 +18,35 @@ import hotline.demo.stage.DemoContext;
 import hotline.demo.stage.DemoException;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
+import hotline.demo.stage.DemoSky;
 import hotline.demo.stage.RoomElements;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The chapter in which South suspends the line, and North's STOP still gets through. */
+/**
+ * The chapter in which South suspends the line, sends a keep-out, and restores the line on a
+ * condition.
+ */
 public final class SuspensionChapter implements Chapter {
   /** A position inside the zone to which South's condition applies. */
   public static final String POSITION_INSIDE_ZONE = "46°50'N 009°55'E";
 
+  private static final String REASON = "Suspended until we have reviewed today's flights.";
+
+  private final KeepOutScene keepOut;
   private @Nullable Reply replyToNewNotice;
   private @Nullable Reply replyToEndingNotice;
-  private @Nullable TimedStop stopDuringSuspension;
   private boolean wasNorthStillInForce;
+
+  public SuspensionChapter(DemoSky sky) {
+    this.keepOut = new KeepOutScene(sky);
+  }
 
   @Override
   public String title() {
@@ -44,35 +55,36 @@ public final class SuspensionChapter implements Chapter {
 
   @Override
   public void perform(DemoContext demo) {
-    suspendLine(demo);
-    wasNorthStillInForce = findStatus(demo.north(), DemoNames.NORTH, "IN_FORCE").isPresent();
-    tryWhileSuspended(demo);
-    demo.show(
-        Caption.of(
-                "South suspends the line. Its own status reads Suspended, and North's stays open.",
-                "New flights are refused. Neither side can mistake the other's position.")
-            .showing(DemoNames.NORTH, "/status")
-            .showing(DemoNames.SOUTH, "/status")
-            .pointingAt(DemoNames.NORTH, RoomElements.statusOf(DemoNames.SOUTH), "Suspended"));
-    TimedStop stop = TimedStop.sendAndAwaitAlarm(demo, demo.north(), null);
-    stopDuringSuspension = stop;
-    demo.show(
-        Caption.of("North's STOP still sounds in South's room.", "No party can switch that off.")
-            .pointingAt(DemoNames.SOUTH, RoomElements.ALARM_BANNER, "STOP"));
-    stop.acknowledgeAndAnswer("WILCO", "Holding, suspended or not.");
-    stop.lift();
-    Housekeeping.reopenLine(demo);
+    try {
+      demo.showWhile(
+          Caption.of(
+                  "Relations break down, and South decides to suspend the line.",
+                  "Either side may do so at any time.")
+              .showing(DemoNames.NORTH, "/")
+              .showing(DemoNames.SOUTH, "/status")
+              .pointingAt(DemoNames.SOUTH, RoomElements.SUSPEND_BUTTON, "Suspend")
+              .typing(Map.of("words", REASON)),
+          () -> keepOut.launchFlights(demo));
+      demo.showPress(demo.south(), RoomElements.SUSPEND_BUTTON, "Suspend");
+      suspendLine(demo);
+      wasNorthStillInForce = findStatus(demo.north(), DemoNames.NORTH, "IN_FORCE").isPresent();
+      demo.showWhile(
+          Caption.of(
+                  "South has suspended the line.",
+                  "New flights are refused, but both sides still have aircraft in the air.")
+              .showing(DemoNames.SOUTH, "/")
+              .pointingAt(DemoNames.NORTH, RoomElements.CARD, "South has suspended the line"),
+          () -> tryWhileSuspended(demo));
+      keepOut.play(demo);
+      Restoration.play(demo);
+    } finally {
+      keepOut.endFlights(demo);
+    }
   }
 
   static void suspendLine(DemoContext demo) {
     demo.south()
-        .submitOrFail(
-            "suspend",
-            new StatusRequest.State(
-                PartyState.SUSPENDED,
-                null,
-                null,
-                "Suspended until we have reviewed today's flights."));
+        .submitOrFail("suspend", new StatusRequest.State(PartyState.SUSPENDED, null, null, REASON));
     Views.PartyStatus south =
         demo.north()
             .await(
@@ -101,6 +113,7 @@ public final class SuspensionChapter implements Chapter {
     String one =
         north.client().notices().notices(false).stream()
             .filter(notice -> notice.own() && notice.conflicts() == 0)
+            .filter(notice -> notice.category().equals(DemoNames.AIRLIFT_CATEGORY))
             .max(Comparator.comparing(FlightViews.Notice::start))
             .map(FlightViews.Notice::entity)
             .orElseThrow(() -> new DemoException("North has no flight to end."));
@@ -147,8 +160,9 @@ public final class SuspensionChapter implements Chapter {
             && replyToEndingNotice.done(),
         "during the suspension, a new notice was refused, but ending one and a line check were"
             + " accepted");
+    keepOut.checkResult(checks);
     checks.recordCheck(
-        stopDuringSuspension != null && stopDuringSuspension.hasReachedAllStates(),
-        "STOP was delivered and answered during the suspension");
+        Restoration.isInForceOnCondition(demo),
+        "both nodes show the line restored on the condition");
   }
 }

@@ -9,25 +9,33 @@ import hotline.demo.stage.DemoContext;
 import hotline.demo.stage.DemoException;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.ParallelCalls;
+import hotline.demo.stage.RoomElements;
 import hotline.line.body.Kind;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * The chapter in which one byte is changed in a copy of the record, and {@code record verify}
- * identifies the entry.
+ * The chapter in which the ceiling of South's keep-out is changed in a copy of the record, and
+ * {@code record verify} identifies the entry.
  */
 public final class TamperingChapter implements Chapter {
-  /** The key of the tampered copy in {@code runs}. The other keys are party names. */
+  /**
+   * The key of the tampered copy in {@code verificationResults}. The other keys are party names.
+   */
   private static final String TAMPERED_COPY_KEY = "";
+
+  /** It differs from the true ceiling in one byte. */
+  private static final String FORGED_CEILING = "FL130";
 
   private final Map<String, ChildProgram.ProcessResult> verificationResults =
       new ConcurrentHashMap<>();
@@ -40,24 +48,83 @@ public final class TamperingChapter implements Chapter {
 
   @Override
   public void perform(DemoContext demo) {
+    String keepOut = findKeepOut(demo).orElseGet(() -> addKeepOut(demo));
+    tamperedEntryIndex =
+        Objects.requireNonNull(
+            demo.north()
+                .awaitMessage(
+                    "the keep-out is confirmed",
+                    keepOut,
+                    each -> each.delivery().confirmed() != null)
+                .index());
+    demo.showWhile(
+        Caption.of(
+                "Afterwards, somebody wants the record to say that the keep-out reached only %s."
+                    .formatted(FORGED_CEILING),
+                "In a copy of North's data, they change the %s of entry %d."
+                    .formatted(KeepOutScene.CEILING, tamperedEntryIndex))
+            .showing(DemoNames.NORTH, "/messages/" + keepOut)
+            .showing(DemoNames.SOUTH, "/messages/" + keepOut)
+            .pointingAt(DemoNames.NORTH, RoomElements.MESSAGE_PANE, KeepOutScene.CEILING),
+        () -> tamperAndVerify(demo));
+    demo.show(
+        Caption.of(
+                "Verification catches the change, and names the entry.",
+                "Both sides signed the record, so South can prove that it said %s."
+                    .formatted(KeepOutScene.CEILING))
+            .pointingAt(DemoNames.SOUTH, RoomElements.MESSAGE_PANE, KeepOutScene.CEILING)
+            .withTable(
+                List.of(
+                    List.of("Record", "Says", "Result"),
+                    verdictRow("North's", KeepOutScene.CEILING, DemoNames.NORTH),
+                    verdictRow("South's", KeepOutScene.CEILING, DemoNames.SOUTH),
+                    verdictRow("Altered", FORGED_CEILING, TAMPERED_COPY_KEY))));
+  }
+
+  private List<String> verdictRow(String record, String ceiling, String key) {
+    ChildProgram.ProcessResult result = verificationResult(key);
+    String place =
+        result.exitCode() != 0 && namesEntry(result) ? " at entry " + tamperedEntryIndex : "";
+    return List.of(record, ceiling, result.describeVerdict() + place);
+  }
+
+  private boolean namesEntry(ChildProgram.ProcessResult result) {
+    return result
+        .output()
+        .toLowerCase(Locale.ROOT)
+        .matches("(?s).*\\bentry " + tamperedEntryIndex + "\\b.*");
+  }
+
+  private static Optional<String> findKeepOut(DemoContext demo) {
+    return WholeRecord.readAllEntries(demo.north()).stream()
+        .filter(entry -> entry.kind().equals(Kind.STOP.displayName()))
+        .filter(entry -> entry.party().equals(DemoNames.SOUTH))
+        .map(Views.Entry::id)
+        .filter(id ->
+            demo.north()
+                .message(id)
+                .filter(each -> String.valueOf(each.text()).contains("to " + KeepOutScene.CEILING))
+                .isPresent())
+        .findFirst();
+  }
+
+  /** Supplies the keep-out when this chapter is played without the suspension. */
+  private static String addKeepOut(DemoContext demo) {
+    TimedStop keepOut = KeepOutScene.send(demo);
+    keepOut.acknowledgeAndAnswer("WILCO", "");
+    keepOut.lift();
+    return keepOut.id();
+  }
+
+  private void tamperAndVerify(DemoContext demo) {
     demo.reportActivity("Verifying three copies of the record…");
     Path copy = demo.scratchFolder().resolve("copy-of-" + demo.north().party());
-    List<Views.Entry> entries = WholeRecord.readAllEntries(demo.north());
-    // There is no STOP if this chapter is played alone.
-    Views.Entry entry =
-        Stream.of(Kind.STOP, Kind.NOTICE)
-            .flatMap(
-                kind -> entries.stream().filter(each -> each.kind().equals(kind.displayName())))
-            .findFirst()
-            .orElseThrow(() -> new DemoException("No STOP and no flight is in the record."));
-    tamperedEntryIndex = entry.index();
     byte[] statement = demo.north().client().record().entryBytes(tamperedEntryIndex).orElseThrow();
     try {
       PublicCopy.copyPublicFiles(demo.north().dataFolder(), copy);
-      int changed = corruptEntry(copy.resolve("record"), statement);
+      corruptEntry(copy.resolve("record"), statement);
       demo.narrate(
-          "In a copy of North's data, someone changes entry %s (the first %s) at byte %s."
-              .formatted(tamperedEntryIndex, entry.kind(), changed));
+          "In a copy of North's data, someone changes entry %s.".formatted(tamperedEntryIndex));
     } catch (IOException e) {
       throw new DemoException("Cannot copy North's data: " + e.getMessage(), e);
     }
@@ -72,22 +139,6 @@ public final class TamperingChapter implements Chapter {
             demo.showCommand(
                 "record verify, " + side.displayName() + "'s own",
                 verificationResult(side.party())));
-    demo.show(
-        Caption.of(
-                "Somebody changes one byte of entry %d, a %s, in a copy of the record."
-                    .formatted(tamperedEntryIndex, entry.kind()),
-                "Verification of that copy fails, and names the entry. Both sides have cosigned the original.")
-            .showing(DemoNames.NORTH, "/record?from=" + tamperedEntryIndex)
-            .showing(DemoNames.SOUTH, "/record?from=" + tamperedEntryIndex)
-            .pointingAt(
-                DemoNames.NORTH, "[data-entry='%d']".formatted(tamperedEntryIndex), entry.kind())
-            .withTable(
-                List.of(
-                    List.of("Record", "Verification"),
-                    List.of("North's", verificationResult(DemoNames.NORTH).describeVerdict()),
-                    List.of("South's", verificationResult(DemoNames.SOUTH).describeVerdict()),
-                    List.of(
-                        "Altered copy", verificationResult(TAMPERED_COPY_KEY).describeVerdict()))));
   }
 
   private void verifyRecord(String key, Path folder) {
@@ -98,19 +149,17 @@ public final class TamperingChapter implements Chapter {
     return Optional.ofNullable(verificationResults.get(key)).orElseThrow();
   }
 
-  /**
-   * Changes the middle byte of an entry in every entry bundle that contains it, and returns the
-   * byte's offset in the entry.
-   */
-  private static int corruptEntry(Path record, byte[] statement) throws IOException {
-    int middle = statement.length / 2;
+  /** Replaces the ceiling of a keep-out in every entry bundle that contains it. */
+  private static void corruptEntry(Path record, byte[] statement) throws IOException {
+    int offset = indexOf(statement, KeepOutScene.CEILING.getBytes(StandardCharsets.UTF_8));
+    byte[] forged = FORGED_CEILING.getBytes(StandardCharsets.UTF_8);
     boolean found = false;
     try (Stream<Path> files = Files.walk(record.resolve("tile").resolve("entries"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         byte[] bundle = Files.readAllBytes(file);
         int at = indexOf(bundle, statement);
         if (at >= 0) {
-          bundle[at + middle] ^= 1;
+          System.arraycopy(forged, 0, bundle, at + offset, forged.length);
           Files.write(file, bundle);
           found = true;
         }
@@ -119,7 +168,6 @@ public final class TamperingChapter implements Chapter {
     if (!found) {
       throw new IOException("the entry is in no bundle of " + record);
     }
-    return middle;
   }
 
   /**
@@ -139,13 +187,8 @@ public final class TamperingChapter implements Chapter {
   @Override
   public void checkResult(DemoContext demo, DemoChecks checks) {
     ChildProgram.ProcessResult edited = verificationResult(TAMPERED_COPY_KEY);
-    boolean named =
-        edited
-            .output()
-            .toLowerCase(Locale.ROOT)
-            .matches("(?s).*\\bentry " + tamperedEntryIndex + "\\b.*");
     checks.recordCheck(
-        edited.exitCode() == 1 && named,
+        edited.exitCode() == 1 && namesEntry(edited),
         "the edited copy fails and entry " + tamperedEntryIndex + " is named");
     checks.recordCheck(
         demo.parties().stream().allMatch(side -> verificationResult(side.party()).exitCode() == 0),

@@ -1,6 +1,7 @@
 package hotline.demo.chapter;
 
 import hotline.api.request.MessageRequest;
+import hotline.api.request.Request;
 import hotline.api.request.RequestEnumParser;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.MessageAlarm;
@@ -11,6 +12,7 @@ import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.demo.stage.DemoContext;
 import hotline.demo.stage.DemoParty;
+import hotline.demo.stage.RoomElements;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -38,10 +40,14 @@ public final class TimedStop {
   /** Sends a STOP from {@code sender}, and waits until the other side has raised the alarm. */
   public static TimedStop sendAndAwaitAlarm(
       DemoContext demo, DemoParty sender, @Nullable String text) {
+    return send(demo, sender, MessageRequest.Send.toAll(MessageKind.STOP, text, null));
+  }
+
+  /** Sends a STOP or a keep-out, and waits until the other side has raised the alarm. */
+  static TimedStop send(DemoContext demo, DemoParty sender, Request request) {
     DemoParty recipient = demo.otherParty(sender);
     long pressedNs = System.nanoTime();
-    var reply =
-        sender.submitOrFail("send STOP", MessageRequest.Send.toAll(MessageKind.STOP, text, null));
+    var reply = sender.submitOrFail("send STOP", request);
     TimedStop alarm =
         new TimedStop(demo, sender, recipient, Optional.ofNullable(reply.id()).orElseThrow());
     recipient.awaitMessage(
@@ -69,6 +75,29 @@ public final class TimedStop {
    * duty officer.
    */
   public void acknowledgeAndAnswer(String word, String text) {
+    acknowledge();
+    answer(RequestEnumParser.parse(AnswerWord.class, word), text);
+  }
+
+  /** Shows the recipient's officer acknowledging the STOP. */
+  void pressAcknowledge() {
+    demo.showPress(recipient, RoomElements.ALARM_BUTTON, "Acknowledge");
+    acknowledge();
+  }
+
+  /** Shows the recipient's officer answering WILCO. */
+  void pressWilco() {
+    demo.showPress(recipient, RoomElements.messageCard(id) + " button", "WILCO");
+    answer(AnswerWord.WILCO, "");
+  }
+
+  /** Shows the sender's officer lifting the STOP. */
+  void pressLift() {
+    demo.showPress(sender, "#main summary", "Lift");
+    lift();
+  }
+
+  private void acknowledge() {
     List<MessagingViews.Watch> posts =
         recipient.client().watches().watch().stream()
             .filter(each -> each.party().equals(recipient.party()))
@@ -86,7 +115,10 @@ public final class TimedStop {
                 recipient.displayName()),
         Tone.CARE);
     recipient.acknowledge(id);
-    recipient.answer(id, RequestEnumParser.parse(AnswerWord.class, word), text);
+  }
+
+  private void answer(AnswerWord word, String text) {
+    recipient.answer(id, word, text);
     awaitAtSender("the answer arrives", message -> message.delivery().answered() != null);
   }
 

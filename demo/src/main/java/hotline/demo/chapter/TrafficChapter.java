@@ -166,6 +166,7 @@ public final class TrafficChapter implements Chapter {
   private void sendWarning(DemoContext demo, long number) {
     DemoParty north = demo.north();
     AlertRequest warn = new AlertRequest.Warn(number, DemoNames.DUTY_POST, north.officerName());
+    demo.showPress(north, RoomElements.cardSelecting("alert:" + number) + " button", "Warn South");
     north.submitUnlessDone(
         "warn of an alert",
         warn,

@@ -15,6 +15,8 @@ import java.util.TreeMap;
 
 /** The state that the chapters share: the two sides, the flights so far, and the commentary. */
 public final class DemoContext {
+  private static final Duration PRESS_TIME = Duration.ofMillis(1_300);
+
   private final DemoParty north;
   private final DemoParty south;
   private final Commentary commentary;
@@ -67,20 +69,43 @@ public final class DemoContext {
 
   /** Shows a step of the story, and waits until the visitor has had time to read it. */
   public void show(Caption caption) {
-    present(caption, caption.readingTime());
+    present(caption);
+    awaitReader(caption.readingTime());
+  }
+
+  /** Shows a step, and prepares the next one while the visitor reads it. */
+  public void showWhile(Caption caption, Runnable preparation) {
+    present(caption);
+    try (ParallelCalls calls = new ParallelCalls(1)) {
+      calls.submit(preparation);
+      awaitReader(caption.readingTime());
+    }
   }
 
   /** Shows a step that the visitor reads while the story works. It waits only during a pause. */
   public void announce(Caption caption) {
-    present(caption, Duration.ZERO);
+    present(caption);
+    awaitReader(Duration.ZERO);
   }
 
-  private void present(Caption caption, Duration readingTime) {
+  /**
+   * Shows a side's officer pressing a button, under the current caption. The caller then makes the
+   * request through the API, so that the story also runs without a browser.
+   */
+  public void showPress(DemoParty side, String selector, String label) {
+    playback.show(playback.snapshot().caption().pressing(side.party(), selector, label));
+    awaitReader(PRESS_TIME);
+  }
+
+  private void present(Caption caption) {
     playback.show(caption);
     commentary.printStep(caption.title());
+  }
+
+  private void awaitReader(Duration time) {
     if (!commentary.skipsPauses()) {
       try {
-        playback.awaitReader(readingTime);
+        playback.awaitReader(time);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new DemoException("The demo was interrupted.", e);

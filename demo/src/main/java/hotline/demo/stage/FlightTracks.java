@@ -16,7 +16,7 @@ public final class FlightTracks {
   private static final int SPEED_KT = 250;
   private static final int POINT_INTERVAL_S = 5;
   private static final double TURN_RATE_DEGREES_PER_S = 3;
-  private static final long MICROS_PER_FOOT_OF_CLIMB = 60_000_000 / 2_500;
+  private static final int CLIMB_RATE_FPM = 2_500;
   private static final Pattern TRACK_INSTRUCTION = Pattern.compile("TRACK (\\d{3})");
   private static final Pattern LEVEL_INSTRUCTION =
       Pattern.compile("(?:CLIMB TO|DESCEND TO|LEVEL OFF AT) FL(\\d+)");
@@ -57,10 +57,16 @@ public final class FlightTracks {
 
   /** Returns a track that begins to climb or descend at {@code fromUs}, at 2,500 ft a minute. */
   static RecordedTrack withLevelChange(RecordedTrack track, long fromUs, long feet) {
+    return withLevelChange(track, fromUs, feet, CLIMB_RATE_FPM);
+  }
+
+  /** Returns a track that begins to climb or descend at {@code fromUs}, at the given rate. */
+  public static RecordedTrack withLevelChange(
+      RecordedTrack track, long fromUs, long feet, int feetPerMinute) {
     List<TrackPoint> points = new ArrayList<>();
     for (TrackPoint point : track.points()) {
       long reached =
-          Math.clamp((point.timeUs() - fromUs) / MICROS_PER_FOOT_OF_CLIMB, 0, Math.abs(feet));
+          Math.clamp((point.timeUs() - fromUs) * feetPerMinute / 60_000_000, 0, Math.abs(feet));
       points.add(
           new TrackPoint(
               point.timeUs(),

@@ -8,7 +8,12 @@ public final class RoomElements {
   public static final String MAP = "#map-pane";
   public static final String SIDE_VIEW = "#side-view";
   public static final String ALARM_BANNER = ".alarm-banner";
-  public static final String EMPTY_LIST = "#todo-list .calm";
+  public static final String ALARM_BUTTON = ".alarm-banner button";
+  public static final String STOP_BUTTON = "header .urgent button";
+  public static final String CALL_BUTTON = "header .call-key";
+  public static final String SUSPEND_BUTTON = "#main button[value=SUSPENDED]";
+  public static final String CARD = "#todo .item";
+  public static final String CARD_BUTTON = "#todo .item :is(button, summary)";
   public static final String CALL_CARD = "#todo .item[data-key^='call-']";
   public static final String REPORTED_ALERT_CARD = "#todo .item[data-key^='reported-']";
 
