@@ -47,7 +47,7 @@ public final class ConditionsChapter implements Chapter {
     stop.lift();
     demo.show(
         Caption.of(
-                "South suspends the line again, and reopens it on a condition that North accepts.",
+                "South suspends the line, and reopens it on a condition that North accepts.",
                 "The condition is: %s Both nodes check every flight against it."
                     .formatted(Restoration.CONDITION_TEXT))
             .showing(DemoNames.NORTH, "/status")

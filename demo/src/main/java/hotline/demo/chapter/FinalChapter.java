@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The chapter that settles everything that is still open, before the visitor takes over. The
+ * The chapter that settles everything that is still open, before the visitor takes over. Any
  * flights of the busy hour then take off as the planners have arranged them.
  */
 public final class FinalChapter implements Chapter {

@@ -78,7 +78,6 @@ public final class FirstConflictChapter implements Chapter {
               !ConflictsChapter.noticePairs(demo, side, openConflicts(side))
                   .contains(expectedPair));
     }
-    remainingConflictCount = openConflicts(demo.north()).size();
     FlightViews.Notice moved = northNotice(demo);
     amendmentCount = moved.version() - 1;
     showMove(demo, moved.band().floor() - declaredFloor);
@@ -122,11 +121,12 @@ public final class FirstConflictChapter implements Chapter {
             ? "The conflict of %s is over.".formatted(NORTH_CALLSIGN)
             : "North moves %s %s, and the conflict is gone."
                 .formatted(NORTH_CALLSIGN, new DemoFlight.FlightShift(feet, 0));
-    demo.show(
+    demo.showWhile(
         Caption.of(title, "So far, only the plan has changed. The officer must tell the pilot.")
             .selecting(DemoNames.NORTH, "flight:" + expectedPair.north())
             .selecting(DemoNames.SOUTH, "flight:" + expectedPair.south())
-            .pointingAt(DemoNames.NORTH, RoomElements.CARD, NORTH_CALLSIGN));
+            .pointingAt(DemoNames.NORTH, RoomElements.CARD, NORTH_CALLSIGN),
+        () -> remainingConflictCount = ConflictsChapter.awaitStableConflicts(demo).north().size());
     sky.changeLevel(northAircraft, feet);
     demo.showPress(demo.north(), RoomElements.CARD_BUTTON, "Pilot told");
     Housekeeping.tellPilots(demo.north());
