@@ -72,7 +72,10 @@ final class CosignatureRequester implements Closeable {
   private final AtomicReference<@Nullable OutcomesRequest> deferredRequest =
       new AtomicReference<>();
 
-  /** Whether the latest request about the outcome log was promptly answered with a cosignature. */
+  /**
+   * Whether the latest request about the outcome log was promptly answered with a cosignature, and
+   * the connection has not failed since.
+   */
   private volatile boolean mayOverlap;
 
   private record OutcomesRequest(Note checkpointNote, VerifierKey cosignerKey) {}
@@ -249,9 +252,11 @@ final class CosignatureRequester implements Closeable {
       backoff.reset();
       return IDLE_POLL_INTERVAL;
     } catch (SocketTimeoutException e) {
+      mayOverlap = false;
       onLagging(startNs);
       return backoff.recordFailureAndGetDelay();
     } catch (IOException e) {
+      mayOverlap = false;
       // No warning about lag is needed, because an unreachable party raises a separate alarm.
       clearLagWarning();
       return backoff.recordFailureAndGetDelay();
