@@ -22,9 +22,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -226,13 +226,11 @@ public final class ReportWatch {
     own.alerts()
         .forEach(each ->
             ownAlertEndsUs.merge(Set.of(each.first(), each.second()), each.lastUs(), Math::max));
-    List<PairAlert> alerts = new ArrayList<>();
+    List<Situation> listed = new ArrayList<>();
     List<Situation> advised = new ArrayList<>();
-    long reviewedUpToUs = findReviewLimitUs(situations, own);
-    int firstAdvices = 0;
     for (Situation situation : situations) {
-      String reportedId = isReported(situation.first()) ? situation.first() : situation.second();
-      String seenId = isReported(situation.first()) ? situation.second() : situation.first();
+      String reportedId = reportedIdOf(situation);
+      String seenId = seenIdOf(situation);
       boolean isPast = situation.state() == Situation.State.PAST;
       boolean isRepetition =
           twinsOf(reportedId).stream()
@@ -244,7 +242,7 @@ public final class ReportWatch {
         shownByNumber.remove(situation.number());
         continue;
       }
-      Shown shown = shownByNumber.computeIfAbsent(situation.number(), _ -> new Shown());
+      Shown shown = shownOf(situation);
       if (situation.state() == Situation.State.CURRENT && !shown.wasCurrent) {
         shown.wasCurrent = true;
         shown.revision++;
@@ -254,52 +252,66 @@ public final class ReportWatch {
         shown.revision++;
       }
       shown.wasContactLost = isContactLost;
-      boolean isAdvised =
-          !isPast && own.ownTrackIds().contains(seenId) && advised.size() < ADVISED_ALERTS_MAX;
-      if (isAdvised) {
+      listed.add(situation);
+      if (!isPast && own.ownTrackIds().contains(seenId) && advised.size() < ADVISED_ALERTS_MAX) {
         advised.add(situation);
-        if (shown.advisedUs == 0
-            ? firstAdvices++ < ADVICE_REVIEWS_PER_UPDATE_MAX
-            : shown.advisedUs <= reviewedUpToUs) {
-          reviewAdvice(situation, seenId, shown, own.nowUs());
-        }
       }
-      alerts.add(
-          new PairAlert(
-              situation,
-              reportedId,
-              seenId,
-              shown.revision,
-              isAdvised ? Optional.ofNullable(shown.advice) : Optional.empty()));
     }
-    advisor.retain(advised);
-    return alerts;
+    reviewAdvice(advised, own.nowUs());
+    return listed.stream()
+        .map(each ->
+            new PairAlert(
+                each,
+                reportedIdOf(each),
+                seenIdOf(each),
+                shownOf(each).revision,
+                Optional.ofNullable(shownOf(each).advice)
+                    .filter(advice -> advised.contains(each) && !isReplaced(advice))))
+        .toList();
   }
 
-  /** Returns the time up to which advice is reviewed now, so that the oldest is reviewed first. */
-  private long findReviewLimitUs(List<Situation> situations, OwnPicture own) {
-    return situations.stream()
-        .filter(each -> each.state() != Situation.State.PAST)
-        .filter(each ->
-            own.ownTrackIds().contains(each.first()) || own.ownTrackIds().contains(each.second()))
-        .limit(ADVISED_ALERTS_MAX)
-        .map(each -> shownByNumber.get(each.number()))
-        .filter(each -> each != null && each.advisedUs > 0)
-        .mapToLong(each -> Objects.requireNonNull(each).advisedUs)
-        .sorted()
-        .skip(ADVICE_REVIEWS_PER_UPDATE_MAX - 1)
-        .findFirst()
-        .orElse(Long.MAX_VALUE);
+  private String reportedIdOf(Situation situation) {
+    return isReported(situation.first()) ? situation.first() : situation.second();
   }
 
-  private void reviewAdvice(Situation situation, String ownId, Shown shown, long nowUs) {
-    if (nowUs - shown.advisedUs < ADVICE_REVIEW_INTERVAL_US) {
-      return;
-    }
+  private String seenIdOf(Situation situation) {
+    return isReported(situation.first()) ? situation.second() : situation.first();
+  }
+
+  private Shown shownOf(Situation situation) {
+    return shownByNumber.computeIfAbsent(situation.number(), _ -> new Shown());
+  }
+
+  /**
+   * Advises new alerts, and reviews the oldest advice. It then updates the alerts whose advice has
+   * been replaced in another alert of the same aircraft.
+   */
+  private void reviewAdvice(List<Situation> alerts, long nowUs) {
+    advisor.retain(alerts);
+    adviseOldest(alerts, each -> each.advisedUs == 0, nowUs);
+    adviseOldest(alerts, each -> each.advisedUs != 0 && nowUs - each.advisedUs >= ADVICE_REVIEW_INTERVAL_US, nowUs);
+    adviseOldest(alerts, each -> each.advice != null && isReplaced(each.advice), nowUs);
+  }
+
+  private boolean isReplaced(AircraftAdvice advice) {
+    return !advisor.isInEffect(watch.scene(), advice);
+  }
+
+  private void adviseOldest(List<Situation> alerts, Predicate<Shown> isDue, long nowUs) {
+    alerts.stream()
+        .filter(each -> isDue.test(shownOf(each)))
+        .sorted(Comparator.comparingLong(each -> shownOf(each).advisedUs))
+        .limit(ADVICE_REVIEWS_PER_UPDATE_MAX)
+        .toList()
+        .forEach(each -> advise(each, nowUs));
+  }
+
+  private void advise(Situation situation, long nowUs) {
+    Shown shown = shownOf(situation);
     AircraftAdvice earlier = shown.advice;
     AircraftAdvice advice =
         advisor.advise(watch.scene(), situation).stream()
-            .filter(each -> each.aircraft().equals(ownId))
+            .filter(each -> each.aircraft().equals(seenIdOf(situation)))
             .findFirst()
             .orElse(null);
     if (earlier != null

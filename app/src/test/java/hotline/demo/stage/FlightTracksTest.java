@@ -18,21 +18,21 @@ class FlightTracksTest {
   void changedAdviceYieldsTheNewInstruction() {
     assertThat(
             FlightTracks.findInstruction(
-                "Cancel “CLIMB TO FL130”. Advice for our TEST1: TURN RIGHT, TRACK 120."))
-        .hasValue("TURN RIGHT, TRACK 120");
+                "Cancel “CLIMB BY 800 FT”. Advice for our TEST1: TURN RIGHT 30°, TRACK 120 TRUE."))
+        .hasValue("TURN RIGHT 30°, TRACK 120 TRUE");
     assertThat(FlightTracks.findInstruction("No safe manoeuvre was found.")).isEmpty();
   }
 
   @Test
   void pilotLeavesTheLevelAfterTheDelayAndStopsAtTheNewOne() {
-    RecordedTrack flown = FlightTracks.following(EASTBOUND, "DESCEND TO FL110", 30_000_000);
+    RecordedTrack flown = FlightTracks.following(EASTBOUND, "DESCEND BY 1000 FT", 30_000_000);
     assertThat(flown.at(30_000_000).orElseThrow().heightFt()).isEqualTo(12_000);
     assertThat(flown.points().getLast().heightFt()).isEqualTo(11_000);
   }
 
   @Test
   void pilotTurnsOntoTheTrack() {
-    RecordedTrack flown = FlightTracks.following(EASTBOUND, "TURN RIGHT, TRACK 180", 0);
+    RecordedTrack flown = FlightTracks.following(EASTBOUND, "TURN RIGHT 90°, TRACK 180 TRUE", 0);
     TrackPoint turned = flown.at(60_000_000).orElseThrow();
     TrackPoint last = flown.points().getLast();
     assertThat(last.lngNanodegrees()).isEqualTo(turned.lngNanodegrees());

@@ -149,6 +149,9 @@ public final class AlertCommand {
           advice == null || sideEffects(advice).isEmpty()
               ? text.toString()
               : text + " Side effects: " + sideEffects(advice) + ".");
+      if (each.caution() != null) {
+        output.printLine(each.caution().toString());
+      }
     }
     if (!detail.coordinated().isEmpty()) {
       output.printLine(Sentence.of("traffic.advice.cockpit").toString());

@@ -20,8 +20,12 @@ public final class FlightTracks {
   private static final Pattern TRACK_INSTRUCTION = Pattern.compile("TRACK (\\d{3})");
   private static final Pattern LEVEL_INSTRUCTION =
       Pattern.compile("(?:CLIMB TO|DESCEND TO|LEVEL OFF AT) FL(\\d+)");
+  private static final Pattern HEIGHT_INSTRUCTION =
+      Pattern.compile("(CLIMB|DESCEND) BY ([\\d,]+) FT");
   private static final Pattern INSTRUCTION =
-      Pattern.compile("TURN (?:LEFT|RIGHT), " + TRACK_INSTRUCTION + "|" + LEVEL_INSTRUCTION);
+      Pattern.compile(
+          "TURN (?:LEFT|RIGHT) \\d+°, %s TRUE|%s|%s"
+              .formatted(TRACK_INSTRUCTION, LEVEL_INSTRUCTION, HEIGHT_INSTRUCTION));
 
   private FlightTracks() {}
 
@@ -78,7 +82,7 @@ public final class FlightTracks {
   }
 
   /**
-   * Returns the last radio instruction in a node's advice, such as {@code CLIMB TO FL130}. Advice
+   * Returns the last radio instruction in a node's advice, such as {@code CLIMB TO FL230}. Advice
    * that has changed names the cancelled instruction first.
    */
   public static Optional<String> findInstruction(String advice) {
@@ -91,6 +95,11 @@ public final class FlightTracks {
     if (level.find()) {
       long feet = 100 * Long.parseLong(level.group(1)) - track.points().getFirst().heightFt();
       return withLevelChange(track, fromUs, feet);
+    }
+    Matcher height = HEIGHT_INSTRUCTION.matcher(instruction);
+    if (height.find()) {
+      long feet = Long.parseLong(height.group(2).replace(",", ""));
+      return withLevelChange(track, fromUs, height.group(1).equals("CLIMB") ? feet : -feet);
     }
     Matcher turn = TRACK_INSTRUCTION.matcher(instruction);
     if (!turn.find()) {

@@ -5,12 +5,13 @@ import static hotline.traffic.watch.PathGenerator.LEG_DURATION_S;
 import hotline.traffic.watch.PathGenerator.SampledPath;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * The actions that are open to one aircraft, and the paths that it may fly with or without them.
- * This class is not thread-safe.
+ * The actions that are open to one aircraft or formation, and the paths that it may fly with or
+ * without them. This class is not thread-safe.
  */
 final class ActionPaths {
   /** How promptly and how sharply a pilot flies an action. */
@@ -35,28 +36,57 @@ final class ActionPaths {
   private static final int[] TURNS_DEGREES = {30, 60, 90};
   private static final int LEVELS_PER_DIRECTION = 3;
 
+  /** The IDs of the aircraft, in ascending order. A formation has several. */
+  final List<String> ids;
+
+  /** The states of the aircraft, indexed like {@link #ids}. */
+  final List<AircraftSnapshot> states;
+
+  /** The ID of the first aircraft, from whose {@link #state} the actions are derived. */
   final String id;
+
   final AircraftSnapshot state;
 
-  /** The likely paths without advice. The first continues straight at the present vertical rate. */
-  final List<SampledPath> unadvised;
+  /**
+   * The likely paths of all the aircraft without advice. The first is that on which the first
+   * aircraft continues straight at its present vertical rate.
+   */
+  final List<SampledPath> unadvised = new ArrayList<>();
+
+  /** For each aircraft, the index in {@link #unadvised} of the path that continues straight. */
+  final List<Integer> straightIndexes = new ArrayList<>();
 
   /** The possible actions, from the smallest to the largest in each direction. */
   final List<AvoidingAction> actions = new ArrayList<>();
 
+  private final Map<SampledPath, AircraftSnapshot> stateByPath = new IdentityHashMap<>();
   private final Map<AvoidingAction, List<List<SampledPath>>> pathsByAction = new HashMap<>();
 
-  /** Creates the paths in the plane around {@code centre}. */
+  /** Creates the paths of one aircraft in the plane around {@code centre}. */
   ActionPaths(String id, AircraftSnapshot state, AircraftSnapshot centre) {
-    this.id = id;
-    this.state = state;
-    double[] offset = state.horizontalOffsetFrom(centre);
-    unadvised = GENERATOR.likelyPaths(state, offset[0], offset[1]);
+    this(List.of(id), List.of(state), centre);
+  }
+
+  /** Creates the paths of aircraft that all fly the same action. */
+  ActionPaths(List<String> ids, List<AircraftSnapshot> states, AircraftSnapshot centre) {
+    this.ids = ids;
+    this.states = states;
+    id = ids.getFirst();
+    state = states.getFirst();
+    for (AircraftSnapshot each : states) {
+      double[] offset = each.horizontalOffsetFrom(centre);
+      AircraftSnapshot aligned = each.withHeightAlignedTo(state);
+      straightIndexes.add(unadvised.size());
+      for (SampledPath path : GENERATOR.likelyPaths(aligned, offset[0], offset[1])) {
+        unadvised.add(path);
+        stateByPath.put(path, aligned);
+      }
+    }
     for (int degrees : TURNS_DEGREES) {
       actions.add(turn(Manoeuvre.TURN_RIGHT, degrees));
       actions.add(turn(Manoeuvre.TURN_LEFT, -degrees));
     }
-    if (!state.geometricOnly()) {
+    if (states.stream().noneMatch(AircraftSnapshot::geometricOnly)) {
       if (state.filteredClimbFps() != 0) {
         addLevels(Manoeuvre.STOP_CLIMB_OR_DESCENT, 0, 1);
       }
@@ -99,6 +129,25 @@ final class ActionPaths {
         : Math.abs(action.target() - state.heightFt()) / PathGenerator.LEVEL_SPACING_FT;
   }
 
+  /**
+   * Returns the degrees or feet that remain of an action. The result is 0 if the aircraft has
+   * reached or passed the target.
+   */
+  int remaining(AvoidingAction action) {
+    double toGo =
+        action.isTurn()
+            ? Math.IEEEremainder(action.target() - Math.toDegrees(state.trackRadians()), 360)
+            : state.heightFt() - action.target();
+    return (int) Math.round(Math.max(0, isRightOrDownward(action) ? toGo : -toGo));
+  }
+
+  /** Unlike {@link #isRightOrDown}, this gives the direction in which the aircraft itself moves. */
+  private boolean isRightOrDownward(AvoidingAction action) {
+    return action.manoeuvre() == Manoeuvre.STOP_CLIMB_OR_DESCENT
+        ? state.filteredClimbFps() < 0
+        : isRightOrDown(action);
+  }
+
   /** Returns the paths of an action, indexed like {@link #unadvised} and then by response. */
   List<List<SampledPath>> paths(AvoidingAction action) {
     return pathsByAction.computeIfAbsent(
@@ -107,6 +156,27 @@ final class ActionPaths {
             unadvised.stream()
                 .map(base -> RESPONSES.stream().map(each -> fly(base, action, each)).toList())
                 .toList());
+  }
+
+  /**
+   * Returns the path on which a typical pilot of the first aircraft completes an action that was
+   * advised {@code ageS} seconds ago.
+   */
+  SampledPath remainingPath(AvoidingAction action, double ageS) {
+    double delayS = Math.clamp(TYPICAL.delayS() - ageS, 0, TYPICAL.delayS());
+    return fly(
+        unadvised.getFirst(),
+        action,
+        new Response(delayS, TYPICAL.turnDegreesPerS(), TYPICAL.climbFps()));
+  }
+
+  /** Returns the path of the first aircraft if it abandons an action now. */
+  SampledPath abandonedPath(AvoidingAction action) {
+    return action.isTurn()
+        ? unadvised.getFirst()
+        : remainingPath(
+            new AvoidingAction(action.manoeuvre(), (int) state.heightFt()),
+            Double.POSITIVE_INFINITY);
   }
 
   /** Returns the path that follows {@code base}, except for what the action changes. */
@@ -118,8 +188,9 @@ final class ActionPaths {
   }
 
   private SampledPath flyToLevel(SampledPath base, int levelFt, Response response, int startStep) {
+    AircraftSnapshot from = stateByPath.getOrDefault(base, state);
     double[] heights = base.heightFt().clone();
-    double presentFps = Math.signum(levelFt - heights[startStep]) * state.filteredClimbFps();
+    double presentFps = Math.signum(levelFt - heights[startStep]) * from.filteredClimbFps();
     double stepFt = Math.max(response.climbFps(), presentFps) * LEG_DURATION_S;
     for (int step = startStep + 1; step < heights.length; step++) {
       heights[step] = heights[step - 1] + Math.clamp(levelFt - heights[step - 1], -stepFt, stepFt);
@@ -129,16 +200,17 @@ final class ActionPaths {
 
   private SampledPath flyTurn(
       SampledPath base, AvoidingAction action, Response response, int startStep) {
+    AircraftSnapshot from = stateByPath.getOrDefault(base, state);
     double[] east = base.eastM().clone();
     double[] north = base.northM().clone();
     double track =
         startStep == 0
-            ? state.trackRadians()
+            ? from.trackRadians()
             : Math.atan2(
                 east[startStep] - east[startStep - 1], north[startStep] - north[startStep - 1]);
     double remaining = Math.IEEEremainder(Math.toRadians(action.target()) - track, 2 * Math.PI);
     double stepRadians = Math.toRadians(response.turnDegreesPerS()) * LEG_DURATION_S;
-    double legM = state.speedMps() * LEG_DURATION_S;
+    double legM = from.speedMps() * LEG_DURATION_S;
     for (int step = startStep + 1; step < east.length; step++) {
       double turned = Math.clamp(remaining, -stepRadians, stepRadians);
       east[step] = east[step - 1] + legM * Math.sin(track + turned / 2);

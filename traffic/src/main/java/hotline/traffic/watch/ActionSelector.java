@@ -7,11 +7,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the action for one aircraft of a pair, by the rules that {@link PairAdvisor} describes.
+ * Selects the action for one aircraft or formation of a pair, by the rules that {@link PairAdvisor} describes.
  * This class is not thread-safe.
  */
 final class ActionSelector {
@@ -31,64 +36,164 @@ final class ActionSelector {
    * The amount by which a change of advice must increase the least distance between the pair, as a
    * fraction of the minima. For a smaller gain, the earlier advice is kept.
    */
-  private static final double REVERSAL_GAIN = 0.25;
+  static final double REVERSAL_GAIN = 0.25;
+
+  /**
+   * The {@linkplain PairGeometry#clearance clearance} that a fallback turn, or a descent over
+   * unknown ground, must add to that of the best other action.
+   */
+  private static final double CLEARANCE_GAIN = 0.1;
+
+  /**
+   * The share of its own {@linkplain PairGeometry#clearance clearance} that a fallback turn must
+   * keep if the other aircraft turns too.
+   */
+  private static final double KEPT_CLEARANCE = 0.7;
+
+  /**
+   * A selected action.
+   *
+   * @param mayBeCancelled whether an action of the other aircraft could cancel its effect
+   */
+  record Choice(AvoidingAction action, boolean mayBeCancelled) {}
 
   private final Scene scene;
   private final Surroundings surroundings;
   private final ActionPaths self;
   private final PairGeometry geometry;
-  private final ThirdAircraftCheck thirdAircraft;
+  private final List<PairGeometry> picturesOfOtherNode;
+  private final List<ThirdAircraftCheck> thirdAircraft = new ArrayList<>();
 
-  ActionSelector(Scene scene, Surroundings surroundings, ActionPaths self, ActionPaths other) {
+  /** What the other aircraft is advised on this node's screens. */
+  private final List<AvoidingAction> shownForOther;
+
+  /** What the other aircraft has been advised earlier, and may be about to fly. */
+  private final List<AvoidingAction> earlierForOther;
+
+  private @Nullable Set<AvoidingAction> possibleForOther;
+  private @Nullable List<AvoidingAction> likelyTurnsOfOther;
+
+  /**
+   * Creates a selector.
+   *
+   * @param advised returns the action that an aircraft is advised at present
+   * @param isAdviceForOtherNew whether the other aircraft's action has only just been selected. The
+   *     other node selects its own at the same time, so neither can rely on the other's.
+   */
+  ActionSelector(
+      Scene scene,
+      Surroundings surroundings,
+      ActionPaths self,
+      ActionPaths other,
+      Function<String, @Nullable AvoidingAction> advised,
+      boolean isAdviceForOtherNew) {
     this.scene = scene;
     this.surroundings = surroundings;
     this.self = self;
     geometry = new PairGeometry(self, other, scene.comparison(self.state, other.state, 0));
-    thirdAircraft = new ThirdAircraftCheck(scene, self, other.id);
+    picturesOfOtherNode = geometry.picturesOfOtherNode();
+    shownForOther = Stream.ofNullable(advised.apply(other.id)).toList();
+    earlierForOther = isAdviceForOtherNew ? List.of() : shownForOther;
+    List<String> involved = Stream.concat(self.ids.stream(), other.ids.stream()).toList();
+    for (int i = 0; i < self.ids.size(); i++) {
+      thirdAircraft.add(
+          new ThirdAircraftCheck(scene, self.ids.get(i), self.states.get(i), involved, advised));
+    }
   }
 
   /**
    * Returns the best safe action, or null if there is none.
    *
-   * @param ours what this aircraft is advised in other alerts, which must not be contradicted
-   * @param theirs what the other aircraft has been advised earlier, and may be about to fly
+   * @param otherAlerts the selectors for the other alerts of the same aircraft
    */
-  @Nullable AvoidingAction select(List<AvoidingAction> ours, List<AvoidingAction> theirs) {
-    Set<AvoidingAction> possible = new LinkedHashSet<>();
-    for (PairGeometry picture : geometry.picturesOfOtherNode()) {
-      possible.addAll(
-          geometry.isOrdered()
-              ? picture.conventionalActions()
-              : picture.conventionalActionsInAnyOrder());
+  @Nullable Choice select(List<ActionSelector> otherAlerts) {
+    Map<Boolean, List<AvoidingAction>> byBlindDescent =
+        geometry.helpfulActions().stream().collect(Collectors.partitioningBy(this::isBlindDescent));
+    AvoidingAction action = selectFrom(byBlindDescent.getOrDefault(false, List.of()), otherAlerts);
+    Choice best = action == null ? null : new Choice(action, false);
+    if (action == null || action.isTurn()) {
+      double toExceed = action == null ? 0 : expectedClearance(action) + CLEARANCE_GAIN;
+      Choice fallback = toExceed > 1 ? null : selectFallbackTurn(otherAlerts);
+      if (fallback != null && expectedClearance(fallback.action()) >= toExceed) {
+        best = fallback;
+      }
     }
-    AvoidingAction best = select(ours, theirs, possible, /* isLastResort= */ false);
-    return best != null ? best : select(ours, theirs, possible, /* isLastResort= */ true);
+    double required = best == null ? 0 : geometry.clearance(best.action(), null) + CLEARANCE_GAIN;
+    AvoidingAction descent =
+        selectFrom(
+            byBlindDescent.getOrDefault(true, List.of()).stream()
+                .filter(each -> each.target() >= Surroundings.BLIND_DESCENT_FLOOR_FT)
+                .filter(each -> geometry.clearance(each, null) >= required)
+                .toList(),
+            otherAlerts);
+    return descent == null ? best : new Choice(descent, false);
   }
 
-  private @Nullable AvoidingAction select(
-      List<AvoidingAction> ours,
-      List<AvoidingAction> theirs,
-      Set<AvoidingAction> possible,
-      boolean isLastResort) {
+  /** Returns the clearance of a turn, allowing for the other aircraft's if it must adapt to that. */
+  private double expectedClearance(AvoidingAction turn) {
+    double alone = geometry.clearance(turn, null);
+    return geometry.hasPriority(turn) ? alone : Math.min(alone, clearanceWithLikelyTurns(turn));
+  }
+
+  private double clearanceWithLikelyTurns(AvoidingAction turn) {
+    return likelyTurnsOfOther().stream()
+        .mapToDouble(each -> geometry.clearance(turn, each))
+        .average()
+        .orElse(1);
+  }
+
+  /** Returns the other aircraft's preferred turn in each picture that its node may have. */
+  private List<AvoidingAction> likelyTurnsOfOther() {
+    List<AvoidingAction> all = likelyTurnsOfOther;
+    if (all == null) {
+      all = picturesOfOtherNode.stream().flatMap(each -> each.preferredTurn().stream()).toList();
+      likelyTurnsOfOther = all;
+    }
+    return all;
+  }
+
+  private boolean isBlindDescent(AvoidingAction action) {
+    return action.manoeuvre() == Manoeuvre.DESCEND
+        && action.target() < Surroundings.BLIND_DESCENT_BELOW_FT
+        && surroundings.isBlindDescent(outcome(action, typicalPath(action)));
+  }
+
+  private @Nullable AvoidingAction selectFrom(
+      List<AvoidingAction> candidates, List<ActionSelector> otherAlerts) {
+    if (candidates.isEmpty()) {
+      return null;
+    }
+    AvoidingAction best = selectFrom(candidates, otherAlerts, /* isLastResort= */ false);
+    return best != null ? best : selectFrom(candidates, otherAlerts, /* isLastResort= */ true);
+  }
+
+  private @Nullable AvoidingAction selectFrom(
+      List<AvoidingAction> candidates, List<ActionSelector> otherAlerts, boolean isLastResort) {
     List<AvoidingAction> conventional = geometry.conventionalActions();
-    List<AvoidingAction> released = releasedAdviceForOther();
+    List<AvoidingAction> released = null;
+    ToDoubleFunction<AvoidingAction> ranking =
+        each -> rank(each) + distanceSum(otherAlerts, typicalPath(each));
     AvoidingAction best = null;
     double bestRank = Double.NEGATIVE_INFINITY;
     AvoidingAction bestAnywhere = null;
     double bestAnywhereRank = Double.NEGATIVE_INFINITY;
-    for (AvoidingAction action : candidates(ours)) {
+    for (AvoidingAction action :
+        candidates.stream().sorted(Comparator.comparingDouble(ranking).reversed()).toList()) {
       boolean hasPriority = geometry.hasPriority(action);
       boolean mustBeConventional = hasPriority || !geometry.isOrdered();
-      double rank = rank(action);
+      double rank = ranking.applyAsDouble(action);
       if (rank <= bestRank
           || (mustBeConventional && !isInDirectionOfAny(action, conventional))
-          || !isCompatibleWithAll(action, theirs, isLastResort)
-          || !isCompatibleWithAll(
-              action, actionsToYieldTo(action, hasPriority, possible), isLastResort)
+          || couldShareLevel(action)
+          || !isCompatibleWithAll(action, earlierForOther, isLastResort)
+          || !isCompatibleWithAll(action, actionsToYieldTo(action, hasPriority), isLastResort)
+          || !otherAlerts.stream().allMatch(each -> each.tolerates(action))
           || leadsIntoHazard(action)) {
         continue;
       }
-      if (!isCompatibleWithAll(action, released, /* isLastResort= */ false)) {
+      released = released == null ? releasedAdviceForOther() : released;
+      if (!isCompatibleWithAll(action, released, /* isLastResort= */ false)
+          || couldShareLevelWithReleasedNode(action)) {
         rank -= RELEASED_ADVICE_PENALTY;
       }
       if (rank > bestAnywhereRank) {
@@ -108,6 +213,113 @@ final class ActionSelector {
         : best;
   }
 
+  /**
+   * Selects a turn for an aircraft that has no better action. The turn is rated by the horizontal
+   * distance alone, because a slow aircraft cannot gain a large share of the horizontal minimum. It
+   * brings the pair no closer whatever the other node advises, and still works together with the
+   * turns that the other node is likely to advise.
+   */
+  private @Nullable Choice selectFallbackTurn(List<ActionSelector> otherAlerts) {
+    List<AvoidingAction> turns =
+        geometry.horizontal().helpfulActions().stream().filter(AvoidingAction::isTurn).toList();
+    if (turns.isEmpty()) {
+      return null;
+    }
+    List<AvoidingAction> likely = likelyTurnsOfOther();
+    List<AvoidingAction> preferred = geometry.preferredTurn().stream().toList();
+    AvoidingAction best = null;
+    double bestRank = Double.NEGATIVE_INFINITY;
+    for (AvoidingAction turn : turns) {
+      boolean isPreferred = isInDirectionOfAny(turn, preferred);
+      if (!isPreferred && !geometry.adaptsItsTurn()) {
+        continue;
+      }
+      double alone = geometry.clearance(turn, null);
+      double together = clearanceWithLikelyTurns(turn);
+      boolean hasPriority = isPreferred && geometry.hasPriority(turn);
+      double rank = alone + (hasPriority ? alone : together) + (isPreferred ? CLEARANCE_GAIN : 0);
+      if (surroundings.entersProtectedAirspace(outcome(turn, typicalPath(turn)))) {
+        rank -= PairGeometry.TOLERANCE;
+      }
+      if (rank > bestRank
+          && (hasPriority || together >= KEPT_CLEARANCE * alone)
+          && (hasPriority || likely.stream().allMatch(each -> geometry.areHarmlessTogether(turn, each)))
+          && tolerates(turn)
+          && otherAlerts.stream().allMatch(each -> each.tolerates(turn))
+          && !leadsIntoHazard(turn)) {
+        best = turn;
+        bestRank = rank;
+      }
+    }
+    return best == null ? null : new Choice(best, couldBeCancelled(best, likely));
+  }
+
+  private boolean couldBeCancelled(AvoidingAction action, List<AvoidingAction> likely) {
+    double alone = geometry.clearance(action, null);
+    return Stream.concat(likely.stream(), possibleForOther().stream())
+        .anyMatch(each -> geometry.clearance(action, each) < alone - PairGeometry.PREFERENCE);
+  }
+
+  /** Returns whether an action brings this pair no closer, whatever the other node advises. */
+  private boolean tolerates(AvoidingAction action) {
+    boolean hasPriority =
+        geometry.hasPriority(action) && isInDirectionOfAny(action, geometry.conventionalActions());
+    return geometry.isHarmless(action)
+        && !couldShareLevel(action)
+        && Stream.concat(earlierForOther.stream(), actionsToYieldTo(action, hasPriority).stream())
+            .allMatch(each -> geometry.areHarmlessTogether(action, each));
+  }
+
+  /** Returns whether the other aircraft is, or could be, sent to the level of an action. */
+  private boolean couldShareLevel(AvoidingAction action) {
+    if (action.isTurn()) {
+      return false;
+    }
+    Stream<AvoidingAction> possible =
+        geometry.isOrdered()
+            ? actionsToYieldTo(action, geometry.hasPriority(action)).stream()
+            : picturesOfOtherNode.stream().flatMap(each -> each.helpfulActions().stream());
+    return Stream.concat(shownForOther.stream(), possible)
+        .anyMatch(each -> geometry.leadToSameLevel(action, each));
+  }
+
+  /**
+   * Returns whether a node of release 0.4.0 that lacks an address could advise the same climb. It
+   * does so if the two climbs leave the least distance unchanged, as for aircraft that fly abreast.
+   */
+  private boolean couldShareLevelWithReleasedNode(AvoidingAction action) {
+    return action.manoeuvre() == Manoeuvre.CLIMB
+        && picturesOfOtherNode.stream()
+            .anyMatch(picture ->
+                picture.conventionalActionsInAnyOrder().contains(action)
+                    && picture.areCompatible(action, action, /* isLastResort= */ true));
+  }
+
+  /** Returns the conventional actions that the other node could select from any of its pictures. */
+  private Set<AvoidingAction> possibleForOther() {
+    Set<AvoidingAction> all = possibleForOther;
+    if (all == null) {
+      all = new LinkedHashSet<>();
+      for (PairGeometry picture : picturesOfOtherNode) {
+        all.addAll(
+            geometry.isOrdered()
+                ? picture.conventionalActions()
+                : picture.conventionalActionsInAnyOrder());
+      }
+      possibleForOther = all;
+    }
+    return all;
+  }
+
+  /** Returns the sum of a path's least distances, each at most 1, in the given alerts. */
+  static double distanceSum(List<ActionSelector> alerts, SampledPath path) {
+    return alerts.stream().mapToDouble(each -> Math.min(1, each.closestToOther(path))).sum();
+  }
+
+  double closestToOther(SampledPath path) {
+    return geometry.closestToOther(path);
+  }
+
   /** Returns whether an action that avoids protected airspace separates less than another one. */
   private boolean costsSeparation(AvoidingAction avoiding, AvoidingAction other) {
     if (avoiding.equals(other)) {
@@ -119,15 +331,6 @@ final class ActionSelector {
         && (outcome(other, otherPath).effect() == Advice.Effect.SOLVES
             || geometry.closestToOther(path)
                 < geometry.closestToOther(otherPath) - PairGeometry.TOLERANCE);
-  }
-
-  /** Returns the actions that do not contradict those of other alerts, best first. */
-  private List<AvoidingAction> candidates(List<AvoidingAction> ours) {
-    List<AvoidingAction> all = new ArrayList<>(geometry.helpfulActions());
-    all.removeIf(action -> ours.stream().anyMatch(each -> each.isTurn() == action.isTurn()));
-    all.addAll(ours);
-    all.sort(Comparator.comparingDouble(this::rank).reversed());
-    return all;
   }
 
   private double rank(AvoidingAction action) {
@@ -148,9 +351,8 @@ final class ActionSelector {
    * compatible. These are all of them if the action has no priority, only the turns if it is a
    * change of level with priority, and none if it is a turn with priority.
    */
-  private static List<AvoidingAction> actionsToYieldTo(
-      AvoidingAction action, boolean hasPriority, Set<AvoidingAction> possible) {
-    return possible.stream()
+  private List<AvoidingAction> actionsToYieldTo(AvoidingAction action, boolean hasPriority) {
+    return possibleForOther().stream()
         .filter(each -> !hasPriority || (each.isTurn() && !action.isTurn()))
         .toList();
   }
@@ -175,58 +377,28 @@ final class ActionSelector {
         .toList();
   }
 
-  private SampledPath typicalPath(AvoidingAction action) {
+  SampledPath typicalPath(AvoidingAction action) {
     return self.paths(action).getFirst().getFirst();
   }
 
-  /**
-   * Returns the path on which a typical pilot completes an action that was advised {@code ageS}
-   * seconds ago.
-   */
-  SampledPath remainingPath(AvoidingAction action, double ageS) {
-    ActionPaths.Response typical = ActionPaths.TYPICAL;
-    return self.fly(
-        self.unadvised.getFirst(),
-        action,
-        new ActionPaths.Response(
-            Math.clamp(typical.delayS() - ageS, 0, typical.delayS()),
-            typical.turnDegreesPerS(),
-            typical.climbFps()));
-  }
-
-  Advice outcome(AvoidingAction action, SampledPath path) {
+  private Advice outcome(AvoidingAction action, SampledPath path) {
     return scene.evaluate(
         self.id, self.state, geometry.other.id, geometry.other.state, action, path);
   }
 
   /** Returns whether the rest of an action is more hazardous than abandoning it now. */
-  boolean hasBecomeHazardous(AvoidingAction action, SampledPath remaining) {
-    SampledPath abandoned =
-        action.isTurn()
-            ? self.unadvised.getFirst()
-            : remainingPath(
-                new AvoidingAction(action.manoeuvre(), (int) self.state.heightFt()),
-                Double.POSITIVE_INFINITY);
+  boolean hasBecomeHazardous(AvoidingAction action, double ageS) {
+    SampledPath remaining = self.remainingPath(action, ageS);
+    SampledPath abandoned = self.abandonedPath(action);
     double closest = geometry.closestToOther(remaining);
     return (closest < PairGeometry.SAFE_DISTANCE
             && closest + REVERSAL_GAIN < geometry.closestToOther(abandoned))
-        || thirdAircraft.requiresAbandoning(remaining, abandoned)
+        || thirdAircraft.stream().anyMatch(each -> each.requiresAbandoning(action, ageS))
         || approachesTerrain(remaining, abandoned);
   }
 
-  /** Returns whether the rest of an action ends dangerously close to the other aircraft. */
-  boolean hasBecomeInsufficient(SampledPath remaining) {
-    return geometry.closestToOther(remaining) < PairGeometry.SAFE_DISTANCE;
-  }
-
-  /** Returns whether an action ends clearly further from the other aircraft than a given path. */
-  boolean isClearlyBetter(AvoidingAction action, SampledPath path) {
-    return geometry.closestToOther(typicalPath(action))
-        > geometry.closestToOther(path) + REVERSAL_GAIN;
-  }
-
   private boolean leadsIntoHazard(AvoidingAction action) {
-    return thirdAircraft.forbids(action)
+    return thirdAircraft.stream().anyMatch(each -> each.forbids(action))
         || self.paths(action).getFirst().stream()
             .anyMatch(path -> approachesTerrain(path, self.unadvised.getFirst()));
   }

@@ -10,10 +10,27 @@ import org.jspecify.annotations.Nullable;
  * @param outcome the predicted path and effects if only this aircraft acts; null without an action
  * @param sinceUs when this advice was first given, in µs since 1970 UTC
  * @param withdrawn the latest earlier action that became unsafe; null if there was none
+ * @param remaining the degrees or feet that remain of the action
+ * @param withdrawnSize the degrees or feet of the withdrawn action when it was advised
+ * @param mayBeCancelled whether the other aircraft's manoeuvre could cancel this one, so that the
+ *     officer should also call the other party
  */
 public record AircraftAdvice(
     String aircraft,
     @Nullable AvoidingAction action,
     @Nullable Advice outcome,
     long sinceUs,
-    @Nullable AvoidingAction withdrawn) {}
+    @Nullable AvoidingAction withdrawn,
+    int remaining,
+    int withdrawnSize,
+    boolean mayBeCancelled) {
+  /** Creates advice without sizes. This constructor is retained for compatibility. */
+  public AircraftAdvice(
+      String aircraft,
+      @Nullable AvoidingAction action,
+      @Nullable Advice outcome,
+      long sinceUs,
+      @Nullable AvoidingAction withdrawn) {
+    this(aircraft, action, outcome, sinceUs, withdrawn, 0, 0, false);
+  }
+}

@@ -1,14 +1,18 @@
 package hotline.traffic.watch;
 
+import hotline.traffic.watch.ActionSelector.Choice;
 import hotline.traffic.watch.PathGenerator.SampledPath;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +29,12 @@ import org.jspecify.annotations.Nullable;
  *   <li>An aircraft uses the other dimension only if that is compatible with every action that the
  *       other node could select from a slightly different picture. If that leaves no action, it may
  *       reduce the effect of the other's, provided that the aircraft still pass clear.
- *   <li>Advice is kept until it becomes unsafe. An aircraft in several alerts receives at most one
- *       track and one level.
+ *   <li>An aircraft that still has no action gets a turn that is harmless whatever the other node
+ *       advises. If the other's turn could cancel it, the advice says so.
+ *   <li>The two aircraft are never sent to the same level.
+ *   <li>A {@linkplain Surroundings#isBlindDescent descent over unknown ground} is a last resort.
+ *   <li>An aircraft has one action for all of its alerts, and aircraft that {@linkplain Formations
+ *       fly together} have the same one. It is kept until it becomes unsafe.
  *   <li>An aircraft whose position is doubtful gets no action.
  * </ul>
  *
@@ -36,8 +44,39 @@ public final class PairAdvisor {
   /** An action is complete when at most 6° or 200 ft remain. */
   private static final double COMPLETED_SIZE = 0.2;
 
+  /**
+   * The number of an aircraft's other alerts that its action is chosen to resolve too. The aircraft
+   * of any further alerts are treated as third aircraft.
+   */
+  private static final int OTHER_ALERTS_MAX = 3;
+
+  /** Limits the work for a formation. Any further members are treated as third aircraft. */
+  private static final int MEMBERS_MAX = 8;
+
+  /**
+   * The advice that an aircraft has been given.
+   *
+   * @param size the degrees or feet of the action when it was advised
+   */
+  private record Given(
+      @Nullable Choice choice,
+      int size,
+      long sinceUs,
+      @Nullable AvoidingAction withdrawn,
+      int withdrawnSize) {
+    @Nullable AvoidingAction action() {
+      return choice == null ? null : choice.action();
+    }
+  }
+
   private final Surroundings surroundings;
-  private final Map<Long, List<AircraftAdvice>> adviceByAlert = new HashMap<>();
+  private final Map<Long, Situation> alertsByNumber = new HashMap<>();
+
+  /** The advice by the ID of each aircraft's main track. */
+  private final Map<String, Given> givenById = new HashMap<>();
+
+  /** The IDs of the aircraft that have been advised in each alert, including their formations. */
+  private final Map<Long, Set<String>> advisedIdsByAlert = new HashMap<>();
 
   /** Creates an advisor that has given no advice yet. */
   public PairAdvisor(Surroundings surroundings) {
@@ -49,101 +88,235 @@ public final class PairAdvisor {
    * advised earlier. The list is empty while either aircraft is not watched.
    */
   public List<AircraftAdvice> advise(Scene scene, Situation alert) {
-    AircraftSnapshot first = scene.findAircraft(alert.first());
-    AircraftSnapshot second = scene.findAircraft(alert.second());
-    if (first == null || second == null) {
+    if (scene.findAircraft(alert.first()) == null || scene.findAircraft(alert.second()) == null) {
       return List.of();
     }
-    List<AircraftAdvice> earlier = adviceByAlert.get(alert.number());
-    if (earlier != null
-        && !(earlier.getFirst().aircraft().equals(alert.first())
-            && earlier.getLast().aircraft().equals(alert.second()))) {
-      // The alert continues with another track of one of its aircraft.
-      earlier = null;
-    }
-    AircraftAdvice earlierForSecond = earlier == null ? null : earlier.getLast();
-    AircraftAdvice forFirst =
-        review(
-            scene,
-            alert,
-            new ActionPaths(alert.first(), first, first),
-            new ActionPaths(alert.second(), second, first),
-            earlier == null ? null : earlier.getFirst(),
-            earlierForSecond);
-    AircraftAdvice forSecond =
-        review(
-            scene,
-            alert,
-            new ActionPaths(alert.second(), second, second),
-            new ActionPaths(alert.first(), first, second),
-            earlierForSecond,
-            earlier == null ? null : forFirst);
-    List<AircraftAdvice> both = List.of(forFirst, forSecond);
-    adviceByAlert.put(alert.number(), both);
-    return both;
+    alertsByNumber.put(alert.number(), alert);
+    List<String> first = membersOf(scene, alert.first(), alert.second());
+    List<String> second = membersOf(scene, alert.second(), alert.first());
+    boolean isNew = !advisedIdsByAlert.containsKey(alert.number());
+    boolean isFirstUnadvised = isNew && actionOf(scene, alert.first()) == null;
+    Given forFirst = review(scene, first, second, isNew, /* isAdviceForOtherNew= */ false);
+    Given forSecond = review(scene, second, first, isNew, isFirstUnadvised);
+    advisedIdsByAlert.put(
+        alert.number(),
+        Set.copyOf(Stream.concat(first.stream(), second.stream()).map(scene::mainId).toList()));
+    return List.of(
+        toAdvice(scene, forFirst, alert.first(), first, alert.second(), second),
+        toAdvice(scene, forSecond, alert.second(), second, alert.first(), first));
   }
 
-  /** Forgets the advice of all alerts except the given ones. */
+  /**
+   * Returns whether advice that {@link #advise} has returned is still in effect. The review of
+   * another alert of the same aircraft can replace it.
+   */
+  public boolean isInEffect(Scene scene, AircraftAdvice advice) {
+    return Objects.equals(advice.action(), actionOf(scene, advice.aircraft()));
+  }
+
+  /**
+   * Forgets the advice of all alerts except the given ones. Later advice allows for all of them
+   * that are open, even if their own advice has not been requested.
+   */
   public void retain(Collection<Situation> alerts) {
-    Set<Long> numbers = alerts.stream().map(Situation::number).collect(Collectors.toSet());
-    adviceByAlert.keySet().retainAll(numbers);
+    alertsByNumber.clear();
+    alerts.forEach(each -> alertsByNumber.put(each.number(), each));
+    advisedIdsByAlert.keySet().retainAll(alertsByNumber.keySet());
+    Set<String> advisedIds = new HashSet<>();
+    advisedIdsByAlert.values().forEach(advisedIds::addAll);
+    givenById.keySet().retainAll(advisedIds);
   }
 
-  private AircraftAdvice review(
+  private @Nullable AvoidingAction actionOf(Scene scene, String id) {
+    Given given = givenById.get(scene.mainId(id));
+    return given == null ? null : given.action();
+  }
+
+  /** Returns the aircraft that fly the same action as the given one, in ascending order. */
+  private static List<String> membersOf(Scene scene, String id, String otherId) {
+    List<String> members =
+        scene.formations().groupOf(id).stream()
+            .filter(each -> scene.findAircraft(each) != null && !scene.isDoubtful(each))
+            .limit(MEMBERS_MAX)
+            .toList();
+    return members.contains(id) && !members.contains(otherId) ? members : List.of(id);
+  }
+
+  /** Returns the aircraft or formations of the other open alerts, the most urgent first. */
+  private List<List<String>> otherOpponents(Scene scene, List<String> own, List<String> other) {
+    Set<List<String>> all = new LinkedHashSet<>();
+    List<Situation> open =
+        alertsByNumber.values().stream()
+            .filter(each -> each.state() != Situation.State.PAST)
+            .filter(each -> own.contains(each.first()) != own.contains(each.second()))
+            .sorted(Comparator.comparingLong(Situation::beginsUs))
+            .toList();
+    for (Situation alert : open) {
+      String id = own.contains(alert.first()) ? alert.second() : alert.first();
+      if (all.size() < OTHER_ALERTS_MAX && !other.contains(id) && scene.findAircraft(id) != null) {
+        all.add(membersOf(scene, id, own.getFirst()));
+      }
+    }
+    return List.copyOf(all);
+  }
+
+  private static ActionPaths pathsOf(Scene scene, List<String> ids, String centreId) {
+    return new ActionPaths(
+        ids, ids.stream().map(each -> stateOf(scene, each)).toList(), stateOf(scene, centreId));
+  }
+
+  private static AircraftSnapshot stateOf(Scene scene, String id) {
+    return Objects.requireNonNull(scene.findAircraft(id));
+  }
+
+  private Given review(
       Scene scene,
-      Situation alert,
-      ActionPaths self,
-      ActionPaths other,
-      @Nullable AircraftAdvice earlier,
-      @Nullable AircraftAdvice earlierForOther) {
-    ActionSelector selector = new ActionSelector(scene, surroundings, self, other);
-    List<AvoidingAction> ours = actionsInOtherAlerts(self, alert);
-    List<AvoidingAction> theirs = actionsInOtherAlerts(other, alert);
-    if (earlierForOther != null && earlierForOther.action() != null) {
-      theirs.add(earlierForOther.action());
+      List<String> own,
+      List<String> other,
+      boolean isNewAlert,
+      boolean isAdviceForOtherNew) {
+    ActionPaths self = pathsOf(scene, own, own.getFirst());
+    Given earlier =
+        own.stream()
+            .flatMap(each -> Stream.ofNullable(givenById.get(scene.mainId(each))))
+            .min(Comparator.comparing(each -> each.choice() == null))
+            .orElse(new Given(null, 0, scene.nowUs(), null, 0));
+    List<ActionSelector> selectors =
+        Stream.concat(Stream.of(other), otherOpponents(scene, own, other).stream())
+            .map(ids ->
+                new ActionSelector(
+                    scene,
+                    surroundings,
+                    self,
+                    pathsOf(scene, ids, self.id),
+                    id -> actionOf(scene, id),
+                    isAdviceForOtherNew && ids.equals(other)))
+            .toList();
+    AvoidingAction held = earlier.action();
+    if (isNewAlert && held != null && self.size(held) <= COMPLETED_SIZE) {
+      // The action for an earlier alert has been flown, so there is nothing left to cancel.
+      earlier = new Given(null, 0, scene.nowUs(), null, 0);
+      held = null;
     }
-    AvoidingAction held = earlier == null ? null : earlier.action();
-    AvoidingAction withdrawn = earlier == null ? null : earlier.withdrawn();
-    long sinceUs = earlier == null ? scene.nowUs() : earlier.sinceUs();
-    AvoidingAction action = held;
-    if (scene.isDoubtful(self.id)) {
-      action = null;
-    } else if (held == null) {
-      action = selector.select(ours, theirs);
-    } else {
-      SampledPath remaining = selector.remainingPath(held, (scene.nowUs() - sinceUs) / 1e6);
-      if (selector.hasBecomeHazardous(held, remaining)) {
-        action = selector.select(ours, theirs);
-      } else if (selector.hasBecomeInsufficient(remaining)) {
-        AvoidingAction next = selector.select(ours, theirs);
-        action = next != null && selector.isClearlyBetter(next, remaining) ? next : held;
-      }
-    }
-    if (!Objects.equals(action, held)) {
-      sinceUs = scene.nowUs();
-      withdrawn = held == null ? withdrawn : held;
-    }
-    Advice outcome =
-        action == null
+    Choice choice =
+        scene.isDoubtful(self.id)
             ? null
-            : selector.outcome(
-                action, selector.remainingPath(action, (scene.nowUs() - sinceUs) / 1e6));
-    return new AircraftAdvice(self.id, action, outcome, sinceUs, withdrawn);
+            : choose(self, selectors, earlier.choice(), ageS(scene, earlier), isNewAlert);
+    Given given = earlier;
+    if (!Objects.equals(choice == null ? null : choice.action(), held)) {
+      given =
+          new Given(
+              choice,
+              choice == null ? 0 : self.remaining(choice.action()),
+              scene.nowUs(),
+              held == null ? earlier.withdrawn() : held,
+              held == null ? earlier.withdrawnSize() : earlier.size());
+    }
+    for (String id : own) {
+      givenById.put(scene.mainId(id), given);
+    }
+    return given;
   }
 
-  /** Returns the actions that other alerts advise, and that the aircraft has not completed. */
-  private List<AvoidingAction> actionsInOtherAlerts(ActionPaths aircraft, Situation alert) {
-    List<AvoidingAction> all = new ArrayList<>();
-    adviceByAlert.forEach((number, both) -> {
-      for (AircraftAdvice each : both) {
-        if (number != alert.number()
-            && each.aircraft().equals(aircraft.id)
-            && each.action() != null
-            && aircraft.size(each.action()) > COMPLETED_SIZE) {
-          all.add(each.action());
-        }
+  /** Returns the earlier choice, unless it has become unsafe or a new alert needs another. */
+  private static @Nullable Choice choose(
+      ActionPaths self,
+      List<ActionSelector> selectors,
+      @Nullable Choice held,
+      double ageS,
+      boolean isNewAlert) {
+    if (held == null
+        || selectors.stream().anyMatch(each -> each.hasBecomeHazardous(held.action(), ageS))) {
+      return selectForAll(selectors);
+    }
+    SampledPath remaining = self.remainingPath(held.action(), ageS);
+    double sufficient = isNewAlert ? 1 : PairGeometry.SAFE_DISTANCE;
+    if (selectors.stream().allMatch(each -> each.closestToOther(remaining) >= sufficient)) {
+      return held;
+    }
+    Choice next = selectForAll(selectors);
+    return next != null
+            && distanceSum(selectors, next)
+                > ActionSelector.distanceSum(selectors, remaining) + ActionSelector.REVERSAL_GAIN
+        ? next
+        : held;
+  }
+
+  /** Selects an action for each alert, and returns the one that serves all of them best. */
+  private static @Nullable Choice selectForAll(List<ActionSelector> selectors) {
+    Choice best = null;
+    for (ActionSelector selector : selectors) {
+      List<ActionSelector> others = new ArrayList<>(selectors);
+      others.remove(selector);
+      Choice next = selector.select(others);
+      if (next != null
+          && (best == null
+              || distanceSum(selectors, next)
+                  > distanceSum(selectors, best) + PairGeometry.TOLERANCE)) {
+        best = next;
       }
-    });
-    return all;
+    }
+    return best;
+  }
+
+  private static double distanceSum(List<ActionSelector> selectors, Choice choice) {
+    return ActionSelector.distanceSum(selectors, selectors.getFirst().typicalPath(choice.action()));
+  }
+
+  private static double ageS(Scene scene, Given given) {
+    return (scene.nowUs() - given.sinceUs()) / 1e6;
+  }
+
+  private static AircraftAdvice toAdvice(
+      Scene scene, Given given, String id, List<String> own, String otherId, List<String> other) {
+    Choice choice = given.choice();
+    if (choice == null) {
+      return new AircraftAdvice(
+          id, null, null, given.sinceUs(), given.withdrawn(), 0, given.withdrawnSize(), false);
+    }
+    List<Advice> outcomes = new ArrayList<>();
+    for (String member : own) {
+      ActionPaths paths = pathsOf(scene, List.of(member), member);
+      outcomes.add(
+          scene.evaluate(
+              member,
+              paths.state,
+              otherId,
+              stateOf(scene, otherId),
+              choice.action(),
+              paths.remainingPath(choice.action(), ageS(scene, given))));
+    }
+    return new AircraftAdvice(
+        id,
+        choice.action(),
+        combine(outcomes.get(own.indexOf(id)), outcomes, own, other),
+        given.sinceUs(),
+        given.withdrawn(),
+        pathsOf(scene, own.subList(0, 1), own.getFirst()).remaining(choice.action()),
+        given.withdrawnSize(),
+        choice.mayBeCancelled());
+  }
+
+  /** Returns one member's outcome, with the effects of the action on both whole formations. */
+  private static Advice combine(
+      Advice outcome, List<Advice> ofAllMembers, List<String> own, List<String> other) {
+    List<String> met = ofAllMembers.stream().flatMap(each -> each.meets().stream()).toList();
+    boolean clearsAll =
+        ofAllMembers.stream().allMatch(each -> each.effect() == Advice.Effect.SOLVES)
+            && met.stream().noneMatch(other::contains);
+    return new Advice(
+        outcome.aircraft(),
+        outcome.manoeuvre(),
+        outcome.trackDegrees(),
+        outcome.levelFt(),
+        outcome.effect() == Advice.Effect.SOLVES && !clearsAll
+            ? Advice.Effect.SHORTENS
+            : outcome.effect(),
+        met.stream()
+            .filter(each -> !own.contains(each) && !other.contains(each))
+            .distinct()
+            .limit(Scene.MEETS_MAX)
+            .toList(),
+        outcome.way());
   }
 }

@@ -2,10 +2,14 @@ package hotline.traffic.watch;
 
 import hotline.traffic.watch.PathGenerator.SampledPath;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rates the actions of one aircraft of a pair, {@link #self}, against the paths of the other. An
@@ -55,6 +59,12 @@ final class PairGeometry {
    */
   private static final double RIGHT_TURN_PREFERENCE = 0.2;
 
+  /** A difference of speeds, 10 kt, whose sign two nodes cannot disagree on. */
+  private static final double CLEARLY_FASTER_MPS = 5;
+
+  /** Two levels that are closer than this, and than the vertical minimum, count as the same. */
+  private static final double SAME_LEVEL_FT = 500;
+
   private static final double MIN_BENEFIT = 0.03;
   private static final double SEPARATED_TIME_WEIGHT = 0.3;
   private static final double SIZE_WEIGHT = 0.04;
@@ -64,6 +74,7 @@ final class PairGeometry {
   final ActionPaths other;
   final PathComparison comparison;
   private final double heightErrorFt;
+  private final boolean isOrdered;
   private final Map<AvoidingAction, Double> scores = new HashMap<>();
 
   PairGeometry(ActionPaths self, ActionPaths other, PathComparison comparison) {
@@ -76,15 +87,35 @@ final class PairGeometry {
     this.other = other;
     this.comparison = comparison;
     this.heightErrorFt = heightErrorFt;
+    isOrdered =
+        Stream.concat(self.ids.stream(), other.ids.stream())
+                .allMatch(TRANSPONDER_ADDRESS.asMatchPredicate())
+            && (self.ids.getLast().compareTo(other.id) < 0
+                || other.ids.getLast().compareTo(self.id) < 0);
   }
 
   /**
-   * Returns whether both tracks are identified by transponder addresses. Only then do all nodes put
-   * the two aircraft in the same order, and so agree on which has priority.
+   * Returns whether all tracks are identified by transponder addresses. Only then do all nodes put
+   * the two aircraft in the same order, and so agree on which has priority. A formation's addresses
+   * must all be lower, or all be higher, because the other node may advise each pair separately.
    */
   boolean isOrdered() {
-    return TRANSPONDER_ADDRESS.matcher(self.id).matches()
-        && TRANSPONDER_ADDRESS.matcher(other.id).matches();
+    return isOrdered;
+  }
+
+  /**
+   * Returns whether {@link #self} is the one that adapts its turn to the other's. It is the
+   * aircraft without priority for turns or, if there is no order, the clearly faster one.
+   */
+  boolean adaptsItsTurn() {
+    return isOrdered
+        ? self.id.compareTo(other.id) < 0
+        : self.state.speedMps() > other.state.speedMps() + CLEARLY_FASTER_MPS;
+  }
+
+  /** Returns this picture without the heights. */
+  PairGeometry horizontal() {
+    return new PairGeometry(self, other, comparison.horizontal(), heightErrorFt);
   }
 
   /**
@@ -140,8 +171,21 @@ final class PairGeometry {
     return all;
   }
 
+  /** Returns the turn that a node would advise if it did not have to allow for the other's. */
+  Optional<AvoidingAction> preferredTurn() {
+    return bestConventionalTurn().or(() -> horizontal().bestConventionalTurn());
+  }
+
+  private Optional<AvoidingAction> bestConventionalTurn() {
+    boolean right = prefersRightTurn();
+    return self.actions.stream()
+        .filter(each -> each.isTurn() && self.isRightOrDown(each) == right)
+        .filter(each -> score(each) > Double.NEGATIVE_INFINITY)
+        .max(Comparator.comparingDouble(this::score));
+  }
+
   private List<AvoidingAction> conventionalActions(boolean prefersDescent) {
-    boolean right = bestScore(true, true) + RIGHT_TURN_PREFERENCE >= bestScore(true, false);
+    boolean right = prefersRightTurn();
     boolean down =
         bestScore(false, true) + (prefersDescent ? PREFERENCE : -PREFERENCE)
             >= bestScore(false, false);
@@ -160,6 +204,10 @@ final class PairGeometry {
     double meanFt = (self.state.heightFt() + other.state.heightFt()) / 2 + heightErrorFt;
     return isOrdered()
         && (self.id.compareTo(other.id) < 0) == (meanFt > DESCENT_PREFERRED_ABOVE_FT);
+  }
+
+  private boolean prefersRightTurn() {
+    return bestScore(true, true) + RIGHT_TURN_PREFERENCE >= bestScore(true, false);
   }
 
   private double bestScore(boolean turn, boolean rightOrDown) {
@@ -188,7 +236,7 @@ final class PairGeometry {
         double sum = 0;
         for (SampledPath ours : self.paths(action).get(i)) {
           double after = comparison.closest(ours, theirs);
-          if (after < Math.min(before, 1 + 5 * TOLERANCE) - TOLERANCE) {
+          if (isCloser(after, before)) {
             return Double.NEGATIVE_INFINITY;
           }
           sum += merit(after, ours, theirs);
@@ -199,6 +247,25 @@ final class PairGeometry {
     return with < without + MIN_BENEFIT
         ? Double.NEGATIVE_INFINITY
         : with - SIZE_WEIGHT * self.size(action);
+  }
+
+  /** Returns whether an action alone brings the aircraft no closer on any likely path. */
+  boolean isHarmless(AvoidingAction action) {
+    for (int i = 0; i < self.unadvised.size(); i++) {
+      for (SampledPath theirs : other.unadvised) {
+        double before = comparison.closest(self.unadvised.get(i), theirs);
+        for (SampledPath ours : self.paths(action).get(i)) {
+          if (isCloser(comparison.closest(ours, theirs), before)) {
+            return false;
+          }
+        }
+      }
+    }
+    return true;
+  }
+
+  private static boolean isCloser(double after, double before) {
+    return after < Math.min(before, 1 + 5 * TOLERANCE) - TOLERANCE;
   }
 
   /** Rates two paths by their least distance, and by how soon a loss of separation ends. */
@@ -227,19 +294,91 @@ final class PairGeometry {
    */
   boolean areCompatible(
       AvoidingAction ourAction, AvoidingAction theirAction, boolean isLastResort) {
-    PathComparison lastResort =
-        comparison.withScaledHorizontalMinimum(LAST_RESORT_HORIZONTAL_DISTANCE / SAFE_DISTANCE);
-    SampledPath unchanged = self.unadvised.getFirst();
-    double before = Math.min(comparison.closest(unchanged, other.unadvised.getFirst()), 1);
-    for (SampledPath theirs : other.paths(theirAction).getFirst()) {
-      double theirsAlone = Math.min(comparison.closest(unchanged, theirs), SAFE_DISTANCE);
-      for (SampledPath ours : self.paths(ourAction).getFirst()) {
-        double after = comparison.closest(ours, theirs);
-        boolean leavesEffective =
-            after >= theirsAlone - TOLERANCE
-                || (isLastResort && lastResort.closest(ours, theirs) >= SAFE_DISTANCE);
-        if (after < before - TOLERANCE || !leavesEffective) {
-          return false;
+    PathComparison lastResort = lastResortComparison();
+    return holdsForAllResponses(ourAction, theirAction, (unchanged, before, ours, theirs) -> {
+      double after = comparison.closest(ours, theirs);
+      return after >= before - TOLERANCE
+          && (after >= SAFE_DISTANCE
+              || after >= Math.min(comparison.closest(unchanged, theirs), SAFE_DISTANCE) - TOLERANCE
+              || (isLastResort && lastResort.closest(ours, theirs) >= SAFE_DISTANCE));
+    });
+  }
+
+  /**
+   * Returns whether two actions together bring the aircraft no closer than they would come if
+   * neither acted, or if only the other did. Unlike {@link #areCompatible}, this permits the actions to cancel each other.
+   */
+  boolean areHarmlessTogether(AvoidingAction ourAction, AvoidingAction theirAction) {
+    return !leadToSameLevel(ourAction, theirAction)
+        && holdsForAllResponses(
+            ourAction,
+            theirAction,
+            (unchanged, before, ours, theirs) -> {
+              double after = comparison.closest(ours, theirs) + 2 * TOLERANCE;
+              return after >= before || after >= comparison.closest(unchanged, theirs);
+            });
+  }
+
+  /** Returns whether both actions are changes of level that end at the same one. */
+  boolean leadToSameLevel(AvoidingAction ourAction, AvoidingAction theirAction) {
+    return !ourAction.isTurn()
+        && !theirAction.isTurn()
+        && Math.abs(ourAction.target() - theirAction.target())
+            < Math.min(SAME_LEVEL_FT, comparison.minima().verticalFeet());
+  }
+
+  /**
+   * Returns how well an action averts a collision, from 0 to 1, as the mean over the pilots'
+   * responses. At 1, the aircraft always pass at the distance that is accepted as a last resort.
+   *
+   * @param theirAction the other aircraft's action, or null if it continues straight
+   */
+  double clearance(AvoidingAction ourAction, @Nullable AvoidingAction theirAction) {
+    PathComparison lastResort = lastResortComparison();
+    double least = 1;
+    for (int i : self.straightIndexes) {
+      for (int j : other.straightIndexes) {
+        List<SampledPath> ourPaths = self.paths(ourAction).get(i);
+        List<SampledPath> theirPaths =
+            theirAction == null ? List.of(other.unadvised.get(j)) : other.paths(theirAction).get(j);
+        double sum = 0;
+        for (SampledPath ours : ourPaths) {
+          for (SampledPath theirs : theirPaths) {
+            sum += Math.min(1, lastResort.closest(ours, theirs) / SAFE_DISTANCE);
+          }
+        }
+        least = Math.min(least, sum / (ourPaths.size() * theirPaths.size()));
+      }
+    }
+    return least;
+  }
+
+  private PathComparison lastResortComparison() {
+    return comparison.withScaledHorizontalMinimum(LAST_RESORT_HORIZONTAL_DISTANCE / SAFE_DISTANCE);
+  }
+
+  private interface PathCondition {
+    /**
+     * Tests one path of each aircraft.
+     *
+     * @param unchanged our path without the action
+     * @param before the least distance, at most 1, if neither aircraft acts
+     */
+    boolean holds(SampledPath unchanged, double before, SampledPath ours, SampledPath theirs);
+  }
+
+  private boolean holdsForAllResponses(
+      AvoidingAction ourAction, AvoidingAction theirAction, PathCondition condition) {
+    for (int i : self.straightIndexes) {
+      for (int j : other.straightIndexes) {
+        SampledPath unchanged = self.unadvised.get(i);
+        double before = Math.min(comparison.closest(unchanged, other.unadvised.get(j)), 1);
+        for (SampledPath theirs : other.paths(theirAction).get(j)) {
+          for (SampledPath ours : self.paths(ourAction).get(i)) {
+            if (!condition.holds(unchanged, before, ours, theirs)) {
+              return false;
+            }
+          }
         }
       }
     }

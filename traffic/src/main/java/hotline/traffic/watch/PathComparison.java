@@ -40,6 +40,11 @@ record PathComparison(Minima minima, double eastM, double northM, double upFt) {
     return new PathComparison(new Minima(horizontalMm, minima.verticalFeet()), eastM, northM, upFt);
   }
 
+  /** Returns a comparison in which a difference of heights gives practically no separation. */
+  PathComparison horizontal() {
+    return new PathComparison(new Minima(minima.horizontalMm(), 100_000), eastM, northM, upFt);
+  }
+
   /** Returns the same comparison for the paths in the opposite order. */
   PathComparison reversed() {
     return new PathComparison(minima, -eastM, -northM, -upFt);
@@ -57,9 +62,13 @@ record PathComparison(Minima minima, double eastM, double northM, double upFt) {
 
   /** Returns the fraction of the paths during which the aircraft are separated. */
   double separatedFraction(SampledPath one, SampledPath other) {
+    double horizontalM = minima.horizontalMm() / 1000.0;
     int separated = 0;
     for (int step = 1; step <= one.legCount(); step++) {
-      if (share(east(one, other, step), north(one, other, step), up(one, other, step)) >= 1) {
+      double east = east(one, other, step);
+      double north = north(one, other, step);
+      if (Math.abs(up(one, other, step)) >= minima.verticalFeet()
+          || east * east + north * north >= horizontalM * horizontalM) {
         separated++;
       }
     }
@@ -67,23 +76,35 @@ record PathComparison(Minima minima, double eastM, double northM, double upFt) {
   }
 
   private double closest(SampledPath one, SampledPath other, int legs, int lastLegExtension) {
+    double perMetre = 1000.0 / minima.horizontalMm();
+    double perFoot = 1.0 / minima.verticalFeet();
     double least = AMPLE;
-    double nextX = east(one, other, 0);
-    double nextY = north(one, other, 0);
-    double nextZ = up(one, other, 0);
+    double nextX = east(one, other, 0) * perMetre;
+    double nextY = north(one, other, 0) * perMetre;
+    double nextZ = up(one, other, 0) * perFoot;
     for (int leg = 1; leg <= legs; leg++) {
       double x = nextX;
       double y = nextY;
       double z = nextZ;
-      nextX = east(one, other, leg);
-      nextY = north(one, other, leg);
-      nextZ = up(one, other, leg);
+      nextX = east(one, other, leg) * perMetre;
+      nextY = north(one, other, leg) * perMetre;
+      nextZ = up(one, other, leg) * perFoot;
+      if (leg < legs
+          && (staysBeyond(z, nextZ, least)
+              || staysBeyond(x, nextX, least)
+              || staysBeyond(y, nextY, least))) {
+        continue;
+      }
       int length = leg == legs ? lastLegExtension : 1;
       least =
           closestOnLeg(
               x, y, z, (nextX - x) * length, (nextY - y) * length, (nextZ - z) * length, least);
     }
     return least;
+  }
+
+  private static boolean staysBeyond(double from, double to, double limit) {
+    return (from >= limit && to >= limit) || (from <= -limit && to <= -limit);
   }
 
   /** Returns the least distance on a leg, or {@code limit} if that is less. */
@@ -95,8 +116,9 @@ record PathComparison(Minima minima, double eastM, double northM, double upFt) {
     }
     double squared = dx * dx + dy * dy;
     double horizontalAt = squared == 0 ? 0 : Math.clamp(-(x * dx + y * dy) / squared, 0, 1);
-    if (share(x + dx * horizontalAt, y + dy * horizontalAt, 0) >= limit) {
-      return limit;
+    double leastHorizontal = share(x + dx * horizontalAt, y + dy * horizontalAt, 0);
+    if (leastHorizontal >= limit || leastHorizontal >= Math.abs(z + dz * horizontalAt)) {
+      return Math.min(limit, leastHorizontal);
     }
     // The distance is the larger of the horizontal and the vertical separation. Between the points
     // at which each of them is least, one grows while the other shrinks. The distance is therefore
@@ -118,14 +140,14 @@ record PathComparison(Minima minima, double eastM, double northM, double upFt) {
   }
 
   private double east(SampledPath one, SampledPath other, int step) {
-    return (other.eastM()[step] + eastM - one.eastM()[step]) * 1000 / minima.horizontalMm();
+    return other.eastM()[step] + eastM - one.eastM()[step];
   }
 
   private double north(SampledPath one, SampledPath other, int step) {
-    return (other.northM()[step] + northM - one.northM()[step]) * 1000 / minima.horizontalMm();
+    return other.northM()[step] + northM - one.northM()[step];
   }
 
   private double up(SampledPath one, SampledPath other, int step) {
-    return (other.heightFt()[step] + upFt - one.heightFt()[step]) / minima.verticalFeet();
+    return other.heightFt()[step] + upFt - one.heightFt()[step];
   }
 }

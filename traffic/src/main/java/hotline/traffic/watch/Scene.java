@@ -142,7 +142,7 @@ public final class Scene {
     return assessments.getOrDefault(id, TrackAssessment.TRUSTED).doubt() != null;
   }
 
-  private String mainId(String id) {
+  String mainId(String id) {
     return Objects.requireNonNullElse(
         assessments.getOrDefault(id, TrackAssessment.TRUSTED).aliasOf(), id);
   }

@@ -4,7 +4,9 @@ import hotline.traffic.watch.ActionPaths.Response;
 import hotline.traffic.watch.PathGenerator.SampledPath;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.DoubleStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tests whether an action that is advised to one aircraft of a pair would endanger a third
@@ -64,13 +66,31 @@ final class ThirdAircraftCheck {
   private final ActionPaths self;
   private final List<ActionPaths> thirdAircraft = new ArrayList<>();
 
-  ThirdAircraftCheck(Scene scene, ActionPaths aircraft, String otherId) {
+  /** The actions that the third aircraft have been advised in their own alerts, by ID. */
+  private final Function<String, @Nullable AvoidingAction> advised;
+
+  /**
+   * Creates the check for one aircraft.
+   *
+   * @param excludedIds the aircraft of the pair, and those that fly together with either
+   */
+  ThirdAircraftCheck(
+      Scene scene,
+      String id,
+      AircraftSnapshot state,
+      List<String> excludedIds,
+      Function<String, @Nullable AvoidingAction> advised) {
     this.scene = scene;
-    self = new ActionPaths(aircraft.id, atFlightLevel(aircraft.state), aircraft.state);
+    this.advised = advised;
+    self = new ActionPaths(id, atFlightLevel(state), state);
+    List<String> excluded = excludedIds.stream().map(scene::mainId).toList();
     scene
-        .aircraftNear(self.id, self.state, otherId, HAZARD_LEGS * PathGenerator.LEG_DURATION_S)
-        .forEach((id, state) ->
-            thirdAircraft.add(new ActionPaths(id, atFlightLevel(state), self.state)));
+        .aircraftNear(id, self.state, id, HAZARD_LEGS * PathGenerator.LEG_DURATION_S)
+        .forEach((thirdId, third) -> {
+          if (!excluded.contains(scene.mainId(thirdId))) {
+            thirdAircraft.add(new ActionPaths(thirdId, atFlightLevel(third), self.state));
+          }
+        });
   }
 
   /**
@@ -97,7 +117,7 @@ final class ThirdAircraftCheck {
 
   /**
    * Returns whether a new action would endanger a third aircraft with at least one of the pilot
-   * responses, on any likely path of either aircraft.
+   * responses, on any likely path of either aircraft, or if the third follows its own advice.
    */
   boolean forbids(AvoidingAction action) {
     if (thirdAircraft.isEmpty()) {
@@ -125,12 +145,17 @@ final class ThirdAircraftCheck {
   private boolean couldApproach(ActionPaths third, List<SampledPath> flown, SampledPath without) {
     PathComparison watched = comparison(third, flown.getLast());
     PathComparison agreed = watched.withLargerVerticalMinimum(2 * HEIGHT_ERROR_FT);
-    return approaches(third, flown, without, watched, KEPT_DISTANCE, PairGeometry.TOLERANCE)
+    List<SampledPath> theirs = new ArrayList<>(third.unadvised);
+    AvoidingAction theirAction = advised.apply(third.id);
+    if (theirAction != null) {
+      theirs.addAll(third.paths(theirAction).getFirst());
+    }
+    return approaches(theirs, flown, without, watched, KEPT_DISTANCE, PairGeometry.TOLERANCE)
         || DoubleStream.of(-HEIGHT_ERROR_FT, HEIGHT_ERROR_FT)
             .mapToObj(errorFt -> agreed.displaced(0, 0, errorFt))
             .anyMatch(each ->
                 approaches(
-                    third, flown, without, each, KEPT_DISTANCE_WITH_ERROR, TOLERANCE_WITH_ERROR));
+                    theirs, flown, without, each, KEPT_DISTANCE_WITH_ERROR, TOLERANCE_WITH_ERROR));
   }
 
   /**
@@ -139,14 +164,15 @@ final class ThirdAircraftCheck {
    * closer to that aircraft than abandoning it. The safety margins of {@link #forbids} do not
    * apply, so that small errors in the reports do not reverse the advice.
    *
-   * @param remaining the path if the aircraft continues the action
-   * @param abandoned the path if it abandons the action now
+   * @param ageS how many seconds ago the action was advised
    */
-  boolean requiresAbandoning(SampledPath remaining, SampledPath abandoned) {
+  boolean requiresAbandoning(AvoidingAction action, double ageS) {
+    SampledPath remaining = self.remainingPath(action, ageS);
+    SampledPath abandoned = self.abandonedPath(action);
     return thirdAircraft.stream()
         .anyMatch(third ->
             approaches(
-                third,
+                third.unadvised,
                 List.of(remaining),
                 abandoned,
                 comparison(third, remaining),
@@ -165,13 +191,13 @@ final class ThirdAircraftCheck {
    * tolerance}.
    */
   private static boolean approaches(
-      ActionPaths third,
+      List<SampledPath> thirdPaths,
       List<SampledPath> flown,
       SampledPath without,
       PathComparison comparison,
       double keptDistance,
       double tolerance) {
-    for (SampledPath theirs : third.unadvised) {
+    for (SampledPath theirs : thirdPaths) {
       double required =
           Math.min(
               keptDistance, comparison.closestWithin(without, theirs, HAZARD_LEGS) - tolerance);

@@ -21,6 +21,8 @@ class AdviceMutantsTest {
           ThirdAircraftCheck#forbids | return false | ClosedLoopAdviceTest#levellingOffKeepsTheAgreedMinimumFromAThirdAircraft
           PairGeometry#hasPriority | return true | PairAdvisorTest#lowerAddressDescendsAndHigherAddressTurnsRight
           ActionSelector#isInDirectionOfAny | return true | PairAdvisorTest#thirdAircraftForbidsTheDescentWithoutSelectingAClimb
+          ActionSelector#couldShareLevel | return false | PairAdvisorTest#everyCombinationOfKnownAddressesPartsTheAircraft
+          ActionSelector#isBlindDescent | return false | PairAdvisorTest#descentOverUnknownGroundIsALastResortAndHasAFloor
           ActionSelector#approachesTerrain | return false | PairAdvisorTest#terrainForbidsTheDescent
           ActionSelector#hasBecomeHazardous | return false | PairAdvisorTest#adviceIsWithdrawnWhenAThirdAircraftAppears
           ActionSelector#hasBecomeHazardous | return true | PairAdvisorTest#adviceIsKeptWhileItIsSafe

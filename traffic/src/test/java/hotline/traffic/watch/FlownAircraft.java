@@ -85,14 +85,10 @@ final class FlownAircraft {
     return state;
   }
 
-  /** Passes an action to the pilot, and returns whether it is a new one. */
-  boolean instruct(AvoidingAction next) {
-    if (next.equals(instructed)) {
-      return false;
-    }
+  /** Passes a new action to the pilot. */
+  void instruct(AvoidingAction next) {
     instructed = next;
     waitS = pilot.delayS();
-    return true;
   }
 
   void fly(double seconds) {

@@ -8,23 +8,42 @@ import hotline.traffic.watch.FlownAircraft.State;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A seeded encounter of two parties' aircraft, flown in a closed loop. Each party has its own watch
  * and its own imperfect feed. Its officer passes on the first advice for its aircraft, or ignores
- * it. Some encounters have a third aircraft, aircraft that can only turn, or tracks without
- * addresses.
+ * it. Some encounters have a third aircraft, or aircraft that can only turn. The members of a
+ * formation all fly the advice for the first alert that any of them has.
  */
 final class FlownEncounter {
   private static final int STEPS_PER_S = 4;
   private static final int DURATION_S = 600;
 
+  /** How often a node reviews its advice. */
+  private static final int REVIEW_INTERVAL_S = 2;
+
+  /** The classes of encounter, to each of which the goals apply separately. */
+  enum Kind {
+    /** Single aircraft from FL120 to FL360. One node in 20 knows no addresses. */
+    JETS,
+    /** Single aircraft at 60 to 140 kt and 500 to 6,000 ft. Each node may know the terrain. */
+    LOW_AND_SLOW,
+    /** Like the jets, but one side or both have two to four aircraft. */
+    FORMATIONS,
+    /** Like the jets, but at least one node lacks at least one address. */
+    DARK
+  }
+
   /** What an officer's screen advises for the party's own aircraft. */
   interface Screen {
     /** The first helpful manoeuvre of the uncoordinated list, as releases up to 0.3.0 show it. */
     Screen RELEASED =
-        (scene, alert, own) ->
+        (scene, alert, own, _) ->
             scene.advice(alert.first(), alert.second()).stream()
                 .filter(each -> each.aircraft().equals(own) && each.effect() != Advice.Effect.NONE)
                 .findFirst()
@@ -36,19 +55,20 @@ final class FlownEncounter {
                             ? each.trackDegrees()
                             : each.levelFt()));
 
-    Screen COORDINATED = (scene, alert, own) -> new ReviewingScreen().advice(scene, alert, own);
+    Screen COORDINATED = (scene, alert, own, around) -> new ReviewingScreen().advice(scene, alert, own, around);
 
-    Screen BLANK = (_, _, _) -> Optional.empty();
+    Screen BLANK = (_, _, _, _) -> Optional.empty();
 
-    Optional<AvoidingAction> advice(Scene scene, Situation alert, String own);
+    Optional<AvoidingAction> advice(Scene scene, Situation alert, String own, Surroundings around);
   }
 
   /** A screen for one encounter, whose officer also passes on every change of the advice. */
   static final class ReviewingScreen implements Screen {
-    private final PairAdvisor advisor = new PairAdvisor(Surroundings.UNKNOWN);
+    private @Nullable PairAdvisor advisor;
 
     @Override
-    public Optional<AvoidingAction> advice(Scene scene, Situation alert, String own) {
+    public Optional<AvoidingAction> advice(Scene scene, Situation alert, String own, Surroundings around) {
+      advisor = Objects.requireNonNullElseGet(advisor, () -> new PairAdvisor(around));
       return advisor.advise(scene, alert).stream()
           .filter(each -> each.aircraft().equals(own))
           .findFirst()
@@ -116,60 +136,115 @@ final class FlownEncounter {
   /**
    * The result of one flight.
    *
+   * @param pair how close the two sides came
+   * @param pairs how close each aircraft of one side came to each of the other
    * @param third how close each party's aircraft came to the third aircraft
    * @param alertedAtS when the later of the officers who follow advice was alerted
+   * @param actions the last action that each side was given
    */
-  record Result(Miss pair, List<ThirdAircraftMiss> third, double alertedAtS, List<String> log) {}
+  record Result(
+      Miss pair,
+      List<Miss> pairs,
+      List<ThirdAircraftMiss> third,
+      double alertedAtS,
+      List<AvoidingAction> actions,
+      List<String> log) {}
 
   /** A party's feed, whose errors are constant during an encounter. */
   private record Feed(List<String> ids, int latencyS, List<State> errors) {}
 
+  /** The side of the third aircraft. */
+  private static final int NEITHER = 2;
+
+  private static final Surroundings SEA =
+      new Surroundings() {
+        @Override
+        public double highestGroundFt(Advice.Point from, Advice.Point to) {
+          return 0;
+        }
+      };
+
+  // The aircraft are the two leaders, then the third aircraft if there is one, then the wingmen.
   private final List<State> starts = new ArrayList<>();
+  private final List<Integer> sides = new ArrayList<>(List.of(0, 1));
   private final List<Pilot> pilots = new ArrayList<>();
   private final List<Boolean> hasPressureAltitude = new ArrayList<>();
   private final List<Feed> feeds = new ArrayList<>();
+  private final List<Surroundings> surroundings = new ArrayList<>();
   private final double closestAtS;
   private final long ignoringSide;
 
-  FlownEncounter(long seed) {
+  FlownEncounter(Kind kind, long seed) {
     Chance chance = Chance.of(seed);
+    boolean isLow = kind == Kind.LOW_AND_SLOW;
     closestAtS = chance.oneIn(4) ? chance.between(25, 90) : chance.between(90, 200);
     ignoringSide = chance.between(0, 3);
-    double levelFt = 1_000 * chance.between(12, 36);
+    double levelFt = isLow ? 100 * chance.between(5, 60) : 1_000 * chance.between(12, 36);
     boolean isCollisionCourse = chance.oneIn(2);
-    State first = randomState(chance, levelFt);
-    State second = randomState(chance, levelFt);
+    State first = isLow ? randomSlowState(chance, levelFt) : randomState(chance, levelFt);
+    State second = isLow ? randomSlowState(chance, levelFt) : randomState(chance, levelFt);
     double missM = FlownAircraft.METRES_PER_NM * (chance.oneIn(2) ? 1.5 : 5);
     second =
         isCollisionCourse
             ? displaceRandomly(chance, second, 150, 90)
-            : displaceRandomly(chance, second, missM, chance.oneIn(3) ? 0 : 800);
+            : displaceRandomly(chance, second, missM, chance.oneIn(3) ? 0 : isLow ? 400 : 800);
     starts.add(first.after(-closestAtS));
     starts.add(second.after(-closestAtS));
     if (chance.oneIn(5)) {
-      double thirdFt = levelFt + (chance.oneIn(2) ? 1_000 : -1_000);
-      State third = new State(0, 0, thirdFt, chance.between(200, 480), chance.between(1, 360), 0);
+      double thirdFt = levelFt + (chance.oneIn(2) || levelFt < 1_500 ? 1_000 : -1_000);
+      long knots = isLow ? chance.between(60, 140) : chance.between(200, 480);
+      State third = new State(0, 0, thirdFt, knots, chance.between(1, 360), 0);
       starts.add(displaceRandomly(chance, third, 10_000, 0).after(-closestAtS));
+      sides.add(NEITHER);
     }
     for (int i = 0; i < starts.size(); i++) {
       pilots.add(
           new Pilot(
-              chance.between(5, 35), 1.5 + 1.5 * chance.fraction(), chance.between(1_000, 2_500)));
+              chance.between(5, 35),
+              1.5 + 1.5 * chance.fraction(),
+              chance.between(1_000, isLow ? 1_500 : 2_500)));
       hasPressureAltitude.add(!chance.oneIn(10));
     }
-    List<String> addresses =
-        chance.oneIn(2)
-            ? List.of("4b0001", "4b0002", "4b0003")
-            : List.of("4b0002", "4b0001", "4b0003");
+    if (kind == Kind.FORMATIONS) {
+      addWingmen(chance, 0, chance.between(1, 3));
+      addWingmen(chance, 1, chance.oneIn(2) ? 0 : chance.between(1, 3));
+    }
+    boolean isFirstLower = chance.oneIn(2);
+    // Two bits for each node tell which of the two sides' addresses it lacks.
+    long lacking = kind == Kind.DARK ? chance.between(1, 15) : 0;
     for (int side = 0; side < 2; side++) {
-      List<String> local = side == 0 ? List.of("r/1", "r/2", "r/3") : List.of("r/9", "r/8", "r/7");
+      boolean knowsNone = kind == Kind.JETS && chance.oneIn(20);
+      List<String> ids = new ArrayList<>();
+      for (int i = 0; i < starts.size(); i++) {
+        int owner = sides.get(i);
+        boolean isDark = knowsNone || (owner != NEITHER && (lacking >> (2 * side + owner) & 1) == 1);
+        int block = owner == NEITHER ? 3 : (owner == 0) == isFirstLower ? 1 : 2;
+        ids.add(isDark ? "r/" + (side == 0 ? 1 + i : 9 - i) : "4b0%d%02d".formatted(block, i));
+      }
       State none = new State(0, 0, 0, 0, 0, 0);
       feeds.add(
           new Feed(
-              chance.oneIn(20) ? local : addresses,
+              ids,
               (int) chance.between(0, 4),
               starts.stream().map(_ -> displaceRandomly(chance, none, 185.2, 50)).toList()));
+      surroundings.add(isLow && chance.oneIn(3) ? SEA : Surroundings.UNKNOWN);
     }
+  }
+
+  /** Adds aircraft within 0.3 NM and 100 ft of a leader, whose manoeuvres they follow. */
+  private void addWingmen(Chance chance, int side, long count) {
+    for (int i = 0; i < count; i++) {
+      starts.add(displaceRandomly(chance, starts.get(side), 556, 100));
+      sides.add(side);
+      pilots.add(pilots.get(side));
+      hasPressureAltitude.add(hasPressureAltitude.get(side));
+    }
+  }
+
+  private static State randomSlowState(Chance chance, double feet) {
+    long fpm =
+        feet >= 3_000 && chance.oneIn(4) ? chance.between(300, 700) * (chance.oneIn(2) ? 1 : -1) : 0;
+    return new State(0, 0, feet, chance.between(60, 140), chance.between(1, 360), fpm);
   }
 
   private static double distance(State one, State other) {
@@ -190,54 +265,158 @@ final class FlownEncounter {
         maxFt * (2 * chance.fraction() - 1));
   }
 
+  /** Decides in each second what to pass to the pilots of one side. */
+  private interface Officer {
+    Optional<AvoidingAction> decide(int second, List<List<State>> history);
+  }
+
+  /** An officer who reads a screen, which has its own watch and feed. */
+  private final class OfficerAtScreen implements Officer {
+    private final LiveWatch watch = new LiveWatch(new Minima(9_260_000, 800), 120);
+    private final int side;
+    private final Screen screen;
+    private boolean isWaiting;
+    private double alertedAtS;
+    private int nextReviewS;
+
+    OfficerAtScreen(int side, Screen screen) {
+      this.side = side;
+      this.screen = screen;
+      isWaiting = side != ignoringSide && !screen.equals(Screen.BLANK);
+      alertedAtS = isWaiting ? DURATION_S : 0;
+    }
+
+    @Override
+    public Optional<AvoidingAction> decide(int second, List<List<State>> history) {
+      Feed feed = feeds.get(side);
+      Optional<Situation> found = isWaiting ? watch(watch, feed, history) : Optional.empty();
+      if (found.isEmpty() || second < nextReviewS) {
+        return Optional.empty();
+      }
+      nextReviewS = second + REVIEW_INTERVAL_S;
+      Situation alert = found.get();
+      alertedAtS = Math.min(alertedAtS, second);
+      String own = sideOf(feed, alert.first()) == side ? alert.first() : alert.second();
+      Optional<AvoidingAction> action =
+          screen.advice(watch.scene(), alert, own, surroundings.get(side));
+      isWaiting = action.isEmpty() || screen instanceof ReviewingScreen;
+      return action;
+    }
+  }
+
+  private int sideOf(Feed feed, String id) {
+    return sides.get(feed.ids().indexOf(id));
+  }
+
   /** Flies the encounter with the given screen at each party. */
   Result fly(Screen firstScreen, Screen secondScreen) {
-    List<Screen> screens = List.of(firstScreen, secondScreen);
+    OfficerAtScreen first = new OfficerAtScreen(0, firstScreen);
+    OfficerAtScreen second = new OfficerAtScreen(1, secondScreen);
+    Result flown = fly(List.of(first, second));
+    return new Result(
+        flown.pair(),
+        flown.pairs(),
+        flown.third(),
+        Math.max(first.alertedAtS, second.alertedAtS),
+        flown.actions(),
+        flown.log());
+  }
+
+  /**
+   * Flies every combination of the available manoeuvres, which the officers who follow advice pass
+   * on at the given time. The result is computed lazily.
+   */
+  Stream<Result> flyEveryManoeuvre(int atS) {
+    return officersWithOneManoeuvre(0, atS)
+        .flatMap(one -> officersWithOneManoeuvre(1, atS).map(other -> fly(List.of(one, other))));
+  }
+
+  private Stream<Officer> officersWithOneManoeuvre(int side, int atS) {
+    List<AvoidingAction> all = new ArrayList<>();
+    State state = starts.get(side).after(atS);
+    double floorFt = surroundings.get(side).equals(SEA) ? 2_000 : 5_000;
+    for (int i = 1; i <= 3 && side != ignoringSide; i++) {
+      int track = (int) state.trackDegrees();
+      all.add(new AvoidingAction(Manoeuvre.TURN_RIGHT, track + 30 * i));
+      all.add(new AvoidingAction(Manoeuvre.TURN_LEFT, track - 30 * i));
+      if (hasPressureAltitude.get(side)) {
+        double feet = state.after(20).feet();
+        int above = 1_000 * ((int) Math.ceil((feet - 100) / 1_000) + i);
+        int below = 1_000 * ((int) Math.floor((feet + 100) / 1_000) - i);
+        all.add(new AvoidingAction(Manoeuvre.CLIMB, above));
+        if (below >= floorFt) {
+          all.add(new AvoidingAction(Manoeuvre.DESCEND, below));
+        }
+        if (i == 1 && state.fpm() != 0) {
+          all.add(new AvoidingAction(Manoeuvre.STOP_CLIMB_OR_DESCENT, (int) feet));
+        }
+      }
+    }
+    return Stream.concat(Stream.of(Optional.<AvoidingAction>empty()), all.stream().map(Optional::of))
+        .map(action -> (second, _) -> action.filter(_ -> second == atS));
+  }
+
+  /** Returns whether an action breaks the floor for descents over unknown ground. */
+  boolean descendsTooLow(int side, AvoidingAction action) {
+    return action.manoeuvre() == Manoeuvre.DESCEND
+        && action.target() < (surroundings.get(side).equals(SEA) ? 2_000 : 5_000);
+  }
+
+  private Result fly(List<Officer> officers) {
     List<FlownAircraft> aircraft = new ArrayList<>();
     for (int i = 0; i < starts.size(); i++) {
       aircraft.add(new FlownAircraft(starts.get(i), pilots.get(i)));
     }
-    Minima minima = new Minima(9_260_000, 800);
-    List<LiveWatch> watches = List.of(new LiveWatch(minima, 120), new LiveWatch(minima, 120));
-    boolean[] isWaiting = new boolean[2];
-    double[] alertedAtS = new double[2];
-    for (int side = 0; side < 2; side++) {
-      isWaiting[side] = side != ignoringSide && !screens.get(side).equals(Screen.BLANK);
-      alertedAtS[side] = isWaiting[side] ? DURATION_S : 0;
-    }
+    List<List<FlownAircraft>> bySide =
+        IntStream.rangeClosed(0, NEITHER)
+            .mapToObj(side ->
+                IntStream.range(0, sides.size())
+                    .filter(i -> sides.get(i) == side)
+                    .mapToObj(aircraft::get)
+                    .toList())
+            .toList();
     List<List<State>> history = new ArrayList<>();
     List<String> log = new ArrayList<>();
+    AvoidingAction none = new AvoidingAction(Manoeuvre.MAINTAIN, 0);
+    List<AvoidingAction> actions = new ArrayList<>(List.of(none, none));
     Miss pair = new Miss();
+    List<Miss> pairs =
+        Stream.generate(Miss::new).limit((long) bySide.get(0).size() * bySide.get(1).size()).toList();
     List<ThirdAircraftMiss> third = List.of(new ThirdAircraftMiss(), new ThirdAircraftMiss());
     for (int second = 0; second < DURATION_S; second++) {
-      history.add(aircraft.stream().map(FlownAircraft::state).toList());
+      if (second < closestAtS) {
+        history.add(aircraft.stream().map(FlownAircraft::state).toList());
+      }
       for (int side = 0; side < 2 && second < closestAtS; side++) {
-        Optional<Situation> alert =
-            isWaiting[side] ? watch(watches.get(side), feeds.get(side), history) : Optional.empty();
-        if (alert.isPresent()) {
-          alertedAtS[side] = Math.min(alertedAtS[side], second);
-          String own = feeds.get(side).ids().get(side);
-          Optional<AvoidingAction> action =
-              screens.get(side).advice(watches.get(side).scene(), alert.get(), own);
-          if (action.isPresent() && aircraft.get(side).instruct(action.get())) {
-            isWaiting[side] = screens.get(side) instanceof ReviewingScreen;
-            third.get(side).lastAdvisedAtS = second;
-            log.add(second + " s: side " + side + ", " + own + ", " + action.get());
-          }
+        AvoidingAction action = officers.get(side).decide(second, history).orElse(null);
+        if (action != null && !action.equals(actions.set(side, action))) {
+          bySide.get(side).forEach(each -> each.instruct(action));
+          third.get(side).lastAdvisedAtS = second;
+          log.add(second + " s: side " + side + ", " + action);
         }
       }
       for (int step = 0; step < STEPS_PER_S; step++) {
         aircraft.forEach(each -> each.fly(1.0 / STEPS_PER_S));
-        pair.observe(second, aircraft.get(0).state(), aircraft.get(1).state());
-        for (int side = 0; side < 2 && aircraft.size() > 2; side++) {
-          third.get(side).observe(second, aircraft.get(side).state(), aircraft.get(2).state());
+        int index = 0;
+        for (FlownAircraft one : bySide.get(0)) {
+          for (FlownAircraft other : bySide.get(1)) {
+            pair.observe(second, one.state(), other.state());
+            pairs.get(index++).observe(second, one.state(), other.state());
+          }
+        }
+        for (FlownAircraft stranger : bySide.get(NEITHER)) {
+          for (int side = 0; side < 2; side++) {
+            for (FlownAircraft one : bySide.get(side)) {
+              third.get(side).observe(second, one.state(), stranger.state());
+            }
+          }
         }
       }
     }
-    return new Result(pair, third, Math.max(alertedAtS[0], alertedAtS[1]), log);
+    return new Result(pair, pairs, third, 0, actions, log);
   }
 
-  /** Reports the aircraft to a watch, and returns its alert about the pair if that is active. */
+  /** Reports the aircraft to a watch, and returns its oldest active alert between the two sides. */
   private Optional<Situation> watch(LiveWatch watch, Feed feed, List<List<State>> history) {
     int reportedSecond = history.size() - 1 - feed.latencyS();
     if (reportedSecond < 0) {
@@ -257,13 +436,13 @@ final class FlownEncounter {
     watch.update(nowUs, tracks, _ -> false);
     return watch.situations().stream()
         .filter(each -> each.state() != Situation.State.PAST)
-        .filter(each -> feed.ids().subList(0, 2).containsAll(List.of(each.first(), each.second())))
-        .findFirst();
+        .filter(each -> sideOf(feed, each.first()) + sideOf(feed, each.second()) == 1)
+        .reduce((_, older) -> older);
   }
 
   @Override
   public String toString() {
-    return "closest after %.0f s, side %d ignores, %s, %s, pressure altitude %s"
-        .formatted(closestAtS, ignoringSide, starts, pilots, hasPressureAltitude);
+    return "closest after %.0f s, side %d ignores, %s, %s, pressure altitude %s, IDs %s and %s"
+        .formatted(closestAtS, ignoringSide, starts, pilots, hasPressureAltitude, feeds.getFirst().ids(), feeds.getLast().ids());
   }
 }

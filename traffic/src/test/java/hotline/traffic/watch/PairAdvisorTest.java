@@ -6,7 +6,9 @@ import hotline.airspace.Minima;
 import hotline.testkit.GateTest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -198,14 +200,160 @@ class PairAdvisorTest {
   }
 
   @Test
-  void aircraftInTwoAlertsIsAdvisedAtMostOneLevel() {
+  void aircraftInTwoAlertsHasOneActionThatResolvesBoth() {
     Scene both = scene(0, NORTHBOUND, SOUTHBOUND, aircraft(31, 0, 29_400, 180));
-    List<AvoidingAction> actions =
-        IntStream.of(1, 2)
-            .mapToObj(other -> advisor.advise(both, alertWith(other)).getFirst().action())
-            .filter(Objects::nonNull)
-            .distinct()
-            .toList();
-    assertThat(actions).isNotEmpty().extracting(AvoidingAction::isTurn).doesNotHaveDuplicates();
+    advisor.retain(List.of(alertWith(1), alertWith(2)));
+    List<AircraftAdvice> one = advisor.advise(both, alertWith(1));
+    List<AircraftAdvice> other = advisor.advise(both, alertWith(2));
+    assertThat(other.getFirst().action()).isEqualTo(one.getFirst().action());
+    assertThat(List.of(one.getFirst(), other.getFirst()))
+        .allMatch(each -> solves(each) && each.withdrawn() == null);
+  }
+
+  @Test
+  void secondAlertReplacesTheActionInTheFirst() {
+    AircraftAdvice first = advise(0, NORTHBOUND, SOUTHBOUND).getFirst();
+    Scene both = scene(2, NORTHBOUND, SOUTHBOUND, aircraft(31, 0, 29_400, 180));
+    AircraftAdvice second = advisor.advise(both, alertWith(2)).getFirst();
+    assertThat(second.withdrawn()).isEqualTo(DESCENT);
+    assertThat(second.withdrawnSize()).isEqualTo(1_000);
+    assertThat(advisor.isInEffect(both, first)).isFalse();
+    assertThat(advisor.advise(both, alertWith(1)).getFirst().action()).isEqualTo(second.action());
+  }
+
+  @Test
+  void formationHasOneActionThatClearsEveryMember() {
+    Scene scene =
+        new Scene(
+            0,
+            List.of("4b0000", "4b0001", "4b0002"),
+            List.of(NORTHBOUND, SOUTHBOUND, aircraft(30.2, 0.3, 29_800, 180)),
+            MINIMA,
+            (_, _) -> MINIMA,
+            120,
+            LiveWatch.DEFAULT_DATUM_MARGIN_FT,
+            Map.of(),
+            Formations.of(List.of(Set.of("4b0001", "4b0002"))));
+    List<AircraftAdvice> leader = advisor.advise(scene, alertWith(1));
+    List<AircraftAdvice> wingman = advisor.advise(scene, alertWith(2));
+    assertThat(wingman.getFirst().action()).isEqualTo(leader.getFirst().action());
+    assertThat(wingman.getLast().action()).isNotNull().isEqualTo(leader.getLast().action());
+    assertThat(List.of(leader.getFirst(), wingman.getFirst())).allMatch(PairAdvisorTest::solves);
+    assertThat(Objects.requireNonNull(leader.getLast().outcome()).meets()).isEmpty();
+  }
+
+  /** Returns the action that a node which knows the two tracks by these IDs gives to one side. */
+  private static @Nullable AvoidingAction actionAtNode(
+      List<String> ids, List<AircraftSnapshot> pair, int side) {
+    Scene scene = new Scene(0, ids, pair, MINIMA, (_, _) -> MINIMA, 120);
+    Situation alert =
+        new Situation(
+            1, ids.get(0), ids.get(1), Situation.State.PREDICTED, Cause.STRAIGHT, 0, 0, 0, 0, 0);
+    return new PairAdvisor(Surroundings.UNKNOWN).advise(scene, alert).get(side).action();
+  }
+
+  private static AircraftSnapshot atSpeed(double knots, double northNm, double feet, int degrees) {
+    return new AircraftSnapshot(
+        northNm / 60, 0, feet, knots * 1852 / 3600, Math.toRadians(degrees), 0, 0, 0, Double.NaN);
+  }
+
+  /** The aircraft fly abreast, overtake, and meet head-on, both high and low. */
+  @GateTest
+  @Test
+  void everyCombinationOfKnownAddressesPartsTheAircraft() {
+    for (int feet : new int[] {8_000, 20_000}) {
+      for (List<AircraftSnapshot> pair :
+          List.of(
+              List.of(aircraft(0, 0, feet, 0), aircraft(0, 3, feet, 0)),
+              List.of(atSpeed(310, 0, feet, 0), atSpeed(250, 3, feet, 0)),
+              List.of(aircraft(0, 0, feet, 0), aircraft(25, 0, feet, 180)))) {
+        for (List<String> addresses :
+            List.of(List.of("4b0000", "4b0001"), List.of("4b0001", "4b0000"))) {
+          List<List<String>> knowledge =
+              List.of(
+                  addresses,
+                  List.of(addresses.getFirst(), "r/2"),
+                  List.of("r/1", addresses.getLast()),
+                  List.of("r/1", "r/2"));
+          var first = knowledge.stream().map(ids -> actionAtNode(ids, pair, 0)).distinct().toList();
+          var second = knowledge.stream().map(ids -> actionAtNode(ids, pair, 1)).distinct().toList();
+          first.forEach(one -> second.forEach(other -> assertParted(pair, one, other)));
+        }
+      }
+    }
+  }
+
+  private static void assertParted(
+      List<AircraftSnapshot> pair, @Nullable AvoidingAction first, @Nullable AvoidingAction second) {
+    String description = first + " and " + second + " for " + pair;
+    assertThat(first != null || second != null).as(description).isTrue();
+    if (first != null && second != null && !first.isTurn()) {
+      assertThat(first.target()).as(description).isNotEqualTo(second.target());
+    }
+    FlownAircraft one = following(pair.getFirst(), first);
+    FlownAircraft other = following(pair.getLast(), second);
+    FlownEncounter.Miss miss = new FlownEncounter.Miss();
+    for (int atS = 0; atS < 400; atS++) {
+      one.fly(1);
+      other.fly(1);
+      miss.observe(atS, one.state(), other.state());
+    }
+    assertThat(miss.isClose()).as(description).isFalse();
+  }
+
+  private static FlownAircraft following(AircraftSnapshot from, @Nullable AvoidingAction action) {
+    FlownAircraft aircraft =
+        new FlownAircraft(
+            new FlownAircraft.State(
+                from.lngDegrees() * 111_319.5,
+                from.latDegrees() * 110_574.3,
+                from.heightFt(),
+                from.speedMps() * 3600 / 1852,
+                Math.toDegrees(from.trackRadians()),
+                0),
+            new FlownAircraft.Pilot(20, 2, 1_500));
+    if (action != null) {
+      aircraft.instruct(action);
+    }
+    return aircraft;
+  }
+
+  @Test
+  void helicoptersAreAdvisedAtOnceAndNeverToDescend() {
+    for (int[] feet : new int[][] {{1_500, 1_800}, {1_800, 1_500}, {2_000, 2_000}, {2_000, 2_400}}) {
+      for (double apartNm : new double[] {4.2, 9.5}) {
+        advisor = new PairAdvisor(Surroundings.UNKNOWN);
+        assertThat(advise(0, atSpeed(107, 0, feet[0], 0), atSpeed(107, apartNm, feet[1], 180)))
+            .as("%d and %d ft, %s NM apart", feet[0], feet[1], apartNm)
+            .extracting(PairAdvisorTest::manoeuvre)
+            .isSubsetOf(Manoeuvre.CLIMB, Manoeuvre.TURN_LEFT, Manoeuvre.TURN_RIGHT);
+      }
+    }
+  }
+
+  @Test
+  void descentOverUnknownGroundIsALastResortAndHasAFloor() {
+    AircraftSnapshot[] pair = {aircraft(0, 0, 17_000, 0), aircraft(30, 0, 17_000, 180)};
+    assertThat(manoeuvre(advise(0, pair).getFirst())).isEqualTo(Manoeuvre.TURN_RIGHT);
+    advisor = new PairAdvisor(groundAt(0));
+    assertThat(manoeuvre(advise(0, pair).getFirst())).isEqualTo(Manoeuvre.DESCEND);
+
+    assertThat(adviceWhenHemmedIn(6_000).action())
+        .isEqualTo(new AvoidingAction(Manoeuvre.DESCEND, 5_000));
+    assertThat(Objects.requireNonNull(adviceWhenHemmedIn(6_000).outcome()))
+        .matches(Surroundings.UNKNOWN::isBlindDescent);
+    assertThat(adviceWhenHemmedIn(5_000).action()).isNull();
+  }
+
+  /** The opposing aircraft is too close to climb through, and there is traffic on both sides. */
+  private static AircraftAdvice adviceWhenHemmedIn(int feet) {
+    Scene scene =
+        scene(
+            0,
+            aircraft(0, 0, feet, 0),
+            aircraft(14, 0, feet + 400, 180),
+            aircraft(0, 6, feet, 0),
+            aircraft(0, -6, feet, 0));
+    return new PairAdvisor(Surroundings.UNKNOWN).advise(scene, alertWith(1)).getFirst();
   }
 }

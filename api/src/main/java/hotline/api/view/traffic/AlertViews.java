@@ -51,9 +51,14 @@ public final class AlertViews {
    * @param advice the manoeuvre; null if none is both helpful and safe
    * @param since when this advice was first given, by the clock of the traffic data
    * @param withdrawn the wording of earlier advice that became unsafe; null if there was none
+   * @param caution what the officer must do besides passing on the advice; null if nothing
    */
   public record Coordinated(
-      String aircraft, @Nullable Advice advice, Instant since, @Nullable Sentence withdrawn) {}
+      String aircraft,
+      @Nullable Advice advice,
+      Instant since,
+      @Nullable Sentence withdrawn,
+      @Nullable Sentence caution) {}
 
   /** The closest point of approach, predicted from the current velocities. */
   public record Approach(Instant at, long horizontalMm, int verticalFt) {}
@@ -62,7 +67,7 @@ public final class AlertViews {
    * An avoiding manoeuvre that an officer could request, and its effect.
    *
    * @param aircraft the track of the aircraft that would manoeuvre
-   * @param words the wording of the request, such as {@code TURN LEFT 30°, TRACK 330}
+   * @param words the wording of the request, such as {@code TURN LEFT 30°, TRACK 330 TRUE}
    * @param effect whether the manoeuvre prevents or shortens the loss of separation
    * @param aircraftMet the other aircraft with which the manoeuvre would cause a loss of separation
    * @param notices the notices whose volumes the aircraft would enter

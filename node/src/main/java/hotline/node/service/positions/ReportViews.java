@@ -9,8 +9,8 @@ import hotline.api.view.traffic.TrafficViews;
 import hotline.line.base.EntityId;
 import hotline.node.base.Micros;
 import hotline.node.service.common.NoticeText;
+import hotline.node.service.traffic.AdviceText;
 import hotline.node.service.traffic.AlertEndings;
-import hotline.node.service.traffic.AlertText;
 import hotline.node.service.traffic.TrafficService;
 import hotline.positions.OwnPicture;
 import hotline.positions.ReportWatch;
@@ -21,7 +21,6 @@ import hotline.traffic.area.Intrusion;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.Advice;
 import hotline.traffic.watch.AircraftAdvice;
-import hotline.traffic.watch.AvoidingAction;
 import hotline.traffic.watch.Formations;
 import hotline.traffic.watch.HeightBasis;
 import hotline.traffic.watch.Situation;
@@ -42,9 +41,10 @@ final class ReportViews {
   private final SharingContext context;
   private final Surroundings surroundings;
   private final OwnPicture own;
+  private final Formations formations;
   private final Map<String, Track> seenById = new HashMap<>();
 
-  /** For each seen aircraft, the number of independent watches that have an open alert for it. */
+  /** For each seen aircraft, the number of watches with an open alert for it or its formation. */
   private final Map<String, Integer> alertingWatches = new HashMap<>();
 
   ReportViews(
@@ -55,6 +55,7 @@ final class ReportViews {
     this.context = context;
     this.surroundings = surroundings;
     this.own = own;
+    formations = context.traffic().scene().formations();
     if (checks.stream().anyMatch(each -> !each.alerts().isEmpty())) {
       own.tracks().forEach(each -> seenById.put(each.id(), each));
     }
@@ -67,6 +68,7 @@ final class ReportViews {
     alerts
         .filter(each -> each.state() != Situation.State.PAST)
         .flatMap(each -> Stream.of(each.first(), each.second()))
+        .flatMap(id -> formations.groupOf(id).stream())
         .distinct()
         .forEach(id -> alertingWatches.merge(id, 1, Integer::sum));
   }
@@ -160,20 +162,24 @@ final class ReportViews {
     if (alertingWatches.getOrDefault(advice.aircraft(), 0) > 1) {
       return Sentence.of("positions.advice.other-alert", name);
     }
-    AvoidingAction action = advice.action();
+    Sentence words = AdviceText.describe(advice, surroundings);
     Advice outcome = advice.outcome();
-    if (action == null || outcome == null) {
-      return Sentence.of("traffic.advice.nothing-safe", name);
-    }
-    Sentence text = Sentence.of("traffic.advice.own", name, AlertText.describeAction(action));
-    AvoidingAction withdrawn = advice.withdrawn();
+    Sentence text =
+        words == null
+            ? Sentence.of("traffic.advice.nothing-safe", name)
+            : Sentence.of("traffic.advice.own", name, words);
+    Sentence withdrawn = AdviceText.describeWithdrawn(advice);
     if (withdrawn != null) {
       text =
-          Sentence.of(
-                  "traffic.advice.changed",
-                  Micros.toInstant(advice.sinceUs()),
-                  AlertText.describeAction(withdrawn))
+          Sentence.of("traffic.advice.changed", Micros.toInstant(advice.sinceUs()), withdrawn)
               .followedBy(text);
+    }
+    if (outcome == null) {
+      return text;
+    }
+    Sentence caution = AdviceText.describeCaution(advice);
+    if (caution != null) {
+      text = text.followedBy(caution);
     }
     if (outcome.effect() != Advice.Effect.SOLVES) {
       text = text.followedBy(Sentence.of("traffic.advice.partial"));

@@ -31,9 +31,9 @@ import hotline.traffic.track.Track;
 import hotline.traffic.watch.Advice;
 import hotline.traffic.watch.AircraftAdvice;
 import hotline.traffic.watch.Approach;
-import hotline.traffic.watch.AvoidingAction;
 import hotline.traffic.watch.Scene;
 import hotline.traffic.watch.Situation;
+import hotline.traffic.watch.Surroundings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -90,6 +90,7 @@ public final class AlertService implements AlertApi {
   private final MessageViews messageViews;
   private final WatchService watchService;
   private final ManoeuvreNoticeFinder manoeuvreNoticeFinder;
+  private final Surroundings surroundings;
   private final CoordinatedAdvice coordinatedAdvice;
   private final AlertConfig alertConfig;
 
@@ -120,9 +121,8 @@ public final class AlertService implements AlertApi {
     this.watchService = watchService;
     manoeuvreNoticeFinder = new ManoeuvreNoticeFinder(context, detailExchange);
     alertConfig = context.config().traffic().alerts();
-    coordinatedAdvice =
-        new CoordinatedAdvice(
-            traffic, alertTracker, new NodeSurroundings(context, traffic, manoeuvreNoticeFinder));
+    surroundings = new NodeSurroundings(context, traffic, manoeuvreNoticeFinder);
+    coordinatedAdvice = new CoordinatedAdvice(traffic, alertTracker, surroundings);
     boolean warnsAutomatically =
         alertConfig.warn() == AlertConfig.WarningSender.AUTOMATIC && context.isParty();
     alertTracker.setOpenAlertsListener(openAlerts -> {
@@ -282,7 +282,10 @@ public final class AlertService implements AlertApi {
             ended
                 ? List.of()
                 : scene.advice(situation.first(), situation.second()).stream()
-                    .map(each -> toAdviceView(each, AlertText.describeManoeuvre(each), scene))
+                    .filter(each ->
+                        each.levelFt() >= Surroundings.BLIND_DESCENT_FLOOR_FT
+                            || !surroundings.isBlindDescent(each))
+                    .map(each -> toAdviceView(each, AdviceText.describe(each, surroundings), scene))
                     .sorted(Comparator.comparing(each -> !each.solvesWithoutSideEffects()))
                     .toList(),
             AlertText.draftWarning(
@@ -301,16 +304,14 @@ public final class AlertService implements AlertApi {
   }
 
   private AlertViews.Coordinated toView(AircraftAdvice advice, Scene scene) {
-    AvoidingAction action = advice.action();
+    Sentence words = AdviceText.describe(advice, surroundings);
     Advice outcome = advice.outcome();
-    AvoidingAction withdrawn = advice.withdrawn();
     return new AlertViews.Coordinated(
         advice.aircraft(),
-        action == null || outcome == null
-            ? null
-            : toAdviceView(outcome, AlertText.describeAction(action), scene),
+        words == null || outcome == null ? null : toAdviceView(outcome, words, scene),
         AircraftText.toInstant(advice.sinceUs()),
-        withdrawn == null ? null : AlertText.describeAction(withdrawn));
+        AdviceText.describeWithdrawn(advice),
+        AdviceText.describeCaution(advice));
   }
 
   private static AlertViews.Approach toView(Approach approach) {

@@ -21,7 +21,6 @@ import hotline.node.service.common.PlaceText;
 import hotline.text.Sentence;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
-import hotline.traffic.watch.Advice;
 import hotline.traffic.watch.AircraftAdvice;
 import hotline.traffic.watch.Approach;
 import hotline.traffic.watch.AvoidingAction;
@@ -34,35 +33,15 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Formats the texts of a traffic alert: the manoeuvres that an officer can request, and the WARNING
- * to other parties.
- */
-public final class AlertText {
+/** Formats the WARNING to other parties about a traffic alert. */
+final class AlertText {
   private static final DateTimeFormatter TIME_FORMAT =
       DateTimeFormatter.ofPattern("HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private AlertText() {}
 
-  /**
-   * Returns an advised manoeuvre as an instruction to a pilot, such as a turn to a given track or a
-   * climb to a given level.
-   */
-  static Sentence describeManoeuvre(Advice advice) {
-    String track = AircraftText.formatDirection(advice.trackDegrees());
-    String level = AircraftText.formatLevel(advice.levelFt());
-    return switch (advice.manoeuvre()) {
-      case TURN_LEFT -> Sentence.of("advice.turn-left", track);
-      case TURN_RIGHT -> Sentence.of("advice.turn-right", track);
-      case CLIMB -> Sentence.of("advice.climb", level);
-      case DESCEND -> Sentence.of("advice.descend", level);
-      case STOP_CLIMB_OR_DESCENT -> Sentence.of("advice.level-off", level);
-      case MAINTAIN -> Sentence.of("advice.maintain");
-    };
-  }
-
-  /** Returns a coordinated action as an instruction to a pilot. */
-  public static Sentence describeAction(AvoidingAction action) {
+  /** Returns an action in the wording of the WARNING, which released nodes parse. */
+  static Sentence describeAction(AvoidingAction action) {
     int target = action.target();
     return switch (action.manoeuvre()) {
       case TURN_LEFT -> Sentence.of("advice.left-to", AircraftText.formatDirection(target));

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /**
  * Holds the coordinated advice of this node's alerts, so that every screen shows the same. Advice
@@ -50,7 +51,9 @@ final class CoordinatedAdvice {
     synchronized (this) {
       Scene scene = traffic.scene();
       Reviewed earlier = bySituationNumber.get(situation.number());
-      if (earlier != null && Math.abs(scene.nowUs() - earlier.atUs()) < REVIEW_INTERVAL_US) {
+      if (earlier != null
+          && Math.abs(scene.nowUs() - earlier.atUs()) < REVIEW_INTERVAL_US
+          && earlier.advice().stream().allMatch(each -> advisor.isInEffect(scene, each))) {
         return earlier.advice();
       }
       forgetEndedAlerts();
@@ -94,10 +97,9 @@ final class CoordinatedAdvice {
     LiveTraffic.TrafficSnapshot snapshot = traffic.latestSnapshot();
     List<Situation> recent =
         snapshot.situations().stream()
-            .filter(each -> bySituationNumber.containsKey(each.number()))
             .filter(each -> Math.abs(snapshot.nowUs() - each.lastUs()) <= RETAINED_US)
             .toList();
     advisor.retain(recent);
-    bySituationNumber.keySet().retainAll(recent.stream().map(Situation::number).toList());
+    bySituationNumber.keySet().retainAll(recent.stream().map(Situation::number).collect(Collectors.toSet()));
   }
 }

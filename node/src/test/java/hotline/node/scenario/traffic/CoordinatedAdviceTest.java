@@ -135,7 +135,7 @@ class CoordinatedAdviceTest {
           .extracting(each -> each.advice() == null ? "" : each.advice().words().toString())
           .satisfiesExactly(
               ours -> assertThat(ours).isEqualTo("DESCEND TO FL290"),
-              theirs -> assertThat(theirs).startsWith("TURN RIGHT, TRACK "));
+              theirs -> assertThat(theirs).matches("TURN RIGHT \\d+°, TRACK \\d{3} TRUE"));
       line.waitUntil(
           () -> line.north().submit(new AlertRequest.Accept(List.of(1L), "duty", "")).done(),
           "the alert is acknowledged");

@@ -1,0 +1,99 @@
+package hotline.node.service.traffic;
+
+import hotline.node.service.common.AircraftText;
+import hotline.text.Sentence;
+import hotline.traffic.watch.Advice;
+import hotline.traffic.watch.AircraftAdvice;
+import hotline.traffic.watch.AvoidingAction;
+import hotline.traffic.watch.Manoeuvre;
+import hotline.traffic.watch.Surroundings;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Words a manoeuvre so that it can be read out on the radio.
+ *
+ * <p>A track is marked as true, because a pilot would otherwise take it to be magnetic. Where an
+ * altimeter may be set to local pressure, a flight level would be flown at the wrong height, so a
+ * change of level is given as the feet that remain.
+ */
+public final class AdviceText {
+  /** The highest transition altitude in common use. */
+  private static final int LOCAL_PRESSURE_BELOW_FT = 18_000;
+
+  private static final int HEIGHT_STEP_FT = 100;
+  private static final int TURN_STEP_DEGREES = 5;
+
+  private AdviceText() {}
+
+  /** Returns what remains of the advised action, or null if there is no action. */
+  public static @Nullable Sentence describe(AircraftAdvice advice, Surroundings surroundings) {
+    AvoidingAction action = advice.action();
+    Advice outcome = advice.outcome();
+    return action == null || outcome == null
+        ? null
+        : markIfBlind(describe(action, advice.remaining()), outcome, surroundings);
+  }
+
+  /** Returns a manoeuvre of the uncoordinated list, which begins at the present height. */
+  static Sentence describe(Advice advice, Surroundings surroundings) {
+    String track = AircraftText.formatDirection(advice.trackDegrees());
+    Sentence words =
+        switch (advice.manoeuvre()) {
+          case TURN_LEFT -> Sentence.of("advice.turn-left", track);
+          case TURN_RIGHT -> Sentence.of("advice.turn-right", track);
+          case CLIMB, DESCEND, STOP_CLIMB_OR_DESCENT, MAINTAIN ->
+              describe(
+                  new AvoidingAction(advice.manoeuvre(), advice.levelFt()),
+                  Math.abs(advice.levelFt() - advice.way().getFirst().heightFt()));
+        };
+    return markIfBlind(words, advice, surroundings);
+  }
+
+  /** Returns the withdrawn action as it was first advised, or null if there is none. */
+  public static @Nullable Sentence describeWithdrawn(AircraftAdvice advice) {
+    AvoidingAction withdrawn = advice.withdrawn();
+    return withdrawn == null ? null : describe(withdrawn, advice.withdrawnSize());
+  }
+
+  /** Returns what the officer must do besides passing on the action, or null if nothing. */
+  public static @Nullable Sentence describeCaution(AircraftAdvice advice) {
+    return advice.mayBeCancelled() ? Sentence.of("traffic.advice.call") : null;
+  }
+
+  private static Sentence markIfBlind(Sentence words, Advice advice, Surroundings surroundings) {
+    return surroundings.isBlindDescent(advice) ? Sentence.of("advice.blind-descent", words) : words;
+  }
+
+  private static Sentence describe(AvoidingAction action, int remaining) {
+    if (action.isTurn()) {
+      int degrees = roundTo(TURN_STEP_DEGREES, remaining);
+      String track = AircraftText.formatDirection(action.target());
+      if (degrees == 0) {
+        return Sentence.of("advice.hold-track", track);
+      }
+      return action.manoeuvre() == Manoeuvre.TURN_LEFT
+          ? Sentence.of("advice.left-by", degrees, track)
+          : Sentence.of("advice.right-by", degrees, track);
+    }
+    int feet = roundTo(HEIGHT_STEP_FT, remaining);
+    boolean startsBelow =
+        action.manoeuvre() == Manoeuvre.CLIMB
+            && action.target() - feet < LOCAL_PRESSURE_BELOW_FT - HEIGHT_STEP_FT;
+    if (action.manoeuvre() == Manoeuvre.MAINTAIN
+        || (action.target() >= LOCAL_PRESSURE_BELOW_FT && !startsBelow)) {
+      return AlertText.describeAction(action);
+    }
+    if (feet == 0) {
+      return Sentence.of("advice.hold-level");
+    }
+    return switch (action.manoeuvre()) {
+      case CLIMB -> Sentence.of("advice.climb-by", feet);
+      case DESCEND -> Sentence.of("advice.descend-by", feet);
+      default -> Sentence.of("advice.level-off-within", feet);
+    };
+  }
+
+  private static int roundTo(int step, int value) {
+    return (value + step / 2) / step * step;
+  }
+}
