@@ -433,7 +433,11 @@ public final class Scene {
 
   private Minima minimaAt(AircraftSnapshot at, double climbFt) {
     Place place = CandidatePairFinder.toPlace(at.latDegrees(), at.lngDegrees());
-    return minimaAt(new Advice.Point(nowUs, place, (int) Math.round(at.heightFt() + climbFt)));
+    Position position = new Position(place.latNanodegrees(), place.lngNanodegrees());
+    int heightFt = (int) Math.round(at.heightFt() + climbFt);
+    return at.geometricOnly()
+        ? minimaLookup.atGeometricHeight(position, heightFt)
+        : minimaLookup.at(position, heightFt);
   }
 
   private Minima minimaAt(Advice.Point at) {

@@ -41,7 +41,7 @@ final class ReportViews {
   private final SharingContext context;
   private final Surroundings surroundings;
   private final OwnPicture own;
-  private final Formations formations;
+  private final Formations seenFormations;
   private final Map<String, Track> seenById = new HashMap<>();
 
   /** For each seen aircraft, the number of watches with an open alert for it or its formation. */
@@ -55,7 +55,7 @@ final class ReportViews {
     this.context = context;
     this.surroundings = surroundings;
     this.own = own;
-    formations = context.traffic().scene().formations();
+    seenFormations = context.traffic().scene().formations();
     if (checks.stream().anyMatch(each -> !each.alerts().isEmpty())) {
       own.tracks().forEach(each -> seenById.put(each.id(), each));
     }
@@ -68,7 +68,7 @@ final class ReportViews {
     alerts
         .filter(each -> each.state() != Situation.State.PAST)
         .flatMap(each -> Stream.of(each.first(), each.second()))
-        .flatMap(id -> formations.groupOf(id).stream())
+        .flatMap(id -> seenFormations.groupOf(id).stream())
         .distinct()
         .forEach(id -> alertingWatches.merge(id, 1, Integer::sum));
   }
