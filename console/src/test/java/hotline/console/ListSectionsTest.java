@@ -114,7 +114,8 @@ class ListSectionsTest {
             List.of(),
             List.of(),
             Stream.of(theirs, ours)
-                .map(each -> new AlertViews.Coordinated(each.aircraft(), each, Samples.NOW, null, null))
+                .map(each ->
+                    new AlertViews.Coordinated(each.aircraft(), each, Samples.NOW, null, null))
                 .toList(),
             null);
     assertThat(AlertAdvice.coordinated(detail))

@@ -174,7 +174,8 @@ final class SampleTraffic {
             new AlertViews.Event(
                 Samples.todayAt("07:59:30"), Sentence.verbatim("raised: level-off"))),
         List.of(
-            new AlertViews.Coordinated(alert.first().id(), null, Samples.todayAt("07:59:30"), null, null),
+            new AlertViews.Coordinated(
+                alert.first().id(), null, Samples.todayAt("07:59:30"), null, null),
             new AlertViews.Coordinated(
                 alert.second().id(),
                 new AlertViews.Advice(
@@ -185,7 +186,8 @@ final class SampleTraffic {
                     List.of(),
                     List.of()),
                 Samples.todayAt("07:59:50"),
-                Sentence.verbatim("CLIMB TO FL390"), null)),
+                Sentence.verbatim("CLIMB TO FL390"),
+                null)),
         null);
   }
 

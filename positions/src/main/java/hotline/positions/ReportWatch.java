@@ -289,7 +289,10 @@ public final class ReportWatch {
   private void reviewAdvice(List<Situation> alerts, long nowUs) {
     advisor.retain(alerts);
     adviseOldest(alerts, each -> each.advisedUs == 0, nowUs);
-    adviseOldest(alerts, each -> each.advisedUs != 0 && nowUs - each.advisedUs >= ADVICE_REVIEW_INTERVAL_US, nowUs);
+    adviseOldest(
+        alerts,
+        each -> each.advisedUs != 0 && nowUs - each.advisedUs >= ADVICE_REVIEW_INTERVAL_US,
+        nowUs);
     adviseOldest(alerts, each -> each.advice != null && isReplaced(each.advice), nowUs);
   }
 

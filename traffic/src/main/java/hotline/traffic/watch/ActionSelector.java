@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the action for one aircraft or formation of a pair, by the rules that {@link PairAdvisor} describes.
- * This class is not thread-safe.
+ * Selects the action for one aircraft or formation of a pair, by the rules that {@link PairAdvisor}
+ * describes. This class is not thread-safe.
  */
 final class ActionSelector {
   /**
@@ -129,7 +129,9 @@ final class ActionSelector {
     return descent == null ? best : new Choice(descent, false);
   }
 
-  /** Returns the clearance of a turn, allowing for the other aircraft's if it must adapt to that. */
+  /**
+   * Returns the clearance of a turn, allowing for the other aircraft's if it must adapt to that.
+   */
   private double expectedClearance(AvoidingAction turn) {
     double alone = geometry.clearance(turn, null);
     return geometry.hasPriority(turn) ? alone : Math.min(alone, clearanceWithLikelyTurns(turn));
@@ -243,7 +245,8 @@ final class ActionSelector {
       }
       if (rank > bestRank
           && (hasPriority || together >= KEPT_CLEARANCE * alone)
-          && (hasPriority || likely.stream().allMatch(each -> geometry.areHarmlessTogether(turn, each)))
+          && (hasPriority
+              || likely.stream().allMatch(each -> geometry.areHarmlessTogether(turn, each)))
           && tolerates(turn)
           && otherAlerts.stream().allMatch(each -> each.tolerates(turn))
           && !leadsIntoHazard(turn)) {

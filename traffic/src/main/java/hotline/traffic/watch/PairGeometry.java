@@ -295,18 +295,23 @@ final class PairGeometry {
   boolean areCompatible(
       AvoidingAction ourAction, AvoidingAction theirAction, boolean isLastResort) {
     PathComparison lastResort = lastResortComparison();
-    return holdsForAllResponses(ourAction, theirAction, (unchanged, before, ours, theirs) -> {
-      double after = comparison.closest(ours, theirs);
-      return after >= before - TOLERANCE
-          && (after >= SAFE_DISTANCE
-              || after >= Math.min(comparison.closest(unchanged, theirs), SAFE_DISTANCE) - TOLERANCE
-              || (isLastResort && lastResort.closest(ours, theirs) >= SAFE_DISTANCE));
-    });
+    return holdsForAllResponses(
+        ourAction,
+        theirAction,
+        (unchanged, before, ours, theirs) -> {
+          double after = comparison.closest(ours, theirs);
+          return after >= before - TOLERANCE
+              && (after >= SAFE_DISTANCE
+                  || after
+                      >= Math.min(comparison.closest(unchanged, theirs), SAFE_DISTANCE) - TOLERANCE
+                  || (isLastResort && lastResort.closest(ours, theirs) >= SAFE_DISTANCE));
+        });
   }
 
   /**
    * Returns whether two actions together bring the aircraft no closer than they would come if
-   * neither acted, or if only the other did. Unlike {@link #areCompatible}, this permits the actions to cancel each other.
+   * neither acted, or if only the other did. Unlike {@link #areCompatible}, this permits the
+   * actions to cancel each other.
    */
   boolean areHarmlessTogether(AvoidingAction ourAction, AvoidingAction theirAction) {
     return !leadToSameLevel(ourAction, theirAction)

@@ -140,11 +140,12 @@ class ClosedLoopAdviceTest {
     }
 
     private static boolean isCloserToThird(Result with, Result without) {
-      return IntStream.range(0, 2).anyMatch(side -> {
-        ThirdAircraftMiss advised = with.third().get(side);
-        return isCloser(
-            advised.distanceDuring(advised), without.third().get(side).distanceDuring(advised));
-      });
+      return IntStream.range(0, 2)
+          .anyMatch(side -> {
+            ThirdAircraftMiss advised = with.third().get(side);
+            return isCloser(
+                advised.distanceDuring(advised), without.third().get(side).distanceDuring(advised));
+          });
     }
 
     /** Aircraft that remain separated by the watch's minima do not count as closer. */
@@ -177,7 +178,8 @@ class ClosedLoopAdviceTest {
 
   private static void assertGoalsAreMet(Kind kind, int encounters) {
     Tally tally =
-        new Tally(kind.name(), kind, encounters, () -> Screen.COORDINATED, () -> Screen.COORDINATED);
+        new Tally(
+            kind.name(), kind, encounters, () -> Screen.COORDINATED, () -> Screen.COORDINATED);
     assertThat(tally.closer).isEmpty();
     assertThat(tally.closerToThird).isEmpty();
     assertThat(tally.forbiddenLevels).isEmpty();
@@ -208,7 +210,9 @@ class ClosedLoopAdviceTest {
   void lateMeetingWithAThirdAircraftIsNotChargedToTheAdvice() {
     int[] seeds = {3820, 4492, 5247, 5364, 5644, 7038, 9730, 9911};
     Screen withoutAdvice = (_, _, _, _) -> Optional.empty();
-    assertThat(new Tally("None", Kind.JETS, seeds, () -> withoutAdvice, () -> withoutAdvice).closerToThird)
+    assertThat(
+            new Tally("None", Kind.JETS, seeds, () -> withoutAdvice, () -> withoutAdvice)
+                .closerToThird)
         .isEmpty();
     assertThat(flyCoordinated(seeds).closerToThird).isEmpty();
   }
@@ -222,14 +226,17 @@ class ClosedLoopAdviceTest {
   }
 
   private static Tally flyCoordinated(int... seeds) {
-    return new Tally("Selected", Kind.JETS, seeds, () -> Screen.COORDINATED, () -> Screen.COORDINATED);
+    return new Tally(
+        "Selected", Kind.JETS, seeds, () -> Screen.COORDINATED, () -> Screen.COORDINATED);
   }
 
   @GateTest
   @Test
   void changesOfAdviceAreRareAndBringNoPairCloser() {
     int encounters = Math.max(15, ENCOUNTERS / 20);
-    Tally tally = new Tally("Every change", Kind.JETS, encounters, ReviewingScreen::new, ReviewingScreen::new);
+    Tally tally =
+        new Tally(
+            "Every change", Kind.JETS, encounters, ReviewingScreen::new, ReviewingScreen::new);
     assertThat(tally.closer).isEmpty();
     assertThat(tally.reversed).hasSizeLessThan(encounters / 5);
   }
@@ -239,9 +246,11 @@ class ClosedLoopAdviceTest {
   void releasedAdviceFailsAndOneUpgradedPartyDoesBetter() {
     int encounters = Math.max(150, ENCOUNTERS / 10);
     Tally released =
-        new Tally("Both released", Kind.JETS, encounters, () -> Screen.RELEASED, () -> Screen.RELEASED);
+        new Tally(
+            "Both released", Kind.JETS, encounters, () -> Screen.RELEASED, () -> Screen.RELEASED);
     Tally mixed =
-        new Tally("One released", Kind.JETS, encounters, () -> Screen.COORDINATED, () -> Screen.RELEASED);
+        new Tally(
+            "One released", Kind.JETS, encounters, () -> Screen.COORDINATED, () -> Screen.RELEASED);
     assertThat(released.resolvedFraction()).isLessThan(0.99);
     assertThat(mixed.resolvedFraction()).isGreaterThan(released.resolvedFraction());
   }

@@ -55,7 +55,8 @@ final class FlownEncounter {
                             ? each.trackDegrees()
                             : each.levelFt()));
 
-    Screen COORDINATED = (scene, alert, own, around) -> new ReviewingScreen().advice(scene, alert, own, around);
+    Screen COORDINATED =
+        (scene, alert, own, around) -> new ReviewingScreen().advice(scene, alert, own, around);
 
     Screen BLANK = (_, _, _, _) -> Optional.empty();
 
@@ -67,7 +68,8 @@ final class FlownEncounter {
     private @Nullable PairAdvisor advisor;
 
     @Override
-    public Optional<AvoidingAction> advice(Scene scene, Situation alert, String own, Surroundings around) {
+    public Optional<AvoidingAction> advice(
+        Scene scene, Situation alert, String own, Surroundings around) {
       advisor = Objects.requireNonNullElseGet(advisor, () -> new PairAdvisor(around));
       return advisor.advise(scene, alert).stream()
           .filter(each -> each.aircraft().equals(own))
@@ -217,7 +219,8 @@ final class FlownEncounter {
       List<String> ids = new ArrayList<>();
       for (int i = 0; i < starts.size(); i++) {
         int owner = sides.get(i);
-        boolean isDark = knowsNone || (owner != NEITHER && (lacking >> (2 * side + owner) & 1) == 1);
+        boolean isDark =
+            knowsNone || (owner != NEITHER && (lacking >> (2 * side + owner) & 1) == 1);
         int block = owner == NEITHER ? 3 : (owner == 0) == isFirstLower ? 1 : 2;
         ids.add(isDark ? "r/" + (side == 0 ? 1 + i : 9 - i) : "4b0%d%02d".formatted(block, i));
       }
@@ -243,7 +246,9 @@ final class FlownEncounter {
 
   private static State randomSlowState(Chance chance, double feet) {
     long fpm =
-        feet >= 3_000 && chance.oneIn(4) ? chance.between(300, 700) * (chance.oneIn(2) ? 1 : -1) : 0;
+        feet >= 3_000 && chance.oneIn(4)
+            ? chance.between(300, 700) * (chance.oneIn(2) ? 1 : -1)
+            : 0;
     return new State(0, 0, feet, chance.between(60, 140), chance.between(1, 360), fpm);
   }
 
@@ -352,7 +357,8 @@ final class FlownEncounter {
         }
       }
     }
-    return Stream.concat(Stream.of(Optional.<AvoidingAction>empty()), all.stream().map(Optional::of))
+    return Stream.concat(
+            Stream.of(Optional.<AvoidingAction>empty()), all.stream().map(Optional::of))
         .map(action -> (second, _) -> action.filter(_ -> second == atS));
   }
 
@@ -381,7 +387,9 @@ final class FlownEncounter {
     List<AvoidingAction> actions = new ArrayList<>(List.of(none, none));
     Miss pair = new Miss();
     List<Miss> pairs =
-        Stream.generate(Miss::new).limit((long) bySide.get(0).size() * bySide.get(1).size()).toList();
+        Stream.generate(Miss::new)
+            .limit((long) bySide.get(0).size() * bySide.get(1).size())
+            .toList();
     List<ThirdAircraftMiss> third = List.of(new ThirdAircraftMiss(), new ThirdAircraftMiss());
     for (int second = 0; second < DURATION_S; second++) {
       if (second < closestAtS) {
@@ -443,6 +451,13 @@ final class FlownEncounter {
   @Override
   public String toString() {
     return "closest after %.0f s, side %d ignores, %s, %s, pressure altitude %s, IDs %s and %s"
-        .formatted(closestAtS, ignoringSide, starts, pilots, hasPressureAltitude, feeds.getFirst().ids(), feeds.getLast().ids());
+        .formatted(
+            closestAtS,
+            ignoringSide,
+            starts,
+            pilots,
+            hasPressureAltitude,
+            feeds.getFirst().ids(),
+            feeds.getLast().ids());
   }
 }

@@ -276,7 +276,8 @@ class PairAdvisorTest {
                   List.of("r/1", addresses.getLast()),
                   List.of("r/1", "r/2"));
           var first = knowledge.stream().map(ids -> actionAtNode(ids, pair, 0)).distinct().toList();
-          var second = knowledge.stream().map(ids -> actionAtNode(ids, pair, 1)).distinct().toList();
+          var second =
+              knowledge.stream().map(ids -> actionAtNode(ids, pair, 1)).distinct().toList();
           first.forEach(one -> second.forEach(other -> assertParted(pair, one, other)));
         }
       }
@@ -284,7 +285,9 @@ class PairAdvisorTest {
   }
 
   private static void assertParted(
-      List<AircraftSnapshot> pair, @Nullable AvoidingAction first, @Nullable AvoidingAction second) {
+      List<AircraftSnapshot> pair,
+      @Nullable AvoidingAction first,
+      @Nullable AvoidingAction second) {
     String description = first + " and " + second + " for " + pair;
     assertThat(first != null || second != null).as(description).isTrue();
     if (first != null && second != null && !first.isTurn()) {
@@ -320,7 +323,8 @@ class PairAdvisorTest {
 
   @Test
   void helicoptersAreAdvisedAtOnceAndNeverToDescend() {
-    for (int[] feet : new int[][] {{1_500, 1_800}, {1_800, 1_500}, {2_000, 2_000}, {2_000, 2_400}}) {
+    for (int[] feet :
+        new int[][] {{1_500, 1_800}, {1_800, 1_500}, {2_000, 2_000}, {2_000, 2_400}}) {
       for (double apartNm : new double[] {4.2, 9.5}) {
         advisor = new PairAdvisor(Surroundings.UNKNOWN);
         assertThat(advise(0, atSpeed(107, 0, feet[0], 0), atSpeed(107, apartNm, feet[1], 180)))

@@ -100,6 +100,8 @@ final class CoordinatedAdvice {
             .filter(each -> Math.abs(snapshot.nowUs() - each.lastUs()) <= RETAINED_US)
             .toList();
     advisor.retain(recent);
-    bySituationNumber.keySet().retainAll(recent.stream().map(Situation::number).collect(Collectors.toSet()));
+    bySituationNumber
+        .keySet()
+        .retainAll(recent.stream().map(Situation::number).collect(Collectors.toSet()));
   }
 }
