@@ -59,7 +59,8 @@ final class ActionPaths {
   /** The possible actions, from the smallest to the largest in each direction. */
   final List<AvoidingAction> actions = new ArrayList<>();
 
-  private final IdentityHashMap<SampledPath, AircraftSnapshot> stateByPath = new IdentityHashMap<>();
+  private final IdentityHashMap<SampledPath, AircraftSnapshot> stateByPath =
+      new IdentityHashMap<>();
   private final Map<AvoidingAction, List<List<SampledPath>>> pathsByAction = new HashMap<>();
 
   /** Creates the paths of one aircraft in the plane around {@code centre}. */

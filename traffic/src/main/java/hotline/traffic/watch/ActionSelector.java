@@ -92,7 +92,8 @@ final class ActionSelector {
     this.self = self;
     geometry = new PairGeometry(self, other, scene.comparison(self.state, other.state, 0));
     picturesOfOtherNode = geometry.picturesOfOtherNode();
-    shownForOther = Stream.ofNullable(advised.apply(other.id)).toList();
+    AvoidingAction shown = advised.apply(other.id);
+    shownForOther = shown == null ? List.of() : List.of(shown);
     earlierForOther = isAdviceForOtherNew ? List.of() : shownForOther;
     List<String> involved = Stream.concat(self.ids.stream(), other.ids.stream()).toList();
     for (int i = 0; i < self.ids.size(); i++) {

@@ -178,7 +178,8 @@ public final class PairAdvisor {
     ActionPaths self = pathsOf(scene, own, own.getFirst());
     Given earlier =
         own.stream()
-            .flatMap(each -> Stream.ofNullable(givenById.get(scene.mainId(each))))
+            .map(each -> givenById.get(scene.mainId(each)))
+            .filter(Objects::nonNull)
             .min(Comparator.comparing(each -> each.choice() == null))
             .orElse(new Given(null, 0, scene.nowUs(), null, 0));
     List<ActionSelector> selectors =

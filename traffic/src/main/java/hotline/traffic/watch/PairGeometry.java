@@ -329,7 +329,7 @@ final class PairGeometry {
     return !ourAction.isTurn()
         && !theirAction.isTurn()
         && Math.abs(ourAction.target() - theirAction.target())
-            < Math.min(SAME_LEVEL_FT, comparison.minima().verticalFeet());
+            < Math.min(SAME_LEVEL_FT, (double) comparison.minima().verticalFeet());
   }
 
   /**
