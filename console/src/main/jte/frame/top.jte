@@ -23,8 +23,7 @@
       @for(var party : page.line().parties())
         !{var gone = LineWarnings.unreachableSince(page, party.party());}
         !{boolean suspending = party.state() != PartyState.SUSPENDED && LineWarnings.isSuspending(page, party.party());}
-        !{var state = suspending ? page.text("frame.unrecorded-suspension") : page.hasUrgentProfile(party.party()) && party.state() != PartyState.SUSPENDED ? page.text("profile.state")
-            : page.hasUrgentProfile() && party.state() == PartyState.UNKNOWN ? hotline.console.page.Html.empty()
+        !{var state = suspending ? page.text("frame.unrecorded-suspension") : page.hasUrgentProfile() && party.state() != PartyState.SUSPENDED ? page.text("profile.state")
             : page.word("frame.state", party.state());}
         !{var officers = watches.stream()
             .filter(post -> post.party().equals(party.party())).map(MessagingViews.Watch::officer).distinct().toList();}

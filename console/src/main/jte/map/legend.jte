@@ -14,7 +14,7 @@
     @template.map.sign("dashed conflict", "M-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0", page.text("map.sign.doubtful"))
   @endif
   @if(shared)@template.map.sign("solid traffic", "M0-8L5.5 0L0 8L-5.5 0z", page.text("map.sign.reported"))@endif
-  @for(var party : page.otherParties())
+  @for(var party : page.otherParties().stream().filter(each -> !page.hasUrgentProfile(each.party())).toList())
     @template.map.sign("dashed side-" + page.partyStyleCode(party.party()), "M-7-6H7V6H-7z", page.text("map.sign.declared", Format.party(party.party())))
   @endfor
   @if(!page.keepOuts().isEmpty())@template.map.sign("keep-out", "M-7-6H7V6H-7zM-7 6L7-6", page.text("keep-out.name"))@endif

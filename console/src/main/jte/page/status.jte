@@ -48,7 +48,11 @@
                 ${page.text("status.meaning.part", Format.party(word.party()), ConditionFields.describeScope(word.scope()))}
               </p>
             @else
-              <p>${page.text(suspending ? "status.meaning.unrecorded" : "status.meaning.none")}</p>
+              @if(page.hasUrgentProfile() && !suspending)
+                @template.profile.note(page)
+              @else
+                <p>${page.text(suspending ? "status.meaning.unrecorded" : "status.meaning.none")}</p>
+              @endif
             @endfor
             @if(conditional)<p>${page.text("status.meaning.condition")}</p>@endif
           @endif

@@ -238,6 +238,7 @@ final class NodeWiring implements Closeable {
       ledgerWriter = new LedgerWriter(this::currentServiceContext);
       calls = new CallService(this::currentServiceContext, this::api, transport, keys.node());
       urgentWiring.setStatementListener(calls::onUrgentStatement);
+      urgentWiring.setFullNodeTest(party -> baseWiring.config().runsFullNode(party));
       api =
           new NodeApi(
               () -> recordState instanceof Open open ? open.services().requestService() : null,

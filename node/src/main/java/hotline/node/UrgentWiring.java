@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Gives the urgent lane access to the rest of the node, whether or not the record is open. */
 final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
@@ -31,6 +32,7 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
   private final Threads threads;
   private final MessageLedger ledger;
   private volatile RecordAccess recordAccess;
+  private volatile Predicate<String> runsFullNode = _ -> true;
   private volatile Consumer<Statement> statementListener = _ -> {};
   private volatile Consumer<String> promptReceiptListener = _ -> {};
 
@@ -69,6 +71,11 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
     recordAccess = newRecordAccess;
   }
 
+  /** Sets the test of whether a party runs a full node. */
+  void setFullNodeTest(Predicate<String> test) {
+    runsFullNode = test;
+  }
+
   /** Sets the listener for the statements that the lane sends or admits from now on. */
   void setStatementListener(Consumer<Statement> listener) {
     statementListener = listener;
@@ -100,6 +107,11 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
   @Override
   public boolean isParty(String name) {
     return recordAccess.keyring().isParty(name);
+  }
+
+  @Override
+  public boolean readsRecord(String party) {
+    return runsFullNode.test(party);
   }
 
   @Override

@@ -78,6 +78,11 @@ public final class UrgentLane implements Closeable {
      */
     boolean isParty(String name);
 
+    /** Returns whether a party also receives urgent statements by reading the record. */
+    default boolean readsRecord(String party) {
+      return true;
+    }
+
     /**
      * Returns whether all valid keys are known, which may not be so while the record is
      * unavailable.

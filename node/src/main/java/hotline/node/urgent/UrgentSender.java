@@ -3,6 +3,7 @@ package hotline.node.urgent;
 import hotline.api.RefusalCodes;
 import hotline.api.alarm.WarningKind;
 import hotline.api.view.Views;
+import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.line.rule.Refusals;
 import hotline.node.base.Backoff;
@@ -18,6 +19,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.HashSet;
@@ -246,7 +248,29 @@ final class UrgentSender implements Closeable {
   }
 
   private List<Statement> pendingStatements() {
-    return store.statementsUndeliveredTo(peer, clock.instant().minus(DIRECT_DELIVERY_AGE_MAX));
+    Instant cutoff = clock.instant().minus(DIRECT_DELIVERY_AGE_MAX);
+    List<Statement> recent = store.statementsUndeliveredTo(peer, cutoff);
+    if (context.readsRecord(peer)) {
+      return recent;
+    }
+    // Such a peer has no other way to learn of a STOP, its lifting or a new key.
+    Set<StatementId> recentIds = recent.stream().map(Statement::id).collect(Collectors.toSet());
+    return store
+        .statementsUndeliveredTo(peer, clock.instant().minus(UrgentStore.RETENTION_PERIOD))
+        .stream()
+        .filter(each -> recentIds.contains(each.id()) || hasLastingEffect(each))
+        .toList();
+  }
+
+  private boolean hasLastingEffect(Statement statement) {
+    return !context.isRevoked(statement)
+        && Kind.ofCode(statement.header().kind())
+            .filter(kind ->
+                kind.isAboutKeys()
+                    || kind == Kind.STOP
+                    || kind == Kind.DISTRESS
+                    || kind == Kind.WARNING)
+            .isPresent();
   }
 
   /** Returns whether an honest peer signs a receipt for the statement. */

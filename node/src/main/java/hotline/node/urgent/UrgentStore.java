@@ -45,7 +45,7 @@ final class UrgentStore implements Closeable {
    * How long urgent statements are stored in this file. Older statements are dropped at the next
    * start, because the record contains them.
    */
-  private static final Duration RETENTION_PERIOD = Duration.ofDays(30);
+  static final Duration RETENTION_PERIOD = Duration.ofDays(30);
 
   /** How long to wait for a write before reporting the statement as not durable. */
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(1);

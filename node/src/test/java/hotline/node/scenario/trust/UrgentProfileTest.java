@@ -30,6 +30,7 @@ import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -120,6 +121,31 @@ class UrgentProfileTest {
           () -> line.north().line().record().confirmedSize() >= size, "the history is confirmed");
       assertThat(line.north().line().urgentProfile()).isNull();
       assertThat(line.south().notices().notices(false)).hasSize(1);
+    }
+  }
+
+  @Test
+  void stopIsStillDeliveredAfterAnOutageOfMoreThanADay() throws IOException {
+    try (TwoNodes line = startLine()) {
+      line.unreachableTargets.put(SOUTH, true);
+      line.unreachableTargets.put(NORTH, true);
+      Reply stop =
+          assertSucceeded(
+              line.north().submit(MessageRequest.Send.toAll(MessageKind.STOP, null, null)));
+      String id = Objects.requireNonNull(stop.id());
+      line.waitUntil(
+          () ->
+              line.north()
+                  .messages()
+                  .message(id)
+                  .filter(each -> each.delivery().recorded() != null)
+                  .isPresent(),
+          "the STOP is recorded");
+      line.stop(NORTH);
+      line.advanceClockMinutes(25 * 60);
+      line.unreachableTargets.remove(SOUTH);
+      line.start(NORTH);
+      line.waitUntil(() -> line.south().messages().message(id).isPresent(), "the STOP arrives");
     }
   }
 
