@@ -5,19 +5,12 @@ import static hotline.line.fixture.AirspaceSamples.noticeDeclaration;
 import static java.util.Optional.empty;
 
 import hotline.airspace.Cells;
-import hotline.airspace.Datum;
 import hotline.airspace.Extent;
-import hotline.airspace.HeightBand;
 import hotline.airspace.Position;
-import hotline.airspace.TimeInterval;
-import hotline.line.base.NoticeRef;
 import hotline.line.body.Address;
 import hotline.line.body.Body;
-import hotline.line.body.BreachBody;
 import hotline.line.body.ChainBody;
 import hotline.line.body.ChannelState;
-import hotline.line.body.Condition;
-import hotline.line.body.FileBody;
 import hotline.line.body.IncidentBody;
 import hotline.line.body.KeyBody;
 import hotline.line.body.Kind;
@@ -47,7 +40,6 @@ import hotline.line.terms.Membership;
 import hotline.line.terms.PartyClauses;
 import hotline.line.terms.RequiredSigners;
 import hotline.line.terms.Terms;
-import hotline.line.terms.TermsDraft;
 import hotline.line.terms.Zone;
 import hotline.line.terms.ZoneLevels;
 import hotline.line.terms.ZoneMinima;
@@ -55,7 +47,6 @@ import hotline.record.cbor.CborBytes;
 import hotline.record.cbor.CborMap;
 import hotline.record.merkle.Hash;
 import hotline.record.merkle.Merkle;
-import hotline.record.signature.PublicKey;
 import hotline.record.signature.SigningKey;
 import hotline.record.statement.Basis;
 import hotline.record.statement.Lane;
@@ -68,7 +59,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 import java.util.stream.LongStream;
 
 /**
@@ -76,30 +66,7 @@ import java.util.stream.LongStream;
  * code that spec/rules.md gives it. Cells are hard-coded, because two machines may compute
  * different cells for the same outline.
  */
-final class RulesRecord {
-  private static final long HOUR_US = 3_600 * TestLine.SECOND_US;
-  private static final long FIRST_CELL = 0x4780010000000000L;
-  private static final StatementId NO_ID = StatementId.of(new byte[StatementId.BYTES]);
-  private static final Body TEXT = MessageBody.Message.withoutContent(Kind.TEXT);
-  private static final Body STOP = MessageBody.Message.withoutContent(Kind.STOP);
-  private static final Optional<String> CHAIR = Optional.of("chair");
-
-  /**
-   * Entries that repeat a statement until a limit refuses it.
-   *
-   * @param variation how the content of copy n differs from the first statement
-   */
-  record Run(int firstIndex, int lastIndex, String variation) {}
-
-  final TestLine line = TestLine.createUnfounded(true, "east", "north", "south");
-  final List<Run> runs = new ArrayList<>();
-  final List<String> mismatches = new ArrayList<>();
-  private final TestSigner east = line.nodeSigner("east");
-  private final TestSigner north = line.nodeSigner("north");
-  private final TestSigner south = line.nodeSigner("south");
-  private final TestSigner northRoot = line.rootSigner("north");
-  private long nextIncarnation = 100;
-
+final class RulesRecord extends CaseFileSteps {
   RulesRecord() {
     found();
     admission();
@@ -416,78 +383,6 @@ final class RulesRecord {
     expect("offer-ended", south, new StatusBody.Withdraw(offer));
   }
 
-  /** Returns the id of a claim that South has made. */
-  private StatementId breaches() {
-    expect("party-unknown", south, DisputeSamples.breachClaim("south"));
-    var against = new BreachBody.Against.Declared(notice(1, 1));
-    expect(
-        "breach-not-theirs",
-        south,
-        new BreachBody.Claim(
-            "east", against, DisputeSamples.EVENT_TIME, empty(), empty(), empty(), "Low."));
-    StatementId breach = ok(south, DisputeSamples.breachClaim("north"));
-    expect("breach-unknown", north, breachAnswer(NO_ID));
-    expect("breach-of-another", east, breachAnswer(breach));
-    ok(north, breachAnswer(breach));
-    var withdrawal = new BreachBody.FollowUp(breach, BreachBody.Step.WITHDRAWN, "Our error.");
-    expect("breach-by-another", north, withdrawal);
-    ok(south, withdrawal);
-    expect("breach-withdrawn", north, breachAnswer(breach));
-    return breach;
-  }
-
-  private void incidents(StatementId breach) {
-    expect("file-unknown", north, new IncidentBody.Account(NO_ID, "Ours."));
-    StatementId incident = ok(north, DisputeSamples.openIncidentBody());
-    Optional<StatementId> file = Optional.of(incident);
-    ok(south, new IncidentBody.Account(incident, "Ours."));
-    expect("not-yours", north, new IncidentBody.Attach(incident, breach));
-    ok(south, new IncidentBody.Attach(incident, breach));
-    expect("other-file", south, new IncidentBody.Attach(incident, breach));
-    StatementId evidence = ok(north, DisputeSamples.evidenceBody(file));
-    ok(north, new IncidentBody.Disclosure(incident, new IncidentBody.What.Sealed(evidence)));
-    expect("own-item", north, new IncidentBody.Assess(evidence, IncidentBody.View.ACCEPTS, ""));
-    ok(south, new IncidentBody.Assess(evidence, IncidentBody.View.DISPUTES, "Edited."));
-    Optional<StatementId> wide = Optional.of(ok(south, DisputeSamples.incidentClaimBody(file)));
-    StatementId narrow =
-        ok(south, new IncidentBody.Claim(file, "Less.", DisputeSamples.EVENT_TIME, empty(), wide));
-    ok(south, new FileBody.Retract(narrow, "Wrong."));
-    expect("item-ended", south, new FileBody.Retract(narrow, "Wrong."));
-
-    expect("refers-unknown", north, new FileBody.Fact(incident, "At noon.", List.of(NO_ID)));
-    StatementId fact = ok(north, new FileBody.Fact(incident, "At noon.", List.of(evidence)));
-    expect("item-unknown", south, new FileBody.Agree(NO_ID, empty(), empty()));
-    expect("item-signed", north, new FileBody.Agree(fact, empty(), empty()));
-    expect("no-dissent", south, new FileBody.Agree(fact, Optional.of("But."), empty()));
-    ok(south, new FileBody.Agree(fact, empty(), empty()));
-    ok(east, new FileBody.Agree(fact, empty(), empty()));
-    StatementId finding = ok(north, new IncidentBody.Finding(incident, "Too close.", List.of()));
-    expect("no-veto", south, new FileBody.Veto(finding, "all", "No.", empty()));
-    ok(south, new FileBody.Agree(finding, Optional.of("But."), empty()));
-    ok(north, new FileBody.Retract(finding, "Too early."));
-    ok(
-        south,
-        new FileBody.DueDone(
-            ok(north, new FileBody.Due(incident, "south", "The tape.", line.nowUs)), ""));
-
-    expect("file-open", north, new FileBody.Reopen(incident, "More.", empty()));
-    line.nodeSigners.values().forEach(each -> ok(each, new FileBody.Close(incident, "", empty())));
-    expect("file-closed", north, new IncidentBody.Account(incident, "More."));
-    ok(north, new FileBody.Reopen(incident, "More.", empty()));
-  }
-
-  private void cases() {
-    StatementId opened = ok(south, DisputeSamples.openCaseBody());
-    expect("seat-unknown", north, new WorkingGroupBody.Position(opened, 0, "By day.", "none"));
-    expect("agenda-unknown", north, new WorkingGroupBody.Position(opened, 2, "By day.", "chair"));
-    ok(north, new WorkingGroupBody.Position(opened, 0, "By day.", "chair"));
-    StatementId proposal = ok(north, DisputeSamples.proposalBody(opened));
-    expect("seat-missing", south, new FileBody.Agree(proposal, empty(), empty()));
-    expect("veto-not-yours", east, new FileBody.Veto(proposal, "all", "No.", CHAIR));
-    ok(south, new FileBody.Veto(proposal, "all", "No.", CHAIR));
-    ok(south, new WorkingGroupBody.Minutes(opened, "Met.", empty(), "scribe"));
-  }
-
   /** Puts terms in force that remove a post and a third party, and end an offer and a proposal. */
   private void laterTerms() {
     List<PartyTerms> parties =
@@ -563,105 +458,5 @@ final class RulesRecord {
         south,
         "the entity is 100 + n as 8 big-endian bytes, followed by their complement",
         n -> noticeDeclaration(100 + n, 1, extents));
-  }
-
-  private void repeat(String code, TestSigner signer, String variation, IntFunction<Body> bodies) {
-    int firstIndex = line.entries.size();
-    Outcome outcome;
-    int copy = 0;
-    do {
-      outcome = line.submit(signer, bodies.apply(copy++));
-    } while (outcome.verdict() == Verdict.ACCEPTED && copy < 5_000);
-    check(code, outcome);
-    runs.add(new Run(firstIndex, line.entries.size() - 1, variation));
-  }
-
-  private StatementId ok(TestSigner signer, Body body) {
-    expect("ok", signer, body);
-    return new StatementId(line.outcomes.getLast().id());
-  }
-
-  private void expect(String code, TestSigner signer, Body body) {
-    check(code, line.submit(signer, body));
-  }
-
-  private void expect(
-      String code, TestSigner signer, Body body, Consumer<TestSigner.Draft> change) {
-    TestSigner.Draft draft = line.draft(signer, body);
-    change.accept(draft);
-    check(code, line.submit(signer, draft));
-  }
-
-  private void expectBytes(String code, byte[] entry) {
-    check(code, line.appendEntry(entry, true, empty()));
-  }
-
-  private void check(String code, Outcome outcome) {
-    if (!outcome.code().equals(code)) {
-      mismatches.add("entry %d is %s, not %s".formatted(outcome.index(), outcome.code(), code));
-    }
-  }
-
-  private TestSigner signer(String party, String node) {
-    return new TestSigner(
-        line.lineId(), party, node, TestKeys.signingKey(party + "/" + node), nextIncarnation++);
-  }
-
-  private static PublicKey key(String name) {
-    return TestLine.publicKey(name);
-  }
-
-  private TermsDraft successor() {
-    return line.terms().draftSuccessor();
-  }
-
-  private static Body propose(Terms terms) {
-    return new TermsBody.Propose(new CborBytes(terms.encode()));
-  }
-
-  private Body offer() {
-    var rule = new Condition.Rule(Optional.of("transit"), empty());
-    return new StatusBody.Offer(
-        Optional.of(new Condition("Transit only.", List.of(rule))), "", line.nowUs + HOUR_US);
-  }
-
-  private static Extent extent(long floorFt, long... cells) {
-    return new Extent(
-        Cells.of(cells),
-        new HeightBand(Datum.STANDARD_PRESSURE, floorFt, floorFt + 1_000),
-        new TimeInterval(TestLine.START_US, TestLine.START_US + 12 * HOUR_US));
-  }
-
-  private static Body declaration(int leaves, List<String> release) {
-    return new NoticeBody.Declare(
-        entityId(1),
-        1,
-        "transit",
-        List.of(extent(10_000, FIRST_CELL)),
-        Merkle.EMPTY_ROOT,
-        leaves,
-        empty(),
-        release);
-  }
-
-  private static NoticeRef notice(long number, long version) {
-    return new NoticeRef(entityId(number), version);
-  }
-
-  private static Body message(Kind kind, List<Address> to, NoticeRef... notices) {
-    return new MessageBody.Message(
-        kind, to, empty(), empty(), empty(), empty(), empty(), List.of(notices));
-  }
-
-  private static Body breachAnswer(StatementId breach) {
-    return new BreachBody.Answer(breach, BreachBody.Reply.DISPUTES, empty(), empty());
-  }
-
-  private static Body relayOfNotice(long version, ThirdPartyBody.To to) {
-    return new ThirdPartyBody.Relay(
-        new ThirdPartyBody.What.Declared(notice(1, version)),
-        to,
-        ThirdPartyBody.Step.HANDED_ON,
-        empty());
   }
 }

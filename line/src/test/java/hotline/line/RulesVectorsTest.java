@@ -195,7 +195,7 @@ class RulesVectorsTest {
     StringJoiner items = new StringJoiner(",\n");
     for (int i = 0; i < line.entries.size(); i++) {
       int index = i;
-      Optional<RulesRecord.Run> run =
+      Optional<RecordBuilder.Run> run =
           record.runs.stream()
               .filter(each -> each.firstIndex() < index && index <= each.lastIndex())
               .findFirst();

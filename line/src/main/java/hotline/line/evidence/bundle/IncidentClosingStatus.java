@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Determines from a bundle's statements whether an incident is closed (spec/format.md §5). It is
+ * Determines from a bundle's statements whether an incident is closed (spec/rules.md §10). It is
  * closed if every party has sent CLOSE and nothing has been added to the incident since.
  */
 final class IncidentClosingStatus {
