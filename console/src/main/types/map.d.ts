@@ -75,7 +75,15 @@ interface MarkerSource {
 
 interface MapShape {
   style:
-    "selected" | "planned" | "track" | "route" | "active" | "soon" | "cells" | "keep-out" | "keep-out-faint";
+    | "selected"
+    | "planned"
+    | "track"
+    | "route"
+    | "active"
+    | "soon"
+    | "cells"
+    | "keep-out"
+    | "keep-out-faint";
   flight: MapFlight;
   ring: MapPoint[];
   /** The centre line of a corridor. */

@@ -15,7 +15,7 @@
     <div class="page ${overview == null ? "" : "two"}">
     @template.part.pane("ih", Format.userText(incident.title()), body = @`
       <dl class="facts">
-        <dt>${page.text("file.opened-by")}</dt><dd>@template.incident.by(page, incident.by())</dd>
+        <dt>${page.text("file.opened-by")}</dt><dd id="incident-by" data-live>@template.incident.by(page, incident.by())</dd>
         <dt>${page.text("file.when")}</dt><dd>@template.incident.when(page, incident.from(), incident.to())</dd>
         <dt>${page.text("file.where")}</dt><dd>@template.incident.where(page, incident.place(), incident.band())</dd>
         <dt>${page.text("file.about")}</dt><dd class="row">@template.incident.refers(page, incident.refers())</dd>

@@ -8,7 +8,8 @@
 @param java.util.List<IncidentTimeline.Row> rows
 @param Content aside = null
 <div class="timeline">
-  @template.part.table(id, heading, page.textColumns("timeline.columns"), none = page.text("page.empty"), aside = aside, rows = @`
+  @template.part.table(id, heading, page.textColumns("timeline.columns"), none = page.text("page.empty"), aside = aside,
+      live = id + "-rows", rows = @`
     @for(var row : rows)
       <tr data-basis="${row.basis().name().toLowerCase(java.util.Locale.ROOT)}">
         <th scope="row">${Format.timeToTheSecond(row.occurredAt(), page.now())}</th>

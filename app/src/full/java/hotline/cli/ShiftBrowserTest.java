@@ -44,7 +44,7 @@ class ShiftBrowserTest {
   }
 
   private static void declareSixFlights(OfficerBrowser north) {
-    declare(north, "NOR1", "Zurich, CH to Bern, CH", "FL120", "+4");
+    declare(north, "NOR1", "Zurich, CH to Bern, CH", "FL120", "+9");
     north.awaitText("#told", "confirmed by the others");
     declare(north, "NOR2", "Basel, CH to Chur, CH", "FL240", "+5");
     declare(north, "NOR3", "Zurich, CH to Sitten, CH", "FL180", "+8");
@@ -53,7 +53,7 @@ class ShiftBrowserTest {
     declare(north, "NOR6", "Bern, CH to Geneva, CH", "FL210", "+12");
     north
         .navigateTo("/notices/new")
-        .fillField("where", "5 NM around Freiburg")
+        .fillField("where", "5 NM around Luzern")
         .fillField("levels", "GND-FL250");
     north.awaitText("[data-note=levels]", "GND to FL250.").screenshot("shift-read-back");
   }
@@ -102,7 +102,7 @@ class ShiftBrowserTest {
   }
 
   private static void openIncidentOfAlert(OfficerBrowser south) {
-    south.navigateTo("/").awaitText("#todo", "too close").screenshot("shift-alerts");
+    south.navigateTo("/").awaitText("#todo", HeadOnTrafficFeed.LOW_AIRCRAFT_ADDRESS).screenshot("shift-alerts");
     south.navigateTo("/alerts/1").pressButton("Open an incident");
     south.awaitText("[data-basis=observed]", "Closest point of the tracks");
     south

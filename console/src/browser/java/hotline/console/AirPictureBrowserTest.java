@@ -145,6 +145,26 @@ class AirPictureBrowserTest extends BrowserTest {
   }
 
   @Test
+  void flightsWithoutRoomAreCounted() {
+    var band = Samples.bandInFeet(10_000, 12_000);
+    line.notices.add(Samples.notice("S-0289", "south", "survey", null, band, "14:10:00", "15:00:00", List.of(), 0));
+    Page page = openPicture();
+    page.waitForFunction("() => chart.airPicture.scene().shapes.some(({ named }) => named)");
+    assertThat(page.locator("#map-omitted").isHidden()).isTrue();
+
+    page.route(
+        "**/map.json*",
+        route -> {
+          var response = route.fetch();
+          String body = response.text().replace("\"hasRoom\":true,", "");
+          route.fulfill(new Route.FulfillOptions().setResponse(response).setBody(body));
+        });
+    navigateTo(page, "/");
+
+    page.locator("#map-omitted:has-text('not drawn: 1')").waitFor();
+  }
+
+  @Test
   void selectionIsSharedByTheTimeBarAndTheMap() {
     Page page = openPicture();
     page.locator(".time-mark[data-select='" + CONFLICT_KEY + "']").click();

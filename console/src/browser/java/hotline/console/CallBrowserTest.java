@@ -355,7 +355,9 @@ class CallBrowserTest extends BrowserTest {
     awaitText(page, ".call p", "They may not hear you");
     assertAccessibleAndFitting(page, "connected");
     setCall(false, CallState.ENDED, null);
-    page.locator("#todo .brief summary:has-text('has ended')").click();
+    awaitText(page, "#todo .brief", "has ended");
+    page.locator("#todo .brief summary").click();
+    assertAccessibleAndFitting(page, "information");
     clickAndAwaitPage(page.locator("#todo a:text('Summary and recording')"));
     assertAccessibleAndFitting(page, "ended");
   }
