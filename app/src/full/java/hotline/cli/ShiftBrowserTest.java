@@ -102,7 +102,10 @@ class ShiftBrowserTest {
   }
 
   private static void openIncidentOfAlert(OfficerBrowser south) {
-    south.navigateTo("/").awaitText("#todo", HeadOnTrafficFeed.LOW_AIRCRAFT_ADDRESS).screenshot("shift-alerts");
+    south
+        .navigateTo("/")
+        .awaitText("#todo", HeadOnTrafficFeed.LOW_AIRCRAFT_ADDRESS)
+        .screenshot("shift-alerts");
     south.navigateTo("/alerts/1").pressButton("Open an incident");
     south.awaitText("[data-basis=observed]", "Closest point of the tracks");
     south

@@ -147,7 +147,9 @@ class AirPictureBrowserTest extends BrowserTest {
   @Test
   void flightsWithoutRoomAreCounted() {
     var band = Samples.bandInFeet(10_000, 12_000);
-    line.notices.add(Samples.notice("S-0289", "south", "survey", null, band, "14:10:00", "15:00:00", List.of(), 0));
+    line.notices.add(
+        Samples.notice(
+            "S-0289", "south", "survey", null, band, "14:10:00", "15:00:00", List.of(), 0));
     Page page = openPicture();
     page.waitForFunction("() => chart.airPicture.scene().shapes.some(({ named }) => named)");
     assertThat(page.locator("#map-omitted").isHidden()).isTrue();

@@ -357,7 +357,7 @@ class CallBrowserTest extends BrowserTest {
     setCall(false, CallState.ENDED, null);
     awaitText(page, "#todo .brief", "has ended");
     page.locator("#todo .brief summary").click();
-    assertAccessibleAndFitting(page, "information");
+    assertAccessibleAndFitting(page, "ended");
     clickAndAwaitPage(page.locator("#todo a:text('Summary and recording')"));
     assertAccessibleAndFitting(page, "ended");
   }
