@@ -30,7 +30,7 @@ class ClosedLoopAdviceTest {
   private static final double FEED_ERROR = 0.1;
 
   /** The results of all encounters with one pair of screens. */
-  static final class Tally {
+  private static final class Tally {
     final List<String> closer = new ArrayList<>();
     final List<String> closerToThird = new ArrayList<>();
     final List<String> unresolved = new ArrayList<>();
