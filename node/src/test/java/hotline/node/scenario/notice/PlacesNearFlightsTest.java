@@ -38,7 +38,7 @@ class PlacesNearFlightsTest {
       assertThat(line.north().fieldReader().describeTypedPosition("Ashtabula").toString())
           .contains("OH");
       assertThatThrownBy(() -> line.north().fieldReader().describeTypedPosition("Geneva"))
-          .hasMessageContaining("these: “Geneva, OH, US”");
+          .hasMessageFindingMatch("these: “[^”]*” for Geneva, OH");
       assertThatThrownBy(() -> line.south().fieldReader().describeTypedPosition("Geneva"))
           .hasMessageContaining("these: “Geneva, CH”");
     }
