@@ -2,6 +2,7 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.view.traffic.TrafficViews;
 import hotline.console.page.Format;
 import hotline.testkit.GateTest;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,44 @@ class TrafficTest {
     assertThat(screen.fetchHtml("/")).containsPattern("\"accepted\"\\s+data-key=\"traffic:7\"");
     line.alerts.set(0, SampleTraffic.alert(7, "PAST", "ACCEPTED"));
     assertThat(screen.fetchHtml("/")).doesNotContain("traffic:7");
+  }
+
+  private static TrafficViews.Alert againstMember(long number, String state, String callsign) {
+    TrafficViews.Alert sample = SampleTraffic.alert(number, state, "UNACCEPTED");
+    return new TrafficViews.Alert(
+        number,
+        sample.state(),
+        sample.first(),
+        new TrafficViews.Aircraft("radar/" + number, callsign, 38_000, true, null, "radar/8"),
+        sample.cause(),
+        sample.raised(),
+        sample.last(),
+        sample.begins(),
+        sample.closestMm(),
+        sample.closestFt(),
+        sample.life(),
+        sample.heights(),
+        null,
+        null,
+        sample.first().id());
+  }
+
+  @Test
+  void alertsAgainstAFormationShareOneCardWithOneButtonToJoinIt() {
+    line.alerts.clear();
+    line.alerts.add(againstMember(8, "PREDICTED", "VIPER1"));
+    line.alerts.add(againstMember(9, "CURRENT", "VIPER2"));
+    assertThat(screen.fetchHtml("/todo"))
+        .contains("VIPER1 + VIPER2", "are too close now", "/act/alerts/8/join", "is ours and flies")
+        .contains("value=\"traffic:8+traffic:9\"")
+        .doesNotContain("data-key=\"traffic:8\"", "/act/alerts/9/join", "/act/alerts/9/warn");
+    var _ = screen.postForm("/act/todo/accept", "item=traffic:8+traffic:9");
+    var _ = screen.postForm("/act/alerts/8/join", "post=duty&officer=Ann");
+    assertThat(line.receivedRequests)
+        .containsExactly(
+            "Accept[numbers=[8], post=ops, officer=]",
+            "Accept[numbers=[9], post=ops, officer=]",
+            "Join[number=8, post=duty, officer=Ann]");
   }
 
   @Test

@@ -221,7 +221,8 @@ class StatusAndTermsPagesTest {
         .doesNotContainPattern("<input[^>]* checked");
     screen.postForm("/act/notices", "category=patrol&release=centre&release=redcross");
     assertThat(line.receivedRequests.getLast())
-        .endsWith("release=[centre, redcross], version=null, enteredLater=false, route=null]");
+        .endsWith(
+            "release=[centre, redcross], version=null, enteredLater=false, route=null, members=null]");
     assertThat(screen.fetchHtml("/notices/N-0412")).contains("May be passed on to</dt><dd>nobody");
   }
 
