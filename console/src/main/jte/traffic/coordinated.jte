@@ -28,6 +28,9 @@
         <b>${page.text("traffic.advice.nothing-safe", name)}</b>
       @else
         <b>${page.text(aircraft.own() ? "traffic.advice.own" : "traffic.advice.not-own", name, advice.words())}</b>
+        @if(aircraft.formation() != null && !alert.first().formationOrId().equals(alert.second().formationOrId()))
+          <b>${page.text("formation.advice")}</b>
+        @endif
         @if(each.caution() != null)<b>${page.localise(each.caution())}</b>@endif
         @if(advice.effect() != AdviceEffect.SOLVES)${page.text("traffic.advice.partial")}@endif
         @for(var harm : TrafficText.describeSideEffects(page, advice)) · <b>${harm}</b>@endfor
