@@ -144,11 +144,16 @@ class ReleasedDayTest {
    *   <li>The releases counted the lifting of a STOP as an unanswered WARNING.
    *   <li>A typed edge along the parallel 50 N gets a corner on that parallel.
    *   <li>A node announces its rules before the first terms, so the others have heard from it.
+   *   <li>The first terms select the newest rules that all nodes support.
    * </ul>
    */
   private static boolean isIntendedChange(Exchange exchange, String difference) {
     if (difference.endsWith(
         "/outlineLatLngNanodegrees was " + TYPED_OUTLINE + ", is " + ENLARGED_OUTLINE)) {
+      return true;
+    }
+    if (exchange.command().startsWith("north: terms draft ")
+        && difference.equals("/clauses/rules/values was [], is [\"4\"]")) {
       return true;
     }
     return switch (exchange.command()) {

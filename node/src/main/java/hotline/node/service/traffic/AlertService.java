@@ -4,8 +4,6 @@ import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.query.AlertApi;
 import hotline.api.request.AlertRequest;
-import hotline.api.request.MessageRequest;
-import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.traffic.AdviceEffect;
 import hotline.api.view.traffic.AlertAlarm;
@@ -34,53 +32,28 @@ import hotline.traffic.watch.Approach;
 import hotline.traffic.watch.Scene;
 import hotline.traffic.watch.Situation;
 import hotline.traffic.watch.Surroundings;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Handles alerts about live traffic. It builds their views, including the advised manoeuvres,
- * records acknowledgements, and sends WARNING messages about them to the other parties.
+ * records acknowledgements, and has {@link AlertWarnings} warn the other parties.
  */
 public final class AlertService implements AlertApi {
-  /**
-   * The minimum interval between automatic WARNING messages about the same pair of aircraft, even
-   * if their alert repeatedly ends and begins again.
-   */
-  private static final Duration SAME_PAIR_WARNING_INTERVAL = Duration.ofMinutes(5);
-
-  /**
-   * The maximum number of WARNING messages that this node sends automatically in ten minutes.
-   * Messages that an officer sends have a separate limit.
-   */
-  private static final int AUTOMATIC_WARNINGS_PER_PERIOD_MAX = 6;
-
-  private static final int MANUAL_WARNINGS_PER_PERIOD_MAX = 60;
-  private static final Duration WARNING_RATE_LIMIT_PERIOD = Duration.ofMinutes(10);
   private static final int ALERTS_PER_REQUEST_MAX = 10_000;
 
   /** Aircraft whose velocities differ by more are passing each other, and are not joining up. */
   private static final int JOINING_SPEED_MAX_KNOTS = 150;
-
-  /**
-   * The name that is stored as the sender of a WARNING that the node sent automatically, in place
-   * of an officer's name.
-   */
-  private static final String AUTOMATIC_SENDER_NAME = "this node, by itself";
 
   private final ViewContext context;
   private final LiveTraffic traffic;
@@ -93,15 +66,7 @@ public final class AlertService implements AlertApi {
   private final Surroundings surroundings;
   private final CoordinatedAdvice coordinatedAdvice;
   private final AlertConfig alertConfig;
-
-  /**
-   * The times at which recent automatic WARNING messages were sent. This field, {@code
-   * manualWarningTimes} and {@code lastWarningTimeByAircraftPair} are guarded by {@code this}.
-   */
-  private final Deque<Instant> automaticWarningTimes = new ArrayDeque<>();
-
-  private final Deque<Instant> manualWarningTimes = new ArrayDeque<>();
-  private final Map<String, Instant> lastWarningTimeByAircraftPair = new HashMap<>();
+  private final AlertWarnings warnings;
 
   public AlertService(
       ViewContext context,
@@ -123,11 +88,13 @@ public final class AlertService implements AlertApi {
     alertConfig = context.config().traffic().alerts();
     surroundings = new NodeSurroundings(context, traffic, manoeuvreNoticeFinder);
     coordinatedAdvice = new CoordinatedAdvice(traffic, alertTracker, surroundings);
+    warnings =
+        new AlertWarnings(context.clock(), traffic, alertTracker, messageService, this::alert);
     boolean warnsAutomatically =
         alertConfig.warn() == AlertConfig.WarningSender.AUTOMATIC && context.isParty();
     alertTracker.setOpenAlertsListener(openAlerts -> {
       if (warnsAutomatically) {
-        sendAutomaticWarnings(openAlerts);
+        warnings.sendAutomaticWarnings(openAlerts);
       }
       coordinatedAdvice.review(openAlerts);
     });
@@ -360,7 +327,7 @@ public final class AlertService implements AlertApi {
     addEventIfPresent(
         all,
         actions.warned(),
-        AUTOMATIC_SENDER_NAME.equals(actions.warnedBy())
+        AlertWarnings.AUTOMATIC_SENDER_NAME.equals(actions.warnedBy())
             ? Sentence.of("alert.event.warned-itself")
             : Sentence.of("alert.event.warned", actions.warnedBy()));
     addEventIfPresent(
@@ -411,8 +378,8 @@ public final class AlertService implements AlertApi {
       case AlertRequest.Nuisance(long alertNumber, boolean nuisance, String post, String officer) ->
           markNuisance(alertNumber, nuisance, watchService.resolveOfficer(post, officer));
       case AlertRequest.Warn(long alertNumber, String post, String officer) ->
-          messageService.sendAndReportDelivery(
-              () -> sendWarning(alertNumber, watchService.resolveOfficer(post, officer), false));
+          messageService.sendAndReportDelivery(() ->
+              warnings.sendWarning(alertNumber, watchService.resolveOfficer(post, officer), false));
     };
   }
 
@@ -466,104 +433,7 @@ public final class AlertService implements AlertApi {
         : unknownAlertRefusal();
   }
 
-  private static Reply unknownAlertRefusal() {
+  static Reply unknownAlertRefusal() {
     return Reply.refused(RefusalCodes.ALERT_UNKNOWN, Sentence.of("alert.reply.unknown"));
-  }
-
-  /**
-   * Sends a WARNING message for each open alert for which none has been sent yet, unless both
-   * aircraft belong to this party or a position is doubtful. The alerts between two formations
-   * share one WARNING.
-   */
-  private void sendAutomaticWarnings(List<TrackedAlert> openAlerts) {
-    Set<String> doubtful = traffic.doubtfulTrackIds();
-    Set<Set<String>> warned = new HashSet<>();
-    openAlerts.stream()
-        .filter(each -> each.warned() != null)
-        .forEach(each -> warned.add(formationsOf(each.situation())));
-    for (TrackedAlert each : openAlerts) {
-      if (!warned.contains(formationsOf(each.situation()))
-          && !doubtful.contains(each.situation().first())
-          && !doubtful.contains(each.situation().second())
-          && !traffic.involvesOnlyOwnAircraft(each.situation())
-          && sendWarning(each.number(), AUTOMATIC_SENDER_NAME, true).done()) {
-        warned.add(formationsOf(each.situation()));
-      }
-    }
-  }
-
-  private Set<String> formationsOf(Situation situation) {
-    return Stream.of(situation.first(), situation.second())
-        .map(id -> traffic.formations().groupOf(id).getFirst())
-        .collect(Collectors.toSet());
-  }
-
-  private synchronized Reply sendWarning(long alertNumber, String senderName, boolean isAutomatic) {
-    TrackedAlert trackedAlert = alertTracker.alert(alertNumber).orElse(null);
-    if (trackedAlert == null) {
-      return unknownAlertRefusal();
-    }
-    if (trackedAlert.warned() != null) {
-      return Reply.refused(RefusalCodes.ALERT_WARNED, Sentence.of("alert.reply.warned"));
-    }
-    Instant now = context.clock().instant();
-    Optional<Reply> rateLimitRefusal = rateLimitRefusal(trackedAlert.situation(), now, isAutomatic);
-    if (rateLimitRefusal.isPresent()) {
-      return rateLimitRefusal.get();
-    }
-    // Building the alert's details is expensive, and this method runs every second while an alert
-    // is open, so do it only after the rate limit check.
-    Optional<AlertViews.Detail> known = alert(alertNumber);
-    if (known.isEmpty()) {
-      return unknownAlertRefusal();
-    }
-    AlertViews.Draft draft = known.get().warning();
-    if (draft == null) {
-      return Reply.refused(RefusalCodes.ALERT_NOWHERE, Sentence.of("alert.reply.nowhere"));
-    }
-    Reply reply =
-        messageService.sendMessage(
-            new MessageRequest.Send(
-                MessageKind.WARNING,
-                List.of(),
-                draft.text(),
-                "en",
-                draft.position(),
-                draft.floor(),
-                draft.ceiling(),
-                List.of(),
-                null));
-    String id = reply.id();
-    if (reply.done() && id != null) {
-      (isAutomatic ? automaticWarningTimes : manualWarningTimes).addLast(now);
-      lastWarningTimeByAircraftPair.put(aircraftPairKey(trackedAlert.situation()), now);
-      alertTracker.recordSentWarning(
-          alertNumber, new TrackedAlert.SentWarning(now, senderName, id, isAutomatic));
-    }
-    return reply;
-  }
-
-  private static String aircraftPairKey(Situation situation) {
-    return situation.first() + " " + situation.second();
-  }
-
-  /**
-   * Returns a refusal if another WARNING message would exceed the rate limits. The limits exist
-   * because officers who receive too many warnings stop heeding them.
-   */
-  private Optional<Reply> rateLimitRefusal(Situation situation, Instant now, boolean isAutomatic) {
-    lastWarningTimeByAircraftPair
-        .values()
-        .removeIf(each -> each.plus(SAME_PAIR_WARNING_INTERVAL).isBefore(now));
-    Deque<Instant> sent = isAutomatic ? automaticWarningTimes : manualWarningTimes;
-    while (!sent.isEmpty() && sent.getFirst().plus(WARNING_RATE_LIMIT_PERIOD).isBefore(now)) {
-      sent.removeFirst();
-    }
-    if ((isAutomatic && lastWarningTimeByAircraftPair.containsKey(aircraftPairKey(situation)))
-        || sent.size()
-            >= (isAutomatic ? AUTOMATIC_WARNINGS_PER_PERIOD_MAX : MANUAL_WARNINGS_PER_PERIOD_MAX)) {
-      return Optional.of(Reply.refused(RefusalCodes.ALERT_RATE, Sentence.of("alert.reply.rate")));
-    }
-    return Optional.empty();
   }
 }

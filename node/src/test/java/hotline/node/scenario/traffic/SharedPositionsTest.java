@@ -7,25 +7,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.Reply;
 import hotline.api.query.ItemKind;
-import hotline.api.query.LineApi;
-import hotline.api.query.TodoApi;
-import hotline.api.query.TodoItem;
 import hotline.api.request.IncidentRequest;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.PositionRequest;
 import hotline.api.request.StatusRequest;
 import hotline.api.request.TermsRequest;
-import hotline.api.request.TrafficRequest;
 import hotline.api.view.MessageKind;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PartyState;
 import hotline.api.view.casefile.SealedSort;
 import hotline.api.view.traffic.AlertState;
-import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.PositionViews.ReportedTrack;
 import hotline.api.view.traffic.PositionViews.SentFlight;
-import hotline.api.view.traffic.PositionViews.SharedTraffic;
 import hotline.api.view.traffic.PositionViews.SharingState;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.line.base.EntityId;
@@ -46,134 +40,25 @@ import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.scenario.casefile.BundleTest;
 import hotline.node.scenario.paging.ManualSettings;
-import hotline.node.scenario.traffic.ScriptedFlights.Aircraft;
 import hotline.record.cbor.CborMap;
 import hotline.record.merkle.Merkle;
 import hotline.testkit.GateTest;
-import hotline.testkit.LongTest;
 import hotline.testkit.RecordingHttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Tests two nodes that each see only their own aircraft. South sends its positions to North. */
+/** Tests what a party shares of its positions, and what the receiver makes of them. */
 @GateTest
-class SharedPositionsTest {
-  private static final Aircraft OURS = new Aircraft("4b0001", "OURS", 47.0, 8.0, 31_000, 300, 90);
-  private static final Aircraft DARK = new Aircraft("4b0002", "DARK", 47.0, 8.4, 31_000, 300, 270);
-  private static final Aircraft DISTANT =
-      new Aircraft("4b0003", "DISTANT", 49.0, 8.0, 31_000, 300, 0);
-
-  @TempDir private Path folder;
-
-  private final List<Document> batchesAtNorth = new CopyOnWriteArrayList<>();
-
-  private static Terms termsWithSharing(TwoNodes line) throws IOException {
-    var near = Optional.of(new PositionSharing.Near(27_780_000, 3_000));
-    return line.defaultTerms()
-        .toDraft()
-        .set(
-            PositionSharing.CLAUSE,
-            List.of(new PositionSharing(SOUTH, NORTH, List.of("transit"), 1_000_000, near, false)))
-        .build();
-  }
-
-  private TwoNodes newLine(Aircraft... seenByNorth) throws IOException {
-    TwoNodes line = new TwoNodes(folder);
-    if (seenByNorth.length > 0) {
-      line.northTrafficConfig = ScriptedFlights.feed(folder.resolve("north.csv"), seenByNorth);
-    }
-    line.southTrafficConfig = ScriptedFlights.feed(folder.resolve("south.csv"), DARK, DISTANT);
-    line.interceptNorth(this::withCapturedBatches);
-    return line;
-  }
-
-  private PeerEndpoints withCapturedBatches(PeerEndpoints honest) {
-    return new PeerEndpoints() {
-      @Override
-      public PeerReply post(Call call, byte[] body) {
-        if (call == Call.POSITIONS) {
-          batchesAtNorth.add(Document.parse(body).orElseThrow());
-        }
-        return honest.post(call, body);
-      }
-
-      @Override
-      public PeerReply serveFile(Log log, String path) {
-        return honest.serveFile(log, path);
-      }
-    };
-  }
-
-  private static PositionBatch payloadOf(Document document) {
-    return PositionBatch.CODEC.decode(document.payload()).orElseThrow();
-  }
-
-  private static SharedTraffic shared(LineApi api) {
-    return api.positions().sharedTraffic();
-  }
-
-  private static void runFeed(LineApi api) {
-    assertSucceeded(api.submit(new TrafficRequest.RunFeed("own", true)));
-  }
-
-  private static List<TodoItem> items(LineApi api, ItemKind kind) {
-    return api.todo().readList(TodoApi.Patience.LONG).items().stream()
-        .filter(each -> each.kind() == kind)
-        .toList();
-  }
-
-  private static void awaitState(TwoNodes line, LineApi api, SharingState state) {
-    line.waitUntil(
-        () -> shared(api).links().getFirst().state() == state, "the sharing is " + state);
-  }
-
-  private static Optional<ReportedAlert> adviceAtNorth(TwoNodes line) {
-    return shared(line.north()).alerts().stream().filter(each -> each.advice() != null).findFirst();
-  }
-
-  @Test
-  @LongTest(slice = 9)
-  void formationHasOneReportedCardAndASplitMakesTheBatchIncomplete() throws IOException {
-    Aircraft wing = new Aircraft("4b0004", "WING", 47.005, 8.0, 31_000, 300, 90);
-    try (TwoNodes line = newLine(OURS, wing)) {
-      line.start().agreeOnTerms(termsWithSharing(line));
-      String ours = ScriptedFlights.activate(line, line.north(), "OURS", "47 N 8.1 E", 30_000);
-      String dark = ScriptedFlights.activate(line, line.south(), "DARK", "47 N 8.4 E", 30_000);
-      assertSucceeded(line.north().submit(members(ours, "WING")));
-      runFeed(line.north());
-      runFeed(line.south());
-      line.waitUntil(
-          () ->
-              items(line.north(), ItemKind.REPORTED_ALERT).stream()
-                  .anyMatch(each -> each.title().toString().startsWith("OURS + WING and ")),
-          "one card names both members");
-      assertThat(line.north().alerts().alerts(true)).isEmpty();
-      awaitState(line, line.north(), SharingState.RUNNING);
-
-      assertSucceeded(line.south().submit(members(dark, "DISTANT")));
-      awaitState(line, line.north(), SharingState.INCOMPLETE);
-      assertThat(batchesAtNorth).allMatch(each -> payloadOf(each).reports().size() <= 1);
-      assertSucceeded(line.south().submit(members(dark)));
-      awaitState(line, line.north(), SharingState.RUNNING);
-    }
-  }
-
-  private static TrafficRequest.FlownBy members(String flight, String... names) {
-    return new TrafficRequest.FlownBy(flight, null, null, null, null, List.of(names));
-  }
-
+class SharedPositionsTest extends SharingScenario {
   @Test
   void aircraftThatOnlyItsPartySeesRaisesAnAlertAndLeaksNowhere() throws IOException {
     try (TwoNodes line = newLine(OURS)) {
