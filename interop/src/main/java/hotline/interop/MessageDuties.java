@@ -127,7 +127,7 @@ final class MessageDuties {
     session.expectNoReceipt(List.of(forged, foreign));
     session.expectOnScreen(
         "There was no alarm for %s or %s.".formatted(describe(forged), describe(foreign)),
-        screen -> screen.countAlarms(forged) + screen.countAlarms(foreign) == 0);
+        screen -> screen.countAlarms(forged) == 0 && screen.countAlarms(foreign) == 0);
     // A forgery has the id of the genuine statement, and must not block it.
     session.deliverWithReceipt(forged);
   }
@@ -235,12 +235,15 @@ final class MessageDuties {
         screen -> screen.shows(stop, "UNABLE") && screen.shows(stop, "Low fuel"));
   }
 
+  private static String keepOutText() {
+    return KeepOutText.PREFIX
+        + "20 NM around 47.05N 8.3E, GND to FL250, from %s until lifted."
+            .formatted(Instant.now().truncatedTo(ChronoUnit.SECONDS));
+  }
+
   void checkStayingInEffect() throws IOException {
-    String text =
-        KeepOutText.PREFIX
-            + "20 NM around 47.05N 8.3E, GND to FL250, from %s until lifted."
-                .formatted(Instant.now().truncatedTo(ChronoUnit.SECONDS));
-    Statement keepOut = session.deliver(session.sign(PeerSession.message(Kind.STOP, text)));
+    Statement keepOut =
+        session.deliver(session.sign(PeerSession.message(Kind.STOP, keepOutText())));
     requestAnswer(keepOut, Word.WILCO);
     expectInEffect(keepOut, true);
     session.deliverWithReceipt(signLifting(Kind.STOP, keepOut));
@@ -271,7 +274,7 @@ final class MessageDuties {
     int mark = session.mark();
     session.perform("lift " + stop.id(), "Lift " + describe(stop) + ".");
     DutyFailure.require(
-        awaitMeaning(mark).equals(new MessageMeaning.Lifting(stop.id())),
+        MessageMeaning.of(awaitMessage(mark)).equals(new MessageMeaning.Lifting(stop.id())),
         "Fields kind and text: a lifting is a WARNING such as: LIFTED: words [" + stop.id() + "]");
   }
 
@@ -283,15 +286,17 @@ final class MessageDuties {
         "If the program can, send a keep-out of 20 NM around 47.05 N 8.3 E.")) {
       return false;
     }
+    MessageBody.Message message = awaitMessage(mark);
     DutyFailure.require(
-        awaitMeaning(mark) instanceof MessageMeaning.KeepOut,
-        "Field text: a node would treat this as a plain STOP. A keep-out has the exact wording,"
-            + " and no position, band, notices or passedUs.");
+        MessageMeaning.of(message) instanceof MessageMeaning.KeepOut,
+        ("Field text: a node would not treat the %s “%s” as a keep-out, which is a STOP with no"
+                + " position, band, notices or passedUs, and with a text such as “%s”.")
+            .formatted(message.kind().displayName(), message.text().orElse(""), keepOutText()));
     return true;
   }
 
   /** Waits for a message that has not arrived before the mark, and confirms it. */
-  private MessageMeaning awaitMeaning(int mark) {
+  private MessageBody.Message awaitMessage(int mark) {
     List<Statement> earlier =
         session.inbox.arrivals().stream().limit(mark).map(PeerArrival::statement).toList();
     PeerArrival arrival =
@@ -300,6 +305,6 @@ final class MessageDuties {
             each -> each.body().kind().isMessage() && !earlier.contains(each.statement()),
             "No message arrived.");
     session.confirm(arrival.statement());
-    return MessageMeaning.of((MessageBody.Message) arrival.body());
+    return (MessageBody.Message) arrival.body();
   }
 }

@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  * behave as expected, and {@link IOException} if the test itself cannot continue.
  */
 final class PeerSession {
-  private static final int QUOTED_TEXT_LENGTH_MAX = 40;
+  static final int QUOTED_TEXT_LENGTH_MAX = 40;
 
   final TemporaryLine line;
   final TesterNetwork network;
@@ -90,12 +90,15 @@ final class PeerSession {
         + kind
         + Body.of(statement, MessageBody.Message.class)
             .flatMap(MessageBody.Message::text)
-            .map(text ->
-                text.codePointCount(0, text.length()) <= QUOTED_TEXT_LENGTH_MAX
-                    ? text
-                    : text.substring(0, text.offsetByCodePoints(0, QUOTED_TEXT_LENGTH_MAX)) + "…")
-            .map(text -> " “" + text + "”")
+            .map(text -> " " + quote(text, QUOTED_TEXT_LENGTH_MAX))
             .orElse("");
+  }
+
+  /** Puts a text in quotation marks, and cuts it after the given number of code points. */
+  static String quote(String text, int lengthMax) {
+    return text.codePointCount(0, text.length()) <= lengthMax
+        ? "“" + text + "”"
+        : "“" + text.substring(0, text.offsetByCodePoints(0, lengthMax)) + "…”";
   }
 
   /** Calls the peer, and repeats the call while it gets no response. */
@@ -199,11 +202,13 @@ final class PeerSession {
   void perform(String command, String instruction) throws IOException {
     boolean isDone = operator.perform(command, instruction);
     failOnFaultyStatement();
-    DutyFailure.require(isDone, "The peer could not do this: " + instruction);
+    DutyFailure.require(
+        isDone, "The peer could not do this: " + instruction + operator.explainFailure());
   }
 
   void expectOnScreen(String claim, Predicate<PeerScreen> check) throws IOException {
-    DutyFailure.require(operator.confirms(claim, check), "This was not so: " + claim);
+    boolean isConfirmed = operator.confirms(claim, check);
+    DutyFailure.require(isConfirmed, "This was not so: " + claim + operator.explainFailure());
   }
 
   /** Has the peer's officer send a message, and returns it without sending a receipt. */

@@ -19,6 +19,7 @@ import java.util.function.Predicate;
  */
 final class ScriptedOperator implements PeerOperator {
   private static final int LINES_MAX = 10_000;
+  private static final int QUOTED_ERROR_LENGTH_MAX = 300;
 
   /** Marks the end of the output. A real line contains no line feed. */
   private static final String END_OF_OUTPUT = "\n";
@@ -27,6 +28,7 @@ final class ScriptedOperator implements PeerOperator {
   private final Duration timeout;
   private final List<String> alarms = new ArrayList<>();
   private RunningScript script;
+  private String lastFinding = "";
 
   private record RunningScript(Process process, BlockingQueue<String> lines) {}
 
@@ -69,11 +71,16 @@ final class ScriptedOperator implements PeerOperator {
   public boolean confirms(String claim, Predicate<PeerScreen> check) throws IOException {
     PollingDeadline deadline = new PollingDeadline(timeout);
     do {
-      if (check.test(new PeerScreen(execute("list").lines(), alarms))) {
+      if (check.test(new PeerScreen(execute("list").lines(), alarms, each -> lastFinding = each))) {
         return true;
       }
     } while (deadline.pause());
     return false;
+  }
+
+  @Override
+  public String explainFailure() {
+    return " " + lastFinding;
   }
 
   private ScriptResponse execute(String command) throws IOException {
@@ -88,6 +95,8 @@ final class ScriptedOperator implements PeerOperator {
     while (lines.size() < LINES_MAX && alarms.size() < LINES_MAX) {
       String line = nextLine(command);
       if (line.equals("ok") || line.startsWith("error")) {
+        lastFinding =
+            "The script printed " + PeerSession.quote(line, QUOTED_ERROR_LENGTH_MAX) + ".";
         return new ScriptResponse(line.equals("ok"), lines);
       }
       (line.startsWith("ALARM ") ? alarms : lines).add(line);

@@ -100,7 +100,9 @@ final class SetupDuties {
     DutyFailure.require(
         !offer("join", action, forgedLine),
         "The peer accepted a line file that has other keys in place of its party file.");
-    DutyFailure.require(offer("join", action, line), "The peer refused a valid line file.");
+    boolean hasJoined = offer("join", action, line);
+    DutyFailure.require(
+        hasJoined, "The peer refused a valid line file." + session.operator.explainFailure());
   }
 
   void checkCalling() throws IOException {
@@ -147,7 +149,8 @@ final class SetupDuties {
   void checkSigningTerms() throws IOException {
     boolean isSigned = offer("sign", "sign the terms in", terms);
     session.failOnFaultyStatement();
-    DutyFailure.require(isSigned, "The peer refused valid terms.");
+    DutyFailure.require(
+        isSigned, "The peer refused valid terms." + session.operator.explainFailure());
     session.await(session.inbox::hasTerms, "No TERMS-SIGN arrived at the call statements.");
   }
 }
