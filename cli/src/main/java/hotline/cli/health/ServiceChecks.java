@@ -132,7 +132,7 @@ final class ServiceChecks {
     String detail = "The mode is " + config.mode().name().toLowerCase(Locale.ROOT) + ".";
     return config.mode() == Mode.LIVE
         ? HealthFinding.passed("mode", detail)
-        : HealthFinding.fail("mode", detail, "See docs/reference/settings.md#exercises.");
+        : HealthFinding.fail("mode", detail, "See docs/reference/rules.md#live-exercise-and-test.");
   }
 
   /** Turns the warning about a missing time service into a failure. */
