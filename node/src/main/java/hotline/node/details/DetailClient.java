@@ -27,10 +27,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.BiConsumer;
@@ -115,8 +113,8 @@ public final class DetailClient {
   /** Sends the requests, and waits until each has a reply or has failed. */
   private List<Call> sendTogether(String party, List<DetailRequest> requests)
       throws InterruptedIOException {
-    Queue<CallWindow.Exchange> answered = new ConcurrentLinkedQueue<>();
-    List<Call> calls = requests.stream().map(each -> prepare(party, each, answered)).toList();
+    List<Call> calls = requests.stream().map(each -> prepare(party, each)).toList();
+    long startNs = setup.threads().nanoTime();
     try {
       setup
           .threads()
@@ -124,15 +122,17 @@ public final class DetailClient {
     } catch (InterruptedException _) {
       throw interrupted();
     }
+    long nowNs = setup.threads().nanoTime();
     windowOf(party)
         .onAnswered(
-            List.copyOf(answered),
+            calls.size(),
+            Duration.ofNanos(nowNs - startNs),
             setup.transport().linkStatus(party).roundTrip(),
-            setup.threads().nanoTime());
+            nowNs);
     return calls;
   }
 
-  private Call prepare(String party, DetailRequest request, Queue<CallWindow.Exchange> answered) {
+  private Call prepare(String party, DetailRequest request) {
     List<Extent> extents =
         switch (request.onBehalfOf()) {
           case DetailRequest.OnBehalfOf.Own(NoticeRef own) ->
@@ -151,16 +151,8 @@ public final class DetailClient {
         document,
         extents,
         marginFt,
-        new FutureTask<>(() -> post(party, document.bytes(), answered)));
-  }
-
-  private PeerReply post(String party, byte[] body, Queue<CallWindow.Exchange> answered)
-      throws IOException {
-    long startNs = setup.threads().nanoTime();
-    PeerReply reply = setup.transport().post(party, PeerEndpoints.Call.DETAILS, body);
-    Duration elapsed = Duration.ofNanos(setup.threads().nanoTime() - startNs);
-    answered.add(new CallWindow.Exchange(body.length + reply.body().length, elapsed));
-    return reply;
+        new FutureTask<>(
+            () -> setup.transport().post(party, PeerEndpoints.Call.DETAILS, document.bytes())));
   }
 
   private static InterruptedIOException interrupted() {

@@ -63,7 +63,7 @@ final class AddressClient {
         };
     long callNs = System.nanoTime();
     while (true) {
-      PeerConnection connection = pool.acquire(request);
+      PeerConnection connection = pool.acquire(request.isHeartbeat());
       Duration timeout = timeoutFor(request);
       long startNs = System.nanoTime();
       try {

@@ -69,12 +69,6 @@ final class ConnectionPool {
   /** The number of calls that are waiting for a connection, excluding heartbeats. */
   private int waitingCallCount;
 
-  /**
-   * How many of those calls request details. More than two wait at once only after the link has
-   * proved fast enough for their answers, and a handshake is no larger than a typical answer.
-   */
-  private int waitingDetailCallCount;
-
   private @Nullable IOException lastFailure;
   private boolean sparesDisabled;
   private boolean closed;
@@ -91,16 +85,15 @@ final class ConnectionPool {
   }
 
   /**
-   * Waits for a free connection and returns it. The caller must {@link #release} the connection. A
-   * heartbeat lets all other waiting calls go first.
+   * Waits for a free connection and returns it. The caller must {@link #release} the connection.
+   *
+   * @param isHeartbeat whether the call is a heartbeat, which lets all other waiting calls go first
    */
   @SuppressWarnings("ReferenceEquality") // Each new failure is a new object.
-  synchronized PeerConnection acquire(PeerRequest request) throws IOException {
-    boolean isHeartbeat = request.isHeartbeat();
+  synchronized PeerConnection acquire(boolean isHeartbeat) throws IOException {
     long startNs = System.nanoTime();
     IOException failureBefore = lastFailure;
     waitingCallCount += isHeartbeat ? 0 : 1;
-    waitingDetailCallCount += request.isForDetails() ? 1 : 0;
     try {
       while (!closed) {
         closeExpiredIdleConnections();
@@ -130,7 +123,6 @@ final class ConnectionPool {
       throw new InterruptedIOException("interrupted");
     } finally {
       waitingCallCount -= isHeartbeat ? 0 : 1;
-      waitingDetailCallCount -= request.isForDetails() ? 1 : 0;
     }
   }
 
@@ -175,9 +167,7 @@ final class ConnectionPool {
     int concurrentHandshakesMax =
         urgentPool == null
             ? URGENT_CONNECTIONS_MIN
-            : Math.max(
-                linkMeter.uploadWindow().windowBytes() / ESTIMATED_TLS_HANDSHAKE_BYTES,
-                waitingDetailCallCount > 2 ? waitingDetailCallCount : 0);
+            : linkMeter.uploadWindow().windowBytes() / ESTIMATED_TLS_HANDSHAKE_BYTES;
     if (openingConnections.size()
         < Math.max(1, Math.min(waitingCallCount, concurrentHandshakesMax))) {
       startConnecting();

@@ -65,7 +65,7 @@ public record PeerRequest(
    * derived. Only file downloads, polls and requests for exact volumes have long responses.
    */
   long longestLegitimateResponseBytes() {
-    boolean mayBeLong = body == null || isPoll() || isForDetails();
+    boolean mayBeLong = body == null || isPoll() || path.equals(PeerEndpoints.Call.DETAILS.path());
     return SHORT_RESPONSE_BYTES + (mayBeLong ? (long) bytesMax : 0);
   }
 
@@ -76,10 +76,6 @@ public record PeerRequest(
   boolean isPoll() {
     return policy.priority() == CallPolicy.Priority.URGENT_POLL
         || policy.priority() == CallPolicy.Priority.ROUTINE_POLL;
-  }
-
-  boolean isForDetails() {
-    return path.equals(PeerEndpoints.Call.DETAILS.path());
   }
 
   boolean isHeartbeat() {

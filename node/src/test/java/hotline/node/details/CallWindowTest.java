@@ -2,10 +2,7 @@ package hotline.node.details;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.node.details.CallWindow.Exchange;
 import java.time.Duration;
-import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class CallWindowTest {
@@ -17,34 +14,12 @@ class CallWindowTest {
   /** Sends ten full windows over a link on which each answer takes the given time to transmit. */
   private int sizeAfterUse(Duration roundTrip, int millisPerAnswer) {
     for (int i = 0; i < 10; i++) {
-      List<Exchange> exchanges =
-          LongStream.rangeClosed(1, window.size(nowNs))
-              .mapToObj(n -> new Exchange(2_000, roundTrip.plusMillis(n * millisPerAnswer)))
-              .toList();
-      nowNs += exchanges.getLast().elapsed().toNanos();
-      window.onAnswered(exchanges, roundTrip, nowNs);
+      int calls = window.size(nowNs);
+      Duration elapsed = roundTrip.plusMillis((long) calls * millisPerAnswer);
+      nowNs += elapsed.toNanos();
+      window.onAnswered(calls, elapsed, roundTrip, nowNs);
     }
     return window.size(nowNs);
-  }
-
-  private int sizeAfter(Exchange... exchanges) {
-    window.onAnswered(List.of(exchanges), SATELLITE, nowNs);
-    return window.size(nowNs);
-  }
-
-  @Test
-  void callThatWaitsForAConnectionDoesNotStopTheGrowth() {
-    Exchange prompt = new Exchange(2_000, SATELLITE.plusMillis(20));
-    Exchange late = new Exchange(2_000, SATELLITE.multipliedBy(3));
-    assertThat(sizeAfter(prompt)).isEqualTo(4);
-    assertThat(sizeAfter(late, prompt, prompt, prompt)).isEqualTo(CallWindow.SIZE_MAX);
-  }
-
-  @Test
-  void smallPromptAnswerDoesNotHideASlowLink() {
-    Exchange small = new Exchange(450, SATELLITE);
-    assertThat(sizeAfter(small)).isEqualTo(4);
-    assertThat(sizeAfter(small, new Exchange(6_000, Duration.ofSeconds(6)))).isEqualTo(1);
   }
 
   @Test
