@@ -77,7 +77,7 @@ class OverlappingCallsTest {
       LineApi north = world.machine("north").api();
       for (int i = 0; i < 40; i++) {
         var _ = north.submit(MessageRequest.Send.toAll(MessageKind.TEXT, "text " + i, "en"));
-        boolean _ = world.runUntil(Duration.ofMillis(10), () -> false, _ -> {});
+        boolean _ = world.runUntil(Duration.ofMillis(i % 4), () -> false, _ -> {});
       }
       runFor(world, 5);
 

@@ -28,20 +28,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Asks one party or witness to cosign the host's checkpoints, first of the record and then of the
- * outcome log.
- *
- * <p>A follower sees new entries when it receives the record's checkpoint, so that request should
- * not wait for the previous one about the outcome log. While the cosigner answers promptly, a
- * second loop therefore makes the requests about the outcome log. After a slow answer or a failure,
- * the main loop makes all requests in turn, so that only one of them can be ahead of an urgent
- * message in the queue of a slow link.
+ * outcome log. All requests are made by one background loop, and newer checkpoints of the record
+ * {@linkplain OutcomesDelay may go first}.
  */
 final class CosignatureRequester implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(CosignatureRequester.class);
@@ -52,59 +45,39 @@ final class CosignatureRequester implements Closeable {
    */
   private static final Duration LAG_WARNING_THRESHOLD = Duration.ofSeconds(20);
 
-  /**
-   * The longest delay beyond the round trip that counts as prompt. At 9.6 kbit/s, a request and its
-   * answer take longer than this to transmit.
-   */
-  private static final Duration PROMPT_DELAY = Duration.ofMillis(250);
-
   private final String party;
   private final LocalRecord record;
   private final CosignerConnection connection;
   private final ResultListener listener;
   private final Warnings warnings;
   private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
+  private final OutcomesDelay outcomesDelay = new OutcomesDelay();
   private final Threads threads;
   private final Loop loop;
-  private final Loop outcomesLoop;
-
-  /** The request that {@link #outcomesLoop} makes next. The cosigner has its entries. */
-  private final AtomicReference<@Nullable OutcomesRequest> deferredRequest =
-      new AtomicReference<>();
-
-  /**
-   * Whether the latest request about the outcome log was promptly answered with a cosignature, and
-   * the connection has not failed since.
-   */
-  private volatile boolean mayOverlap;
-
-  private record OutcomesRequest(Note checkpointNote, VerifierKey cosignerKey) {}
 
   /**
    * The monotonic time since which the cosigner has been busy or timing out, or empty if it is
-   * keeping up. Accessed only by the main loop.
+   * keeping up. Accessed only by the request loop.
    */
   private OptionalLong laggingSinceNs = OptionalLong.empty();
 
-  /** Whether the cosigner's latest reply asked the host to retry later. */
-  private volatile boolean cosignerBusy;
+  /**
+   * Whether the cosigner's latest reply asked the host to retry later. Accessed only by the request
+   * loop.
+   */
+  private boolean cosignerBusy;
 
   /**
    * How many entries of the record the cosigner is known to have, and whether it has cosigned them.
-   * Accessed only by the main loop.
+   * The next field holds the same for the outcome log. Both are accessed only by the request loop.
    */
   private final CosignerLogState entriesLogState = new CosignerLogState();
 
-  /** The corresponding state of the outcome log. Guarded by itself. */
   private final CosignerLogState outcomesLogState = new CosignerLogState();
 
   private static final class CosignerLogState {
     private long size;
     private boolean cosigned;
-
-    boolean hasCosigned(long checkpointSize) {
-      return cosigned && size == checkpointSize;
-    }
   }
 
   /** The connection to a cosigner, and the key that verifies its cosignatures. */
@@ -114,11 +87,6 @@ final class CosignatureRequester implements Closeable {
 
     /** Asks the cosigner to cosign a checkpoint, using the C2SP {@code add-checkpoint} call. */
     PeerEndpoints.PeerReply addCheckpoint(byte[] body) throws IOException;
-
-    /** Returns the link's round-trip time, or zero if it is not measured. */
-    default Duration roundTrip() {
-      return Duration.ZERO;
-    }
 
     @Override
     default void close() {}
@@ -137,11 +105,6 @@ final class CosignatureRequester implements Closeable {
         @Override
         public PeerEndpoints.PeerReply addCheckpoint(byte[] body) throws IOException {
           return transport.post(party, PeerEndpoints.Call.ADD_CHECKPOINT, body);
-        }
-
-        @Override
-        public Duration roundTrip() {
-          return transport.linkStatus(party).roundTrip();
         }
       };
     }
@@ -210,12 +173,9 @@ final class CosignatureRequester implements Closeable {
     this.warnings = warnings;
     this.threads = threads;
     this.loop = threads.newLoop("cosigning by " + party, this::requestPendingCosignatures);
-    this.outcomesLoop =
-        threads.newPeerCallLoop("cosigning of outcomes by " + party, this::makeDeferredRequest);
   }
 
   void start() {
-    outcomesLoop.start();
     loop.start();
   }
 
@@ -237,79 +197,43 @@ final class CosignatureRequester implements Closeable {
       // many entries.
       Optional<Note> outcome = record.outcomes().published();
       Optional<Note> entry = record.entries().published();
+      long sizeBefore = entriesLogState.size;
       if (!requestCosignature(
-              PeerEndpoints.Log.RECORD, record.entries(), entry, entriesLogState, cosignerKey)
-          || (outcome.isPresent()
-              && !makeOrDefer(new OutcomesRequest(outcome.get(), cosignerKey)))) {
-        if (cosignerBusy) {
-          onLagging(startNs);
-        } else {
-          clearLagWarning();
-        }
-        return backoff.recordFailureAndGetDelay();
+          PeerEndpoints.Log.RECORD, record.entries(), entry, entriesLogState, cosignerKey)) {
+        return onNotCosigned(startNs);
+      }
+      if (entriesLogState.size != sizeBefore) {
+        outcomesDelay.onRecordCosigned(startNs, threads.nanoTime());
+      }
+      Duration delay = outcomesDelay.poll(threads.nanoTime());
+      if (delay.isPositive()) {
+        return delay;
+      }
+      if (!requestCosignature(
+          PeerEndpoints.Log.OUTCOMES, record.outcomes(), outcome, outcomesLogState, cosignerKey)) {
+        return onNotCosigned(startNs);
       }
       clearLagWarning();
       backoff.reset();
       return IDLE_POLL_INTERVAL;
     } catch (SocketTimeoutException e) {
-      mayOverlap = false;
       onLagging(startNs);
       return backoff.recordFailureAndGetDelay();
     } catch (IOException e) {
-      mayOverlap = false;
       // No warning about lag is needed, because an unreachable party raises a separate alarm.
       clearLagWarning();
       return backoff.recordFailureAndGetDelay();
     }
   }
 
-  /** Returns false if the request was made at once, and the cosigner did not cosign. */
-  private boolean makeOrDefer(OutcomesRequest request) throws IOException {
-    if (mayOverlap) {
-      deferredRequest.set(request);
-      outcomesLoop.wake();
-      return true;
+  /** Updates the warning about lag, and returns the delay before the next attempt. */
+  private Duration onNotCosigned(long attemptStartNs) {
+    if (cosignerBusy) {
+      onLagging(attemptStartNs);
+    } else {
+      clearLagWarning();
     }
-    synchronized (outcomesLogState) {
-      deferredRequest.set(null);
-      return requestOutcomesCosignature(request);
-    }
-  }
-
-  /** Makes one attempt. The main loop retries after a failure, and reports a lasting one. */
-  private Duration makeDeferredRequest() {
-    synchronized (outcomesLogState) {
-      OutcomesRequest request = deferredRequest.getAndSet(null);
-      try {
-        if (request != null && !(mayOverlap && requestOutcomesCosignature(request))) {
-          loop.wake();
-        }
-      } catch (IOException _) {
-        loop.wake();
-      }
-    }
-    return IDLE_POLL_INTERVAL;
-  }
-
-  private boolean requestOutcomesCosignature(OutcomesRequest request) throws IOException {
-    if (outcomesLogState.hasCosigned(Checkpoint.of(request.checkpointNote()).size())) {
-      return true;
-    }
-    long startNs = threads.nanoTime();
-    boolean cosigned = false;
-    try {
-      cosigned =
-          requestCosignature(
-              PeerEndpoints.Log.OUTCOMES,
-              record.outcomes(),
-              Optional.of(request.checkpointNote()),
-              outcomesLogState,
-              request.cosignerKey());
-      return cosigned;
-    } finally {
-      long promptNs = connection.roundTrip().plus(PROMPT_DELAY).toNanos();
-      mayOverlap = cosigned && threads.nanoTime() - startNs < promptNs;
-    }
+    return backoff.recordFailureAndGetDelay();
   }
 
   private void onLagging(long attemptStartNs) {
@@ -342,7 +266,7 @@ final class CosignatureRequester implements Closeable {
     }
     Note checkpointNote = published.get();
     long size = Checkpoint.of(checkpointNote).size();
-    if (cosignerState.hasCosigned(size)) {
+    if (cosignerState.cosigned && cosignerState.size == size) {
       return true;
     }
     List<Hash> proof = store.consistency(Math.min(cosignerState.size, size), size);
@@ -427,7 +351,6 @@ final class CosignatureRequester implements Closeable {
   public void close() {
     connection.close();
     loop.close();
-    outcomesLoop.close();
     clearLagWarning();
   }
 }

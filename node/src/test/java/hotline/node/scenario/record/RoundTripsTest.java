@@ -13,9 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,11 +23,10 @@ class RoundTripsTest {
   @TempDir Path folder;
 
   private record Observed(
-      PeerEndpoints honest, Consumer<Call> onCall, BiFunction<String, PeerReply, PeerReply> onFile)
+      PeerEndpoints honest, BiFunction<String, PeerReply, PeerReply> onFile)
       implements PeerEndpoints {
     @Override
     public PeerReply post(Call call, byte[] body) {
-      onCall.accept(call);
       return honest.post(call, body);
     }
 
@@ -81,37 +78,9 @@ class RoundTripsTest {
     }
   }
 
-  @Test
-  void newEntryDoesNotWaitForTheCosignatureOfEarlierOutcomes() throws IOException {
-    Semaphore gate = new Semaphore(0);
-    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
-      Consumer<PeerEndpoints.Call> holdOutcomes =
-          _ -> {
-            if (Thread.currentThread().getName().startsWith("cosigning of outcomes")) {
-              gate.acquireUninterruptibly();
-            }
-          };
-      line.interceptSouth(south -> new Observed(south, holdOutcomes, (_, reply) -> reply));
-      try {
-        // The requests overlap only after a prompt answer, which a busy machine can delay.
-        line.waitUntil(
-            () -> {
-              var _ = sendTextFromNorth(line);
-              return gate.hasQueuedThreads();
-            },
-            "a request about the outcomes is held");
-        String id = sendTextFromNorth(line);
-        line.waitUntil(() -> line.south().messages().message(id).isPresent(), "South has the text");
-      } finally {
-        gate.release(Integer.MAX_VALUE);
-      }
-      line.awaitAllEntriesConfirmedAtSouth();
-    }
-  }
-
   private static void serveFromNorth(
       TwoNodes line, BiFunction<String, PeerEndpoints.PeerReply, PeerEndpoints.PeerReply> onFile) {
-    line.interceptNorth(north -> new Observed(north, _ -> {}, onFile));
+    line.interceptNorth(north -> new Observed(north, onFile));
   }
 
   private static String sendTextFromNorth(TwoNodes line) {
