@@ -11,10 +11,10 @@
       <p>${page.text("desk.none.observer")}</p>
     @else
       <ol class="stack">
-        @for(var step : FirstSteps.Step.values())
-          <li class="pane" id="step-${step.ordinal() + 1}" aria-current="${step == next ? "step" : null}" data-done="${steps.isDone(step)}">
+        @for(var step : steps.all())
+          <li class="pane" id="step-${steps.numberOf(step)}" aria-current="${step == next ? "step" : null}" data-done="${steps.isDone(step)}">
             <header>
-              <span class="number">${step.ordinal() + 1}</span>
+              <span class="number">${steps.numberOf(step)}</span>
               <h2>${page.word("start.step", step)}</h2>
               @if(steps.isDone(step))<span class="tag">${page.text("start.done")}</span>@endif
             </header>
@@ -37,7 +37,7 @@
       @if(next == null)
         <section class="pane" id="steps-complete">
           <div class="body stack">
-            <h2 class="headline">${page.text("start.complete")}</h2>
+            <h2 class="headline">${page.text(page.hasUrgentProfile() ? "profile.steps-complete" : "start.complete")}</h2>
             <p>${page.text("start.complete.next", @`<code>hotline check --service</code>`)}</p>
             <p><a class="btn" href="/help">${page.text("help.guide")}</a></p>
           </div>

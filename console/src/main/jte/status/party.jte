@@ -19,12 +19,16 @@
     @if(!page.isReplay() && LineWarnings.isSuspending(page, party.party()))
       <p class="big-state v warn"><a href="#un">${page.text("frame.unrecorded-suspension")}</a></p>
     @endif
-    <p class="big-state ${party.state() == PartyState.IN_FORCE ? "" : "v warn"}">
-      @template.status.lamp(page, party.state())
-      @if(party.state() == PartyState.IN_FORCE && party.condition() != null)<span class="tag">${page.text("frame.condition")}</span>@endif
-    </p>
+    @if(page.hasUrgentProfile() && party.state() == PartyState.UNKNOWN)
+      <p class="big-state"><b>${page.text("profile.state")}</b></p>
+    @else
+      <p class="big-state ${party.state() == PartyState.IN_FORCE ? "" : "v warn"}">
+        @template.status.lamp(page, party.state())
+        @if(party.state() == PartyState.IN_FORCE && party.condition() != null)<span class="tag">${page.text("frame.condition")}</span>@endif
+      </p>
+    @endif
     @if(party.statementId() == null)
-      <p>${page.text(page.hasUrgentProfile() ? "profile.state" : "status.unstated")}</p>
+      @if(!page.hasUrgentProfile())<p>${page.text("status.unstated")}</p>@endif
     @else
       !{boolean signedThen = Objects.equals(party.said(), party.effective());}
       <dl class="kv">

@@ -56,6 +56,7 @@ class UrgentProfilePagesTest {
 
       List<String> paths = new ArrayList<>();
       paths.add("/notices/" + api.notices().notices(false).getFirst().entity());
+      paths.add("/start");
       paths.add("/messages/" + submit(line.northData, "stop"));
       Navigation.TABS.forEach(tab -> tab.entries().forEach(entry -> paths.add(entry.path())));
       paths.removeIf(path -> path.startsWith("/admin") || path.startsWith("/help"));
@@ -70,6 +71,8 @@ class UrgentProfilePagesTest {
                 "No conflict",
                 "not confirmed by the other side",
                 "has not set its status",
+                "lamp unknown",
+                "<h2>Open the line",
                 "nobody on watch",
                 "The node reports a problem",
                 "href=\"/incidents\"",

@@ -24,18 +24,30 @@ public record FirstSteps(PageContext page) {
     TEST
   }
 
+  /** Returns the steps of this line. A party with the urgent profile would not see a status. */
+  public List<Step> all() {
+    return Arrays.stream(Step.values())
+        .filter(step -> step != Step.OPEN || !page.hasUrgentProfile())
+        .toList();
+  }
+
+  /** Returns the number of a step, counted from one. */
+  public int numberOf(Step step) {
+    return all().indexOf(step) + 1;
+  }
+
   public boolean isDone(Step step) {
     return switch (step) {
       case TERMS -> currentTerms().stream().anyMatch(terms -> terms.state() == TermsState.IN_FORCE);
       case WATCH -> page.ownPosts().stream().anyMatch(post -> post.officer() != null);
-      case OPEN -> ownState() == PartyState.IN_FORCE || page.hasUrgentProfile();
+      case OPEN -> ownState() == PartyState.IN_FORCE;
       case TEST -> page.otherParties().stream().allMatch(party -> party.tested() != null);
     };
   }
 
   /** Returns the first step that has not been taken. */
   public Optional<Step> next() {
-    return Arrays.stream(Step.values()).filter(step -> !isDone(step)).findFirst();
+    return all().stream().filter(step -> !isDone(step)).findFirst();
   }
 
   /**
