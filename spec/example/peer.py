@@ -176,10 +176,6 @@ def create_certificates(party):
     return authority.public_bytes(serialization.Encoding.DER), secret + node.public_bytes(pem)
 
 
-def phrase_of(data):
-    return " ".join(re.findall("....", sha256(data).hex()))
-
-
 def read_confirmed_file(arguments):
     """Reads FILE PHRASE, and returns the file's bytes if the phrase is their hash (duty 2)."""
     match = re.fullmatch(r"(.+?) ((?:[0-9a-fA-F] *){64})", arguments)
@@ -209,7 +205,8 @@ def initialise(folder, party, url, mode="live"):
     store.put("mode", MODES.index(mode))
     (folder / "tls.pem").write_bytes(credential)
     (folder / f"{party}.party").write_bytes(data)
-    print(f"Give {folder / party}.party to the host, and read this aloud:\n{phrase_of(data)}")
+    phrase = " ".join(re.findall("....", sha256(data).hex()))
+    print(f"Give {folder / party}.party to the host, and read this aloud:\n{phrase}")
 
 
 # ---- Storage (section 9) ----
@@ -284,7 +281,7 @@ class Peer:
         self.line = None
         self.statements, self.outbox = {}, {}
         self.enrolled, self.revoked = {}, set()  # The host's keys.
-        self.lifted, self.replies, self.refusals = set(), {}, {}
+        self.lifted, self.replies, self.refusals = set(), {}, set()
         self.reachable = False
 
     def start(self):
@@ -388,16 +385,17 @@ class Peer:
         with self.lock:
             self.verify(statement)
             is_message = statement.kind in MESSAGES and statement.mode == self.mode
+            subject = self.statements.get(statement.field(1, bytes))
             if statement.id not in self.statements:  # Duty 10.
                 self.apply(statement)
-                subject = self.statements.get(statement.field(1, bytes))
                 if is_message:
                     show("ALARM " + self.describe(statement))  # Before the disk (duty 9).
                 elif statement.kind in REPLIES and subject and subject.kind in MESSAGES:
                     show("REPLY " + self.describe(subject))
             if not self.store.save(statement, False):
                 return False
-            self.settle_delivered()
+            if subject and (self.host, subject.id) in self.replies:
+                self.settle(subject)  # A signed reply ends the resending (duty 16).
             if is_message:
                 self.submit(DELIVERED, {1: statement.id})  # Duty 8.
             return True
@@ -424,14 +422,8 @@ class Peer:
 
     def settle(self, statement):
         if self.outbox.pop(statement.id, None):
-            self.refusals.pop(statement.id, None)
+            self.refusals.discard(statement.id)
             self.store.save(statement, False)
-
-    def settle_delivered(self):
-        """Ends the resending of each message to which the host has signed a reply (duty 16)."""
-        for pending in list(self.outbox.values()):
-            if (self.host, pending.statement.id) in self.replies:
-                self.settle(pending.statement)
 
     def next_due(self):
         """Waits until a statement is due, and returns the most urgent one."""
@@ -451,7 +443,7 @@ class Peer:
             is_final = status == 422 and problem.get("code") not in ("signature", "wrong-line")
             with self.lock:
                 if status == 422 and statement.id not in self.refusals:
-                    self.refusals[statement.id] = problem.get("detail")
+                    self.refusals.add(statement.id)
                     show(f"\aREFUSED {statement.id.hex()}: {problem.get('detail')}")
                 if statement.kind not in MESSAGES and (status == 204 or is_final):
                     self.settle(statement)
