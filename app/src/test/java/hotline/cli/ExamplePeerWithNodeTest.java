@@ -4,6 +4,7 @@ import static hotline.cli.Cli.runSuccessfully;
 import static hotline.cli.TwoPartyLine.awaitJson;
 import static hotline.cli.TwoPartyLine.freeAddress;
 import static hotline.cli.TwoPartyLine.hasElementWithField;
+import static hotline.cli.TwoPartyLine.runForJson;
 import static hotline.cli.TwoPartyLine.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +12,7 @@ import hotline.cli.setup.PartyFolder;
 import hotline.node.Node;
 import hotline.node.config.NodeConfigFile;
 import hotline.record.merkle.Merkle;
+import hotline.testkit.Await;
 import hotline.testkit.LongTest;
 import hotline.testkit.ProjectRoot;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -55,9 +58,17 @@ class ExamplePeerWithNodeTest {
         line);
 
     Process peer = startPeer("run", south.toString());
-    try (Node node =
-        Node.start(
-            PartyFolder.withPeerAddresses(NodeConfigFile.readFrom(north).toNodeConfig(north)))) {
+    try {
+      exchangeMessages(north, peer, line, terms);
+      replaceHostKeyAndLoseThePeer(north, peer);
+    } finally {
+      peer.destroyForcibly().waitFor();
+    }
+  }
+
+  private static void exchangeMessages(Path north, Process peer, Path line, Path terms)
+      throws IOException {
+    try (Node node = startNode(north)) {
       type(peer, "join " + line + " " + hash(line));
       String stop = submit(north, "stop");
       awaitLine(peer, "ALARM " + stop);
@@ -86,9 +97,40 @@ class ExamplePeerWithNodeTest {
       assertThat(node.api().line().troubles())
           .extracting(warning -> warning.code())
           .containsExactly("key-revoked-south");
-    } finally {
-      peer.destroyForcibly().waitFor();
     }
+  }
+
+  private static void replaceHostKeyAndLoseThePeer(Path north, Process peer) throws IOException {
+    String oldId;
+    try (Node _ = startNode(north)) {
+      oldId =
+          runForJson(north, "key list")
+              .valueStream()
+              .filter(key -> key.path("used").asBoolean())
+              .findFirst()
+              .orElseThrow()
+              .path("id")
+              .asString();
+      String newKey = runForJson(north, "key new").path("key").asString();
+      runSuccessfully("key enrol --data", north, newKey);
+      awaitJson(north, "key list", keys -> hasElementWithField(keys, "key", newKey));
+    }
+    runSuccessfully("key use --data", north);
+    try (Node node = startNode(north)) {
+      runSuccessfully("key revoke --reason replaced --data", north, oldId);
+      awaitLine(peer, "ALARM " + submit(north, "stop"));
+
+      peer.destroyForcibly();
+      Await.atMost(Duration.ofMinutes(1)).pollingEvery(Duration.ofMillis(200)).until(
+          () ->
+              node.api().line().troubles().stream()
+                  .anyMatch(each -> each.code().equals("not-reachable-south") && each.alarm()), "the alarm for the dead link sounds");
+    }
+  }
+
+  private static Node startNode(Path data) throws IOException {
+    return Node.start(
+        PartyFolder.withPeerAddresses(NodeConfigFile.readFrom(data).toNodeConfig(data)));
   }
 
   private static Process startPeer(String... arguments) throws IOException {

@@ -53,6 +53,8 @@ class UnreadableAlarmsTest {
   @ParameterizedTest
   @CsvSource({
     "STOP, 3, Hold\\r\\nnow, text, unreadable-stop-south",
+    "STOP, 3, Hold\\tnow, text, unreadable-stop-south",
+    "STOP, 1, , to, unreadable-stop-south",
     "STOP, 4, en-GB, language, unreadable-stop-south",
     "STOP, 2, , replyByUs, unreadable-stop-south",
     "DISTRESS, 10, Hold, 10, unreadable-distress-south"
@@ -68,6 +70,17 @@ class UnreadableAlarmsTest {
       assertThat(warning.code()).isEqualTo(code);
       assertThat(warning.alarm()).isTrue();
       assertThat(warning.sentence()).contains("“" + field + "”").doesNotContain("Hold", "en-GB");
+    }
+  }
+
+  @Test
+  void stopWithoutContentSounds() throws IOException {
+    try (UrgentLaneFixture north = openNorth()) {
+      MessageBody.Message body = MessageBody.Message.withoutContent(Kind.STOP);
+      Statement stop = north.sign("south", 1, body, CborMap.builder().build());
+
+      assertThat(PeerProblems.detail(north.lane.receive(stop.bytes()))).contains("Field to:");
+      assertThat(north.warnings().activeWarnings().getFirst().code()).isEqualTo(CODE);
     }
   }
 
