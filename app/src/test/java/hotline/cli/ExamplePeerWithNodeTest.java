@@ -101,6 +101,7 @@ class ExamplePeerWithNodeTest {
   }
 
   private static void replaceHostKeyAndLoseThePeer(Path north, Process peer) throws IOException {
+    Path root = north.resolve("keys/root.key");
     String oldId;
     try (Node _ = startNode(north)) {
       oldId =
@@ -112,19 +113,22 @@ class ExamplePeerWithNodeTest {
               .path("id")
               .asString();
       String newKey = runForJson(north, "key new").path("key").asString();
-      runSuccessfully("key enrol --data", north, newKey);
+      runSuccessfully("key enrol --data", north, "--root", root, newKey);
       awaitJson(north, "key list", keys -> hasElementWithField(keys, "key", newKey));
     }
     runSuccessfully("key use --data", north);
     try (Node node = startNode(north)) {
-      runSuccessfully("key revoke --reason replaced --data", north, oldId);
+      runSuccessfully("key revoke --reason replaced --data", north, "--root", root, oldId);
       awaitLine(peer, "ALARM " + submit(north, "stop"));
 
       peer.destroyForcibly();
-      Await.atMost(Duration.ofMinutes(1)).pollingEvery(Duration.ofMillis(200)).until(
-          () ->
-              node.api().line().troubles().stream()
-                  .anyMatch(each -> each.code().equals("not-reachable-south") && each.alarm()), "the alarm for the dead link sounds");
+      Await.atMost(Duration.ofMinutes(1))
+          .pollingEvery(Duration.ofMillis(200))
+          .until(
+              () ->
+                  node.api().line().troubles().stream()
+                      .anyMatch(each -> each.code().equals("not-reachable-south") && each.alarm()),
+              "the alarm for the dead link sounds");
     }
   }
 

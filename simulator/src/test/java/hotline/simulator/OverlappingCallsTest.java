@@ -72,16 +72,18 @@ class OverlappingCallsTest {
             if (call == PeerEndpoints.Call.ADD_CHECKPOINT && answer.status() == 200) {
               boolean isOutcomes = new String(body, StandardCharsets.UTF_8).contains("/outcomes");
               cosignedLogs.append(isOutcomes ? 'O' : 'R');
+              // The record's checkpoints go first only on a long link.
+              world.eventQueue().advanceTime(Duration.ofMillis(200));
             }
           });
       LineApi north = world.machine("north").api();
       for (int i = 0; i < 40; i++) {
         var _ = north.submit(MessageRequest.Send.toAll(MessageKind.TEXT, "text " + i, "en"));
-        boolean _ = world.runUntil(Duration.ofMillis(i % 4), () -> false, _ -> {});
+        boolean _ = world.runUntil(Duration.ofMillis(10), () -> false, _ -> {});
       }
       runFor(world, 5);
 
-      assertThat(cosignedLogs.toString()).contains("ORR").endsWith("O");
+      assertThat(cosignedLogs.toString()).contains("ORR").doesNotContain("RRRRRR").endsWith("O");
       assertThat(north.line().record().confirmedSize()).isEqualTo(north.line().record().size());
       assertThat(world.violations()).isEmpty();
     }

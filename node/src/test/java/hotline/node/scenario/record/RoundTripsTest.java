@@ -22,8 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RoundTripsTest {
   @TempDir Path folder;
 
-  private record Observed(
-      PeerEndpoints honest, BiFunction<String, PeerReply, PeerReply> onFile)
+  private record Observed(PeerEndpoints honest, BiFunction<String, PeerReply, PeerReply> onFile)
       implements PeerEndpoints {
     @Override
     public PeerReply post(Call call, byte[] body) {
