@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * The actions that are open to one aircraft or formation, and the paths that it may fly with or
@@ -36,6 +37,9 @@ final class ActionPaths {
   private static final int[] TURNS_DEGREES = {30, 60, 90};
   private static final int LEVELS_PER_DIRECTION = 3;
 
+  /** A smaller difference between the heights of two members can be an error of their reports. */
+  private static final double STACK_MIN_FT = 200;
+
   /** The IDs of the aircraft, in ascending order. A formation has several. */
   final List<String> ids;
 
@@ -53,7 +57,7 @@ final class ActionPaths {
    */
   final List<SampledPath> unadvised = new ArrayList<>();
 
-  /** For each aircraft, the index in {@link #unadvised} of the path that continues straight. */
+  /** The indexes in {@link #unadvised} of the paths that continue straight. */
   final List<Integer> straightIndexes = new ArrayList<>();
 
   /** The possible actions, from the smallest to the largest in each direction. */
@@ -61,6 +65,10 @@ final class ActionPaths {
 
   private final IdentityHashMap<SampledPath, AircraftSnapshot> stateByPath =
       new IdentityHashMap<>();
+
+  /** For the paths of members that keep their place in a stack, the height above the first. */
+  private final IdentityHashMap<SampledPath, Integer> stackFtByPath = new IdentityHashMap<>();
+
   private final Map<AvoidingAction, List<List<SampledPath>>> pathsByAction = new HashMap<>();
 
   /** Creates the paths of one aircraft in the plane around {@code centre}. */
@@ -68,7 +76,11 @@ final class ActionPaths {
     this(List.of(id), List.of(state), centre);
   }
 
-  /** Creates the paths of aircraft that all fly the same action. */
+  /**
+   * Creates the paths of aircraft that all fly the same action. A member that flies above or below
+   * the first has two sets of paths: in a change of level, it may end at the advised level, or keep
+   * its place in the stack.
+   */
   ActionPaths(List<String> ids, List<AircraftSnapshot> states, AircraftSnapshot centre) {
     this.ids = ids;
     this.states = states;
@@ -77,10 +89,13 @@ final class ActionPaths {
     for (AircraftSnapshot each : states) {
       double[] offset = each.horizontalOffsetFrom(centre);
       AircraftSnapshot aligned = each.withHeightAlignedTo(state);
-      straightIndexes.add(unadvised.size());
-      for (SampledPath path : GENERATOR.likelyPaths(aligned, offset[0], offset[1])) {
-        unadvised.add(path);
-        stateByPath.put(path, aligned);
+      for (int stackFt : IntStream.of(0, stackFtOf(each)).distinct().toArray()) {
+        straightIndexes.add(unadvised.size());
+        for (SampledPath path : GENERATOR.likelyPaths(aligned, offset[0], offset[1])) {
+          unadvised.add(path);
+          stateByPath.put(path, aligned);
+          stackFtByPath.put(path, stackFt);
+        }
       }
     }
     for (int degrees : TURNS_DEGREES) {
@@ -94,6 +109,27 @@ final class ActionPaths {
       addLevels(Manoeuvre.CLIMB, 1, LEVELS_PER_DIRECTION);
       addLevels(Manoeuvre.DESCEND, -1, LEVELS_PER_DIRECTION);
     }
+  }
+
+  private int stackFtOf(AircraftSnapshot member) {
+    double aboveFt = member.withHeightAlignedTo(state).heightFt() - state.heightFt();
+    return Math.abs(aboveFt) > STACK_MIN_FT ? (int) Math.round(aboveFt) : 0;
+  }
+
+  /**
+   * Returns the ways in which a member may fly an action: as advised and, if that differs, keeping
+   * its place in the stack.
+   */
+  List<AvoidingAction> variantsFor(int member, AvoidingAction action) {
+    int stackFt = action.isTurn() ? 0 : stackFtOf(states.get(member));
+    return stackFt == 0
+        ? List.of(action)
+        : List.of(action, new AvoidingAction(action.manoeuvre(), action.target() + stackFt));
+  }
+
+  /** Returns the lowest level at which any member may end a change of level. */
+  int lowestLevelFt(AvoidingAction action) {
+    return action.target() + states.stream().mapToInt(this::stackFtOf).min().orElse(0);
   }
 
   private AvoidingAction turn(Manoeuvre side, int degrees) {
@@ -164,11 +200,19 @@ final class ActionPaths {
    * advised {@code ageS} seconds ago.
    */
   SampledPath remainingPath(AvoidingAction action, double ageS) {
+    return fly(unadvised.getFirst(), action, responseAfter(ageS));
+  }
+
+  /** Returns the {@linkplain #remainingPath remaining paths} of all the aircraft. */
+  List<SampledPath> remainingPaths(AvoidingAction action, double ageS) {
+    return straightIndexes.stream()
+        .map(i -> fly(unadvised.get(i), action, responseAfter(ageS)))
+        .toList();
+  }
+
+  private static Response responseAfter(double ageS) {
     double delayS = Math.clamp(TYPICAL.delayS() - ageS, 0, TYPICAL.delayS());
-    return fly(
-        unadvised.getFirst(),
-        action,
-        new Response(delayS, TYPICAL.turnDegreesPerS(), TYPICAL.climbFps()));
+    return new Response(delayS, TYPICAL.turnDegreesPerS(), TYPICAL.climbFps());
   }
 
   /** Returns the path of the first aircraft if it abandons an action now. */
@@ -185,7 +229,8 @@ final class ActionPaths {
     int startStep = (int) Math.round(response.delayS() / LEG_DURATION_S);
     return action.isTurn()
         ? flyTurn(base, action, response, startStep)
-        : flyToLevel(base, action.target(), response, startStep);
+        : flyToLevel(
+            base, action.target() + stackFtByPath.getOrDefault(base, 0), response, startStep);
   }
 
   private SampledPath flyToLevel(SampledPath base, int levelFt, Response response, int startStep) {

@@ -9,9 +9,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -123,7 +125,7 @@ final class ActionSelector {
     AvoidingAction descent =
         selectFrom(
             byBlindDescent.getOrDefault(true, List.of()).stream()
-                .filter(each -> each.target() >= Surroundings.BLIND_DESCENT_FLOOR_FT)
+                .filter(each -> self.lowestLevelFt(each) >= Surroundings.BLIND_DESCENT_FLOOR_FT)
                 .filter(each -> geometry.clearance(each, null) >= required)
                 .toList(),
             otherAlerts);
@@ -175,7 +177,7 @@ final class ActionSelector {
     List<AvoidingAction> conventional = geometry.conventionalActions();
     List<AvoidingAction> released = null;
     ToDoubleFunction<AvoidingAction> ranking =
-        each -> rank(each) + distanceSum(otherAlerts, typicalPath(each));
+        each -> rank(each) + distanceSum(otherAlerts, each, 0);
     AvoidingAction best = null;
     double bestRank = Double.NEGATIVE_INFINITY;
     AvoidingAction bestAnywhere = null;
@@ -283,6 +285,11 @@ final class ActionSelector {
         geometry.isOrdered()
             ? actionsToYieldTo(action, geometry.hasPriority(action)).stream()
             : picturesOfOtherNode.stream().flatMap(each -> each.helpfulActions().stream());
+    if (geometry.isOrdered()
+        && !geometry.hasPriority(action)
+        && geometry.isAboutToPassAtSameHeight()) {
+      possible = Stream.concat(possible, geometry.other.actions.stream());
+    }
     return Stream.concat(shownForOther.stream(), possible)
         .anyMatch(each -> geometry.leadToSameLevel(action, each));
   }
@@ -315,13 +322,19 @@ final class ActionSelector {
     return all;
   }
 
-  /** Returns the sum of a path's least distances, each at most 1, in the given alerts. */
-  static double distanceSum(List<ActionSelector> alerts, SampledPath path) {
-    return alerts.stream().mapToDouble(each -> Math.min(1, each.closestToOther(path))).sum();
+  /** Returns the sum of an action's least distances, each at most 1, in the given alerts. */
+  static double distanceSum(List<ActionSelector> alerts, AvoidingAction action, double ageS) {
+    return alerts.stream()
+        .mapToDouble(each -> Math.min(1, each.closestToOther(action, ageS)))
+        .sum();
   }
 
-  double closestToOther(SampledPath path) {
-    return geometry.closestToOther(path);
+  /** Returns the least distance of any member in an action that was advised {@code ageS} ago. */
+  double closestToOther(AvoidingAction action, double ageS) {
+    return self.remainingPaths(action, ageS).stream()
+        .mapToDouble(geometry::closestToOther)
+        .min()
+        .orElseThrow();
   }
 
   /** Returns whether an action that avoids protected airspace separates less than another one. */
@@ -381,7 +394,7 @@ final class ActionSelector {
         .toList();
   }
 
-  SampledPath typicalPath(AvoidingAction action) {
+  private SampledPath typicalPath(AvoidingAction action) {
     return self.paths(action).getFirst().getFirst();
   }
 
@@ -390,19 +403,31 @@ final class ActionSelector {
         self.id, self.state, geometry.other.id, geometry.other.state, action, path);
   }
 
-  /** Returns whether the rest of an action is more hazardous than abandoning it now. */
+  /**
+   * Returns whether the rest of an action is more hazardous than abandoning it now. It always is if
+   * the other aircraft has been sent to the same level, which can date from before their alert.
+   */
   boolean hasBecomeHazardous(AvoidingAction action, double ageS) {
     SampledPath remaining = self.remainingPath(action, ageS);
     SampledPath abandoned = self.abandonedPath(action);
     double closest = geometry.closestToOther(remaining);
     return (closest < PairGeometry.SAFE_DISTANCE
             && closest + REVERSAL_GAIN < geometry.closestToOther(abandoned))
-        || thirdAircraft.stream().anyMatch(each -> each.requiresAbandoning(action, ageS))
+        || shownForOther.stream().anyMatch(each -> geometry.leadToSameLevel(action, each))
+        || holdsForAnyMember(action, (check, flown) -> check.requiresAbandoning(flown, ageS))
         || approachesTerrain(remaining, abandoned);
   }
 
+  private boolean holdsForAnyMember(
+      AvoidingAction action, BiPredicate<ThirdAircraftCheck, AvoidingAction> condition) {
+    return IntStream.range(0, thirdAircraft.size())
+        .anyMatch(i ->
+            self.variantsFor(i, action).stream()
+                .anyMatch(flown -> condition.test(thirdAircraft.get(i), flown)));
+  }
+
   private boolean leadsIntoHazard(AvoidingAction action) {
-    return thirdAircraft.stream().anyMatch(each -> each.forbids(action))
+    return holdsForAnyMember(action, ThirdAircraftCheck::forbids)
         || self.paths(action).getFirst().stream()
             .anyMatch(path -> approachesTerrain(path, self.unadvised.getFirst()));
   }

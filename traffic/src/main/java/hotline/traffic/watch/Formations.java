@@ -1,9 +1,13 @@
 package hotline.traffic.watch;
 
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +45,34 @@ public final class Formations {
       sorted.forEach(id -> byTrackId.put(id, sorted));
     }
     return new Formations(byTrackId);
+  }
+
+  /**
+   * Returns these groups without the aircraft that are in an alert with another of their group. Two
+   * such aircraft must not share one advice. Of each pair, the one with more such alerts is
+   * removed, so that an aircraft that closes on a whole formation leaves the rest together.
+   */
+  Formations separatedBy(Collection<TrackIdPair> alerts) {
+    List<TrackIdPair> within =
+        alerts.stream().filter(each -> areTogether(each.first(), each.second())).toList();
+    if (within.isEmpty()) {
+      return this;
+    }
+    Map<String, Integer> alertCounts = new HashMap<>();
+    within.forEach(pair -> pair.ids().forEach(id -> alertCounts.merge(id, 1, Integer::sum)));
+    Comparator<String> byAlertCount = Comparator.comparing(id -> alertCounts.getOrDefault(id, 0));
+    Set<String> removed = new HashSet<>();
+    for (TrackIdPair pair : within) {
+      if (Collections.disjoint(pair.ids(), removed)) {
+        removed.add(
+            byAlertCount.compare(pair.first(), pair.second()) > 0 ? pair.first() : pair.second());
+      }
+    }
+    return of(
+        groupsByTrackId.values().stream()
+            .distinct()
+            .map(group -> group.stream().filter(id -> !removed.contains(id)).toList())
+            .toList());
   }
 
   /**

@@ -88,6 +88,7 @@ public final class LiveWatch {
   private boolean lastUpdateComplete = true;
   private int watchedTrackCount;
   private Scene scene = Scene.EMPTY;
+  private Formations rememberedFormations = Formations.NONE;
   private Minima largestMinima;
   private Declarations declarations = Declarations.NONE;
   private @Nullable BiPredicate<AircraftState, AircraftState> pairFilter;
@@ -284,9 +285,17 @@ public final class LiveWatch {
         candidateFinder.findPairs(readings.stream().map(Reading::state).toList(), datumMarginFt);
     lastUpdateComplete &= pairs.isComplete();
     Formations formations = findFormations(readings, pairs, own, nowUs);
-    scene = toScene(readings.subList(0, watchedTrackCount), ids, formations, nowUs);
     checkPairs(readings, pairs, own, nowUs);
     expireSituations(nowUs);
+    List<TrackIdPair> alerted =
+        openSituations.entrySet().stream()
+            .filter(each -> each.getValue().alertState.isRaised() && !each.getValue().isPast())
+            .map(Map.Entry::getKey)
+            .toList();
+    rememberedFormations = formationTracker.rememberedFormations().separatedBy(alerted);
+    scene =
+        toScene(
+            readings.subList(0, watchedTrackCount), ids, formations.separatedBy(alerted), nowUs);
     lastUpdateUs = nowUs;
   }
 
@@ -541,7 +550,7 @@ public final class LiveWatch {
    * aircraft for a minute after its last report, so that its alerts stay with those of its group.
    */
   public Formations formations() {
-    return formationTracker.rememberedFormations();
+    return rememberedFormations;
   }
 
   /** Returns whether the last update checked every pair. It is false if a limit was reached. */

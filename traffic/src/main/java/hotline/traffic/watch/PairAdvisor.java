@@ -1,7 +1,6 @@
 package hotline.traffic.watch;
 
 import hotline.traffic.watch.ActionSelector.Choice;
-import hotline.traffic.watch.PathGenerator.SampledPath;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -176,10 +175,13 @@ public final class PairAdvisor {
       boolean isNewAlert,
       boolean isAdviceForOtherNew) {
     ActionPaths self = pathsOf(scene, own, own.getFirst());
-    Given earlier =
+    List<Given> ofMembers =
         own.stream()
             .map(each -> givenById.get(scene.mainId(each)))
             .filter(Objects::nonNull)
+            .toList();
+    Given earlier =
+        ofMembers.stream()
             .min(Comparator.comparing(each -> each.choice() == null))
             .orElse(new Given(null, 0, scene.nowUs(), null, 0));
     List<ActionSelector> selectors =
@@ -202,7 +204,7 @@ public final class PairAdvisor {
     Choice choice =
         scene.isDoubtful(self.id)
             ? null
-            : choose(self, selectors, earlier.choice(), ageS(scene, earlier), isNewAlert);
+            : choose(selectors, earlier.choice(), ageS(scene, earlier), isNewAlert);
     Given given = earlier;
     if (!Objects.equals(choice == null ? null : choice.action(), held)) {
       given =
@@ -213,32 +215,44 @@ public final class PairAdvisor {
               held == null ? earlier.withdrawn() : held,
               held == null ? earlier.withdrawnSize() : earlier.size());
     }
+    if (held == null || held.equals(given.action())) {
+      given = withdrawingOthers(given, ofMembers, self, scene.nowUs());
+    }
     for (String id : own) {
       givenById.put(scene.mainId(id), given);
     }
     return given;
   }
 
+  /** Withdraws a different action that an aircraft was given before it joined the formation. */
+  private static Given withdrawingOthers(
+      Given given, List<Given> ofMembers, ActionPaths self, long nowUs) {
+    for (Given each : ofMembers) {
+      AvoidingAction action = each.action();
+      if (action != null && !action.equals(given.action()) && self.size(action) > COMPLETED_SIZE) {
+        return new Given(given.choice(), given.size(), nowUs, action, each.size());
+      }
+    }
+    return given;
+  }
+
   /** Returns the earlier choice, unless it has become unsafe or a new alert needs another. */
   private static @Nullable Choice choose(
-      ActionPaths self,
-      List<ActionSelector> selectors,
-      @Nullable Choice held,
-      double ageS,
-      boolean isNewAlert) {
+      List<ActionSelector> selectors, @Nullable Choice held, double ageS, boolean isNewAlert) {
     if (held == null
         || selectors.stream().anyMatch(each -> each.hasBecomeHazardous(held.action(), ageS))) {
       return selectForAll(selectors);
     }
-    SampledPath remaining = self.remainingPath(held.action(), ageS);
     double sufficient = isNewAlert ? 1 : PairGeometry.SAFE_DISTANCE;
-    if (selectors.stream().allMatch(each -> each.closestToOther(remaining) >= sufficient)) {
+    if (selectors.stream()
+        .allMatch(each -> each.closestToOther(held.action(), ageS) >= sufficient)) {
       return held;
     }
     Choice next = selectForAll(selectors);
     return next != null
             && distanceSum(selectors, next)
-                > ActionSelector.distanceSum(selectors, remaining) + ActionSelector.REVERSAL_GAIN
+                > ActionSelector.distanceSum(selectors, held.action(), ageS)
+                    + ActionSelector.REVERSAL_GAIN
         ? next
         : held;
   }
@@ -261,7 +275,7 @@ public final class PairAdvisor {
   }
 
   private static double distanceSum(List<ActionSelector> selectors, Choice choice) {
-    return ActionSelector.distanceSum(selectors, selectors.getFirst().typicalPath(choice.action()));
+    return ActionSelector.distanceSum(selectors, choice.action(), 0);
   }
 
   private static double ageS(Scene scene, Given given) {
@@ -275,25 +289,30 @@ public final class PairAdvisor {
       return new AircraftAdvice(
           id, null, null, given.sinceUs(), given.withdrawn(), 0, given.withdrawnSize(), false);
     }
+    ActionPaths formation = pathsOf(scene, own, own.getFirst());
     List<Advice> outcomes = new ArrayList<>();
     for (String member : own) {
       ActionPaths paths = pathsOf(scene, List.of(member), member);
-      outcomes.add(
-          scene.evaluate(
-              member,
-              paths.state,
-              otherId,
-              stateOf(scene, otherId),
-              choice.action(),
-              paths.remainingPath(choice.action(), ageS(scene, given))));
+      for (AvoidingAction flown : formation.variantsFor(own.indexOf(member), choice.action())) {
+        outcomes.add(
+            scene.evaluate(
+                member,
+                paths.state,
+                otherId,
+                stateOf(scene, otherId),
+                flown,
+                paths.remainingPath(flown, ageS(scene, given))));
+      }
     }
+    Advice outcome =
+        outcomes.stream().filter(each -> each.aircraft().equals(id)).findFirst().orElseThrow();
     return new AircraftAdvice(
         id,
         choice.action(),
-        combine(outcomes.get(own.indexOf(id)), outcomes, own, other),
+        combine(outcome, outcomes, own, other),
         given.sinceUs(),
         given.withdrawn(),
-        pathsOf(scene, own.subList(0, 1), own.getFirst()).remaining(choice.action()),
+        formation.remaining(choice.action()),
         given.withdrawnSize(),
         choice.mayBeCancelled());
   }

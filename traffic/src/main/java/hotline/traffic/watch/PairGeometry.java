@@ -1,5 +1,6 @@
 package hotline.traffic.watch;
 
+import hotline.traffic.separation.RelativeMotion;
 import hotline.traffic.watch.PathGenerator.SampledPath;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,6 +63,9 @@ final class PairGeometry {
   /** A difference of speeds, 10 kt, whose sign two nodes cannot disagree on. */
   private static final double CLEARLY_FASTER_MPS = 5;
 
+  /** At a lower relative speed, about 50 kt, two aircraft fly side by side and do not pass. */
+  private static final double PASSING_MIN_MPS = 25;
+
   /** Two levels that are closer than this, and than the vertical minimum, count as the same. */
   private static final double SAME_LEVEL_FT = 500;
 
@@ -111,6 +115,19 @@ final class PairGeometry {
     return isOrdered
         ? self.id.compareTo(other.id) < 0
         : self.state.speedMps() > other.state.speedMps() + CLEARLY_FASTER_MPS;
+  }
+
+  /**
+   * Returns whether the aircraft are about to pass at nearly the same height. Hardly any change of
+   * level helps so late, so this picture does not reveal which one the other node advised earlier.
+   */
+  boolean isAboutToPassAtSameHeight() {
+    RelativeMotion motion = self.state.relativeTo(other.state);
+    double inS = motion.nearest(0, PathGenerator.REACTION_TIME_S);
+    return inS > 0
+        && inS < PathGenerator.REACTION_TIME_S
+        && Math.hypot(motion.vxM(), motion.vyM()) > PASSING_MIN_MPS
+        && motion.vertical(0) <= DISAGREEMENT_FT;
   }
 
   /** Returns this picture without the heights. */

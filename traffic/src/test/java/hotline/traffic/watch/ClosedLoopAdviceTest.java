@@ -225,6 +225,17 @@ class ClosedLoopAdviceTest {
     assertThat(tally.unresolved).isEmpty();
   }
 
+  /** One node advises a climb, and 10 s later the other can no longer tell that it may have. */
+  @GateTest
+  @Test
+  void lateAdviceDoesNotSendBothAircraftToOneLevel() {
+    assertThat(flyCoordinated(100_356).forbiddenLevels).isEmpty();
+    Supplier<Screen> screen = () -> Screen.COORDINATED;
+    assertThat(
+            new Tally("Late", Kind.FORMATIONS, new int[] {100_340}, screen, screen).forbiddenLevels)
+        .isEmpty();
+  }
+
   private static Tally flyCoordinated(int... seeds) {
     return new Tally(
         "Selected", Kind.JETS, seeds, () -> Screen.COORDINATED, () -> Screen.COORDINATED);

@@ -130,6 +130,18 @@ class FormationTest {
   }
 
   @Test
+  void memberThatClosesFastLeavesTheGroupUntilItsAlertsEnd() {
+    paths.putAll(Map.of(A, joining(1, 30, 100), B, northbound(0), C, northbound(-0.2)));
+    declare(A, B, C);
+    flyUntil(40);
+    assertThat(openAlerts()).containsExactlyInAnyOrder("ab", "ac");
+    assertThat(List.of(watch.formations(), watch.scene().formations()))
+        .allMatch(each -> each.groupOf(B).equals(List.of(B, C)) && each.idOf(A) == null);
+    flyUntil(90);
+    assertThat(watch.scene().formations().groupOf(B)).containsExactly(A, B, C);
+  }
+
+  @Test
   void fastClosureJustAfterAnAircraftWasIdentifiedIsANewAlert() {
     paths.putAll(Map.of(A, northbound(0), B, joining(1, 30, 100)));
     declare(A);

@@ -242,6 +242,75 @@ class PairAdvisorTest {
     assertThat(Objects.requireNonNull(leader.getLast().outcome()).meets()).isEmpty();
   }
 
+  /** Returns a scene in which the first and the third aircraft fly together. */
+  private static Scene sceneWithWingman(int atS, AircraftSnapshot... all) {
+    return new Scene(
+        atS * 1_000_000L,
+        IntStream.range(0, all.length).mapToObj(i -> i == 1 ? "4c0000" : "4b000" + i).toList(),
+        List.of(all),
+        MINIMA,
+        (_, _) -> MINIMA,
+        120,
+        LiveWatch.DEFAULT_DATUM_MARGIN_FT,
+        Map.of(),
+        Formations.of(List.of(Set.of("4b0000", "4b0002"))));
+  }
+
+  private static Situation alert(long number, String first, String second) {
+    return new Situation(
+        number, first, second, Situation.State.PREDICTED, Cause.STRAIGHT, 0, 0, 0, 0, 0);
+  }
+
+  /** The usual descent of 1,000 ft would leave the wingman 550 ft below the other aircraft. */
+  @Test
+  void changeOfLevelClearsAWingmanThatKeepsItsPlaceInTheStack() {
+    Scene scene = sceneWithWingman(0, NORTHBOUND, SOUTHBOUND, aircraft(0, 0.2, 30_450, 0));
+    AircraftAdvice advice = advisor.advise(scene, alert(1, "4b0000", "4c0000")).getFirst();
+    assertThat(advice.action()).isEqualTo(new AvoidingAction(Manoeuvre.CLIMB, 31_000));
+    assertThat(solves(advice)).isTrue();
+  }
+
+  @Test
+  void descentOverUnknownGroundKeepsTheLowestMemberAboveTheFloor() {
+    Scene scene =
+        sceneWithWingman(
+            0,
+            aircraft(0, 0, 6_000, 0),
+            aircraft(14, 0, 6_400, 180),
+            aircraft(0, 0.2, 5_600, 0),
+            aircraft(0, 6, 6_000, 0),
+            aircraft(0, -6, 6_000, 0));
+    assertThat(manoeuvre(advisor.advise(scene, alert(1, "4b0000", "4c0000")).getFirst()))
+        .isNotEqualTo(Manoeuvre.DESCEND);
+  }
+
+  @Test
+  void membersThatComeIntoConflictNoLongerShareALevel() {
+    AircraftSnapshot wingman = aircraft(0, 1, 30_000, 0);
+    Scene together = sceneWithWingman(0, NORTHBOUND, SOUTHBOUND, wingman);
+    assertThat(advisor.advise(together, alert(1, "4b0000", "4c0000")).getFirst().action())
+        .isEqualTo(DESCENT);
+    Scene closing = scene(2, NORTHBOUND, SOUTHBOUND, aircraft(0, 1, 30_000, 350));
+    assertThat(advisor.advise(closing, alert(2, "4b0000", "4b0002")))
+        .filteredOn(each -> DESCENT.equals(each.action()))
+        .hasSizeLessThan(2);
+  }
+
+  @Test
+  void aircraftThatJoinsAFormationIsToldToCancelItsOwnAction() {
+    AircraftSnapshot wingman = aircraft(0, 0.3, 30_000, 0);
+    Scene apart = scene(0, NORTHBOUND, SOUTHBOUND, aircraft(0, 40, 30_000, 0));
+    assertThat(advisor.advise(apart, alertWith(1)).getFirst().action()).isEqualTo(DESCENT);
+    Scene alone = scene(0, aircraft(0, -40, 30_000, 0), SOUTHBOUND, wingman);
+    AvoidingAction turn = advisor.advise(alone, alert(2, "4b0001", "4b0002")).getLast().action();
+    assertThat(turn).isNotNull().isNotEqualTo(DESCENT);
+
+    Scene joined = sceneWithWingman(2, NORTHBOUND, SOUTHBOUND, wingman);
+    AircraftAdvice advice = advisor.advise(joined, alert(2, "4b0002", "4c0000")).getFirst();
+    assertThat(advice.action()).isEqualTo(DESCENT);
+    assertThat(advice.withdrawn()).isEqualTo(turn);
+  }
+
   /** Returns the action that a node which knows the two tracks by these IDs gives to one side. */
   private static @Nullable AvoidingAction actionAtNode(
       List<String> ids, List<AircraftSnapshot> pair, int side) {
