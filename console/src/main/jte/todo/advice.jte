@@ -1,10 +1,15 @@
 <%-- The advice for a loss of separation, and where its first aircraft is. --%>
+@import hotline.console.traffic.AlertAdvice
+@import hotline.console.traffic.TrafficText
 @param hotline.console.page.PageContext page
-@param hotline.api.view.traffic.TrafficViews.Alert alert
-!{var detail = page.api().alerts().alert(alert.number()).orElse(null);}
+@param java.util.List<hotline.api.view.traffic.TrafficViews.Alert> alerts
+!{var detail = AlertAdvice.advisedAlertOf(alerts, page.api().alerts()::alert).orElse(null);}
 @if(detail != null)
   !{var track = detail.first();}
   @template.traffic.coordinated(page, detail)
+  @for(var aircraft : AlertAdvice.otherDoubtfulAircraft(alerts, detail.alert()))
+    <span class="advice"><b>${page.localise(aircraft.doubt().adviceFor(TrafficText.displayName(aircraft)))}</b></span>
+  @endfor
   @if(track != null && track.latNanodegrees() != null && track.lngNanodegrees() != null)
     ${page.text("message.place", page.describePosition(track.latNanodegrees(), track.lngNanodegrees()))}
   @endif

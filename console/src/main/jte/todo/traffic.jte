@@ -17,7 +17,7 @@
 @if(alert.contactLost() != null)<p><b>${page.text("todo.contact-lost.why")}</b></p>@endif
 <p>
   <span data-advice="${alert.number()}" data-kept="${advice == AdviceMode.KEPT}">
-    @if(advice == AdviceMode.INCLUDED)${hotline.console.todo.ItemCard.advice(page, alert)}@endif
+    @if(advice == AdviceMode.INCLUDED)${hotline.console.todo.ItemCard.advice(page, alerts)}@endif
   </span>
   @if(nearest != null)
     ${page.text("todo.traffic.nearest", Format.isolateValue(Distances.formatSeparation(nearest.closestMm())), nearest.closestFt())}

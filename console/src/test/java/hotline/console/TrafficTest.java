@@ -2,9 +2,15 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.view.traffic.AlertViews.Detail;
+import hotline.api.view.traffic.TrackDoubt;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.console.page.Format;
+import hotline.console.traffic.AlertAdvice;
 import hotline.testkit.GateTest;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests traffic alerts in the to-do list and on their pages. */
@@ -22,12 +28,17 @@ class TrafficTest {
   }
 
   private static TrafficViews.Alert againstMember(long number, String state, String callsign) {
+    return againstMember(number, state, callsign, null);
+  }
+
+  private static TrafficViews.Alert againstMember(
+      long number, String state, String callsign, @Nullable TrackDoubt doubt) {
     TrafficViews.Alert sample = SampleTraffic.alert(number, state, "UNACCEPTED");
     return new TrafficViews.Alert(
         number,
         sample.state(),
         sample.first(),
-        new TrafficViews.Aircraft("radar/" + number, callsign, 38_000, true, null, "radar/8"),
+        new TrafficViews.Aircraft("radar/" + number, callsign, 38_000, true, doubt, "radar/8"),
         sample.cause(),
         sample.raised(),
         sample.last(),
@@ -57,6 +68,43 @@ class TrafficTest {
             "Accept[numbers=[8], post=ops, officer=]",
             "Accept[numbers=[9], post=ops, officer=]",
             "Join[number=8, post=duty, officer=Ann]");
+  }
+
+  @Test
+  void doubtfulMemberDoesNotHideTheAdviceOfItsFormation() {
+    line.alerts.clear();
+    line.alerts.add(againstMember(8, "PREDICTED", "VIPER1", TrackDoubt.JUMP));
+    line.alerts.add(againstMember(9, "PREDICTED", "VIPER2"));
+    assertThat(screen.fetchHtml("/todo"))
+        .contains("DESCEND TO FL370", "This applies to its whole formation.")
+        .containsPattern("No manoeuvre for \\S*VIPER1");
+  }
+
+  @Test
+  void unreportedMemberDoesNotHideTheAdviceOfItsFormation() {
+    var unreported = againstMember(8, "PREDICTED", "VIPER1");
+    var reported = againstMember(9, "PREDICTED", "VIPER2");
+    Detail advised = SampleTraffic.alertDetail(reported);
+    Detail unadvised =
+        new Detail(
+            unreported,
+            Samples.todayAt("08:00:00"),
+            null,
+            null,
+            null,
+            null,
+            null,
+            List.of(),
+            null,
+            List.of(),
+            List.of(),
+            List.of(),
+            null);
+    assertThat(
+            AlertAdvice.advisedAlertOf(
+                List.of(unreported, reported),
+                number -> Optional.of(number == 8 ? unadvised : advised)))
+        .containsSame(advised);
   }
 
   @Test

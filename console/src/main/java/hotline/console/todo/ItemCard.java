@@ -24,6 +24,8 @@ import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.page.Template;
 import hotline.console.start.FirstSteps;
+import hotline.console.traffic.AlertAdvice;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -160,7 +162,14 @@ public final class ItemCard {
       case PILOT_INSTRUCTION -> ofSubject(page, item, "todo/pilots", "group");
       case OWN_CONFLICT -> ofSubject(page, item, "todo/ownConflict", "conflict");
       case REPORTED_ALERT, PAST_REPORTED_ALERT, REPORTED_CONTACT_LOST ->
-          ofSubject(page, item, "todo/reported", "alert");
+          Template.of(
+              "todo/reported",
+              page,
+              "alert",
+              AlertAdvice.advisedReportOf(
+                  item.parts().stream()
+                      .map(each -> each.subjectAs(PositionViews.ReportedAlert.class))
+                      .toList()));
       case POSITIONS_MISSING ->
           link(
               page,
@@ -282,9 +291,12 @@ public final class ItemCard {
                 Map.of("page", page, "item", item, "problem", reportFailure(page, e))));
   }
 
-  /** Returns the advice for an alert. If it fails to render, the card still offers the WARNING. */
-  public static Html advice(PageContext page, TrafficViews.Alert alert) {
-    return withErrorFallback(page, Template.of("todo/advice", page, "alert", alert));
+  /**
+   * Returns the advice for the alerts of a card. If it fails to render, the card still offers the
+   * WARNING.
+   */
+  public static Html advice(PageContext page, List<TrafficViews.Alert> alerts) {
+    return withErrorFallback(page, Template.of("todo/advice", page, "alerts", alerts));
   }
 
   /** Returns the line that replaces the body of a conflict when it is a row. */

@@ -5,10 +5,13 @@ import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.AlertViews.Advice;
 import hotline.api.view.traffic.AlertViews.Coordinated;
 import hotline.api.view.traffic.AlertViews.Detail;
+import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.TrafficViews.Aircraft;
 import hotline.api.view.traffic.TrafficViews.Alert;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
 
 /**
  * Orders the advice of an alert for an officer. Advice for this party's aircraft comes first,
@@ -48,6 +51,50 @@ public final class AlertAdvice {
     return ownAircraftFirst(alert).stream()
         .filter(each -> each.doubt() != null && alert.state() != AlertState.PAST)
         .toList();
+  }
+
+  /**
+   * Returns the details of the alert whose advice the card of a formation shows. A member that is
+   * doubtful or no longer reported gets no manoeuvre, and must not hide that of the others.
+   *
+   * @param details finds the details of an alert by its number
+   */
+  public static Optional<Detail> advisedAlertOf(
+      List<Alert> alerts, LongFunction<Optional<Detail>> details) {
+    List<Alert> preferred =
+        alerts.stream()
+            .sorted(
+                Comparator.comparingInt((Alert each) -> doubtfulAircraft(each).size())
+                    .thenComparing(each -> each.first().id())
+                    .thenComparing(each -> each.second().id()))
+            .toList();
+    Optional<Detail> withoutAdvice = Optional.empty();
+    for (Alert alert : preferred) {
+      Optional<Detail> detail = details.apply(alert.number());
+      if (detail.isPresent() && !detail.get().coordinated().isEmpty()) {
+        return detail;
+      }
+      withoutAdvice = withoutAdvice.or(() -> detail);
+    }
+    return withoutAdvice;
+  }
+
+  /** Returns the doubtful aircraft of a card's alerts that are not part of the shown alert. */
+  public static List<Aircraft> otherDoubtfulAircraft(List<Alert> alerts, Alert shown) {
+    return alerts.stream()
+        .flatMap(each -> doubtfulAircraft(each).stream())
+        .filter(each -> !List.of(shown.first().id(), shown.second().id()).contains(each.id()))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the reported alert of a card that has a manoeuvre, or else its first one. */
+  public static ReportedAlert advisedReportOf(List<ReportedAlert> alerts) {
+    return alerts.stream()
+        .filter(each ->
+            each.advice() != null && each.aircraft() != null && each.aircraft().doubt() == null)
+        .findFirst()
+        .orElse(alerts.getFirst());
   }
 
   /** Returns the coordinated advice for the trusted aircraft, with this party's first. */

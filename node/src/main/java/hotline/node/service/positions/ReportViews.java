@@ -114,6 +114,7 @@ final class ReportViews {
     Track seen = seenById.get(alert.seenId());
     TrackDoubt doubt = TrafficService.doubtOf(seen);
     String name = seen == null || seen.callsign() == null ? alert.seenId() : seen.callsign();
+    String formation = formations.idOf(alert.seenId());
     Sentence details =
         situation.state() == Situation.State.PREDICTED
             ? null
@@ -139,14 +140,14 @@ final class ReportViews {
             seen == null ? null : seen.pressureFt(),
             own.ownTrackIds().contains(alert.seenId()),
             doubt,
-            formations.idOf(alert.seenId())),
+            formation),
         null,
         Micros.toInstant(situation.firstUs()),
         Micros.toInstant(situation.beginsUs()),
         details,
         doubt != null
             ? doubt.adviceFor(name)
-            : alert.advice().map(advice -> describe(advice, name)).orElse(null),
+            : alert.advice().map(advice -> describe(advice, name, formation != null)).orElse(null),
         AlertEndings.closestApproach(situation),
         AlertEndings.toView(
             situation.lostContact(),
@@ -158,7 +159,7 @@ final class ReportViews {
   }
 
   /** Gives no manoeuvre to an aircraft that another watch advises, since the two could conflict. */
-  private Sentence describe(AircraftAdvice advice, String name) {
+  private Sentence describe(AircraftAdvice advice, String name, boolean isInFormation) {
     if (alertingWatches.getOrDefault(advice.aircraft(), 0) > 1) {
       return Sentence.of("positions.advice.other-alert", name);
     }
@@ -176,6 +177,9 @@ final class ReportViews {
     }
     if (outcome == null) {
       return text;
+    }
+    if (isInFormation) {
+      text = text.followedBy(Sentence.of("formation.advice"));
     }
     Sentence caution = AdviceText.describeCaution(advice);
     if (caution != null) {
