@@ -1,5 +1,6 @@
 package hotline.traffic.watch;
 
+import static hotline.traffic.watch.PairGeometry.CLEARANCE_GAIN;
 import static hotline.traffic.watch.ThirdAircraftCheck.HAZARD_LEGS;
 
 import hotline.traffic.watch.PathGenerator.SampledPath;
@@ -39,12 +40,6 @@ final class ActionSelector {
    * fraction of the minima. For a smaller gain, the earlier advice is kept.
    */
   static final double REVERSAL_GAIN = 0.25;
-
-  /**
-   * The {@linkplain PairGeometry#clearance clearance} that a fallback turn, or a descent over
-   * unknown ground, must add to that of the best other action.
-   */
-  private static final double CLEARANCE_GAIN = 0.1;
 
   /**
    * The share of its own {@linkplain PairGeometry#clearance clearance} that a fallback turn must
@@ -114,12 +109,10 @@ final class ActionSelector {
         geometry.helpfulActions().stream().collect(Collectors.partitioningBy(this::isBlindDescent));
     AvoidingAction action = selectFrom(byBlindDescent.getOrDefault(false, List.of()), otherAlerts);
     Choice best = action == null ? null : new Choice(action, false);
-    if (action == null || action.isTurn()) {
-      double toExceed = action == null ? 0 : expectedClearance(action) + CLEARANCE_GAIN;
-      Choice fallback = toExceed > 1 ? null : selectFallbackTurn(otherAlerts);
-      if (fallback != null && expectedClearance(fallback.action()) >= toExceed) {
-        best = fallback;
-      }
+    double toExceed = action == null ? 0 : expectedClearance(action) + CLEARANCE_GAIN;
+    Choice fallback = toExceed > 1 ? null : selectFallbackTurn(otherAlerts);
+    if (fallback != null && expectedClearance(fallback.action()) >= toExceed) {
+      best = fallback;
     }
     double required = best == null ? 0 : geometry.clearance(best.action(), null) + CLEARANCE_GAIN;
     AvoidingAction descent =
@@ -132,12 +125,12 @@ final class ActionSelector {
     return descent == null ? best : new Choice(descent, false);
   }
 
-  /**
-   * Returns the clearance of a turn, allowing for the other aircraft's if it must adapt to that.
-   */
-  private double expectedClearance(AvoidingAction turn) {
-    double alone = geometry.clearance(turn, null);
-    return geometry.hasPriority(turn) ? alone : Math.min(alone, clearanceWithLikelyTurns(turn));
+  /** Returns the clearance of an action, allowing for any turn to which it must adapt. */
+  private double expectedClearance(AvoidingAction action) {
+    double alone = geometry.clearance(action, null);
+    return geometry.hasPriority(action) || !action.isTurn()
+        ? alone
+        : Math.min(alone, clearanceWithLikelyTurns(action));
   }
 
   private double clearanceWithLikelyTurns(AvoidingAction turn) {
@@ -222,7 +215,8 @@ final class ActionSelector {
    * Selects a turn for an aircraft that has no better action. The turn is rated by the horizontal
    * distance alone, because a slow aircraft cannot gain a large share of the horizontal minimum. It
    * brings the pair no closer whatever the other node advises, and still works together with the
-   * turns that the other node is likely to advise.
+   * turns that the other node is likely to advise. If that node may not expect the turn, it could
+   * advise any helpful turn of its own, so all of these are checked.
    */
   private @Nullable Choice selectFallbackTurn(List<ActionSelector> otherAlerts) {
     List<AvoidingAction> turns =
@@ -236,7 +230,7 @@ final class ActionSelector {
     double bestRank = Double.NEGATIVE_INFINITY;
     for (AvoidingAction turn : turns) {
       boolean isPreferred = isInDirectionOfAny(turn, preferred);
-      if (!isPreferred && !geometry.adaptsItsTurn()) {
+      if (!isPreferred && !geometry.mayTurnToEitherSide()) {
         continue;
       }
       double alone = geometry.clearance(turn, null);
@@ -251,6 +245,7 @@ final class ActionSelector {
           && (hasPriority
               || likely.stream().allMatch(each -> geometry.areHarmlessTogether(turn, each)))
           && tolerates(turn)
+          && (!geometry.isUnexpectedTurn(turn) || isHarmlessWithEveryTurn(turn))
           && otherAlerts.stream().allMatch(each -> each.tolerates(turn))
           && !leadsIntoHazard(turn)) {
         best = turn;
@@ -260,9 +255,23 @@ final class ActionSelector {
     return best == null ? null : new Choice(best, couldBeCancelled(best, likely));
   }
 
+  private boolean isHarmlessWithEveryTurn(AvoidingAction turn) {
+    return helpfulTurnsOfOther().stream().allMatch(each -> geometry.areHarmlessTogether(turn, each));
+  }
+
+  private List<AvoidingAction> helpfulTurnsOfOther() {
+    return picturesOfOtherNode.stream()
+        .flatMap(each -> Stream.of(each, each.horizontal()))
+        .flatMap(each -> each.helpfulActions().stream())
+        .filter(AvoidingAction::isTurn)
+        .distinct()
+        .toList();
+  }
+
   private boolean couldBeCancelled(AvoidingAction action, List<AvoidingAction> likely) {
     double alone = geometry.clearance(action, null);
-    return Stream.concat(likely.stream(), possibleForOther().stream())
+    List<AvoidingAction> turns = geometry.isUnexpectedTurn(action) ? helpfulTurnsOfOther() : likely;
+    return Stream.concat(turns.stream(), possibleForOther().stream())
         .anyMatch(each -> geometry.clearance(action, each) < alone - PairGeometry.PREFERENCE);
   }
 

@@ -28,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>An aircraft uses the other dimension only if that is compatible with every action that the
  *       other node could select from a slightly different picture. If that leaves no action, it may
  *       reduce the effect of the other's, provided that the aircraft still pass clear.
- *   <li>An aircraft that still has no action gets a turn that is harmless whatever the other node
- *       advises. If the other's turn could cancel it, the advice says so.
+ *   <li>An aircraft that still has no action, or one that averts a collision poorly, gets a turn
+ *       that is harmless whatever the other node advises. Only this turn may be in the opposite
+ *       direction. If the other's turn could cancel it, the advice says so.
  *   <li>The two aircraft are never sent to the same level.
  *   <li>A {@linkplain Surroundings#isBlindDescent descent over unknown ground} is a last resort.
  *   <li>An aircraft has one action for all of its alerts, and aircraft that {@linkplain Formations

@@ -60,6 +60,12 @@ final class PairGeometry {
    */
   private static final double RIGHT_TURN_PREFERENCE = 0.2;
 
+  /**
+   * The {@link #clearance} that an exceptional action must add to that of the usual one. This
+   * applies to a fallback turn, a turn to the other side and a descent over unknown ground.
+   */
+  static final double CLEARANCE_GAIN = 0.1;
+
   /** A difference of speeds, 10 kt, whose sign two nodes cannot disagree on. */
   private static final double CLEARLY_FASTER_MPS = 5;
 
@@ -108,13 +114,12 @@ final class PairGeometry {
   }
 
   /**
-   * Returns whether {@link #self} is the one that adapts its turn to the other's. It is the
-   * aircraft without priority for turns or, if there is no order, the clearly faster one.
+   * Returns whether {@link #self} may turn to the side that it does not {@linkplain #preferredTurn
+   * prefer}. If there is no order, only the clearly faster aircraft may, because both would
+   * otherwise adapt to the other's preferred turn.
    */
-  boolean adaptsItsTurn() {
-    return isOrdered
-        ? self.id.compareTo(other.id) < 0
-        : self.state.speedMps() > other.state.speedMps() + CLEARLY_FASTER_MPS;
+  boolean mayTurnToEitherSide() {
+    return isOrdered || self.state.speedMps() > other.state.speedMps() + CLEARLY_FASTER_MPS;
   }
 
   /**
@@ -188,9 +193,34 @@ final class PairGeometry {
     return all;
   }
 
-  /** Returns the turn that a node would advise if it did not have to allow for the other's. */
+  /**
+   * Returns the turn that a node would advise if it did not have to allow for the other's. The
+   * aircraft with priority for turns leaves the conventional side if the other side averts a
+   * collision clearly better. The scores cannot show this for a slow aircraft, because none of its
+   * turns gains as much as {@link #RIGHT_TURN_PREFERENCE} over another.
+   */
   Optional<AvoidingAction> preferredTurn() {
-    return bestConventionalTurn().or(() -> horizontal().bestConventionalTurn());
+    return bestConventionalTurn()
+        .or(() -> horizontal().bestConventionalTurn())
+        .map(turn -> hasPriority(turn) ? orClearerTurnToOtherSide(turn) : turn);
+  }
+
+  private AvoidingAction orClearerTurnToOtherSide(AvoidingAction turn) {
+    if (clearance(turn, null) + CLEARANCE_GAIN > 1) {
+      return turn;
+    }
+    AvoidingAction clearest = clearestTurn(self.isRightOrDown(turn));
+    AvoidingAction opposite = clearestTurn(!self.isRightOrDown(turn));
+    return clearance(opposite, null) >= clearance(clearest, null) + CLEARANCE_GAIN
+        ? opposite
+        : turn;
+  }
+
+  private AvoidingAction clearestTurn(boolean right) {
+    return self.actions.stream()
+        .filter(each -> each.isTurn() && self.isRightOrDown(each) == right)
+        .max(Comparator.comparingDouble(each -> clearance(each, null)))
+        .orElseThrow();
   }
 
   private Optional<AvoidingAction> bestConventionalTurn() {
@@ -221,6 +251,16 @@ final class PairGeometry {
     double meanFt = (self.state.heightFt() + other.state.heightFt()) / 2 + heightErrorFt;
     return isOrdered()
         && (self.id.compareTo(other.id) < 0) == (meanFt > DESCENT_PREFERRED_ABOVE_FT);
+  }
+
+  /**
+   * Returns whether an action is a turn with priority that is not to the conventional side. The
+   * other node may not expect it.
+   */
+  boolean isUnexpectedTurn(AvoidingAction action) {
+    return action.isTurn()
+        && hasPriority(action)
+        && self.isRightOrDown(action) != prefersRightTurn();
   }
 
   private boolean prefersRightTurn() {

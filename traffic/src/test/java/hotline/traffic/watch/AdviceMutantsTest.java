@@ -21,7 +21,7 @@ class AdviceMutantsTest {
           ThirdAircraftCheck#forbids | return false | ClosedLoopAdviceTest#levellingOffKeepsTheAgreedMinimumFromAThirdAircraft
           PairGeometry#hasPriority | return true | PairAdvisorTest#lowerAddressDescendsAndHigherAddressTurnsRight
           ActionSelector#isInDirectionOfAny | return true | PairAdvisorTest#thirdAircraftForbidsTheDescentWithoutSelectingAClimb
-          ActionSelector#couldShareLevel | return false | PairAdvisorTest#everyCombinationOfKnownAddressesPartsTheAircraft
+          ActionSelector#couldShareLevel | return false | PairAdvisorTest#aircraftAbreastWithoutAddressesGetNoLevelEvenIfTheyCannotTurn
           ActionSelector#isBlindDescent | return false | PairAdvisorTest#descentOverUnknownGroundIsALastResortAndHasAFloor
           ActionSelector#approachesTerrain | return false | PairAdvisorTest#terrainForbidsTheDescent
           ActionSelector#hasBecomeHazardous | return false | PairAdvisorTest#adviceIsWithdrawnWhenAThirdAircraftAppears

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Checks that both parties can follow their advice at once, by flying {@link FlownEncounter}s. */
 class ClosedLoopAdviceTest {
   private static final int ENCOUNTERS =
-      Integer.getInteger("hotline.encounters", Suite.isLong() ? 600 : 150);
+      Integer.getInteger("hotline.encounters", Suite.isLong() ? 1_200 : 150);
 
   private static final int FIRST_SEED = Integer.getInteger("hotline.first-encounter", 1);
 
@@ -183,11 +183,23 @@ class ClosedLoopAdviceTest {
     assertThat(tally.closer).isEmpty();
     assertThat(tally.closerToThird).isEmpty();
     assertThat(tally.forbiddenLevels).isEmpty();
-    // Slow aircraft miss the goal of 99 %: the one with priority for turns must keep to the side
-    // that the other node expects, even if only the other side or a climb would resolve it.
-    assertThat(tally.fractionOfResolvable())
-        .as("%s", tally.missed)
-        .isGreaterThanOrEqualTo(kind == Kind.LOW_AND_SLOW ? 0.98 : 0.99);
+    assertThat(tally.fractionOfResolvable()).as("%s", tally.missed).isGreaterThanOrEqualTo(0.99);
+  }
+
+  /**
+   * Only one officer follows the advice. The usual right turn or level-off would not be enough, or
+   * a third aircraft restricts it.
+   */
+  @GateTest
+  @Test
+  void slowAircraftTakesTheTurnThatAvertsTheCollision() {
+    int[] seeds = {537, 990, 1385, 1530, 1700};
+    Tally tally =
+        new Tally(
+            "Slow", Kind.LOW_AND_SLOW, seeds, () -> Screen.COORDINATED, () -> Screen.COORDINATED);
+    assertThat(tally.timelyCollisionCourses).isEqualTo(seeds.length);
+    assertThat(tally.unresolved).isEmpty();
+    assertThat(tally.closerToThird).isEmpty();
   }
 
   /** In these encounters, the action that suits the pair best ends 700 or 800 ft from a third. */

@@ -353,6 +353,16 @@ class PairAdvisorTest {
     }
   }
 
+  /** Traffic on both sides forbids the turns, and any level could be the other node's choice too. */
+  @Test
+  void aircraftAbreastWithoutAddressesGetNoLevelEvenIfTheyCannotTurn() {
+    List<String> ids = List.of("r/1", "r/2", "r/3", "r/4");
+    List<AircraftSnapshot> abreast =
+        IntStream.of(0, 3, -6, 9).mapToObj(eastNm -> aircraft(0, eastNm, 30_000, 0)).toList();
+    assertThat(actionAtNode(ids, abreast, 0)).isNull();
+    assertThat(actionAtNode(ids, abreast, 1)).isNull();
+  }
+
   private static void assertParted(
       List<AircraftSnapshot> pair,
       @Nullable AvoidingAction first,
