@@ -256,7 +256,8 @@ final class ActionSelector {
   }
 
   private boolean isHarmlessWithEveryTurn(AvoidingAction turn) {
-    return helpfulTurnsOfOther().stream().allMatch(each -> geometry.areHarmlessTogether(turn, each));
+    return helpfulTurnsOfOther().stream()
+        .allMatch(each -> geometry.areHarmlessTogether(turn, each));
   }
 
   private List<AvoidingAction> helpfulTurnsOfOther() {

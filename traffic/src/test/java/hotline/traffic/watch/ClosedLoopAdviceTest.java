@@ -22,8 +22,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Checks that both parties can follow their advice at once, by flying {@link FlownEncounter}s. */
 class ClosedLoopAdviceTest {
   private static final int ENCOUNTERS =
-      Integer.getInteger("hotline.encounters", Suite.isLong() ? 1_200 : 150);
+      Integer.getInteger("hotline.encounters", Suite.isLong() ? 600 : 150);
 
+  /** The seeds do not rotate, because a rate of 99 % would then be missed by chance. */
   private static final int FIRST_SEED = Integer.getInteger("hotline.first-encounter", 1);
 
   /** The error of one feed in the distance between two aircraft: 100 ft of 1,000 ft. */

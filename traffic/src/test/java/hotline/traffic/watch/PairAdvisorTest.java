@@ -353,7 +353,9 @@ class PairAdvisorTest {
     }
   }
 
-  /** Traffic on both sides forbids the turns, and any level could be the other node's choice too. */
+  /**
+   * Traffic on both sides forbids the turns, and any level could be the other node's choice too.
+   */
   @Test
   void aircraftAbreastWithoutAddressesGetNoLevelEvenIfTheyCannotTurn() {
     List<String> ids = List.of("r/1", "r/2", "r/3", "r/4");
