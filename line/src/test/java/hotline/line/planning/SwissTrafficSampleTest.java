@@ -13,6 +13,7 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.DetailAnswer;
 import hotline.line.disclosure.DetailRequest;
 import hotline.line.disclosure.DisclosurePolicy;
+import hotline.line.disclosure.Enquiries;
 import hotline.line.disclosure.Extents;
 import hotline.line.disclosure.RecordedNotice;
 import hotline.line.terms.SeparationTerms;
@@ -28,7 +29,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -97,7 +100,7 @@ class SwissTrafficSampleTest {
 
   /**
    * Checks that North finds all its conflicts from only the volumes that South discloses when North
-   * sends a request for each of its own notices.
+   * sends a request for each of its own notices, and enquires about the airspace within its minima.
    */
   @Test
   void disclosedVolumesSufficeToFindAllConflicts() {
@@ -136,7 +139,8 @@ class SwissTrafficSampleTest {
             .mapToObj(northNotices::get)
             .toList();
     for (NoticeVolumes own : sampledNotices) {
-      for (DetailRequest request : detailRequestsFor(own.notice(), recordedNotices)) {
+      SortedMap<NoticeRef, SortedMap<Integer, ExactVolume>> disclosed = new TreeMap<>();
+      for (DetailRequest request : detailRequestsFor(own, recordedNotices)) {
         Hash digest = Merkle.plain(request.toPayload().encode());
         DetailAnswer answer = disclosure.answer("north", digest, request, noticeSource);
         Decoded<SortedMap<NoticeRef, DetailAnswer.DisclosureResult>> results =
@@ -146,19 +150,20 @@ class SwissTrafficSampleTest {
                 LINE_ID,
                 "south",
                 ref -> Optional.ofNullable(recordedNotices.get(ref)));
-        List<NoticeVolumes> otherNotices = new ArrayList<>();
         results
             .orElseThrow()
             .forEach((ref, result) -> {
               assertThat(result).isInstanceOf(DetailAnswer.DisclosureResult.Volumes.class);
               if (result instanceof DetailAnswer.DisclosureResult.Volumes volumes) {
-                otherNotices.add(new NoticeVolumes(ref, List.copyOf(volumes.byItem().values())));
+                disclosed.computeIfAbsent(ref, _ -> new TreeMap<>()).putAll(volumes.byItem());
               }
             });
-        disclosedVolumeCount +=
-            otherNotices.stream().mapToInt(other -> other.volumes().size()).sum();
-        conflicts.addAll(KnownVolumes.of(otherNotices, SEPARATION_TERMS).conflictsOf(own));
       }
+      List<NoticeVolumes> otherNotices = new ArrayList<>();
+      disclosed.forEach((ref, volumes) ->
+          otherNotices.add(new NoticeVolumes(ref, List.copyOf(volumes.values()))));
+      disclosedVolumeCount += otherNotices.stream().mapToInt(other -> other.volumes().size()).sum();
+      conflicts.addAll(KnownVolumes.of(otherNotices, SEPARATION_TERMS).conflictsOf(own));
     }
     assertThat(noticePairKeys(conflicts))
         .hasSameSizeAs(conflicts)
@@ -170,21 +175,32 @@ class SwissTrafficSampleTest {
   }
 
   private static List<DetailRequest> detailRequestsFor(
-      NoticeRef ownNotice, SortedMap<NoticeRef, RecordedNotice> recordedNotices) {
-    Extents extents = Optional.ofNullable(recordedNotices.get(ownNotice)).orElseThrow().extents();
-    List<NoticeRef> wanted =
-        recordedNotices.values().stream()
-            .filter(other -> other.party().equals("south"))
-            .filter(other -> other.extents().overlaps(extents, SEPARATION_TERMS.datumMarginFt()))
-            .map(RecordedNotice::notice)
-            .toList();
-    List<DetailRequest> requests = new ArrayList<>();
-    for (int i = 0; i < wanted.size(); i += DetailRequest.NOTICES_MAX) {
-      requests.add(
-          new DetailRequest(
-              new DetailRequest.OnBehalfOf.Own(ownNotice),
-              wanted.subList(i, Math.min(wanted.size(), i + DetailRequest.NOTICES_MAX))));
+      NoticeVolumes own, SortedMap<NoticeRef, RecordedNotice> recordedNotices) {
+    Map<DetailRequest.OnBehalfOf, Extents> areas = new LinkedHashMap<>();
+    areas.put(
+        new DetailRequest.OnBehalfOf.Own(own.notice()),
+        Optional.ofNullable(recordedNotices.get(own.notice())).orElseThrow().extents());
+    // Above FL410, the minima reach beyond the notice's own extents.
+    if (own.volumes().stream().anyMatch(each -> each.volume().heights().ceiling() >= 40_000)) {
+      Extents surroundings =
+          Extents.enclosingWithMinima(
+              own.volumes(), SEPARATION_TERMS.minimaWith(List.of()), TermsDefaults.GRANULARITY);
+      Enquiries.planEnquiriesCovering(
+              surroundings.list(), TermsDefaults.GRANULARITY, TermsDefaults.LIMITS)
+          .orElseThrow()
+          .forEach(each -> areas.put(new DetailRequest.OnBehalfOf.Enquiry(each), each));
     }
+    List<DetailRequest> requests = new ArrayList<>();
+    areas.forEach((onBehalfOf, extents) ->
+        requests.addAll(
+            DetailRequest.covering(
+                onBehalfOf,
+                recordedNotices.values().stream()
+                    .filter(other -> other.party().equals("south"))
+                    .filter(other ->
+                        other.extents().overlaps(extents, SEPARATION_TERMS.datumMarginFt()))
+                    .map(RecordedNotice::notice)
+                    .collect(Collectors.toSet()))));
     return requests;
   }
 
