@@ -73,7 +73,7 @@ final class DemoRun implements AutoCloseable {
               commentary,
               page.playback(),
               folder.resolve("scratch"));
-      DemoStory story = new DemoStory(setup, sky, folder.resolve(BUNDLE_FILE_NAME));
+      DemoStory story = new DemoStory(setup, sky, folder.resolve(BUNDLE_FILE_NAME), parts);
       ChapterRunner runner = new ChapterRunner(demo);
       runner.runChapters(story.preparation());
       inviteVisitor(demo, page);

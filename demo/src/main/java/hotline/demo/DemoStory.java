@@ -37,17 +37,21 @@ final class DemoStory {
   private final Setup setup;
   private final DemoSky sky;
   private final Path bundle;
+  private final boolean includesTampering;
   private final DemoIncident incident = new DemoIncident();
+  private final TamperingChapter tampering = new TamperingChapter();
 
   /**
    * Creates the story.
    *
    * @param bundle the file to which the incident is exported
+   * @param parts the parts that will be played first
    */
-  DemoStory(Setup setup, DemoSky sky, Path bundle) {
+  DemoStory(Setup setup, DemoSky sky, Path bundle, List<DemoPart> parts) {
     this.setup = setup;
     this.sky = sky;
     this.bundle = bundle;
+    this.includesTampering = parts.contains(DemoPart.TAMPERING);
   }
 
   /** Returns the chapters that run before the link is printed. */
@@ -65,8 +69,8 @@ final class DemoStory {
       case SPOOFING -> List.of(new SpoofingChapter(sky));
       case BUSY_SKY ->
           List.of(new NoticesChapter(), new ConflictsChapter(), new AmendmentsChapter(sky));
-      case SUSPENSION -> List.of(new SuspensionChapter(sky));
-      case TAMPERING -> List.of(new TamperingChapter());
+      case SUSPENSION -> List.of(new SuspensionChapter(sky, includesTampering ? tampering::prepare : (_, _) -> {}));
+      case TAMPERING -> List.of(tampering);
       case WARNING -> List.of(new TrafficChapter(sky));
       case HOST_DOWN -> List.of(new HostDownChapter());
       case CONDITIONS -> List.of(new ConditionsChapter());

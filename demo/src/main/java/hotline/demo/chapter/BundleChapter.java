@@ -116,7 +116,7 @@ public final class BundleChapter implements Chapter {
     byte[] track = demoIncident.trackFile();
     byte[] bytes = Files.readAllBytes(copy);
     int digit = TrackFile.digitOffset(track);
-    int at = TamperingChapter.indexOf(bytes, track);
+    int at = ForgeryTrial.indexOf(bytes, track);
     if (at < 0) {
       throw new IOException("North's track is not in the bundle");
     }

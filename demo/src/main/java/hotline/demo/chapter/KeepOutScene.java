@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * The scene in which South sends a keep-out on a suspended line. It affects two flights of North.
@@ -51,6 +52,7 @@ final class KeepOutScene {
   private static final Duration WAITING_TIME = Duration.ofMinutes(20);
 
   private final DemoSky sky;
+  private final BiConsumer<DemoContext, String> onKeepOut;
   private String airborneFlight = "";
   private String waitingFlight = "";
   private int aircraft;
@@ -59,8 +61,9 @@ final class KeepOutScene {
   private Set<String> namedAfterClimb = Set.of();
   private long reachedLevelFt;
 
-  KeepOutScene(DemoSky sky) {
+  KeepOutScene(DemoSky sky, BiConsumer<DemoContext, String> onKeepOut) {
     this.sky = sky;
+    this.onKeepOut = onKeepOut;
   }
 
   /** Declares North's two flights, which must happen before the suspension. */
@@ -93,7 +96,8 @@ final class KeepOutScene {
     return TimedStop.send(demo, demo.south(), new KeepOutRequest.SendKeepOut(volume, null));
   }
 
-  void play(DemoContext demo) {
+  /** Plays the scene, and returns the keep-out, which is still in effect. */
+  TimedStop play(DemoContext demo) {
     demo.show(
         Caption.of(
                 "South is about to operate near Luzern, and must warn North to keep out.",
@@ -118,6 +122,7 @@ final class KeepOutScene {
     wasAnswered = keepOut.hasReachedAllStates();
     climb(demo, keepOut);
     namedAfterClimb = affectedFlights(demo, keepOut);
+    onKeepOut.accept(demo, keepOut.id());
     demo.show(
         Caption.of(
                 "%s climbs to FL%d, and will pass 1,000 ft above the area."
@@ -126,7 +131,7 @@ final class KeepOutScene {
                     .formatted(WAITING_CALLSIGN))
             .selecting(DemoNames.NORTH, "flight:" + airborneFlight)
             .pointingAt(DemoNames.NORTH, RoomElements.MAP, ""));
-    keepOut.lift();
+    return keepOut;
   }
 
   /** Takes the level that North's node offers. The pilot is told first, as the manual requires. */
@@ -155,6 +160,8 @@ final class KeepOutScene {
             .showing(DemoNames.NORTH, "/messages/" + keepOut.id())
             .pointingAt(DemoNames.NORTH, "#affected .obstacle", choice));
     demo.showPress(north, "#affected .obstacle a", "Avoid it " + choice);
+    String form = "/notices/%s/amend?clear=%s&by=above".formatted(airborneFlight, keepOut.id());
+    demo.showPressOnPage(north, form, Map.of(), "#flight button", "Amend");
     north.submitUnlessDone(
         "move its flight",
         new NoticeRequest.Shift(airborneFlight, feet, null, null, null),

@@ -13,6 +13,7 @@ import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.RoomElements;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** Restores a suspended line: South offers a condition, and North accepts it. */
@@ -23,16 +24,24 @@ final class Restoration {
 
   private Restoration() {}
 
-  /** Plays the offer and its acceptance, with their captions. */
-  static void play(DemoContext demo) {
-    String offer = submitOffer(demo);
+  /** Plays the lifting of the keep-out, the offer and its acceptance, with their captions. */
+  static void play(DemoContext demo, TimedStop keepOut) {
     demo.show(
         Caption.of(
                 "Later, South lifts the keep-out, and offers to restore the line on a condition.",
                 CONDITION_TEXT)
             .showing(DemoNames.NORTH, "/")
-            .showing(DemoNames.SOUTH, "/status")
-            .pointingAt(DemoNames.NORTH, RoomElements.CARD, "offers to restore the line"));
+            .showing(DemoNames.SOUTH, "/messages/" + keepOut.id())
+            .pointingAt(DemoNames.SOUTH, RoomElements.LIFT_BUTTON, "Lift"));
+    keepOut.pressLift();
+    Map<String, String> fields =
+        Map.of(
+            "condition", CONDITION_TEXT,
+            "category1", DemoNames.PATROL_CATEGORY,
+            "zone1", DemoNames.CONDITION_ZONE);
+    demo.showPressOnPage(
+        demo.south(), "/status", fields, RoomElements.OFFER_BUTTON, "Offer to restore");
+    String offer = submitOffer(demo);
     demo.showPress(demo.north(), RoomElements.CARD_BUTTON, "Accept the offer");
     accept(demo, offer);
     demo.show(

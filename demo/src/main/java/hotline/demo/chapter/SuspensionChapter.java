@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +45,13 @@ public final class SuspensionChapter implements Chapter {
   private @Nullable Reply replyToEndingNotice;
   private boolean wasNorthStillInForce;
 
-  public SuspensionChapter(DemoSky sky) {
-    this.keepOut = new KeepOutScene(sky);
+  /**
+   * Creates the chapter.
+   *
+   * @param onKeepOut receives the keep-out's id, so that a later chapter can begin its work early
+   */
+  public SuspensionChapter(DemoSky sky, BiConsumer<DemoContext, String> onKeepOut) {
+    this.keepOut = new KeepOutScene(sky, onKeepOut);
   }
 
   @Override
@@ -75,8 +81,8 @@ public final class SuspensionChapter implements Chapter {
               .showing(DemoNames.SOUTH, "/")
               .pointingAt(DemoNames.NORTH, RoomElements.CARD, "South has suspended the line"),
           () -> tryWhileSuspended(demo));
-      keepOut.play(demo);
-      Restoration.play(demo);
+      TimedStop answered = keepOut.play(demo);
+      Restoration.play(demo, answered);
     } finally {
       keepOut.endFlights(demo);
     }

@@ -2,71 +2,67 @@ package hotline.demo.chapter;
 
 import hotline.api.view.Views;
 import hotline.casebook.guide.Caption;
-import hotline.cli.check.PublicCopy;
-import hotline.demo.stage.ChildProgram;
+import hotline.demo.stage.ChildProgram.ProcessResult;
 import hotline.demo.stage.DemoChecks;
 import hotline.demo.stage.DemoContext;
-import hotline.demo.stage.DemoException;
 import hotline.demo.stage.DemoNames;
-import hotline.demo.stage.ParallelCalls;
+import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.RoomElements;
 import hotline.line.body.Kind;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The chapter in which the ceiling of South's keep-out is changed in a copy of the record, and
  * {@code record verify} identifies the entry.
  */
 public final class TamperingChapter implements Chapter {
-  /**
-   * The key of the tampered copy in {@code verificationResults}. The other keys are party names.
-   */
-  private static final String TAMPERED_COPY_KEY = "";
-
-  /** It differs from the true ceiling in one byte. */
-  private static final String FORGED_CEILING = "FL130";
-
-  private final Map<String, ChildProgram.ProcessResult> verificationResults =
-      new ConcurrentHashMap<>();
-  private long tamperedEntryIndex;
+  private @Nullable ForgeryTrial trial;
 
   @Override
   public String title() {
     return "Tampering: one changed byte is detected";
   }
 
+  /** Starts the verifications ahead of this chapter, so that the visitor does not wait for them. */
+  public void prepare(DemoContext demo, String keepOutId) {
+    if (trial == null) {
+      trial = ForgeryTrial.start(demo, keepOutId);
+    }
+  }
+
+  private ForgeryTrial trial() {
+    return Objects.requireNonNull(trial);
+  }
+
   @Override
   public void perform(DemoContext demo) {
-    String keepOut = findKeepOut(demo).orElseGet(() -> addKeepOut(demo));
-    tamperedEntryIndex =
-        Objects.requireNonNull(
-            demo.north()
-                .awaitMessage(
-                    "the keep-out is confirmed",
-                    keepOut,
-                    each -> each.delivery().confirmed() != null)
-                .index());
+    if (trial == null) {
+      prepare(demo, findKeepOut(demo).orElseGet(() -> addKeepOut(demo)));
+    }
+    String page = "/messages/" + trial().keepOutId();
     demo.showWhile(
         Caption.of(
                 "Afterwards, somebody wants the record to say that the keep-out reached only %s."
-                    .formatted(FORGED_CEILING),
+                    .formatted(ForgeryTrial.FORGED_CEILING),
                 "In a copy of North's data, they change the %s of entry %d."
-                    .formatted(KeepOutScene.CEILING, tamperedEntryIndex))
-            .showing(DemoNames.NORTH, "/messages/" + keepOut)
-            .showing(DemoNames.SOUTH, "/messages/" + keepOut)
+                    .formatted(KeepOutScene.CEILING, trial().entryIndex()))
+            .showing(DemoNames.NORTH, page)
+            .showing(DemoNames.SOUTH, page)
             .pointingAt(DemoNames.NORTH, RoomElements.MESSAGE_PANE, KeepOutScene.CEILING),
-        () -> tamperAndVerify(demo));
+        () -> {
+          demo.reportActivity("Verifying three copies of the record…");
+          trial().awaitResults();
+        });
+    demo.narrate(
+        "In a copy of North's data, someone changes entry %s.".formatted(trial().entryIndex()));
+    demo.showCommand("record verify, the copy", trial().resultOfCopy());
+    for (DemoParty side : demo.parties()) {
+      demo.showCommand("record verify, " + side.displayName() + "'s own", trial().resultOf(side));
+    }
     demo.show(
         Caption.of(
                 "Verification catches the change, and names the entry.",
@@ -76,23 +72,22 @@ public final class TamperingChapter implements Chapter {
             .withTable(
                 List.of(
                     List.of("Record", "Says", "Result"),
-                    verdictRow("North's", KeepOutScene.CEILING, DemoNames.NORTH),
-                    verdictRow("South's", KeepOutScene.CEILING, DemoNames.SOUTH),
-                    verdictRow("Altered", FORGED_CEILING, TAMPERED_COPY_KEY))));
+                    verdictRow("North's", KeepOutScene.CEILING, trial().resultOf(demo.north())),
+                    verdictRow("South's", KeepOutScene.CEILING, trial().resultOf(demo.south())),
+                    verdictRow("Altered", ForgeryTrial.FORGED_CEILING, trial().resultOfCopy()))));
   }
 
-  private List<String> verdictRow(String record, String ceiling, String key) {
-    ChildProgram.ProcessResult result = verificationResult(key);
+  private List<String> verdictRow(String record, String ceiling, ProcessResult result) {
     String place =
-        result.exitCode() != 0 && namesEntry(result) ? " at entry " + tamperedEntryIndex : "";
+        result.exitCode() != 0 && namesEntry(result) ? " at entry " + trial().entryIndex() : "";
     return List.of(record, ceiling, result.describeVerdict() + place);
   }
 
-  private boolean namesEntry(ChildProgram.ProcessResult result) {
+  private boolean namesEntry(ProcessResult result) {
     return result
         .output()
         .toLowerCase(Locale.ROOT)
-        .matches("(?s).*\\bentry " + tamperedEntryIndex + "\\b.*");
+        .matches("(?s).*\\bentry " + trial().entryIndex() + "\\b.*");
   }
 
   private static Optional<String> findKeepOut(DemoContext demo) {
@@ -116,82 +111,14 @@ public final class TamperingChapter implements Chapter {
     return keepOut.id();
   }
 
-  private void tamperAndVerify(DemoContext demo) {
-    demo.reportActivity("Verifying three copies of the record…");
-    Path copy = demo.scratchFolder().resolve("copy-of-" + demo.north().party());
-    byte[] statement = demo.north().client().record().entryBytes(tamperedEntryIndex).orElseThrow();
-    try {
-      PublicCopy.copyPublicFiles(demo.north().dataFolder(), copy);
-      corruptEntry(copy.resolve("record"), statement);
-      demo.narrate(
-          "In a copy of North's data, someone changes entry %s.".formatted(tamperedEntryIndex));
-    } catch (IOException e) {
-      throw new DemoException("Cannot copy North's data: " + e.getMessage(), e);
-    }
-    try (ParallelCalls calls = new ParallelCalls(1 + demo.parties().size())) {
-      calls.submit(() -> verifyRecord(TAMPERED_COPY_KEY, copy));
-      demo.parties()
-          .forEach(side -> calls.submit(() -> verifyRecord(side.party(), side.dataFolder())));
-    }
-    demo.showCommand("record verify, the copy", verificationResult(TAMPERED_COPY_KEY));
-    demo.parties()
-        .forEach(side ->
-            demo.showCommand(
-                "record verify, " + side.displayName() + "'s own",
-                verificationResult(side.party())));
-  }
-
-  private void verifyRecord(String key, Path folder) {
-    verificationResults.put(key, ChildProgram.run("record", "verify", folder.toString()));
-  }
-
-  private ChildProgram.ProcessResult verificationResult(String key) {
-    return Optional.ofNullable(verificationResults.get(key)).orElseThrow();
-  }
-
-  /** Replaces the ceiling of a keep-out in every entry bundle that contains it. */
-  private static void corruptEntry(Path record, byte[] statement) throws IOException {
-    int offset = indexOf(statement, KeepOutScene.CEILING.getBytes(StandardCharsets.UTF_8));
-    byte[] forged = FORGED_CEILING.getBytes(StandardCharsets.UTF_8);
-    boolean found = false;
-    try (Stream<Path> files = Files.walk(record.resolve("tile").resolve("entries"))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        byte[] bundle = Files.readAllBytes(file);
-        int at = indexOf(bundle, statement);
-        if (at >= 0) {
-          System.arraycopy(forged, 0, bundle, at + offset, forged.length);
-          Files.write(file, bundle);
-          found = true;
-        }
-      }
-    }
-    if (!found) {
-      throw new IOException("the entry is in no bundle of " + record);
-    }
-  }
-
-  /**
-   * Returns the index of the first occurrence of {@code target} in {@code array}, or -1 if there is
-   * none.
-   */
-  static int indexOf(byte[] array, byte[] target) {
-    for (int at = 0; at + target.length <= array.length; at++) {
-      if (array[at] == target[0]
-          && Arrays.equals(array, at, at + target.length, target, 0, target.length)) {
-        return at;
-      }
-    }
-    return -1;
-  }
-
   @Override
   public void checkResult(DemoContext demo, DemoChecks checks) {
-    ChildProgram.ProcessResult edited = verificationResult(TAMPERED_COPY_KEY);
+    ProcessResult edited = trial().resultOfCopy();
     checks.recordCheck(
         edited.exitCode() == 1 && namesEntry(edited),
-        "the edited copy fails and entry " + tamperedEntryIndex + " is named");
+        "the edited copy fails and entry " + trial().entryIndex() + " is named");
     checks.recordCheck(
-        demo.parties().stream().allMatch(side -> verificationResult(side.party()).exitCode() == 0),
+        demo.parties().stream().allMatch(side -> trial().resultOf(side).exitCode() == 0),
         "the originals of both parties verify");
   }
 }

@@ -93,7 +93,7 @@ public final class TimedStop {
 
   /** Shows the sender's officer lifting the STOP. */
   void pressLift() {
-    demo.showPress(sender, "#main summary", "Lift");
+    demo.showPress(sender, RoomElements.LIFT_BUTTON, "Lift");
     lift();
   }
 

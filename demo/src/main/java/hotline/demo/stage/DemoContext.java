@@ -97,6 +97,14 @@ public final class DemoContext {
     awaitReader(PRESS_TIME);
   }
 
+  /** Like {@link #showPress}, but first opens the button's page and fills in its form. */
+  public void showPressOnPage(
+      DemoParty side, String path, Map<String, String> fields, String selector, String label) {
+    Caption press = playback.snapshot().caption().pressing(side.party(), selector, label);
+    playback.show(press.showing(side.party(), path).typing(fields));
+    awaitReader(PRESS_TIME.multipliedBy(2));
+  }
+
   private void present(Caption caption) {
     playback.show(caption);
     commentary.printStep(caption.title());

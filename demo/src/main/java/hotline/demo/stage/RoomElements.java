@@ -12,6 +12,8 @@ public final class RoomElements {
   public static final String STOP_BUTTON = "header .urgent button";
   public static final String CALL_BUTTON = "header .call-key";
   public static final String SUSPEND_BUTTON = "#main button[value=SUSPENDED]";
+  public static final String LIFT_BUTTON = "#main summary";
+  public static final String OFFER_BUTTON = pane("fo") + " button";
   public static final String CARD = "#todo .item";
   public static final String CARD_BUTTON = "#todo .item :is(button, summary)";
   public static final String CALL_CARD = "#todo .item[data-key^='call-']";
