@@ -16,7 +16,7 @@
 !{String priority = AlarmShapes.priorityOf(item.severity());}
 !{String selection = ItemCard.selectionKey(item);}
 !{boolean several = item.kind() == ItemKind.CONFLICT_BATCH || (item.flood() != null && !item.flood().own());}
-!{boolean brief = !card && item.isInformation() && !item.sounds();}
+!{boolean brief = !card && ItemCard.fitsOneLine(item);}
 <li class="item ${priority}${brief ? " brief" : ""}" data-state="${item.state().name().toLowerCase(java.util.Locale.ROOT)}"
     data-key="${item.key()}" data-late="${overdue}" data-select="${selection}">
   @if(item.isConflict())

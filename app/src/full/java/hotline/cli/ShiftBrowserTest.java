@@ -33,6 +33,7 @@ class ShiftBrowserTest {
         lookAtTheMap(north);
         TwoPartyLine.runForJson(line.southData, "stop");
         answerStop(north);
+        declareFlightAndEndItElsewhere(north);
         endFlightAndOpenIncident(north);
         assertThat(north.takeErrors()).isEmpty();
       }
@@ -78,15 +79,26 @@ class ShiftBrowserTest {
     assertThat(send.y + send.height).isLessThanOrEqualTo(900);
   }
 
-  private static void endFlightAndOpenIncident(OfficerBrowser north) {
-    String flight =
+  private static void declareFlightAndEndItElsewhere(OfficerBrowser north) {
+    declare(north, "NOR7", "5 NM around Chur, CH", "FL350-FL360", "+40 for 30 min");
+    north.awaitText("#told", "NOR7");
+    TwoPartyLine.submit(north.dataDirectory(), "notice end", referenceOf(north, "NOR7"));
+    north.page().waitForFunction("() => document.getElementById('told').hidden");
+  }
+
+  private static String referenceOf(OfficerBrowser north, String label) {
+    return
         TwoPartyLine.runForJson(north.dataDirectory(), "notice list")
             .valueStream()
-            .filter(each -> each.path("label").asString("").equals("NOR1"))
+            .filter(each -> each.path("label").asString("").equals(label))
             .findFirst()
             .orElseThrow()
             .get("reference")
             .asString();
+  }
+
+  private static void endFlightAndOpenIncident(OfficerBrowser north) {
+    String flight = referenceOf(north, "NOR1");
     TwoPartyLine.submit(north.dataDirectory(), "notice activate", flight);
     TwoPartyLine.submit(north.dataDirectory(), "notice end", flight);
     north.navigateTo("/").pressButton("STOP from South", "Details").pressButton("Open an incident");

@@ -2,11 +2,13 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.request.MessageRequest;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.CallViews.CallState;
 import hotline.api.view.CallViews.Fallback;
 import hotline.api.view.ConflictName;
 import hotline.api.view.FlightViews.Conflict;
+import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.TrafficWarning;
@@ -67,6 +69,29 @@ class CardsTest {
     assertThat(conflictCard(12_408_400, 0)).contains("6.7 NM and 0 ft apart", reason);
     assertThat(conflictCard(6_852_400, 1_000)).contains(reason);
     assertThat(conflictCard(9_259_000, 999)).doesNotContain(reason);
+  }
+
+  @Test
+  void answerThatIsNegativeOrHasATextIsNotFolded() {
+    assertThat(answeredQuestion(AnswerWord.AFFIRM, "")).contains("<summary><h3>");
+    assertThat(answeredQuestion(AnswerWord.NEGATIVE, "")).doesNotContain("<summary><h3>");
+    assertThat(answeredQuestion(AnswerWord.AFFIRM, "But only until 14:30."))
+        .contains("But only until 14:30.")
+        .doesNotContain("<summary><h3>");
+  }
+
+  private static String answeredQuestion(AnswerWord word, String text) {
+    FakeLine line = new FakeLine();
+    String id = Samples.statementId(96);
+    var question = MessageRequest.Send.toAll(MessageKind.QUERY, "Is the range closed?", null);
+    line.addMessage(
+        SampleMessages.withAnswer(
+            SampleMessages.sentByNorth(id, question),
+            new MessagingViews.PartyAnswer("south", word, text, Samples.NOW)));
+    String list = new ConsoleClient(line).fetchHtml("/todo");
+    int start = list.indexOf("data-key=\"answer-north:" + id);
+    assertThat(start).isPositive();
+    return list.substring(start, list.indexOf("</li>", start));
   }
 
   private String conflictCard(long horizontalMm, long verticalFeet) {

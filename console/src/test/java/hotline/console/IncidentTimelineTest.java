@@ -127,6 +127,38 @@ class IncidentTimelineTest {
   }
 
   @Test
+  void twoTracksOfOneAircraftHaveNoClosestApproach() {
+    SealedTrack track = track("00Z,0,0,100", "10Z,0,0.01,100").orElseThrow();
+    List<SealedTrack> tracks =
+        List.of(
+            new SealedTrack(track.by(), "E-1 NOR1", "NOR1", track.points()),
+            new SealedTrack(track.by(), "E-2 NOR1", "NOR1", track.points()),
+            new SealedTrack(track.by(), "E-3 SOU2", "SOU2", track.points()));
+
+    assertThat(namesOnSampleTimeline(tracks))
+        .filteredOn(name -> name.startsWith("Closest point"))
+        .singleElement()
+        .asString()
+        .contains("E-1 NOR1 and E-3 SOU2");
+  }
+
+  @Test
+  void exhibitThatIsFalseOrWasChangedSaysSo() {
+    List<String> names = namesOnSampleTimeline(List.of());
+
+    assertThat(names).filteredOn(name -> name.contains("Disclosure · FALSE")).hasSize(1);
+    assertThat(names).filteredOn(name -> name.contains("Claim · narrowed")).hasSize(1);
+  }
+
+  private static List<String> namesOnSampleTimeline(List<SealedTrack> tracks) {
+    var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
+    PageContext page = PageContext.forPresent(new FakeLine(), request, null, new ScreenState());
+    return IncidentTimeline.of(page, SampleDisputes.incident(), tracks).rows().stream()
+        .map(row -> row.name().toPlainText())
+        .toList();
+  }
+
+  @Test
   void fileThatIsNotTheTrackOfOneAircraftIsNotDrawn() {
     assertThat(track("00Z,0,0,100,a", "10Z,0,1,100,a")).isPresent();
     for (String row :

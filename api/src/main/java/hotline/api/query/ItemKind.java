@@ -127,7 +127,7 @@ public enum ItemKind {
   /** What one or more pilots have to be told. It ends when an officer confirms that they were. */
   PILOT_INSTRUCTION(InstructionGroup.class, PagingTopic.OTHER, DUE, MAJOR, QUIET, CAUSE_GONE),
 
-  /** The active flights whose aircraft no feed shows, so that no alert can be raised for them. */
+  /** The active flights without a trusted position, for which an alert may be missing or wrong. */
   UNSEEN_FLIGHTS(FlightCoverage.class, PagingTopic.OTHER, STANDING, MINOR, QUIET, CAUSE_GONE),
   /** Doubtful or missing positions. They sound for an own aircraft, and for an open alert. */
   UNRELIABLE_TRAFFIC(

@@ -6,6 +6,8 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.casefile.CaseViews.Exhibit;
+import hotline.api.view.casefile.DisclosureCheck;
+import hotline.api.view.casefile.ExhibitState;
 import hotline.console.message.MessageText;
 import hotline.console.page.Format;
 import hotline.console.page.Html;
@@ -21,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,7 +42,7 @@ public record IncidentTimeline(List<Row> rows, List<Row> otherRows, int omittedR
   private static final int ROWS_MAX = 120;
   private static final int OTHER_FLIGHTS_MAX = 20;
 
-  /** What a row rests on. */
+  /** Whether a row shows a plan, a party's statement or an observation. */
   public enum Basis {
     PLANNED,
     DECLARED,
@@ -57,8 +60,8 @@ public record IncidentTimeline(List<Row> rows, List<Row> otherRows, int omittedR
       String description) {}
 
   /**
-   * Builds the timeline. An incident that names nothing has no subject that could lead, so all of
-   * its period is on the timeline itself.
+   * Builds the timeline. If the incident refers to no flight or message, all events of its period
+   * are put in {@link #rows}, and {@link #otherRows} is empty.
    */
   public static IncidentTimeline of(
       PageContext page, CaseViews.Incident incident, List<SealedTrack> tracks) {
@@ -161,7 +164,7 @@ public record IncidentTimeline(List<Row> rows, List<Row> otherRows, int omittedR
     return List.copyOf(flights.values());
   }
 
-  /** Returns the ends of each track, and the closest approach of the first two. */
+  /** Returns the ends of each track, and the closest approach of the first two aircraft. */
   private static List<Row> rowsOf(PageContext page, List<SealedTrack> tracks) {
     List<Row> rows = new ArrayList<>();
     for (SealedTrack track : tracks) {
@@ -170,11 +173,23 @@ public record IncidentTimeline(List<Row> rows, List<Row> otherRows, int omittedR
       rows.add(toRow(page, track, first, page.text("timeline.track.first", track.name())));
       rows.add(toRow(page, track, last, page.text("timeline.track.last", track.name())));
     }
-    if (tracks.size() > 1) {
-      SealedTrack one = tracks.get(0);
-      SealedTrack other = tracks.get(1);
-      one.closestApproachTo(other)
-          .ifPresent(closest -> {
+    if (!tracks.isEmpty()) {
+      SealedTrack one = tracks.getFirst();
+      // Both parties may have sealed a track of the same aircraft.
+      tracks.stream()
+          .skip(1)
+          .filter(each -> one.callSign().isEmpty() || !one.callSign().equals(each.callSign()))
+          .findFirst()
+          .flatMap(other -> toClosestApproachRow(page, one, other))
+          .ifPresent(rows::add);
+    }
+    return rows;
+  }
+
+  private static Optional<Row> toClosestApproachRow(
+      PageContext page, SealedTrack one, SealedTrack other) {
+    return one.closestApproachTo(other)
+          .map(closest -> {
             Double oneFeet = closest.first().feet();
             Double otherFeet = closest.second().feet();
             String apart =
@@ -185,10 +200,8 @@ public record IncidentTimeline(List<Row> rows, List<Row> otherRows, int omittedR
             Html name =
                 page.text(
                     "timeline.track.closest", one.name(), other.name(), Format.isolateValue(apart));
-            rows.add(toRow(page, one, closest.first(), name));
+            return toRow(page, one, closest.first(), name);
           });
-    }
-    return rows;
   }
 
   private static Row toRow(
@@ -249,11 +262,18 @@ public record IncidentTimeline(List<Row> rows, List<Row> otherRows, int omittedR
 
   private static Row toRow(PageContext page, String label, Exhibit exhibit) {
     CaseViews.By by = exhibit.by();
-    // A disclosed volume is a plan. Any other exhibit is a statement, made when it was signed.
-    FlightViews.Volume volume = exhibit.volume();
+    // A disclosed volume is a plan only if it matches what its party signed at the time. Any other
+    // exhibit is a statement, made when it was signed.
+    FlightViews.Volume volume = exhibit.holds() == DisclosureCheck.HOLDS ? exhibit.volume() : null;
     Basis basis = volume == null ? Basis.DECLARED : Basis.PLANNED;
     Instant at = volume == null ? by.said() : volume.start();
     Html name = Html.concat(Html.text(label + " "), page.word("exhibit.sort", exhibit.sort()));
+    if (exhibit.state() != ExhibitState.STANDS) {
+      name = Html.concat(name, Html.text(" · "), page.word("exhibit.state", exhibit.state()));
+    }
+    if (exhibit.holds() == DisclosureCheck.FALSE) {
+      name = Html.concat(name, Html.text(" · "), page.text("exhibit.false"));
+    }
     String words = page.localise(exhibit.what()).toPlainText();
     return new Row(basis, at, by.said(), by.party(), "#e-" + by.id(), name, words);
   }

@@ -63,6 +63,19 @@ public final class ItemCard {
     }
   }
 
+  /**
+   * Returns whether an item may be folded into its title. An answer that is negative or has a text
+   * is shown in full, because the officer who asked may have to act on it.
+   */
+  public static boolean fitsOneLine(TodoItem item) {
+    return item.isInformation()
+        && !item.sounds()
+        && !(item.subject() instanceof Message message
+            && message.answers().stream()
+                .anyMatch(each ->
+                    each.word().isNegative() || (each.text() != null && !each.text().isBlank())));
+  }
+
   /** Returns the title that the item's rule gave it, or an error message if even that fails. */
   public static Html plainTitle(PageContext page, TodoItem item) {
     try {

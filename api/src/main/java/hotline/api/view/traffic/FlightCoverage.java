@@ -18,7 +18,7 @@ public record FlightCoverage(
 
   /** What the node knows of the aircraft of an active flight. */
   public enum FlightSighting {
-    /** No aircraft is checked for this flight, so no alert can be raised for it. */
+    /** This flight has no trusted position, so an alert for it may be missing or wrong. */
     NOT_SEEN,
     /** An unidentified aircraft is in the airspace of another party's flight. */
     POSSIBLY_SEEN,
