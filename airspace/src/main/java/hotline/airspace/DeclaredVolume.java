@@ -50,7 +50,13 @@ public final class DeclaredVolume {
 
   private final Map<Minima, ProtectedVolume> protectedByMinima = new HashMap<>(2);
 
-  /** The zones that the aircraft enters and nears at some level, and whether it stays in them. */
+  /**
+   * The position of the volume among the zones, for one particular change of level.
+   *
+   * @param entered the zones that the aircraft enters between their floor and ceiling
+   * @param near the zones that are within the largest minima of the aircraft
+   * @param staysInside whether the aircraft is inside zones during the whole volume
+   */
   private record Location(BitSet entered, BitSet near, boolean staysInside) {}
 
   /**
@@ -160,8 +166,8 @@ public final class DeclaredVolume {
   /**
    * Returns the minima between this volume and another one under the same agreed minima.
    *
-   * @param climbFeet by how much this volume is raised first; unless {@link #nearsZoneWithLevels},
-   *     the result never shrinks as it grows
+   * @param climbFeet the height by which this volume is raised before the comparison. A larger
+   *     value never gives smaller minima, unless {@link #nearsZoneWithLevels} returns true.
    */
   public AgreedMinima.Applied minimaWith(DeclaredVolume other, long climbFeet) {
     return combine(

@@ -58,7 +58,7 @@ final class FormationCards {
 
   private FormationCards() {}
 
-  /** Returns the items with those of each card replaced by one. */
+  /** Returns the items, with the alerts between each pair of formations merged into one item. */
   static List<TodoItem> merge(List<TodoItem> items) {
     List<TodoItem> result = new ArrayList<>();
     Map<Object, List<Pair>> pairsByCard = new LinkedHashMap<>();
@@ -100,7 +100,8 @@ final class FormationCards {
       case ReportedAlert alert
           when alert.aircraft() != null
               && (alert.aircraft().formation() != null || alert.formation() != null) -> {
-        // The prefix keeps the two sides apart even if they belong to one formation.
+        // The leading space makes this ID differ from that of the seen aircraft's formation, so the
+        // title always lists the seen aircraft first and the reported aircraft second.
         String formation = " " + Objects.requireNonNullElse(alert.formation(), alert.entity());
         Side reported = new Side(formation, alert.reference(), false);
         yield new Pair(
@@ -156,7 +157,8 @@ final class FormationCards {
     boolean isWithinOne = anchor.formation().equals(pairs.getFirst().second().formation());
     List<Side> all =
         pairs.stream().flatMap(each -> Stream.of(each.first(), each.second())).toList();
-    // Within one formation, the aircraft that has the most alerts is set against the others.
+    // The title has two lists of names. If all aircraft belong to one formation, the first list is
+    // the aircraft with the most alerts, and the second contains the others.
     Side busiest =
         all.stream()
             .max(Comparator.comparingInt(each -> Collections.frequency(all, each)))

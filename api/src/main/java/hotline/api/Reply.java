@@ -87,7 +87,7 @@ public record Reply(
       return this;
     }
     if (!later.done) {
-      // An urgent message takes effect on arrival, whatever the record makes of it.
+      // An urgent message takes effect on arrival, even if the record refuses it.
       return deliveries.isEmpty() ? later : this;
     }
     String key = later.state == State.CONFIRMED ? "reply.confirmed" : "reply.recorded";

@@ -87,14 +87,13 @@ class ShiftBrowserTest {
   }
 
   private static String referenceOf(OfficerBrowser north, String label) {
-    return
-        TwoPartyLine.runForJson(north.dataDirectory(), "notice list")
-            .valueStream()
-            .filter(each -> each.path("label").asString("").equals(label))
-            .findFirst()
-            .orElseThrow()
-            .get("reference")
-            .asString();
+    return TwoPartyLine.runForJson(north.dataDirectory(), "notice list")
+        .valueStream()
+        .filter(each -> each.path("label").asString("").equals(label))
+        .findFirst()
+        .orElseThrow()
+        .get("reference")
+        .asString();
   }
 
   private static void endFlightAndOpenIncident(OfficerBrowser north) {

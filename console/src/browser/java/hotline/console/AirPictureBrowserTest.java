@@ -158,7 +158,7 @@ class AirPictureBrowserTest extends BrowserTest {
         "**/map.json*",
         route -> {
           var response = route.fetch();
-          String body = response.text().replace("\"hasRoom\":true,", "");
+          String body = response.text().replace("\"alwaysDrawn\":true,", "");
           route.fulfill(new Route.FulfillOptions().setResponse(response).setBody(body));
         });
     navigateTo(page, "/");

@@ -2,6 +2,8 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.query.ItemKind;
+import hotline.api.query.TodoItem;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.CallViews.CallState;
@@ -12,7 +14,9 @@ import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.TrafficWarning;
+import hotline.console.todo.ItemCard;
 import hotline.testkit.GateTest;
+import hotline.text.Sentence;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -73,25 +77,18 @@ class CardsTest {
 
   @Test
   void answerThatIsNegativeOrHasATextIsNotFolded() {
-    assertThat(answeredQuestion(AnswerWord.AFFIRM, "")).contains("<summary><h3>");
-    assertThat(answeredQuestion(AnswerWord.NEGATIVE, "")).doesNotContain("<summary><h3>");
-    assertThat(answeredQuestion(AnswerWord.AFFIRM, "But only until 14:30."))
-        .contains("But only until 14:30.")
-        .doesNotContain("<summary><h3>");
+    assertThat(ItemCard.fitsOneLine(answeredQuestion(AnswerWord.AFFIRM, ""))).isTrue();
+    assertThat(ItemCard.fitsOneLine(answeredQuestion(AnswerWord.NEGATIVE, ""))).isFalse();
+    assertThat(ItemCard.fitsOneLine(answeredQuestion(AnswerWord.AFFIRM, "Until 14:30."))).isFalse();
   }
 
-  private static String answeredQuestion(AnswerWord word, String text) {
-    FakeLine line = new FakeLine();
-    String id = Samples.statementId(96);
+  private static TodoItem answeredQuestion(AnswerWord word, String text) {
     var question = MessageRequest.Send.toAll(MessageKind.QUERY, "Is the range closed?", null);
-    line.addMessage(
+    MessagingViews.Message message =
         SampleMessages.withAnswer(
-            SampleMessages.sentByNorth(id, question),
-            new MessagingViews.PartyAnswer("south", word, text, Samples.NOW)));
-    String list = new ConsoleClient(line).fetchHtml("/todo");
-    int start = list.indexOf("data-key=\"answer-north:" + id);
-    assertThat(start).isPositive();
-    return list.substring(start, list.indexOf("</li>", start));
+            SampleMessages.sentByNorth(Samples.statementId(96), question),
+            new MessagingViews.PartyAnswer("south", word, text, Samples.NOW));
+    return TodoItem.of(ItemKind.ANSWER, "answer-north:", message, Sentence.verbatim("Answer"));
   }
 
   private String conflictCard(long horizontalMm, long verticalFeet) {

@@ -69,7 +69,9 @@ final class DemoStory {
       case SPOOFING -> List.of(new SpoofingChapter(sky));
       case BUSY_SKY ->
           List.of(new NoticesChapter(), new ConflictsChapter(), new AmendmentsChapter(sky));
-      case SUSPENSION -> List.of(new SuspensionChapter(sky, includesTampering ? tampering::prepare : (_, _) -> {}));
+      case SUSPENSION ->
+          List.of(
+              new SuspensionChapter(sky, includesTampering ? tampering::prepare : (_, _) -> {}));
       case TAMPERING -> List.of(tampering);
       case WARNING -> List.of(new TrafficChapter(sky));
       case HOST_DOWN -> List.of(new HostDownChapter());

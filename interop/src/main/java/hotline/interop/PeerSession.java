@@ -189,7 +189,10 @@ final class PeerSession {
     return message;
   }
 
-  /** Requires that the peer has ignored the messages, judged after it has handled a later one. */
+  /**
+   * Requires that the peer has ignored the messages. The check waits until the peer has handled a
+   * later message, so that a slow peer does not pass by accident.
+   */
   void expectNoReceipt(List<Statement> messages) {
     deliverWithReceipt(signMessage(Kind.LINE_CHECK));
     for (Statement message : messages) {

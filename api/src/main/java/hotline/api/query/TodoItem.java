@@ -241,7 +241,7 @@ public record TodoItem(
             facts.parts));
   }
 
-  /** Makes this the card of several items, of which the first gives it its ids. */
+  /** Returns a copy that groups several items in one card. It has the ids of the first item. */
   public TodoItem withParts(List<TodoItem> next) {
     return withFacts(
         new Facts(

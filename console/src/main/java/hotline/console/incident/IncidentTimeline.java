@@ -189,19 +189,19 @@ public record IncidentTimeline(List<Row> rows, List<Row> otherRows, int omittedR
   private static Optional<Row> toClosestApproachRow(
       PageContext page, SealedTrack one, SealedTrack other) {
     return one.closestApproachTo(other)
-          .map(closest -> {
-            Double oneFeet = closest.first().feet();
-            Double otherFeet = closest.second().feet();
-            String apart =
-                Distances.formatSeparation(Math.round(closest.metres() * 1_000))
-                    + (oneFeet == null || otherFeet == null
-                        ? ""
-                        : ", " + Math.round(Math.abs(oneFeet - otherFeet)) + " ft");
-            Html name =
-                page.text(
-                    "timeline.track.closest", one.name(), other.name(), Format.isolateValue(apart));
-            return toRow(page, one, closest.first(), name);
-          });
+        .map(closest -> {
+          Double oneFeet = closest.first().feet();
+          Double otherFeet = closest.second().feet();
+          String apart =
+              Distances.formatSeparation(Math.round(closest.metres() * 1_000))
+                  + (oneFeet == null || otherFeet == null
+                      ? ""
+                      : ", " + Math.round(Math.abs(oneFeet - otherFeet)) + " ft");
+          Html name =
+              page.text(
+                  "timeline.track.closest", one.name(), other.name(), Format.isolateValue(apart));
+          return toRow(page, one, closest.first(), name);
+        });
   }
 
   private static Row toRow(

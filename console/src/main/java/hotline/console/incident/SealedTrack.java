@@ -167,7 +167,7 @@ public record SealedTrack(CaseViews.By by, String name, String callSign, List<Po
     return candidates.stream().min(Comparator.comparingDouble(Approach::metres));
   }
 
-  /** Between two reports both aircraft fly straight, so their distance has one minimum. */
+  /** Returns the time of the least distance between two reports, assuming straight flight. */
   private static Instant closestInstant(Approach from, Approach to) {
     double east = to.eastMetres() - from.eastMetres();
     double north = to.northMetres() - from.northMetres();

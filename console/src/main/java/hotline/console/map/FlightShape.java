@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param offPlan the name of its state if it is not flying as declared; otherwise empty
  * @param unseen the words "not seen" if it is active and no feed shows it; otherwise empty
  * @param party the name of its party if that is another one; otherwise empty
- * @param hasRoom whether its route or its cells are drawn if nothing else shows it
+ * @param alwaysDrawn whether its route or its cells are drawn when it has no aircraft or area on
+ *     the map; see {@link MapDetail#ALWAYS_DRAWN_MAX}
  * @param track the id of the track that flies it; null if there is none, and in a replay
  * @param lowFeet the lowest pressure altitude that it may reach
  * @param highFeet the highest pressure altitude that it may reach
@@ -40,7 +41,7 @@ record FlightShape(
     String offPlan,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) String unseen,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) String party,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hasRoom,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean alwaysDrawn,
     @Nullable String track,
     String words,
     String levels,
@@ -127,7 +128,7 @@ record FlightShape(
         MapDetail.isOffPlan(flight) ? displayText(state) : "",
         detail.isUnseen(flight) ? displayText(Sentence.of("map.flight.unseen")) : "",
         flight.own() ? "" : displayText(Format.party(flight.party())),
-        detail.hasRoom(flight),
+        detail.isAlwaysDrawn(flight),
         track,
         displayText(
             Format.party(flight.party()),

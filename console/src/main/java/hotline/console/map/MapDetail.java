@@ -29,7 +29,8 @@ import java.util.stream.Collectors;
  * @param selectedEntities the flights that belong to the selection
  * @param uncertainEntities the flights that are in a possible conflict during the period
  * @param unseenEntities the active flights whose aircraft no feed shows
- * @param entitiesWithRoom the flights that the map draws even if nothing else calls for them
+ * @param alwaysDrawnEntities the flights that are drawn even if they are not selected and have no
+ *     aircraft or area on the map
  */
 record MapDetail(
     String selection,
@@ -39,9 +40,9 @@ record MapDetail(
     Set<String> selectedEntities,
     Set<String> uncertainEntities,
     Set<String> unseenEntities,
-    Set<String> entitiesWithRoom) {
+    Set<String> alwaysDrawnEntities) {
   /** More routes and coarse areas than this would hide the traffic and each other's labels. */
-  static final int FLIGHTS_WITH_ROOM_MAX = 24;
+  static final int ALWAYS_DRAWN_MAX = 24;
 
   private static final Duration LOOK_BEHIND = Duration.ofMinutes(5);
 
@@ -86,11 +87,14 @@ record MapDetail(
         selected,
         uncertain,
         findUnseen(page),
-        allotRoom(page, shown));
+        selectAlwaysDrawn(page, shown));
   }
 
-  /** Gives the room to the flights of the next 15 minutes: our own first, and then the soonest. */
-  private static Set<String> allotRoom(PageContext page, Instant shown) {
+  /**
+   * Selects the flights that are always drawn, up to the limit. Those of the next 15 minutes have
+   * priority; among them, this party's come first, and then those that start earliest.
+   */
+  private static Set<String> selectAlwaysDrawn(PageContext page, Instant shown) {
     return page.upcomingNotices()
         .filter(flight -> flight.end().isAfter(shown))
         .filter(flight -> flight.start().isBefore(shown.plus(LOOK_AHEAD)))
@@ -99,18 +103,18 @@ record MapDetail(
                     (FlightViews.Notice flight) -> !TodoSection.isImminent(flight.start(), shown))
                 .thenComparing(flight -> !flight.own())
                 .thenComparing(FlightViews.Notice::start))
-        .limit(FLIGHTS_WITH_ROOM_MAX)
+        .limit(ALWAYS_DRAWN_MAX)
         .map(FlightViews.Notice::entity)
         .collect(Collectors.toSet());
   }
 
-  boolean hasRoom(FlightViews.Notice flight) {
-    return entitiesWithRoom.contains(flight.entity());
+  boolean isAlwaysDrawn(FlightViews.Notice flight) {
+    return alwaysDrawnEntities.contains(flight.entity());
   }
 
   /** Returns whether the whole route of a flight is needed, because it may not have begun. */
   boolean includesRouteOf(FlightViews.Notice flight) {
-    return hasRoom(flight) && flight.start().isAfter(from);
+    return isAlwaysDrawn(flight) && flight.start().isAfter(from);
   }
 
   /**
@@ -148,7 +152,7 @@ record MapDetail(
 
   boolean includesCellsOf(FlightViews.Notice flight) {
     return isSelected(flight)
-        || hasRoom(flight)
+        || isAlwaysDrawn(flight)
         || isOffPlan(flight)
         || isUnseen(flight)
         || uncertainEntities.contains(flight.entity())

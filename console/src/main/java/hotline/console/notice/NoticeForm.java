@@ -210,7 +210,8 @@ public final class NoticeForm {
   }
 
   /**
-   * Returns null if the field is unchanged, which keeps a member that has joined in the meantime.
+   * Returns the typed members, or null if the field is unchanged. Null keeps the present members,
+   * including any that have joined since the form was opened.
    */
   private @Nullable List<String> readMembers() {
     List<String> typed = fieldLines(form.form(), "members");

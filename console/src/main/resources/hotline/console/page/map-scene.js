@@ -179,7 +179,7 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
     const isDrawn = () => scene.shapes.length + scene.aircraft.length > before;
     if (isSoon(flight)) {
       scene.soon.push(flight);
-      if (!isDrawn() && !flown.has(flight) && flight.hasRoom) addUpcoming(flight);
+      if (!isDrawn() && !flown.has(flight) && flight.alwaysDrawn) addUpcoming(flight);
       if (!isDrawn() && !flown.has(flight)) scene.omitted += 1;
     }
     if (isDrawn()) scene.flightCount += 1;

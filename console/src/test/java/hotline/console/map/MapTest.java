@@ -255,12 +255,12 @@ class MapTest {
             fetchJson("/map.json")
                 .get("notices")
                 .valueStream()
-                .filter(flight -> flight.path("hasRoom").asBoolean(false))
+                .filter(flight -> flight.path("alwaysDrawn").asBoolean(false))
                 .peek(flight -> assertThat(flight.get("volumes")).hasSameSizeAs(sample.volumes()))
                 .map(flight -> flight.get("start").asLong()))
-        .hasSize(MapDetail.FLIGHTS_WITH_ROOM_MAX)
+        .hasSize(MapDetail.ALWAYS_DRAWN_MAX)
         .allMatch(start ->
-            start <= Samples.NOW.plusSeconds(20L * MapDetail.FLIGHTS_WITH_ROOM_MAX).toEpochMilli());
+            start <= Samples.NOW.plusSeconds(20L * MapDetail.ALWAYS_DRAWN_MAX).toEpochMilli());
   }
 
   private static FlightViews.Notice startingAt(

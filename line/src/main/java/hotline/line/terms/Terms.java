@@ -99,9 +99,10 @@ public final class Terms {
    * Decodes terms as the given rules do. A field that belongs to later rules makes the terms
    * invalid, as it does for the releases that know only those rules.
    *
-   * <p>Terms that select rules 4 may already use the fields of those rules. No older release
-   * accepts such terms: it refuses them until every party has announced rules 4, as this one does,
-   * and stops at them afterwards.
+   * <p>Terms that select rules 4 may already use the fields of those rules. This cannot make two
+   * releases disagree. Until every party has announced rules 4, all releases refuse such terms.
+   * After that, a release that does not know rules 4 stops reading the record at these terms, and
+   * must be upgraded.
    */
   public static Decoded<Terms> decode(byte[] bytes, RulesVersion rules) {
     return CborReader.read(bytes, ENCODED_BYTES_MAX)

@@ -33,7 +33,10 @@ public record FormationStatus(
         .toList();
   }
 
-  /** Returns whether a member is flying for which the leader's position does not stand. */
+  /**
+   * Returns whether sharing the leader's position would leave a member unreported. That is the case
+   * if a member has split off, or is flying while the leader has no live track.
+   */
   public boolean hasUnrepresentedMember() {
     boolean isLeaderSeen = leader != null && leader.state() == Track.State.LIVE;
     return hasSplitUp()

@@ -314,7 +314,10 @@ public final class RequestService implements Closeable {
         .orElse(earlier);
   }
 
-  /** A result that is no longer in memory is rebuilt from the record, without its outcome. */
+  /**
+   * Returns whether the rules accepted an entry. A result that was rebuilt from the record shows
+   * only that the statement was recorded, so the verdict must be read separately.
+   */
   private boolean isAccepted(@Nullable Long index) {
     return index != null
         && services.recordService.entries(index, 1).stream()

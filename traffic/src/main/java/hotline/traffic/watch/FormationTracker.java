@@ -18,8 +18,8 @@ import java.util.function.Predicate;
  *
  * <p>A pair is silent only while it closes slowly, and only in two cases: both aircraft are members
  * of one of this party's flights, or neither is this party's and they have flown together since the
- * later of them appeared. The second case needs a history of that very pair, so a third track
- * cannot silence two aircraft that have joined up.
+ * later of them appeared. The second case is decided for each pair separately, so a third track
+ * cannot suppress the alert between two aircraft that have approached each other.
  *
  * <p>This class is not thread-safe.
  */
@@ -35,12 +35,15 @@ final class FormationTracker {
   /** The velocities of a turning formation differ by up to this fraction of its speed. */
   private static final double STEADY_VELOCITY_FRACTION = 0.25;
 
-  /** The limits for two aircraft that belong to one group through others between them. */
+  /**
+   * The largest distance at which a new pair is followed. It exceeds the formation distance,
+   * because two aircraft can be in one group if other members fly between them.
+   */
   private static final double GROUP_LENGTH_MAX_M = 4 * 1_852;
 
   private static final double GROUP_HEIGHT_MAX_FT = 1_500;
 
-  /** How long a pair may seem to have parted, because a position is wrong. */
+  /** How long a pair is remembered after it has parted, in case one of the positions was wrong. */
   private static final long PARTING_TOLERATED_US = 8_000_000;
 
   /** How long a pair is remembered while one of its aircraft is not reported. */
@@ -61,10 +64,14 @@ final class FormationTracker {
     boolean areMembers;
     boolean sinceFirstSeen;
 
-    /** Whether one aircraft was this party's and the other no member, when that was last known. */
+    /**
+     * Whether the pair includes an aircraft of this party, but the two are not members of the same
+     * flight. The value is retained while neither is identified as this party's.
+     */
     boolean isInterception;
 
-    // These sums exceed 0 if the mean of their quantity exceeds its limit during the probation.
+    // During the probation, each update adds the difference between a measured speed and its limit
+    // to one of these sums. A positive sum therefore means that the mean speed was too high.
     double closingExcess;
     double openingExcess;
     double velocityExcess;
@@ -221,7 +228,8 @@ final class FormationTracker {
       return false;
     }
     RelativeMotion motion = motionOf(one, other, datumMarginFt);
-    // Only the main readings have a history. Another source may show that the pair has none.
+    // The link was established from each aircraft's main source. A reading from another source may
+    // place the aircraft elsewhere, so it is silent only if it is also at formation distance.
     return closureMps(motion) < SLOW_CLOSURE_MAX_MPS
         && ((one.isMain() && other.isMain())
             || Formations.isFormationDistance(motion.horizontalM(0), motion.vertical(0), true));
@@ -229,8 +237,8 @@ final class FormationTracker {
 
   /**
    * Returns the relative motion. If the two have no common kind of height, their vertical distance
-   * is reduced by the margin. The older velocity is continued in its turn to the time of the newer
-   * one, because a turning formation would otherwise seem to close.
+   * is reduced by the margin. The direction of the older report is extrapolated at its rate of turn
+   * to the time of the newer one, because a turning formation would otherwise seem to close.
    */
   private static RelativeMotion motionOf(Reading first, Reading second, long datumMarginFt) {
     AircraftSnapshot one = first.state().withHeightAlignedTo(second.state());

@@ -35,7 +35,7 @@ import java.util.TreeMap;
 final class FlightHistory {
   private static final int BLOCK_ENTRIES = 128;
 
-  /** Of a longer period, only the beginning is read. */
+  /** The maximum number of blocks that one query reads, counted from the start of its period. */
   private static final int BLOCKS_MAX = 128;
 
   private static final List<Kind> KINDS = List.of(Kind.NOTICE, Kind.NOTICE_STATE, Kind.NOTICE_END);

@@ -246,8 +246,9 @@ final class OpenMessages {
   }
 
   /**
-   * Returns whether a message is a lifting for which another lifting raises the alarm. Its wording
-   * alone is not trusted, because a STOP would then leave the list without a trace.
+   * Returns whether a lifting was sent together with another one that raises the alarm, so that it
+   * need not be listed itself. The text claims this, but the other lifting must also exist.
+   * Otherwise a party could remove its STOP from the list without the officer being notified.
    */
   private boolean accompaniesLifting(MessageStatus message) {
     if (!LiftText.isAccompanying(message.body())) {

@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 public final class AlertService implements AlertApi {
   private static final int ALERTS_PER_REQUEST_MAX = 10_000;
 
-  /** Aircraft whose velocities differ by more are passing each other, and are not joining up. */
+  /** The largest difference of velocities at which two aircraft may be joining a formation. */
   private static final int JOINING_SPEED_MAX_KNOTS = 150;
 
   private final ViewContext context;
