@@ -125,7 +125,10 @@ final class ActionSelector {
     return descent == null ? best : new Choice(descent, false);
   }
 
-  /** Returns the clearance of an action, allowing for any turn to which it must adapt. */
+  /**
+   * Returns the clearance of an action. For a turn without priority, this is the smaller of two
+   * values: its clearance alone, and its mean clearance with the other aircraft's likely turns.
+   */
   private double expectedClearance(AvoidingAction action) {
     double alone = geometry.clearance(action, null);
     return geometry.hasPriority(action) || !action.isTurn()
@@ -305,8 +308,10 @@ final class ActionSelector {
   }
 
   /**
-   * Returns whether a node of release 0.4.0 that lacks an address could advise the same climb. It
-   * does so if the two climbs leave the least distance unchanged, as for aircraft that fly abreast.
+   * Returns whether the other node, if it runs release 0.4.0, could advise its aircraft to make the
+   * same climb as ours. Without both transponder addresses, that release cannot tell which aircraft
+   * has priority. It then accepts two equal climbs if they do not reduce the least distance, for
+   * example when the aircraft fly side by side.
    */
   private boolean couldShareLevelWithReleasedNode(AvoidingAction action) {
     return action.manoeuvre() == Manoeuvre.CLIMB

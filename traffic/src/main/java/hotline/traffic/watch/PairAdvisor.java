@@ -318,7 +318,11 @@ public final class PairAdvisor {
         choice.mayBeCancelled());
   }
 
-  /** Returns one member's outcome, with the effects of the action on both whole formations. */
+  /**
+   * Adjusts the predicted outcome for one aircraft so that it covers both formations. The action
+   * solves the conflict only if it does so for every member, and the result lists the third
+   * aircraft that any member would meet.
+   */
   private static Advice combine(
       Advice outcome, List<Advice> ofAllMembers, List<String> own, List<String> other) {
     List<String> met = ofAllMembers.stream().flatMap(each -> each.meets().stream()).toList();

@@ -66,7 +66,10 @@ final class PairGeometry {
    */
   static final double CLEARANCE_GAIN = 0.1;
 
-  /** A difference of speeds, 10 kt, whose sign two nodes cannot disagree on. */
+  /**
+   * The difference in speed, about 10 kt, above which both nodes are expected to agree on which
+   * aircraft is faster, although their tracks differ slightly.
+   */
   private static final double CLEARLY_FASTER_MPS = 5;
 
   /** At a lower relative speed, about 50 kt, two aircraft fly side by side and do not pass. */
