@@ -73,7 +73,11 @@ final class AddressClient {
                 timeout,
                 request.longestLegitimateResponseBytes(),
                 request.bytesMax());
-        return new TimedReply(reply, Duration.ofNanos(System.nanoTime() - startNs));
+        Duration elapsed = Duration.ofNanos(System.nanoTime() - startNs);
+        if (request.isUrgent()) {
+          linkMeter.onUrgentCallAnswered(elapsed);
+        }
+        return new TimedReply(reply, elapsed);
       } catch (SocketTimeoutException e) {
         onTimeout(request, pool, timeout);
         throw e;

@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * response, a second attempt is started alongside it, because the first one's packets may have been
  * lost in an outage that has since ended.
  *
+ * <p>On a congested link, the response is merely late, and each further handshake delays it more.
+ * Unchecked, the attempts would fill the link until no STOP could pass. While answers are late, a
+ * pool therefore makes one handshake at a time, and waits longer before it repeats one.
+ *
  * <p>This class is thread-safe.
  */
 final class ConnectionPool {
@@ -35,6 +39,11 @@ final class ConnectionPool {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration URGENT_CONNECT_ATTEMPT_INTERVAL = Duration.ofMillis(750);
+  private static final Duration CONGESTED_QUEUE_DELAY = Duration.ofSeconds(1);
+
+  /** How many times the link's queue delay an attempt is given before it is repeated. */
+  private static final int QUEUE_DELAYS_PER_ATTEMPT = 4;
+
   private static final Duration MAX_WAIT_FOR_URGENT_POOL_CONNECT = Duration.ofSeconds(5);
   private static final Duration ACQUIRE_TIMEOUT = Duration.ofSeconds(30);
   private static final long ACQUIRE_POLL_INTERVAL_MS = 50;
@@ -111,7 +120,7 @@ final class ConnectionPool {
         Duration waited = Duration.ofNanos(System.nanoTime() - startNs);
         failIfWaitedTooLong(waited);
         if (urgentPool == null
-            || !urgentPool.isReconnecting()
+            || !urgentPool.needsLinkToItself()
             || waited.compareTo(MAX_WAIT_FOR_URGENT_POOL_CONNECT) > 0) {
           openConnectionIfNeeded();
         }
@@ -155,8 +164,12 @@ final class ConnectionPool {
         || openingConnections.stream().anyMatch(PeerConnection::hasReceivedBytes);
   }
 
-  private synchronized boolean isReconnecting() {
-    return idleConnections.isEmpty() && busyConnections.isEmpty() && !openingConnections.isEmpty();
+  /** Returns whether another pool's handshake would delay the calls of this pool. */
+  private synchronized boolean needsLinkToItself() {
+    boolean isReconnecting =
+        idleConnections.isEmpty() && busyConnections.isEmpty() && !openingConnections.isEmpty();
+    return isReconnecting
+        || (isCongested() && (waitingCallCount > 0 || !openingConnections.isEmpty()));
   }
 
   private void openConnectionIfNeeded() {
@@ -168,19 +181,25 @@ final class ConnectionPool {
         urgentPool == null
             ? URGENT_CONNECTIONS_MIN
             : linkMeter.uploadWindow().windowBytes() / ESTIMATED_TLS_HANDSHAKE_BYTES;
-    if (openingConnections.size()
-        < Math.max(1, Math.min(waitingCallCount, concurrentHandshakesMax))) {
+    int wanted = isCongested() ? 1 : Math.min(waitingCallCount, concurrentHandshakesMax);
+    if (openingConnections.size() < Math.max(1, wanted)) {
       startConnecting();
     } else if (openingConnections.stream().noneMatch(PeerConnection::hasReceivedBytes)) {
-      Duration interval =
+      Duration onFreeLink =
           urgentPool == null
               ? URGENT_CONNECT_ATTEMPT_INTERVAL.plus(linkMeter.roundTrip())
               : connectTimeout();
+      Duration interval =
+          onFreeLink.plus(linkMeter.queueDelay().multipliedBy(QUEUE_DELAYS_PER_ATTEMPT));
       if (openingConnections.getLast().age().compareTo(interval) > 0) {
         abandonUnansweredAttempts(interval.multipliedBy(2));
         startConnecting();
       }
     }
+  }
+
+  private boolean isCongested() {
+    return linkMeter.queueDelay().compareTo(CONGESTED_QUEUE_DELAY) > 0;
   }
 
   /**
@@ -206,7 +225,9 @@ final class ConnectionPool {
    * message need not wait for a handshake.
    */
   synchronized void openSpareConnection() {
-    if (!sparesDisabled && connectionCount() < URGENT_CONNECTIONS_MIN) {
+    if (!sparesDisabled
+        && connectionCount() < URGENT_CONNECTIONS_MIN
+        && (openingConnections.isEmpty() || !isCongested())) {
       startConnecting();
     }
   }
@@ -222,7 +243,7 @@ final class ConnectionPool {
   private void connect(PeerConnection connection) {
     try {
       connection.open(address, tls);
-      linkMeter.recordDelaySample(connection.age().dividedBy(2));
+      linkMeter.onConnected(connection.age());
       onOpened(connection);
     } catch (IOException e) {
       onFailed(connection, e);

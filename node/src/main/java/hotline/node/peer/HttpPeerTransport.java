@@ -155,6 +155,11 @@ public final class HttpPeerTransport implements PeerTransport {
     return linkTo(party).meter().status();
   }
 
+  /** Returns how many connections this node has opened successfully to a party. */
+  public long handshakeCount(String party) {
+    return linkTo(party).meter().handshakeCount();
+  }
+
   @Override
   public PeerReply post(String party, Call call, byte[] body) throws IOException {
     PeerRequest request = PeerRequest.post(call, body);

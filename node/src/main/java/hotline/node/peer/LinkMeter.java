@@ -41,6 +41,9 @@ final class LinkMeter {
   private Duration roundTrip = Duration.ZERO;
   private Duration longestDelay = Duration.ZERO;
   private long longestDelayAtNs;
+  private Duration queueDelay = Duration.ZERO;
+  private long queueDelayAtNs;
+  private long handshakeCount;
   private long lastBulkTransferAtNs;
   private Optional<String> recordVersion = Optional.empty();
 
@@ -91,6 +94,38 @@ final class LinkMeter {
       longestDelay = delay.compareTo(MAX_DELAY_SAMPLE) > 0 ? MAX_DELAY_SAMPLE : delay;
       longestDelayAtNs = nanoTime.getAsLong();
     }
+  }
+
+  /**
+   * Returns how much longer than its round trips the latest handshake or urgent call took, or zero
+   * if none has succeeded recently. Timeouts do not count, so the result distinguishes a congested
+   * link from one that is down.
+   */
+  synchronized Duration queueDelay() {
+    return nanoTime.getAsLong() - queueDelayAtNs < DELAY_SAMPLE_VALIDITY_NS
+        ? queueDelay
+        : Duration.ZERO;
+  }
+
+  /** Records a new connection. TCP and TLS each need one round trip. */
+  synchronized void onConnected(Duration elapsed) {
+    handshakeCount++;
+    recordDelaySample(elapsed.dividedBy(2));
+    recordQueueDelay(elapsed, 2);
+  }
+
+  synchronized long handshakeCount() {
+    return handshakeCount;
+  }
+
+  synchronized void onUrgentCallAnswered(Duration elapsed) {
+    recordQueueDelay(elapsed, 1);
+  }
+
+  private void recordQueueDelay(Duration elapsed, int roundTrips) {
+    Duration delay = elapsed.minus(roundTrip.multipliedBy(roundTrips));
+    queueDelay = delay.isNegative() ? Duration.ZERO : delay;
+    queueDelayAtNs = nanoTime.getAsLong();
   }
 
   /** Records an answered heartbeat, and the record version that the answer carried. */

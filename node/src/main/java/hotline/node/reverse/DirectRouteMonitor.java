@@ -25,6 +25,7 @@ final class DirectRouteMonitor {
   private boolean callFailedSinceInboundCall;
   private long unansweredSinceNs;
   private long firstInboundCallAtNs;
+  private long handshakeCount;
 
   private enum State {
     WORKING,
@@ -76,6 +77,19 @@ final class DirectRouteMonitor {
     if (state == State.WORKING) {
       state = State.UNANSWERED;
       unansweredSinceNs = nowNs;
+    }
+  }
+
+  /**
+   * Restarts the grace period if a new connection to the party has been opened. The route is then
+   * only slow, and the handshakes of a reverse channel would delay its calls further.
+   */
+  synchronized void updateHandshakeCount(long count) {
+    if (count > handshakeCount) {
+      handshakeCount = count;
+      if (state == State.SUSPECT) {
+        state = State.UNANSWERED;
+      }
     }
   }
 

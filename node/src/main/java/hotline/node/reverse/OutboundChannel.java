@@ -121,6 +121,10 @@ final class OutboundChannel {
     return lane == PollLane.URGENT ? urgentQueue : routineQueue;
   }
 
+  void updateHandshakeCount(long count) {
+    directRouteMonitor.updateHandshakeCount(count);
+  }
+
   /**
    * Records that a direct call from the party has arrived. Returns whether the party should be
    * asked to poll for this node's calls.

@@ -99,7 +99,9 @@ public final class ReverseChannels implements PeerRouter, Closeable {
    * party to poll for this node's calls.
    */
   public boolean onInboundCall(String party) {
-    return outboundChannel(party).onInboundCall();
+    OutboundChannel channel = outboundChannel(party);
+    channel.updateHandshakeCount(transport.handshakeCount(party));
+    return channel.onInboundCall();
   }
 
   /** Answers a poll of an authenticated party. It may block for the lane's hold time. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class LinkMeterTest {
@@ -20,6 +21,22 @@ class LinkMeterTest {
     meter.onBulkTransfer(window, transfer, transfer.bytes(), roundTripTime);
     window.release(transfer);
     return window.windowBytes();
+  }
+
+  @Test
+  void onlyARecentLateAnswerShowsCongestion() {
+    AtomicLong nowNs = new AtomicLong();
+    LinkMeter meter = new LinkMeter(nowNs::get);
+    meter.onHeartbeat(Duration.ofSeconds(2), Optional.empty());
+    meter.recordDelaySample(Duration.ofSeconds(5));
+    meter.onConnected(Duration.ofSeconds(4));
+    assertThat(meter.queueDelay()).isZero();
+
+    meter.onUrgentCallAnswered(Duration.ofSeconds(5));
+    assertThat(meter.queueDelay()).hasSeconds(3);
+
+    nowNs.addAndGet(Duration.ofSeconds(30).toNanos());
+    assertThat(meter.queueDelay()).isZero();
   }
 
   @Test

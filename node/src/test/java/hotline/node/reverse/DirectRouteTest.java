@@ -33,6 +33,18 @@ class DirectRouteTest {
   }
 
   @Test
+  void routeIsNotBlockedWhileItsHandshakesSucceed() {
+    long _ = route.onCallStarted(PollLane.URGENT);
+    assertThat(route.onInboundCall()).isFalse();
+
+    route.updateHandshakeCount(1);
+    assertThat(advanceAndCheckBlockedOnInboundCall(4)).isFalse();
+
+    route.updateHandshakeCount(1);
+    assertThat(advanceAndCheckBlockedOnInboundCall(4)).isTrue();
+  }
+
+  @Test
   void failuresDuringAnOutageDoNotBlockTheRoute() {
     for (int i = 0; i < 20; i++) {
       simulateCall(PollLane.URGENT, false);
