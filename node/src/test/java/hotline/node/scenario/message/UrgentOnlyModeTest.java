@@ -132,6 +132,8 @@ class UrgentOnlyModeTest {
             exchangeStopsWhileDamaged(
                 line, party, UrgentOnlyModeTest::corruptLeafHashTiles, "tile"));
       }
+      // South stores its outcomes only when it confirms them.
+      line.awaitAllEntriesConfirmedAtSouth();
       stopIds.addAll(
           exchangeStopsWhileDamaged(
               line,
