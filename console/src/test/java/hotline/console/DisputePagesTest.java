@@ -92,8 +92,8 @@ class DisputePagesTest {
             "FALSE: this is not what the party signed at the time.",
             "The opened leaf is not under the committed root.");
     int row = page.indexOf("<tr class=\"p2\" id=\"e-" + Samples.statementId(233));
-    assertThat(page.indexOf("FALSE: this")).isGreaterThan(row).isPositive();
     assertThat(row).isPositive();
+    assertThat(page.substring(row, page.indexOf("</tr>", row))).contains("FALSE: this");
     line.incidents.set(
         0,
         new IncidentCopier(SampleDisputes.incident())

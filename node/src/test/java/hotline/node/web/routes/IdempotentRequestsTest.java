@@ -150,6 +150,7 @@ class IdempotentRequestsTest {
     line.waitUntil(() -> !recordedFlights().isEmpty(), "the flight is recorded");
     NoticeRequest.Declare keyed = amendment("KEYED");
     NoticeRequest.Declare officers = amendment("OFFICER");
+    line.awaitAllEntriesConfirmedAtSouth();
     // A refusal that arrives after the reply QUEUED leaves the key in this state, as does a crash.
     line.stop(SOUTH);
     try (PrivateStore store =
