@@ -22,7 +22,7 @@ class OutcomesDelayTest {
     assertThat(delayAfterRequestOf(600)).hasMillis(300);
     assertThat(delay.poll(nowNs + 100_000_000)).hasMillis(200);
     assertThat(delay.poll(nowNs + 300_000_000)).isZero();
-    assertThat(delayAfterRequestOf(1)).isZero();
+    assertThat(delayAfterRequestOf(99)).isZero();
   }
 
   @Test
