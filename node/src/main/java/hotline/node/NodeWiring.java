@@ -214,6 +214,7 @@ final class NodeWiring implements Closeable {
                   environment.random(),
                   transport,
                   this.urgentWiring));
+      peerClocks.setOffsetChangeListener(urgent::onClockOffsetChanged);
       baseWiring =
           new BaseWiring(
               config,

@@ -77,7 +77,7 @@ class SimulatorTest {
 
   @GateTest
   @ParameterizedTest
-  @ValueSource(longs = {1798308177, 4124})
+  @ValueSource(longs = {1798308177, 4124, 109})
   void previouslyFailingSeedHasNoViolations(long seed) {
     assertThat(Simulator.withLoggingDisabled(() -> SeedRun.run(seed)).violations()).isEmpty();
   }

@@ -169,6 +169,9 @@ public final class UrgentLane implements Closeable {
   /** Whether the background loop must look for received messages that lack a DELIVERED receipt. */
   private final AtomicBoolean receiptsMayBeMissing = new AtomicBoolean();
 
+  /** Whether the background loop must judge again which messages from the record are late. */
+  private final AtomicBoolean lateMessagesNeedReview = new AtomicBoolean();
+
   /** The sequence number of this node's next urgent statement. Guarded by this object's lock. */
   private long nextSequence;
 
@@ -366,6 +369,35 @@ public final class UrgentLane implements Closeable {
     if (receiptsMayBeMissing.getAndSet(false)) {
       sendMissingReceipts();
     }
+    if (lateMessagesNeedReview.getAndSet(false)) {
+      reviewLateMessages();
+    }
+  }
+
+  /** Reports that a party's clock is further behind than was known. */
+  public void onClockOffsetChanged() {
+    lateMessagesNeedReview.set(true);
+    recorder.wake();
+  }
+
+  /**
+   * Raises the alarm for recent messages that seemed late only because their sender's clock is
+   * behind. A direct call carries the sender's time, but the record can bring a message before any
+   * such call, as it does after a restart.
+   */
+  private void reviewLateMessages() {
+    Instant arrivalMin = clock.instant().minus(LateRule.ALARM_AGE_MAX);
+    for (UrgentStore.ReceivedStatement each : store.receivedStatements()) {
+      if (each.late() && each.byRecord() && each.at().isAfter(arrivalMin)
+          && !isLate(each.statement(), clock.instant())) {
+        onRecorded(each.statement());
+      }
+    }
+  }
+
+  private boolean isLate(Statement statement, Instant now) {
+    Duration clockOffset = context.clockOffset(statement.header().chain().party());
+    return LateRule.isTooOldForAlarm(UrgentAdmission.issueTimeUs(statement), now, clockOffset);
   }
 
   private void retryFailedWrites() {
@@ -432,13 +464,15 @@ public final class UrgentLane implements Closeable {
    */
   private boolean acceptIncoming(Statement statement, boolean arrivedViaRecord) {
     Instant now = clock.instant();
-    Duration clockOffset = context.clockOffset(statement.header().chain().party());
-    boolean late =
-        LateRule.isTooOldForAlarm(UrgentAdmission.issueTimeUs(statement), now, clockOffset);
+    boolean late = isLate(statement, now);
     UrgentStore.ReceivedStatement received =
         new UrgentStore.ReceivedStatement(statement, now, late, arrivedViaRecord);
     boolean isNew = store.addReceived(received);
     if (isNew) {
+      if (late) {
+        // The sender's clock may have become known since the judgement above.
+        lateMessagesNeedReview.set(true);
+      }
       openAlarms.onReceived(received);
       LOG.atInfo()
           .addKeyValue("id", statement.id())

@@ -54,6 +54,12 @@ final class UrgentLaneFixture implements UrgentLane.LaneContext, AutoCloseable {
   final UrgentLane lane;
   final List<String> promptReceipts = new CopyOnWriteArrayList<>();
 
+  /** How far the other parties' clocks are ahead of North's when they sign. */
+  Duration trueClockOffset = Duration.ZERO;
+
+  /** How far North believes those clocks to be ahead. */
+  volatile Duration knownClockOffset = Duration.ZERO;
+
   /**
    * Opens North's urgent lane with its file in {@code folder}. The function {@code southResponder}
    * supplies the reply to each statement that is sent to South.
@@ -131,7 +137,7 @@ final class UrgentLaneFixture implements UrgentLane.LaneContext, AutoCloseable {
             null,
             Mode.LIVE,
             body.kind().code(),
-            ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
+            ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now().plus(trueClockOffset)));
     return Statements.sign(signingKeyOf(party), header, content);
   }
 
@@ -188,7 +194,7 @@ final class UrgentLaneFixture implements UrgentLane.LaneContext, AutoCloseable {
 
   @Override
   public Duration clockOffset(String party) {
-    return Duration.ZERO;
+    return knownClockOffset;
   }
 
   @Override

@@ -50,6 +50,29 @@ class UrgentLaneTest {
   }
 
   @Test
+  void warningFromTheRecordSoundsOnceItsSendersClockProvesToBeBehind() throws Exception {
+    try (UrgentLaneFixture north = new UrgentLaneFixture(folder, _ -> ACCEPTED_REPLY)) {
+      north.lane.start();
+      MessageBody.Message warning = MessageBody.Message.withoutContent(Kind.WARNING);
+      north.trueClockOffset = Duration.ofMinutes(-30);
+      north.lane.onRecorded(north.signNextStatement("south", warning));
+      north.trueClockOffset = Duration.ofMinutes(-12);
+      Statement recent = north.signNextStatement("south", warning);
+      north.lane.onRecorded(recent);
+      OpenAlarms alarms = north.lane.openAlarms();
+      assertThat(alarms.incomingOpenAlarms()).isEmpty();
+
+      north.knownClockOffset = north.trueClockOffset;
+      north.lane.onClockOffsetChanged();
+
+      waitUntil(() -> !alarms.incomingOpenAlarms().isEmpty(), "a warning raises its alarm");
+      assertThat(alarms.incomingOpenAlarms())
+          .extracting(each -> each.statement().id())
+          .containsExactly(recent.id());
+    }
+  }
+
+  @Test
   void stopOvertakesTheStatementInFlightAndAllWaitingOnes() throws Exception {
     List<Statement> delivered = new CopyOnWriteArrayList<>();
     CountDownLatch deliveryStarted = new CountDownLatch(1);

@@ -43,6 +43,7 @@ public final class PeerClocks {
   private final Warnings warnings;
   private final Map<String, Instant> lastContactByParty = new ConcurrentHashMap<>();
   private final Map<String, ClockOffset> clockOffsetByParty = new ConcurrentHashMap<>();
+  private volatile Runnable offsetChangeListener = () -> {};
 
   /**
    * How far a party's clock is ahead of this node's, and since when the difference has exceeded
@@ -57,6 +58,11 @@ public final class PeerClocks {
   public PeerClocks(InstantSource clock, Warnings warnings) {
     this.clock = clock;
     this.warnings = warnings;
+  }
+
+  /** Sets the listener that runs when a party's clock proves to be further behind than known. */
+  public void setOffsetChangeListener(Runnable listener) {
+    offsetChangeListener = listener;
   }
 
   /** Records that a signed statement from the party has arrived. */
@@ -90,7 +96,11 @@ public final class PeerClocks {
     Duration alarmThreshold =
         before != null && before.alarm() ? CLOCK_SKEW_ALARM_END : CLOCK_SKEW_ALARM_THRESHOLD;
     boolean alarm = peerClockLead.abs().compareTo(alarmThreshold) > 0;
+    Duration leadLost = clockOffsetOf(party).minus(peerClockLead);
     clockOffsetByParty.put(party, new ClockOffset(peerClockLead, skewed ? since : null, alarm));
+    if (leadLost.compareTo(CLOCK_SKEW_WARNING_THRESHOLD) > 0) {
+      offsetChangeListener.run();
+    }
     WarningId warning = WarningKind.CLOCK_OFFSET.about(party.toLowerCase(Locale.ROOT));
     if (!skewed) {
       warnings.heartbeats().recordSuccess(CheckName.CLOCK, party);
