@@ -43,25 +43,22 @@ done
 require openssl openssl
 "${PYTHON:-/usr/bin/python3}" -c 'import ensurepip' 2>/dev/null || missing="$missing python3-venv"
 
-# Installs the TAK server taky from PyPI into an environment of its own, for TakyTest.
-TAKY_BIN=${XDG_CACHE_HOME:-$HOME/.cache}/hotline-ci/taky-0.10/bin
-export TAKY_BIN
-install_taky() {
-  [ ! -x "$TAKY_BIN/taky" ] || return 0
-  echo "ci: installing taky"
-  "${PYTHON:-/usr/bin/python3}" -m venv "${TAKY_BIN%/bin}"
-  "$TAKY_BIN/pip" install -q taky==0.10 'setuptools<81'
+# install_from_pypi PROGRAM REQUIREMENT...: gives a missing program a Python environment of its own.
+install_from_pypi() {
+  [ ! -x "$1" ] || return 0
+  echo "ci: installing ${1##*/}"
+  environment=${1%/bin/*}
+  shift
+  "${PYTHON:-/usr/bin/python3}" -m venv "$environment"
+  "$environment/bin/pip" install -q "$@"
 }
 
-# Installs the CDDL validator zcbor from PyPI into an environment of its own, for CddlSchemaTest.
+# TakyTest uses the TAK server taky, and CddlSchemaTest the CDDL validator zcbor.
+TAKY_BIN=${XDG_CACHE_HOME:-$HOME/.cache}/hotline-ci/taky-0.10/bin
 ZCBOR_BIN=${XDG_CACHE_HOME:-$HOME/.cache}/hotline-ci/zcbor-0.9.1/bin
-export ZCBOR_BIN
-install_zcbor() {
-  [ ! -x "$ZCBOR_BIN/zcbor" ] || return 0
-  echo "ci: installing zcbor"
-  "${PYTHON:-/usr/bin/python3}" -m venv "${ZCBOR_BIN%/bin}"
-  "$ZCBOR_BIN/pip" install -q zcbor==0.9.1 cbor2==5.6.5
-}
+export TAKY_BIN ZCBOR_BIN
+install_taky() { install_from_pypi "$TAKY_BIN/taky" taky==0.10 'setuptools<81'; }
+install_zcbor() { install_from_pypi "$ZCBOR_BIN/zcbor" zcbor==0.9.1 cbor2==5.6.5; }
 
 install_missing() {
   [ -n "$missing" ] || return 0

@@ -79,7 +79,7 @@ final class FormationCards {
   }
 
   /**
-   * Returns the keys of the alerts that a card's key lists. Any other name is returned as it is.
+   * Splits the key of a card into the keys of its alerts. The key of any other item is returned as the only element.
    */
   static List<String> keysIn(String name) {
     return Stream.of("traffic:", "contact-lost:", "reported-").anyMatch(name::startsWith)

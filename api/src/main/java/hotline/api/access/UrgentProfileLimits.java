@@ -51,7 +51,7 @@ public final class UrgentProfileLimits {
   public static boolean excludes(Request request) {
     return switch (request) {
       case MessageRequest.Send send -> excludes(send.kind());
-      // A party must be able to end a suspension that dates from before the setting.
+      // A party that suspended the line before the profile was set must be able to resume it.
       case StatusRequest.State status ->
           status.state() != PartyState.IN_FORCE || status.condition() != null;
       default -> excludes(request.getClass());

@@ -33,7 +33,7 @@ public sealed interface TrafficRequest extends Request {
       @Nullable String track,
       @InForm(lines = true) @Nullable List<String> members)
       implements TrafficRequest {
-    /** Creates a request that keeps the members. */
+    /** Creates a request that leaves the other aircraft of the flight's formation unchanged. */
     public FlownBy(
         String notice,
         @Nullable String callsign,

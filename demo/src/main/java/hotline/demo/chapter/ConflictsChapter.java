@@ -83,7 +83,7 @@ public final class ConflictsChapter implements Chapter {
             .pointingAt(DemoNames.NORTH, RoomElements.SIDE_VIEW, callsign));
   }
 
-  /** Applies the monitored minima, because recorded levels 1,000 ft apart differ by 25 ft or so. */
+  /** Returns whether the two flights come closer than {@link DemoEncounter#MONITORED_MINIMA}. */
   private static boolean losesSeparation(FlightViews.Conflict conflict) {
     Minima minima = DemoEncounter.MONITORED_MINIMA;
     return conflict.horizontalMm() != null

@@ -32,6 +32,7 @@ public final class PilotInstructionStore {
    */
   public record Untold(long knownVersion, boolean planned) {}
 
+  /** Records that the pilot of a flight has been told about a keep-out. */
   private record ToldKeepOut(EntityId flight, String keepOut) {}
 
   private final NodeDatabase database;

@@ -6,7 +6,7 @@ public enum MemberState {
   TOGETHER,
   /** It has left the leader, and has not been seen to rejoin or land. */
   SPLIT_OFF,
-  /** It is apart from the leader, and flies another of this party's active flights. */
+  /** It is away from the leader, and is identified with another active flight of this party. */
   OWN_FLIGHT,
   ON_GROUND,
   /** No single track with a recent, trusted position matches it. */
