@@ -79,7 +79,8 @@ final class FormationCards {
   }
 
   /**
-   * Splits the key of a card into the keys of its alerts. The key of any other item is returned as the only element.
+   * Splits the key of a card into the keys of its alerts. The key of any other item is returned as
+   * the only element.
    */
   static List<String> keysIn(String name) {
     return Stream.of("traffic:", "contact-lost:", "reported-").anyMatch(name::startsWith)

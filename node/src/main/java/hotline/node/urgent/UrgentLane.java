@@ -388,7 +388,9 @@ public final class UrgentLane implements Closeable {
   private void reviewLateMessages() {
     Instant arrivalMin = clock.instant().minus(LateRule.ALARM_AGE_MAX);
     for (UrgentStore.ReceivedStatement each : store.receivedStatements()) {
-      if (each.late() && each.byRecord() && each.at().isAfter(arrivalMin)
+      if (each.late()
+          && each.byRecord()
+          && each.at().isAfter(arrivalMin)
           && !isLate(each.statement(), clock.instant())) {
         onRecorded(each.statement());
       }

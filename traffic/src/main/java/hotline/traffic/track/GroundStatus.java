@@ -41,7 +41,8 @@ final class GroundStatus {
   private static final double HIGH_DRIFT_MIN_KNOTS = 10;
 
   /**
-   * The duration of a landing run. A ground flag that appears after a descent is believed for this long even if the aircraft does not slow down, unless it keeps descending.
+   * The duration of a landing run. A ground flag that appears after a descent is believed for this
+   * long even if the aircraft does not slow down, unless it keeps descending.
    */
   private static final long ROLL_OUT_US = 45_000_000;
 

@@ -162,7 +162,10 @@ public final class AlertService implements AlertApi {
         findJoinable(situation, tracks));
   }
 
-  /** Returns the track that an officer can add to the formation of our aircraft in this alert, or null. Only an aircraft with nearly the same velocity qualifies. */
+  /**
+   * Returns the track that an officer can add to the formation of our aircraft in this alert, or
+   * null. Only an aircraft with nearly the same velocity qualifies.
+   */
   private @Nullable String findJoinable(Situation situation, Map<String, Track> tracks) {
     Track first = tracks.get(situation.first());
     Track second = tracks.get(situation.second());
