@@ -2,8 +2,12 @@ package hotline.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.Reply;
 import hotline.api.query.TodoApi;
 import hotline.api.query.TodoItem;
+import hotline.api.request.MessageRequest;
+import hotline.api.view.AnswerWord;
+import hotline.api.view.MessageKind;
 import hotline.simulator.world.LineSetup;
 import hotline.simulator.world.Machine;
 import hotline.simulator.world.Seed;
@@ -11,6 +15,7 @@ import hotline.simulator.world.World;
 import hotline.testkit.GateTest;
 import hotline.testkit.Suite;
 import java.time.Duration;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** Tests that nothing sounds on a working line while it is idle, or when a node restarts. */
@@ -22,8 +27,12 @@ class QuietNightTest {
   void idleNightAndCleanRestartsSoundNothing() {
     try (world) {
       new LineSetup(world).createLine();
-      assertSilentFor(
-          Duration.ofMinutes(Suite.sizeForCurrentSuite(20, 20, 480)), Duration.ofSeconds(10));
+      // The default terms require a line check every 30 minutes, also at night.
+      for (int period = 0; period < Suite.sizeForCurrentSuite(1, 1, 24); period++) {
+        assertSilentFor(Duration.ofMinutes(20), Duration.ofSeconds(10));
+        checkLine(world.machinesByParty().getFirst(), world.machinesByParty().getLast());
+        checkLine(world.machinesByParty().getLast(), world.machinesByParty().getFirst());
+      }
       for (Machine machine : world.machinesByParty()) {
         machine.close();
         assertThat(machine.boot()).isEmpty();
@@ -31,6 +40,15 @@ class QuietNightTest {
       }
       assertThat(world.violations()).isEmpty();
     }
+  }
+
+  private void checkLine(Machine caller, Machine called) {
+    Reply check =
+        caller.api().submit(MessageRequest.Send.toAll(MessageKind.LINE_CHECK, null, null));
+    String id = Objects.requireNonNull(check.id());
+    boolean _ = world.runUntil(Duration.ofSeconds(2), () -> false, _ -> {});
+    Reply answer = called.api().submit(new MessageRequest.Answer(id, AnswerWord.ROGER, null));
+    assertThat(answer.id()).as("the answer to the line check").isNotNull();
   }
 
   private void assertSilentFor(Duration period, Duration interval) {
