@@ -30,7 +30,7 @@ class FirefoxTest {
       FirefoxWindow north = openWatchPage(firefox, line.northData);
       FirefoxWindow south = openWatchPage(firefox, line.southData);
 
-      declareLaterFlight(line.northData);
+      declareUpcomingFlight(line.northData);
       north.await(
           "chart.airPicture.painted().labels.some(({ lines }) => lines[0].text === 'NOR1')");
       north.await("chart.forDrawing.backdrop.towns.painted().length > 0");
@@ -61,11 +61,11 @@ class FirefoxTest {
         .await("document.querySelector('.frame:is([data-sound=on], [data-sound=sounding])')");
   }
 
-  /** Declares a flight that starts long after the 15 minutes that the map otherwise shows. */
-  private static void declareLaterFlight(Path data) {
+  /** Declares a flight that starts within the 15 minutes that the map shows. */
+  private static void declareUpcomingFlight(Path data) {
     runSuccessfully(
         "notice declare --category transit --label NOR1 --radius 10NM --floor FL190 --ceiling FL210"
-            + " --start 2030-01-01T10:00Z --end 2030-01-01T10:30Z --data",
+            + " --start +12 --end +42 --data",
         data,
         "--at",
         Cli.singleArgument("47.0 N 9.5 E"));
