@@ -2,6 +2,7 @@ package hotline.testkit;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -44,7 +45,8 @@ public final class SuiteFilter implements PostDiscoveryFilter {
         isIncludedInSuite(Suite.current(), Suite.ciRunNumber(), testClass, method)
             && (parts.isEmpty()
                 || !Collections.disjoint(
-                    List.of(parts.split(",", -1)), partsOf(currentModule(), testClass, method))));
+                    List.of(parts.split(",", -1)),
+                    partsOf(moduleOf(testClass), testClass, method))));
   }
 
   /**
@@ -71,9 +73,16 @@ public final class SuiteFilter implements PostDiscoveryFilter {
             && suite.usesRatis(testClass.getName(), ciRunNumber));
   }
 
-  /** Returns the name of the module under test, whose folder is Surefire's working directory. */
-  private static String currentModule() {
-    return String.valueOf(Path.of("").toAbsolutePath().getFileName());
+  /**
+   * Returns the module whose {@code target/test-classes} contains a class. The working directory
+   * does not show this, because with several forks Surefire discovers the tests in Maven's own
+   * process.
+   */
+  static String moduleOf(Class<?> testClass) {
+    Path classes =
+        Path.of(
+            URI.create(testClass.getProtectionDomain().getCodeSource().getLocation().toString()));
+    return classes.getName(classes.getNameCount() - 3).toString();
   }
 
   /**

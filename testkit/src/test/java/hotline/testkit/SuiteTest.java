@@ -138,6 +138,7 @@ class SuiteTest {
   @Test
   void testsAreGroupedByModuleExceptBrowserTests() throws NoSuchMethodException {
     Method unannotatedMethod = AnnotatedSamples.class.getMethod("unannotatedTest");
+    assertThat(SuiteFilter.moduleOf(AnnotatedSamples.class)).isEqualTo("testkit");
     assertThat(SuiteFilter.partsOf("app", AnnotatedSamples.class, unannotatedMethod))
         .containsExactlyInAnyOrder("app", "testkit");
     assertThat(SuiteFilter.partsOf("app", SubclassOfBrowserBase.class, unannotatedMethod))
