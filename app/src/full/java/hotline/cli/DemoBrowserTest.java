@@ -103,7 +103,7 @@ class DemoBrowserTest {
     Frame south = visitor.room("south");
     south.locator("[data-connection=open]:not([data-muted], [data-unheard])").waitFor();
     north.locator("#todo [data-call-action=hang-up]").click();
-    south.locator("#todo .call[data-state=ended]").first().waitFor();
+    south.locator("#todo .item[data-key^='call-over-']:has-text('has ended')").first().waitFor();
   }
 
   private static void declareFlight(DemoVisitor visitor, Page page) {
@@ -135,7 +135,7 @@ class DemoBrowserTest {
   void roomsShowTheClaimsOfEachOtherChapter() throws Exception {
     try (DemoVisitor visitor = DemoVisitor.start("--only", "spoofing,call")) {
       Page page = visitor.openGuide();
-      assertThat(visitor.assertClaimsAfter("#start")).hasSize(10);
+      assertThat(visitor.assertClaimsAfter("#start")).hasSize(9);
       List<String> chapters = new ArrayList<>(page.locator("#chapters button").allInnerTexts());
       assertThat(chapters).hasSize(8).contains("An incident", "Working group", "Cheating");
       chapters.remove("Busy sky");

@@ -55,7 +55,7 @@ public final class CallChapter implements Chapter {
                 "South's officer answers. Both parties record this call.",
                 "Each node signs what its side says.")
             .pointingAt(DemoNames.NORTH, RoomElements.CALL_CARD, "both parties record this call"));
-    demo.showPress(north, RoomElements.CARD_BUTTON, "Hang up");
+    // No browser has joined this call, so the card has no button to hang up with.
     north.submitUnlessDone("hang up", new CallRequest.HangUp(callId), () -> hasEnded(north));
     for (DemoParty side : demo.parties()) {
       side.await(side.displayName() + ": the call has ended", () -> hasEnded(side));
