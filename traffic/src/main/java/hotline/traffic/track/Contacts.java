@@ -129,7 +129,10 @@ public final class Contacts {
       return succeeded.contains(id) ? Status.ACCOUNTED_FOR : Status.LOST;
     }
     if (track.onGround()) {
-      return Status.ACCOUNTED_FOR;
+      // A ground flag that sticks during a descent looks like a landing until the speed shows more.
+      return isFasterThanTaxiing(track) && nowUs - lastAppliedUs <= Tracks.LOST_US
+          ? Status.OVERDUE
+          : Status.ACCOUNTED_FOR;
     }
     if (checked.contains(id)) {
       return track.placeUs() > lastAppliedUs ? Status.SEEN : Status.OVERDUE;
@@ -146,6 +149,11 @@ public final class Contacts {
       return Status.OVERDUE;
     }
     return outages.finished().contains(track.source()) ? Status.ACCOUNTED_FOR : Status.LOST;
+  }
+
+  private static boolean isFasterThanTaxiing(Track track) {
+    Integer milliknots = track.speedMilliknots();
+    return milliknots != null && milliknots >= GroundStatus.TAXI_MAX_KNOTS * 1000;
   }
 
   /** Returns whether a followed aircraft has jumped to the same point as several others. */
@@ -176,6 +184,12 @@ public final class Contacts {
   /** Returns whether every aircraft of a loss is checked again, or has been seen on the ground. */
   public boolean isRegained(LostContact loss) {
     return loss.tracks().stream()
-        .allMatch(id -> checked.contains(id) || statusOf(id, nowUs) == Status.ACCOUNTED_FOR);
+        .allMatch(id ->
+            checked.contains(id) || isOnGround(id) || statusOf(id, nowUs) == Status.ACCOUNTED_FOR);
+  }
+
+  private boolean isOnGround(String id) {
+    Track track = present.get(id);
+    return track != null && track.onGround();
   }
 }

@@ -101,6 +101,32 @@ class LostContactTest {
     assertThat(lostTracksOf(flyUntil(170, report -> report))).containsExactly("00000b");
   }
 
+  /** The aircraft descends by 300 ft/min at 150 kt, and its flag appears at second 90. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void groundFlagEndsTheAlertOnlyIfTheAircraftSlowsDown(boolean lands) {
+    long[] lat = {46_390_000_000L};
+    Function<TargetReport.Builder, TargetReport.@Nullable Builder> approach =
+        report -> {
+          int landedS = lands ? Math.max(0, second - 90) : 0;
+          int knots = Math.max(15, 150 - 10 * landedS);
+          lat[0] -= knots * 1_000_000_000L / 3_600 / 60;
+          return report
+              .place(new Place(lat[0], 7_000_000_000L))
+              .motion(knots, 180)
+              .pressureFt(3_600 - 5 * (second - landedS))
+              .climbFpm(landedS > 0 ? 0 : -300)
+              .onGround(second >= 90);
+        };
+    var _ = flyUntil(90, approach);
+    while (second < 100) {
+      assertThat(flyUntil(second + 1, approach).state()).isNotEqualTo(Situation.State.PAST);
+    }
+    Situation later = flyUntil(125, approach);
+    assertThat(later.state() == Situation.State.PAST).isEqualTo(lands);
+    assertThat(later.lostContact()).isNull();
+  }
+
   @Test
   void failedFeedLosesItsAircraftAtOnceAndTheAlertResumesWithThem() {
     long number = flyUntil(50).number();
