@@ -68,7 +68,7 @@ public final class UnreliableTracks {
         if ((isOnlyPosition && isOwn.test(track)) || idsInReportedAlerts.contains(track.id())) {
           affected.put(track.id(), new Affected(track, isOwn.test(track), track));
         }
-      } else if (isHeardWithoutPosition(track, nowUs)) {
+      } else if (isHeardWithoutPosition(track, nowUs) && mayBeFlying(track)) {
         // A new track may need several messages for its first position.
         long sinceUs = unlocatedSinceUsById.getOrDefault(track.id(), nowUs);
         unlocated.put(track.id(), sinceUs);
@@ -95,8 +95,15 @@ public final class UnreliableTracks {
     return nowUs - track.lastUs() <= Tracks.HELD_US
         && (track.place() == null || track.lastUs() - track.placeUs() > Tracks.HELD_US)
         && (track.pressureFt() != null || track.geometricFt() != null)
-        && !track.onGround()
         && track.id().equals(track.mainId());
+  }
+
+  /**
+   * Returns whether an aircraft without a position may be airborne. If it has flown without one,
+   * nothing can confirm a ground flag, so the flag is not believed while heights still arrive.
+   */
+  private boolean mayBeFlying(Track track) {
+    return !track.onGround() || unlocatedSinceUsById.containsKey(track.id());
   }
 
   /** Adds each doubtful aircraft that is in an open alert, and the other one if it is our own. */

@@ -51,7 +51,9 @@ class SkyOracleTest {
     "1078, SHARED_POSITION, LATE_FEED",
     "1086, CLOSING_IN, LATE_FEED",
     "2009, SHARED_ADDRESS, JAMMING",
-    "2012, CLOSING_IN, DROPOUT"
+    "2012, CLOSING_IN, DROPOUT",
+    "5012, STUCK_GROUND_FLAG, SPOOFED_CIRCLE",
+    "5033, STUCK_GROUND_FLAG, JAMMING"
   })
   void rareEncounterIsWarnedOf(long seed, SkyFault first, SkyFault second) {
     SkyOracle.Result result = SkyOracle.run(seed, List.of(first, second)::equals);
