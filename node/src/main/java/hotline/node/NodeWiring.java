@@ -214,7 +214,7 @@ final class NodeWiring implements Closeable {
                   environment.random(),
                   transport,
                   this.urgentWiring));
-      peerClocks.setOffsetChangeListener(urgent::onClockOffsetChanged);
+      peerClocks.setFurtherBehindListener(urgent::onPeerClockFurtherBehind);
       baseWiring =
           new BaseWiring(
               config,

@@ -374,8 +374,11 @@ public final class UrgentLane implements Closeable {
     }
   }
 
-  /** Reports that a party's clock is further behind than was known. */
-  public void onClockOffsetChanged() {
+  /**
+   * Schedules a review of the late messages, because a party's clock is further behind than was
+   * known.
+   */
+  public void onPeerClockFurtherBehind() {
     lateMessagesNeedReview.set(true);
     recorder.wake();
   }
@@ -442,10 +445,7 @@ public final class UrgentLane implements Closeable {
     if (statement.header().chain().party().equals(identity.party())) {
       store.markRecordedOrAbandoned(statement.id());
     } else {
-      if (!LateRule.isTooOldForAlarm(
-          statement.header().timeUs(),
-          clock.instant(),
-          context.clockOffset(statement.header().chain().party()))) {
+      if (!isLate(statement, clock.instant())) {
         reportIfUnreadableAlarm(statement);
       }
       boolean _ = acceptIncoming(statement, true);
@@ -472,7 +472,8 @@ public final class UrgentLane implements Closeable {
     boolean isNew = store.addReceived(received);
     if (isNew) {
       if (late) {
-        // The sender's clock may have become known since the judgement above.
+        // The sender's clock may have become known before the message was stored, in which case
+        // the review that this caused has missed it.
         lateMessagesNeedReview.set(true);
       }
       openAlarms.onReceived(received);

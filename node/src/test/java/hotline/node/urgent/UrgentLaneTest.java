@@ -63,7 +63,7 @@ class UrgentLaneTest {
       assertThat(alarms.incomingOpenAlarms()).isEmpty();
 
       north.knownClockOffset = north.trueClockOffset;
-      north.lane.onClockOffsetChanged();
+      north.lane.onPeerClockFurtherBehind();
 
       waitUntil(() -> !alarms.incomingOpenAlarms().isEmpty(), "a warning raises its alarm");
       assertThat(alarms.incomingOpenAlarms())

@@ -43,7 +43,7 @@ public final class PeerClocks {
   private final Warnings warnings;
   private final Map<String, Instant> lastContactByParty = new ConcurrentHashMap<>();
   private final Map<String, ClockOffset> clockOffsetByParty = new ConcurrentHashMap<>();
-  private volatile Runnable offsetChangeListener = () -> {};
+  private volatile Runnable furtherBehindListener = () -> {};
 
   /**
    * How far a party's clock is ahead of this node's, and since when the difference has exceeded
@@ -61,8 +61,8 @@ public final class PeerClocks {
   }
 
   /** Sets the listener that runs when a party's clock proves to be further behind than known. */
-  public void setOffsetChangeListener(Runnable listener) {
-    offsetChangeListener = listener;
+  public void setFurtherBehindListener(Runnable listener) {
+    furtherBehindListener = listener;
   }
 
   /** Records that a signed statement from the party has arrived. */
@@ -99,7 +99,7 @@ public final class PeerClocks {
     Duration leadLost = clockOffsetOf(party).minus(peerClockLead);
     clockOffsetByParty.put(party, new ClockOffset(peerClockLead, skewed ? since : null, alarm));
     if (leadLost.compareTo(CLOCK_SKEW_WARNING_THRESHOLD) > 0) {
-      offsetChangeListener.run();
+      furtherBehindListener.run();
     }
     WarningId warning = WarningKind.CLOCK_OFFSET.about(party.toLowerCase(Locale.ROOT));
     if (!skewed) {
