@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Frame;
 import com.microsoft.playwright.Page;
 import hotline.testkit.InBrowser;
+import hotline.testkit.LongTest;
 import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.data.Offset;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Steps through the demo in a browser, and checks that the rooms show what each caption claims. */
 @InBrowser
+@LongTest(slice = 1)
 class DemoBrowserTest {
   private static final List<String> STORY =
       List.of(

@@ -18,7 +18,7 @@ import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.store.LastBackup;
 import hotline.testkit.Await;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import hotline.text.Languages;
 import java.io.IOException;
 import java.net.CookieManager;
@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the administration pages on real nodes. */
-@GateTest
+@LongTest(slice = 4)
 @Timeout(180)
 class AdminPageTest {
   private static final String PASSWORD = "violet-kettle-mountain";

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.Cli.CommandResult;
 import hotline.cli.client.LineClient;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URI;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.ParseResult;
 
 /** Runs the commands against a node that sends values and members that they do not know. */
-@GateTest
+@LongTest(slice = 8)
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LaterNodeTest {
   private final LaterNode node;

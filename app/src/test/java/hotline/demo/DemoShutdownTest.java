@@ -3,7 +3,7 @@ package hotline.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.NodeSubprocess;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests stopping the demo early, with SIGTERM and with SIGKILL. */
-@GateTest
+@LongTest(slice = 10)
 class DemoShutdownTest {
   private static final int EXIT_TIMEOUT_S = 30;
 

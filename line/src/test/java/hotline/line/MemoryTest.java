@@ -23,7 +23,7 @@ import hotline.record.statement.Basis;
 import hotline.record.statement.Lane;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -81,7 +81,7 @@ class MemoryTest {
     return lastCode;
   }
 
-  @GateTest
+  @LongTest(slice = 1)
   @Test
   void floodOfLargestStatementsUsesBoundedMemory() {
     StatementId caseId =

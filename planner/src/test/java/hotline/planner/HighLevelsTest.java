@@ -13,7 +13,7 @@ import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.testkit.Chance;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -28,7 +28,7 @@ class HighLevelsTest {
     return Chance.seeds();
   }
 
-  @GateTest
+  @LongTest(slice = 10)
   @ParameterizedTest
   @MethodSource("seeds")
   void planCreatesNoConflictAndListsExactlyThoseThatRemain(long seed) {
@@ -36,7 +36,7 @@ class HighLevelsTest {
     assertCreatesNoConflict(problem, Planner.resolve(problem));
   }
 
-  @GateTest
+  @LongTest(slice = 10)
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
   void briefPlanIsJustAsSafe(long seed) {
@@ -44,7 +44,7 @@ class HighLevelsTest {
     assertCreatesNoConflict(problem, Planner.resolveBriefly(problem));
   }
 
-  @GateTest
+  @LongTest(slice = 10)
   @ParameterizedTest
   @MethodSource("seeds")
   void planThroughTheFloorOrCeilingOfAZoneCreatesNoConflict(long seed) {

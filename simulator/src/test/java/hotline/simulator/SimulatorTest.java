@@ -75,7 +75,7 @@ class SimulatorTest {
     }
   }
 
-  @GateTest
+  @LongTest(slice = 10)
   @ParameterizedTest
   @ValueSource(longs = {1798308177, 4124, 109})
   void previouslyFailingSeedHasNoViolations(long seed) {

@@ -3,12 +3,12 @@ package hotline.spreadsheet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.Chance;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests random day plans in random layouts. */
-@GateTest
+@LongTest(slice = 4)
 class RandomPlanTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})

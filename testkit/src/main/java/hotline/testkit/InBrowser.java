@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a test that drives a browser. Each run of the CI script {@code .ci/run} includes a
- * different sixth of these tests, and all those that are also marked {@link GateTest}. The script
+ * different twelfth of these tests, and all those that are also marked {@link GateTest}. The script
  * {@code .ci/long} runs all of them.
  */
 @Inherited
@@ -19,5 +19,5 @@ public @interface InBrowser {
    * The number of groups into which the browser tests are divided. Each run of {@code .ci/run}
    * includes one group.
    */
-  int SLICES = 6;
+  int SLICES = 12;
 }

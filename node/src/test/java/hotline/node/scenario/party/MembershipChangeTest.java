@@ -23,7 +23,7 @@ import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.scenario.casefile.BundleTest;
 import hotline.record.signature.PublicKey;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a line of two parties that another party joins while it is running, and that one of the
  * parties then leaves.
  */
-@GateTest
+@LongTest(slice = 0)
 class MembershipChangeTest {
   private static final String EAST = "east";
 
