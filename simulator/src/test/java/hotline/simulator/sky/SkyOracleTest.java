@@ -53,7 +53,8 @@ class SkyOracleTest {
     "2009, SHARED_ADDRESS, JAMMING",
     "2012, CLOSING_IN, DROPOUT",
     "5012, STUCK_GROUND_FLAG, SPOOFED_CIRCLE",
-    "5033, STUCK_GROUND_FLAG, JAMMING"
+    "5033, STUCK_GROUND_FLAG, JAMMING",
+    "5107, SPOOFED_OFFSET, SPOOFED_CIRCLE"
   })
   void rareEncounterIsWarnedOf(long seed, SkyFault first, SkyFault second) {
     SkyOracle.Result result = SkyOracle.run(seed, List.of(first, second)::equals);

@@ -1,5 +1,6 @@
 package hotline.traffic.track;
 
+import hotline.traffic.report.AircraftLimits;
 import hotline.traffic.report.Quality;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,9 @@ final class DoubtMonitor {
 
   /** How long the aircraft is assumed to fly on from its last trusted state. */
   private static final long DEAD_RECKONING_MAX_US = 180_000_000;
+
+  /** The largest error of a position that is still taken for a return from a false one. */
+  private static final double RETURN_TOLERANCE_M = 3 * 1852;
 
   private static final long NEVER = Long.MIN_VALUE / 2;
 
@@ -101,15 +105,19 @@ final class DoubtMonitor {
 
   /**
    * Judges a jump, and returns whether it casts doubt. It does not if it ends a false position: the
-   * aircraft returns towards its last trusted path, or regains a possible speed.
+   * aircraft returns towards its last trusted path or regains a possible speed, at a place that it
+   * can have reached.
    *
    * @param from where the aircraft would be without the jump
    */
   boolean judgeJump(Kinematics from, Kinematics to, double knots, long timeUs) {
     boolean isRecovery = isHeld(tooSlowUs, HOLD_US) && knots > FAST_KNOTS;
     if (lastTrusted != null && doubt() != null) {
-      Kinematics expected = lastTrusted.after((timeUs - lastTrustedUs) / 1e6);
+      double seconds = (timeUs - lastTrustedUs) / 1e6;
+      Kinematics expected = lastTrusted.after(seconds);
       isRecovery |= to.distanceM(expected) < from.distanceM(expected) / 2;
+      isRecovery &=
+          to.distanceM(lastTrusted) <= RETURN_TOLERANCE_M + AircraftLimits.FASTEST_MPS * seconds;
     }
     jumpUs = isRecovery ? NEVER : timeUs;
     return !isRecovery;
