@@ -59,6 +59,10 @@ final class OpenSituation {
     if (lostContact != null && contacts.isRegained(lostContact)) {
       lostContact = null;
     }
+    // A prediction that is not renewed must not rank as the soonest one for ever.
+    if (closestApproachUs != null && closestApproachUs < nowUs) {
+      closestApproachUs = null;
+    }
     boolean hasLapsed = nowUs - alertState.lastPredictedUs() > PREDICTION_LAPSE_US;
     if (alertState.isRaised() && !isPast()) {
       List<Status> statuses = ids.stream().map(id -> contacts.statusOf(id, lastAppliedUs)).toList();

@@ -88,6 +88,13 @@ class LostContactTest {
   }
 
   @Test
+  void lostContactHasAClosestApproachOnlyUntilThatTime() {
+    var _ = flyUntil(50);
+    assertThat(flyUntil(120, _ -> null).closestApproachUs()).isNotNull();
+    assertThat(flyUntil(130, _ -> null).closestApproachUs()).isNull();
+  }
+
+  @Test
   void aircraftThatIsSeenAgainEndsTheLoss() {
     var _ = flyUntil(110);
     assertThat(flyUntil(260, _ -> null).lostContact()).isNotNull();
