@@ -1,4 +1,5 @@
 <%-- Who has signed, and this party's decision. A party that joins signs before it can say anything else. --%>
+@import hotline.console.page.AlarmShapes
 @import hotline.console.page.Format
 @import hotline.console.terms.AgreementText
 @import hotline.api.input.Distances
@@ -39,7 +40,7 @@
     <dt>${page.text("terms.categories")}</dt><dd>${page.localise(terms.categories())}</dd>
   </dl>
   @for(String title : new AgreementText(terms).zonesWithSmallerMinimaAtAllHeights())
-    <p class="v warn">${page.text("terms.zone.all-heights", title)}</p>
+    <p class="v warn">${AlarmShapes.renderShape("p2")} <b>${page.text("terms.zone.all-heights", title)}</b></p>
   @endfor
   @if(terms.state() != TermsState.PROPOSED)
     @template.part.details(page, body = @`<p>${page.text("terms.hash")}: ${Format.isolateWrappableValue(terms.hash())}</p>`)

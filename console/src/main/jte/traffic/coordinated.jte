@@ -1,5 +1,6 @@
 <%-- The advice that both parties can follow at once, for our aircraft first. --%>
 @import hotline.api.view.traffic.AdviceEffect
+@import hotline.api.view.traffic.AlertState
 @import hotline.console.traffic.AlertAdvice
 @import hotline.console.traffic.TrafficText
 @param hotline.console.page.PageContext page
@@ -38,6 +39,8 @@
     </span>
   @endif
 @else
-  @if(doubtful.isEmpty())<span class="advice">${page.text("traffic.advice.none")}</span>@endif
+  @if(doubtful.isEmpty() && alert.state() != AlertState.PAST)
+    <span class="advice"><b>${page.text("traffic.advice.none")}</b></span>
+  @endif
 @endfor
 @if(!AlertAdvice.coordinated(detail).isEmpty())<span class="expected">${page.text("traffic.advice.cockpit")}</span>@endif

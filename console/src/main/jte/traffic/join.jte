@@ -13,7 +13,7 @@
     !{var other = joining == alert.first() ? alert.second() : alert.first();}
     @template.traffic.press(page, page.form(AlertRequest.Join.class, alert.number()), body = @`
       <button class="btn">
-        ${page.text("formation.join", Format.isolateValue(TrafficText.displayName(joining)), Format.isolateValue(TrafficText.displayName(other)))}
+        <span>${page.text("formation.join", Format.isolateValue(TrafficText.displayName(joining)), Format.isolateValue(TrafficText.displayName(other)))}</span>
       </button>
     `)
   @endfor

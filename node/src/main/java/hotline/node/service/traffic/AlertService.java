@@ -172,6 +172,8 @@ public final class AlertService implements AlertApi {
     if (situation.state() == Situation.State.PAST
         || first == null
         || second == null
+        || first.state() != Track.State.LIVE
+        || second.state() != Track.State.LIVE
         || !(traffic.isOwnAircraft(first) || traffic.isOwnAircraft(second))
         || traffic.ownFormations().stream()
             .anyMatch(each -> each.contains(first.mainId()) && each.contains(second.mainId()))
