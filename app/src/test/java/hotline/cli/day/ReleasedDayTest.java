@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
@@ -72,6 +73,12 @@ class ReleasedDayTest {
   private final AtomicLong clockUs = new AtomicLong();
   private final List<String> differences = new ArrayList<>();
 
+  /**
+   * Supplies the time in microseconds while a feed plays, and otherwise zero. A feed follows real
+   * time, so the node would take a standing clock for a clock step and drop its alerts.
+   */
+  private volatile LongSupplier runningClockUs = () -> 0;
+
   @ParameterizedTest
   @EnumSource
   void currentNodesRespondLikeReleasedNodes(Released release) throws Exception {
@@ -83,6 +90,8 @@ class ReleasedDayTest {
     assertThat(day).hasSizeGreaterThan(240);
     ResponseComparison comparison = new ResponseComparison(collectRequestTexts(day));
     advanceClock(day.getFirst().at());
+    Exchange feedStart =
+        day.stream().filter(each -> each.path().startsWith("feeds/")).findFirst().orElseThrow();
     String northAddress = TwoPartyLine.freeAddress();
     String southAddress = TwoPartyLine.freeAddress();
     try (Node north =
@@ -95,7 +104,14 @@ class ReleasedDayTest {
         if (afterPause || exchange.method().equals("POST")) {
           awaitSameRecord(north, south, afterPause);
         }
-        advanceClock(exchange.at());
+        if (runningClockUs.getAsLong() == 0) {
+          advanceClock(exchange.at());
+        }
+        if (exchange.equals(feedStart)) {
+          startRunningClock();
+        } else if (exchange.path().equals("alerts/counts")) {
+          runningClockUs = () -> 0;
+        }
         replayExchange(
             exchange, exchange.party().equals("north") ? north : south, http, comparison);
         if (exchange.path().equals("evidence/bytes")) {
@@ -208,6 +224,11 @@ class ReleasedDayTest {
         + (differences.isEmpty() ? MATCH_TIMEOUT : TIMEOUT_AFTER_DIFFERENCE).toNanos();
   }
 
+  private void startRunningClock() {
+    long offsetUs = clockUs.get() - System.nanoTime() / 1_000;
+    runningClockUs = () -> offsetUs + System.nanoTime() / 1_000;
+  }
+
   private void advanceClock(Instant time) {
     clockUs.accumulateAndGet(ChronoUnit.MICROS.between(Instant.EPOCH, time), Math::max);
   }
@@ -217,6 +238,7 @@ class ReleasedDayTest {
    * events have an order.
    */
   private Instant now() {
+    clockUs.accumulateAndGet(runningClockUs.getAsLong(), Math::max);
     return Instant.EPOCH.plus(clockUs.incrementAndGet(), ChronoUnit.MICROS);
   }
 
