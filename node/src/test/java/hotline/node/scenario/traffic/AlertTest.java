@@ -26,6 +26,7 @@ import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -45,9 +47,10 @@ class AlertTest {
 
   /**
    * Starts a line whose feed replays two aircraft flying head-on, 200 ft apart vertically, for the
-   * given number of seconds.
+   * given number of seconds, at a multiple of real time.
    */
-  private TwoNodes startLine(AlertConfig alertConfig, int feedDurationS, String... leadingCsvRows)
+  private TwoNodes startLine(
+      AlertConfig alertConfig, int feedDurationS, int speed, String... leadingCsvRows)
       throws IOException {
     StringBuilder rows =
         new StringBuilder(
@@ -65,7 +68,7 @@ class AlertTest {
               Locale.ROOT, "%d,00000b,SOUTH1,%.6f,7,30200,466,180,0%n", second, southboundLat));
     }
     Path file = Files.writeString(folder.resolve("near.csv"), rows);
-    FeedConfig feed = new FeedConfig("near", FeedKind.CSV, file.toString(), null, 20, false);
+    FeedConfig feed = new FeedConfig("near", FeedKind.CSV, file.toString(), null, speed, false);
     TwoNodes line = new TwoNodes(folder);
     line.northTrafficConfig =
         new TrafficConfig(
@@ -90,8 +93,11 @@ class AlertTest {
 
   @Test
   void alertCanBeForwardedAcknowledgedAndMarkedAsNuisanceWithPersistentCounts() throws IOException {
-    try (TwoNodes line = startLine(AlertConfig.DEFAULT, 240)) {
+    // This test acts while the encounter lasts, so the feed must leave a busy machine time for it.
+    try (TwoNodes line = startLine(AlertConfig.DEFAULT, 240, 4)) {
       assertSucceeded(line.north().submit(line.circleNotice("46.25 N 7 E", "20 NM", 30_500, 1)));
+      line.waitUntil(
+          () -> !line.north().notices().notices(false).isEmpty(), "the flight is recorded");
       replayFeedUntilAlertIsRaised(line);
       TrafficViews.Alert raised = line.north().alerts().alerts(false).getFirst();
       long alertNumber = raised.number();
@@ -175,7 +181,8 @@ class AlertTest {
    */
   @Test
   void truncatedTrackListRetainsTracksOfAnAlert() throws IOException {
-    try (TwoNodes line = startLine(AlertConfig.DEFAULT, 80, "0,000001,FAR,40,7,30000,466,0,0\n")) {
+    try (TwoNodes line =
+        startLine(AlertConfig.DEFAULT, 80, 20, "0,000001,FAR,40,7,30000,466,0,0\n")) {
       replayFeedUntilAlertIsRaised(line);
       line.waitUntil(
           () -> line.north().traffic().trafficSummary().lost() == 3,
@@ -216,22 +223,25 @@ class AlertTest {
   }
 
   private static void assertClimbAdviceMentionsTheNotice(TwoNodes line, long alertNumber) {
+    AtomicReference<AlertViews.Detail> latest = new AtomicReference<>();
     line.waitUntil(
-        () ->
-            line.north().alerts().alert(alertNumber).orElseThrow().advice().stream()
-                .anyMatch(each ->
-                    each.words().toString().startsWith("CLIMB TO FL31")
-                        && !each.notices().isEmpty()),
+        () -> {
+          latest.set(line.north().alerts().alert(alertNumber).orElseThrow());
+          return latest.get().advice().stream()
+              .anyMatch(each ->
+                  each.words().toString().startsWith("CLIMB TO FL31") && !each.notices().isEmpty());
+        },
         "the advice mentions the notice above");
-    AlertViews.Detail detail = line.north().alerts().alert(alertNumber).orElseThrow();
+    AlertViews.Detail detail = latest.get();
     assertThat(detail.advice().getLast().solvesWithoutSideEffects()).isFalse();
     assertThat(detail.approach()).isNotNull();
     assertThat(detail.firstPlace()).contains("from Zurich");
   }
 
   @Test
+  @LongTest(slice = 10)
   void endedAlertRemainsListedUntilAcknowledged() throws IOException {
-    try (TwoNodes line = startLine(AlertConfig.DEFAULT, 100)) {
+    try (TwoNodes line = startLine(AlertConfig.DEFAULT, 100, 20)) {
       replayFeedUntilAlertIsRaised(line);
       line.waitUntil(
           () -> findAlert(line, each -> each.state() == AlertState.PAST).isPresent(),
@@ -248,7 +258,7 @@ class AlertTest {
 
   @Test
   void automaticWarningIsSentOnce() throws IOException {
-    try (TwoNodes line = startLine(new AlertConfig(WarningSender.AUTOMATIC, true), 240)) {
+    try (TwoNodes line = startLine(new AlertConfig(WarningSender.AUTOMATIC, true), 240, 20)) {
       replayFeedUntilAlertIsRaised(line);
       line.waitUntil(
           () -> !line.south().messages().alarms().isEmpty(), "the alarm sounds at South");
