@@ -2,7 +2,7 @@
 # The steps that .ci/run and .ci/long share. They source this file from the project's root.
 
 JAVA_HOME=$(bin/find-jdk)
-MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}"
+MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Xmx2g ${MAVEN_OPTS:-}"
 export JAVA_HOME MAVEN_OPTS
 
 missing=
@@ -84,8 +84,7 @@ install_missing() {
 verify() {
   # Maven would not compile, and so not check, classes that an earlier build has left.
   rm -rf ./*/target
-  # One module at a time, because browsers and groups of hosts need both cores.
-  mvn -B -T1 verify -Pchecks,full "$@" && return 0
+  mvn -B verify -Pchecks,full "$@" && return 0
   grep -lsE '<<< (FAILURE|ERROR)!' ./*/target/surefire-reports/*.txt | head -n 5 | while read -r report; do
     log=${report%.txt}-output.txt
     [ ! -f "$log" ] || { echo "ci: the end of $log:" && tail -n 40 "$log" | cut -c1-400; }

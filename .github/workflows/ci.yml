@@ -19,7 +19,7 @@ jobs:
     container:
       image: debian:12
       options: --init
-    timeout-minutes: 60
+    timeout-minutes: 90
     env:
       LANG: C.UTF-8
     steps:

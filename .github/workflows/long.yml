@@ -16,7 +16,7 @@ jobs:
       image: debian:12
       # The installation tests boot systems with systemd-nspawn, which needs these privileges.
       options: --init --privileged
-    timeout-minutes: 240
+    timeout-minutes: 360
     env:
       LANG: C.UTF-8
     steps:

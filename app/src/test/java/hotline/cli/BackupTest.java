@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,6 +40,7 @@ class BackupTest {
   @TempDir private Path temp;
 
   @Test
+  @LongTest(slice = 6)
   void killedFollowerAndHostAreRestoredFromTheirBackups() throws Exception {
     try (TwoPartyLine line = new TwoPartyLine(temp);
         NodeSubprocess north =

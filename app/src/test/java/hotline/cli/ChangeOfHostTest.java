@@ -12,6 +12,7 @@ import hotline.api.view.NoticeStatus;
 import hotline.api.view.PartyState;
 import hotline.api.view.Views;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,6 +94,7 @@ class ChangeOfHostTest {
   }
 
   @Test
+  @LongTest(slice = 10)
   void keepOutsAreCheckedUntilTheyAreRepeatedOrDismissed() throws IOException {
     declare("south", "S1", "46.9 N 9.5 E");
     for (String party : List.of("north", "east")) {
@@ -293,6 +295,7 @@ class ChangeOfHostTest {
   }
 
   @Test
+  @LongTest(slice = 10)
   void outdatedPartyFileAndSecondHostAreCorrectedWithoutLosingAnything() throws IOException {
     // The two flights of a formation have identical declarations, and must remain two flights.
     for (int i = 0; i < 2; i++) {

@@ -10,6 +10,7 @@ import hotline.api.view.PartyState;
 import hotline.api.view.Views;
 import hotline.node.config.NodeConfigFile;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -62,6 +63,7 @@ class ChangeOfHostTrustTest {
   }
 
   @Test
+  @LongTest(slice = 6)
   void suspensionThatTheOldHostClaimedToRefuseSurvives() throws Exception {
     HttpsServer oldHost = answerAsNorth(409);
     try {

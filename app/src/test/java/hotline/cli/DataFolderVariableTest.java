@@ -2,7 +2,7 @@ package hotline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the commands that run a server take their data folder from the environment. */
-@GateTest
+@LongTest(slice = 3)
 class DataFolderVariableTest {
   @TempDir private Path folder;
 

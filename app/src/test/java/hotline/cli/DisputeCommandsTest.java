@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.command.ExitCode;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -259,6 +260,7 @@ class DisputeCommandsTest {
   }
 
   @Test
+  @LongTest(slice = 8)
   void vetoedProposalIsReplacedByANarrowerOne() {
     String opened =
         submit(
@@ -340,6 +342,7 @@ class DisputeCommandsTest {
   }
 
   @Test
+  @LongTest(slice = 8)
   void zoneIsSuspendedAndRestoredByACounterOffer() {
     for (Path data : new Path[] {northDir, southDir}) {
       runSuccessfully("status restore --data", data, "Open.");

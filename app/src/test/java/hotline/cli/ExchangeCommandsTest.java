@@ -6,7 +6,7 @@ import static hotline.cli.TwoPartyLine.runForJson;
 import static hotline.cli.TwoPartyLine.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a signed exchange can be attached to an incident, and verified by a third party. */
-@GateTest
+@LongTest(slice = 3)
 class ExchangeCommandsTest {
   @Test
   void attachedExchangeVerifiesOfflineUnlessItIsAltered(@TempDir Path folder) throws IOException {

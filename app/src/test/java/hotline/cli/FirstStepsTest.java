@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.page.Pages;
 import hotline.console.Console;
 import hotline.testkit.Await;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Takes two real nodes through the page of first steps, as a browser without scripts would. */
-@GateTest
+@LongTest(slice = 10)
 class FirstStepsTest {
   @TempDir private Path folder;
 

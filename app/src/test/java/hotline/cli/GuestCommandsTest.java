@@ -11,7 +11,7 @@ import hotline.cli.setup.PartyFolder;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.peer.PeerEndpoints.Log;
 import hotline.node.witness.WitnessNode;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Admits an observer and a witness to a running line with the commands that operators would use.
  */
-@GateTest
+@LongTest(slice = 9)
 class GuestCommandsTest {
   @TempDir private Path temp;
 

@@ -13,6 +13,7 @@ import hotline.cli.health.CheckRunner;
 import hotline.cli.health.HealthFinding;
 import hotline.node.config.NodeConfigFile;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -64,6 +65,7 @@ class MonitoringTest {
   }
 
   @Test
+  @LongTest(slice = 0)
   void metricsReflectLineStateAndMetricsTokenGrantsNoOtherAccess() throws Exception {
     Files.writeString(
         line.southData.resolve("hotline.toml"),
@@ -135,6 +137,7 @@ class MonitoringTest {
   }
 
   @Test
+  @LongTest(slice = 0)
   void damagedRecordIsDetectedByCheckReadinessAndVerify() throws Exception {
     line.startBothNodes().agreeOnFirstTerms();
     TwoPartyLine.awaitJson(
@@ -190,6 +193,7 @@ class MonitoringTest {
   }
 
   @Test
+  @LongTest(slice = 0)
   void checkHasOneVersionsRowAndPassesANodeThatHasNoRulesQuery() throws IOException {
     line.startNode(line.southData);
     LineApi api = line.startNode(line.northData).api();

@@ -7,7 +7,7 @@ import static hotline.cli.TwoPartyLine.awaitJson;
 import static hotline.cli.TwoPartyLine.runForJson;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ArrayNode;
  * Tests moving from a line that must end to its successor. The terms and notices are carried over,
  * and all keys except the root keys are replaced.
  */
-@GateTest
+@LongTest(slice = 8)
 class NextLineCommandsTest {
   @TempDir private Path temp;
 

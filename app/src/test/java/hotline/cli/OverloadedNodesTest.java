@@ -7,7 +7,7 @@ import hotline.cli.OverloadClients.RequestKind;
 import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import hotline.testkit.Suite;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * are overloaded. North serves its pages over TLS, and South in plain text.
  */
 @Timeout(900)
-@GateTest
+@LongTest(slice = 8)
 class OverloadedNodesTest {
   private static final boolean IS_LONG_SUITE = Suite.isLong();
 

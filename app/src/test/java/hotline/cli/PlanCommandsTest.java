@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.view.FlightViews;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -43,6 +44,7 @@ class PlanCommandsTest {
   }
 
   @Test
+  @LongTest(slice = 0)
   void planCanUseDoubledLimitsAndBeAppliedInPart() {
     String easy = declareConflictingFlights("EASY", "46.3 N 6.5 E", "FL310", "FL320");
     String deep = declareConflictingFlights("DEEP", "46.3 N 7.5 E", "FL310", "FL340");

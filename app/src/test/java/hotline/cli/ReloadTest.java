@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.cli.command.ExitCode;
 import hotline.testkit.Await;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -97,6 +98,7 @@ class ReloadTest {
   }
 
   @Test
+  @LongTest(slice = 0)
   void newCertificateAuthorityTakesEffectWithoutARestart() throws IOException {
     try (TwoPartyLine line = TwoPartyLine.createWithTls(temp, "127.0.0.1").startBothNodes()) {
       Path tls = line.northData.resolve("tls");

@@ -8,7 +8,7 @@ import static hotline.cli.TwoPartyLine.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.command.ExitCode;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.NetworkInterface;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * line.
  */
 @Timeout(180)
-@GateTest
+@LongTest(slice = 7)
 class SecuredPartiesTest {
   @TempDir private Path temp;
   private TwoPartyLine line;

@@ -8,7 +8,7 @@ import static hotline.cli.TwoPartyLine.runForJson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.command.ExitCode;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Tests editing the first and the next terms as a sheet file. */
-@GateTest
+@LongTest(slice = 0)
 class SheetCommandsTest {
   @TempDir private Path temp;
 

@@ -8,7 +8,7 @@ import static hotline.cli.TwoPartyLine.runForJson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.command.ExitCode;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Predicate;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands that change the terms, and those for the third parties that terms name. */
-@GateTest
+@LongTest(slice = 5)
 class TermsChangeCommandsTest {
   @TempDir private static Path temp;
   private static TwoPartyLine line;

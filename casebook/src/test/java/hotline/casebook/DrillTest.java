@@ -2,7 +2,7 @@ package hotline.casebook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.URI;
@@ -31,7 +31,7 @@ class DrillTest {
           .followRedirects(HttpClient.Redirect.NORMAL)
           .build();
 
-  @GateTest
+  @LongTest(slice = 2)
   @Test
   void drillReportsTimingsAfterOfficerAcknowledgesAndAnswersTheStop() throws Exception {
     FutureTask<Drill.Result> drill =

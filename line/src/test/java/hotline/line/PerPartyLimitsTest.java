@@ -28,6 +28,7 @@ import hotline.record.merkle.Merkle;
 import hotline.record.statement.Lane;
 import hotline.record.statement.StatementId;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -244,7 +245,7 @@ class PerPartyLimitsTest {
    * Checks that the 8 MiB limit on the text in incidents and working group cases applies to each
    * party separately.
    */
-  @GateTest
+  @LongTest(slice = 2)
   @ParameterizedTest
   @EnumSource
   void memoryLimitForIncidentsAndCasesIsPerPartyUnderRulesTwo(RulesVersion rules) {

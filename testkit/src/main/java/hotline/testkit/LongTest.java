@@ -7,9 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a test that takes minutes or needs external tools. These tests are divided into groups,
- * called slices. Each run of {@code .ci/run} includes one slice, and {@code .ci/long} runs all of
- * them.
+ * Marks a test that takes about ten seconds or more, or needs external tools. These tests are
+ * divided into groups, called slices. Each run of {@code .ci/run} includes one slice, and {@code
+ * .ci/long} runs all of them.
  */
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)

@@ -51,11 +51,13 @@ public final class SuiteFilter implements PostDiscoveryFilter {
 
   /**
    * Returns whether the given suite includes the test method. {@code ciRunNumber} selects which
-   * group of the slow and browser tests the CI suite includes.
+   * group of the slow and browser tests the CI suite includes. The mark of a method takes
+   * precedence over that of its class.
    */
   static boolean isIncludedInSuite(
       Suite suite, int ciRunNumber, Class<?> testClass, Method method) {
-    if (findAnnotation(GateTest.class, testClass, method).isPresent()) {
+    if (findAnnotation(GateTest.class, testClass, method).isPresent()
+        && !method.isAnnotationPresent(LongTest.class)) {
       return suite != Suite.QUICK;
     }
     Optional<LongTest> longTest = findAnnotation(LongTest.class, testClass, method);

@@ -56,6 +56,13 @@ class SuiteTest {
     void longTestInLastSlice();
   }
 
+  @GateTest
+  interface GateSamples {
+    /** A sample method that is annotated as a long test in a class of gate tests. */
+    @LongTest(slice = 1)
+    void longTest();
+  }
+
   @InBrowser
   static class BrowserBase {}
 
@@ -102,6 +109,16 @@ class SuiteTest {
           .filteredOn("browserTest"::equals)
           .hasSize(LongTest.SLICES / InBrowser.SLICES);
     }
+  }
+
+  @Test
+  void longTestInAClassOfGateTestsRunsOnlyInItsSlice() throws NoSuchMethodException {
+    Method method = GateSamples.class.getMethod("longTest");
+    assertThat(
+            IntStream.range(0, LongTest.SLICES)
+                .filter(rotation ->
+                    SuiteFilter.isIncludedInSuite(Suite.GATE, rotation, GateSamples.class, method)))
+        .containsExactly(1);
   }
 
   @Test

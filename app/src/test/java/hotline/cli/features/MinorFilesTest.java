@@ -2,7 +2,7 @@ package hotline.cli.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import hotline.testkit.Released;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a node starts and opens its record although all of its minor files are damaged. */
-@GateTest
+@LongTest(slice = 6)
 @Timeout(300)
 class MinorFilesTest {
   private static final List<String> MINOR_FILES =

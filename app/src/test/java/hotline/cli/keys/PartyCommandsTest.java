@@ -7,7 +7,7 @@ import static hotline.cli.TwoPartyLine.awaitJson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.TwoPartyLine;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
  * Follows the procedures in docs/operations/parties.md by which one party joins a running line and
  * another leaves it.
  */
-@GateTest
+@LongTest(slice = 10)
 class PartyCommandsTest {
   @TempDir private Path temp;
 

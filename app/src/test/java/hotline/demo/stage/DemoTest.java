@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.cli.NodeSubprocess;
 import hotline.demo.chapter.DemoFlightVerifier;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ class DemoTest {
   @TempDir private Path temp;
 
   @Test
+  @LongTest(slice = 4)
   void demoPassesAllItsChecks() throws IOException {
     Path savedDataDirectory = temp.resolve("kept data");
     Process demo =

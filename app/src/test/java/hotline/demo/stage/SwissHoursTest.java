@@ -14,6 +14,7 @@ import hotline.line.planning.NoticeConflicts;
 import hotline.line.planning.NoticeVolumes;
 import hotline.line.terms.TermsDefaults;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import hotline.traffic.Loss;
 import hotline.traffic.LossSearch;
 import hotline.traffic.RecordedTrack;
@@ -37,6 +38,7 @@ class SwissHoursTest {
   private static final Instant START_TIME = Instant.parse("2026-11-22T15:00:00Z");
 
   @Test
+  @LongTest(slice = 9)
   void conflictSearchAgreesWithBruteForceAndCoversAllLosses() {
     SwissHours recording = SwissHours.read();
     List<RecordedTrack> north = recording.shiftedTracks(DemoNames.NORTH, START_TIME);

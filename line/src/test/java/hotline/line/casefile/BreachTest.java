@@ -18,7 +18,7 @@ import hotline.line.fixture.TestLine;
 import hotline.line.fixture.TestSigner;
 import hotline.record.statement.Mode;
 import hotline.record.statement.StatementId;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -148,7 +148,7 @@ class BreachTest {
     assertThat(submitFollowUp("north", id, Step.WITHDRAWN)).isEqualTo("ok");
   }
 
-  @GateTest
+  @LongTest(slice = 8)
   @Test
   void breachClaimLimitOfOnePartyDoesNotBlockOthersUnderRulesOne() {
     line = TestLine.createWithRules(RulesVersion.ONE, "east", "north", "south");

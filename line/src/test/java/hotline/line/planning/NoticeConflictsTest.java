@@ -19,6 +19,7 @@ import hotline.line.terms.SeparationTerms;
 import hotline.line.terms.TermsDefaults;
 import hotline.testkit.Chance;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +40,7 @@ class NoticeConflictsTest {
     return Chance.seeds();
   }
 
-  @GateTest
+  @LongTest(slice = 2)
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void conflictSearchMatchesPairwiseComparison(long seed) {

@@ -9,6 +9,7 @@ import hotline.node.tls.TlsIdentity;
 import hotline.testkit.Await;
 import hotline.testkit.FreePort;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -301,6 +302,7 @@ class GroupSequencerTest {
   }
 
   @Test
+  @LongTest(slice = 3)
   void groupMembershipCanChangeWhileEntriesAreSubmitted() throws Exception {
     int a = startMachine("a", true);
     int b = startMachine("b", false);

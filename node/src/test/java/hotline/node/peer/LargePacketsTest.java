@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -60,6 +61,7 @@ class LargePacketsTest {
   }
 
   @Test
+  @LongTest(slice = 7)
   void probeTellsLostLargePacketsFromASilentParty() throws IOException {
     assertThat(probeServerThatAnswersUpTo(4_000)).isEqualTo(PathMonitor.Probe.PASSED);
     assertThat(probeServerThatAnswersUpTo(1_460)).isEqualTo(PathMonitor.Probe.LOST);

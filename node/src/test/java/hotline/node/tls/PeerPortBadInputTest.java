@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.testkit.Chance;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -125,6 +126,7 @@ class PeerPortBadInputTest {
   }
 
   @Test
+  @LongTest(slice = 9)
   void stalledRequestBodyTimesOut() throws Exception {
     assertThat(
             sendRawRequest(

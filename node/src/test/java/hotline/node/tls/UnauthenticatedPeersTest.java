@@ -10,6 +10,7 @@ import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
 import hotline.node.tls.Certificates.Authority;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -176,6 +177,7 @@ class UnauthenticatedPeersTest {
    * time out, so that a retry can reach South's real node.
    */
   @Test
+  @LongTest(slice = 2)
   void stalledHandshakeDoesNotBlockLaterDelivery() throws Exception {
     var connected = new java.util.concurrent.CountDownLatch(1);
     try (FakeServer _ =
@@ -251,6 +253,7 @@ class UnauthenticatedPeersTest {
   }
 
   @Test
+  @LongTest(slice = 2)
   void incompleteHandshakeIsClosed() throws Exception {
     try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), line.peerPort(NORTH));
         Socket half = new Socket(InetAddress.getLoopbackAddress(), line.peerPort(NORTH))) {

@@ -3,7 +3,7 @@ package hotline.record.cbor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.stream.IntStream;
@@ -131,7 +131,7 @@ class CborReaderTest {
         .hasToString("{10: 1, 100: 1, -1: 1, -2: 1}".replace(": 1", ": CborInt[value=1]"));
   }
 
-  @GateTest
+  @LongTest(slice = 5)
   @Test
   void readerAcceptsExactlyTheValidEncodingsUpToThreeBytes() {
     assertThat(CborReader.read(new byte[0], 3).fault()).isPresent();

@@ -8,6 +8,7 @@ import hotline.record.merkle.MemoryTree;
 import hotline.record.merkle.MerkleProofs;
 import hotline.record.merkle.TlogVectors;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import hotline.testkit.Suite;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -128,7 +129,7 @@ class LogCrashTest {
     assertThat(findProblemsAfterEveryCrash(SMALL_LOG_SIZES, _ -> {}, true)).isEmpty();
   }
 
-  @GateTest
+  @LongTest(slice = 10)
   @Test
   void publishedEntriesSurviveCrashAcrossTileBoundaries() throws IOException {
     assertThat(findProblemsAfterEveryCrash(SIZES_ACROSS_TILES, _ -> {}, false)).isEmpty();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import hotline.airspace.Minima;
 import hotline.testkit.Chance;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import hotline.traffic.report.Place;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +22,7 @@ class ConflictSearchTest {
    * Covers dense and sparse, local and worldwide, and slow and fast traffic, with short and long
    * look-aheads.
    */
-  @GateTest
+  @LongTest(slice = 8)
   @Test
   void searchFindsExactlyThePairsOfExhaustiveSearch() {
     long[] found = new long[1];

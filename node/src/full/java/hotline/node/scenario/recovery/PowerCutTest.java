@@ -8,6 +8,7 @@ import hotline.node.scenario.PowerCut;
 import hotline.testkit.Chance;
 import hotline.testkit.ChildJvmLauncher;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +82,7 @@ class PowerCutTest {
    * files to disk.
    */
   @Test
+  @LongTest(slice = 7)
   void dataLossCheckFailsIfNodeNeverSyncs() throws Exception {
     List<String> acknowledged =
         runHostAndCutPower(MAX_ACKS_BEFORE_CUT, Optional.of("/"), Optional.empty());
@@ -94,6 +96,7 @@ class PowerCutTest {
    * disk.
    */
   @Test
+  @LongTest(slice = 7)
   void dataLossCheckFailsIfSequencerNeverSyncs() throws Exception {
     List<String> acknowledged =
         runHostAndCutPower(MAX_ACKS_BEFORE_CUT, Optional.of("/order/"), Optional.empty());

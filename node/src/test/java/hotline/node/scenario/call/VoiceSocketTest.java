@@ -12,7 +12,7 @@ import hotline.api.view.CallViews.CallState;
 import hotline.node.Node;
 import hotline.node.scenario.TwoNodes;
 import hotline.record.merkle.Merkle;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the WebSocket of a call, from one node's page to the other's. */
-@GateTest
+@LongTest(slice = 7)
 class VoiceSocketTest {
   @TempDir Path folder;
 

@@ -33,6 +33,7 @@ import hotline.node.witness.LineWitness;
 import hotline.record.note.Note;
 import hotline.record.proof.Policy;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Array;
@@ -86,6 +87,7 @@ class ObserverAndWitnessNodesTest {
   }
 
   @Test
+  @LongTest(slice = 2)
   void observerReadsAndVerifiesEverythingButCannotMakeStatements() throws IOException {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
       line.joinAsGuest(OBSERVER_NAME);

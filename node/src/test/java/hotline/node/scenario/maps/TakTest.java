@@ -24,6 +24,7 @@ import hotline.node.config.TrafficConfig;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.FakeTakServer;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import hotline.traffic.track.SilenceLimits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,6 +58,7 @@ class TakTest {
   }
 
   @Test
+  @LongTest(slice = 3)
   void shapesAndEmergenciesAreSentAgainAfterAnOutageAndWithdrawnAfterARestart() throws Exception {
     try (FakeTakServer server = new FakeTakServer(folder);
         TwoNodes line = start(server)) {
@@ -151,6 +153,7 @@ class TakTest {
   }
 
   @Test
+  @LongTest(slice = 3)
   void longOrRejectedEventsBlockNeitherAnEmergencyNorAShape() throws Exception {
     try (FakeTakServer server = new FakeTakServer(folder);
         TwoNodes line = start(server)) {

@@ -105,7 +105,7 @@ class FloodTest {
   }
 
   @Test
-  @GateTest
+  @LongTest(slice = 7)
   void floodExceedingUrgentStorageSurvivesRestartWithRecordUnavailable() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
       String first = sendMessage(line.south(), MessageKind.STOP, "first");

@@ -34,6 +34,7 @@ import hotline.record.statement.Mode;
 import hotline.record.statement.Statements;
 import hotline.testkit.Await;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import hotline.testkit.RecordingHttpServer;
 import hotline.testkit.RecordingHttpServer.Received;
 import java.io.IOException;
@@ -177,6 +178,7 @@ class PagingTest {
   }
 
   @Test
+  @LongTest(slice = 3)
   void faultIsPagedWithTheNameIdAndTimeOfItsItem() throws IOException {
     configure("");
     line.start().agreeOnTerms();
@@ -366,6 +368,7 @@ class PagingTest {
   }
 
   @Test
+  @LongTest(slice = 3)
   void floodOfStopsIsCollapsedAndEndsWithItsAcknowledgement() throws IOException {
     configure("");
     line.start().agreeOnTerms();

@@ -7,7 +7,7 @@ import hotline.api.view.MessageKind;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.StatementBatch;
 import hotline.node.scenario.TwoNodes;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that the statements of many threads that submit concurrently on one node are all recorded,
  * whether or not the host supports batches.
  */
-@GateTest
+@LongTest(slice = 6)
 class BatchTest {
   private static final int WRITER_COUNT = 200;
 

@@ -19,6 +19,7 @@ import hotline.node.scenario.TwoNodes;
 import hotline.record.statement.LineId;
 import hotline.record.tiles.LogStore;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +64,7 @@ class RestartTest {
   }
 
   @Test
+  @LongTest(slice = 10)
   void followerFetchesEntriesWhenTheHostCannotReachIt() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).useRatis().start().agreeOnTerms()) {
       line.unreachableTargets.put(TwoNodes.SOUTH, true);

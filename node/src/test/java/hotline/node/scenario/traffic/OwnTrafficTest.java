@@ -28,6 +28,7 @@ import hotline.node.scenario.CanaryScanner;
 import hotline.node.scenario.ThreeNodes;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -170,6 +171,7 @@ class OwnTrafficTest {
    * would block if North sent it to one party at a time.
    */
   @Test
+  @LongTest(slice = 0)
   void slowRecipientDoesNotDelayTelemetryToOthers() throws IOException {
     CountDownLatch bothReceivedLatch = new CountDownLatch(2);
     try (ThreeNodes line =
@@ -299,6 +301,7 @@ class OwnTrafficTest {
   }
 
   @Test
+  @LongTest(slice = 0)
   void proposeModeLeavesTheStateChangeToTheOfficer() throws IOException {
     try (TwoNodes line = startLine(ConformanceConfig.ReportingMode.PROPOSE)) {
       String entity = flyOutsideNotice(line);

@@ -13,14 +13,14 @@ import hotline.node.keys.LineFolder;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.scenario.TwoNodes;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a joining party does not take the host's word for the recording of its signature. */
-@GateTest
+@LongTest(slice = 6)
 class JoinAnswerTest {
   @Test
   void signatureIsReportedAsRecordedOnlyOnceTheRecordShowsIt(@TempDir Path folder)

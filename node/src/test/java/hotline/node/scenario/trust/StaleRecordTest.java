@@ -20,6 +20,7 @@ import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.scenario.ThreeNodes;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,7 @@ class StaleRecordTest {
   @TempDir private Path folder;
 
   @Test
+  @LongTest(slice = 10)
   void followerThatTheHostKeepsOnAnOldCheckpointCatchesUpFromAnotherParty() throws IOException {
     try (ThreeNodes line = new ThreeNodes(folder)) {
       LineApi south = line.api(SOUTH);

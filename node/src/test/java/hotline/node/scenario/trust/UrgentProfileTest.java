@@ -27,6 +27,7 @@ import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerProblems;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -150,6 +151,7 @@ class UrgentProfileTest {
   }
 
   @Test
+  @LongTest(slice = 0)
   void flightOfThatPartyRaisesAWarningAndRemainsAPossibleConflict() throws IOException {
     try (TwoNodes line = startLine()) {
       var flight = line.circleNotice("47.0 N 8.0 E", "5 NM", 10_000, 60);

@@ -31,6 +31,7 @@ import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
@@ -74,6 +75,7 @@ class QuotaWarningsTest {
   }
 
   @Test
+  @LongTest(slice = 3)
   void nearlyExhaustedTextQuotaRaisesWarning() {
     LineState state = newLineState(RulesVersion.TWO);
     EventTime noon = new EventTime(0, 0);
