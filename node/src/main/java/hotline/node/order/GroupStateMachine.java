@@ -252,7 +252,7 @@ final class GroupStateMachine extends RatisStateMachine {
       if (restorePoint == null || index + 1 < leaderFirstLogIndex) {
         throw new IOException("the leader's snapshot ends before its log begins");
       }
-      machine.catchUp(restorePoint, connection);
+      advanceMachine(restorePoint, connection);
       if (!machine.awaitDurable(index, CATCH_UP_DURABILITY_TIMEOUT)) {
         throw new IOException("the fetched entries cannot be written");
       }
@@ -263,6 +263,18 @@ final class GroupStateMachine extends RatisStateMachine {
       }
       LOG.atInfo().addKeyValue("index", own.position().index()).log("caught up by tiles");
       return TermIndex.valueOf(own.position().term(), own.position().index());
+    }
+  }
+
+  /** Catches up while no entry is being applied. A failure halfway leads to a restart. */
+  private void advanceMachine(RestorePoint restorePoint, Connection leader) throws IOException {
+    synchronized (machine) {
+      try {
+        machine.catchUp(restorePoint, leader);
+      } catch (RuntimeException e) {
+        stopApplying(e);
+        throw e;
+      }
     }
   }
 }

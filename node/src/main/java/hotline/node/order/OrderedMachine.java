@@ -61,7 +61,9 @@ public interface OrderedMachine {
    * reached that point.
    *
    * @throws IOException if the other machine does not answer, or its data does not match the
-   *     restore point
+   *     restore point, and the state is unchanged
+   * @throws IllegalStateException if a failure has left the state partly changed, so that {@link
+   *     #rollBackPartialEntry} must be called
    */
   default void catchUp(RestorePoint restorePoint, QueryChannel sourceMachine) throws IOException {
     throw new IOException("this machine cannot catch up from another");
@@ -84,9 +86,9 @@ public interface OrderedMachine {
   default void onOrderingRecovered() {}
 
   /**
-   * Prepares the machine before a sequencer starts. If an entry was only partly applied, it rolls
-   * back to {@link #lastDurablePoint}. {@link #lastAppliedPosition} then reflects the rollback, and
-   * the later entries are replayed.
+   * Prepares the machine before a sequencer starts. If an entry or a catch-up was only partly
+   * applied, it rolls back to {@link #lastDurablePoint}. {@link #lastAppliedPosition} then reflects
+   * the rollback, and the later entries are replayed.
    */
   default void rollBackPartialEntry() throws IOException {}
 

@@ -164,14 +164,21 @@ class RatisStateMachine extends BaseStateMachine {
 
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+    // A catch-up holds this lock, and must not pass the entry's position after it has been checked.
+    synchronized (machine) {
+      return applyIfNew(transaction);
+    }
+  }
+
+  private CompletableFuture<Message> applyIfNew(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
     Position position = new Position(entry.getTerm(), entry.getIndex());
     if (firstFailure.get() != null) {
       return failedApplyFuture();
     }
     if (position.compareTo(machine.lastAppliedPosition()) <= 0) {
-      // This process already applied the entry before the sequencer was restarted. Skip it, and
-      // return an empty reply because no caller is waiting for one.
+      // This process applied the entry before the sequencer was restarted, or fetched it in a
+      // catch-up. Skip it, and return an empty reply because no caller is waiting for one.
       updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
       return CompletableFuture.completedFuture(Message.EMPTY);
     }

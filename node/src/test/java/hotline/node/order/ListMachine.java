@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class ListMachine implements OrderedMachine {
   private final List<byte[]> entries = new ArrayList<>();
   private final List<@Nullable Object> submissionHints = new ArrayList<>();
-  private Position appliedPosition = Position.NONE;
+  private volatile Position appliedPosition = Position.NONE;
   private @Nullable Throwable orderingFailure;
   private boolean restored;
   private boolean caughtUp;
@@ -31,8 +31,9 @@ final class ListMachine implements OrderedMachine {
     return ByteBuffer.allocate(Integer.BYTES).putInt(entries.size() - 1).array();
   }
 
+  /** Returns the position without waiting for a catch-up, as the record's machine does. */
   @Override
-  public synchronized Position lastAppliedPosition() {
+  public Position lastAppliedPosition() {
     return appliedPosition;
   }
 

@@ -51,6 +51,13 @@ public final class RecordMachine implements OrderedMachine {
   private final ChangeCounter publicationCounter = new ChangeCounter();
 
   /**
+   * Whether a failed {@link #catchUp} has left entries in the record that lie beyond {@link
+   * #appliedPosition}. Replaying the sequencer's log on that state could admit a statement that the
+   * other machines have refused. Guarded by this object's lock.
+   */
+  private boolean catchUpInterrupted;
+
+  /**
    * Creates a state machine for {@code record}, whose logs are in {@code dataFolder}.
    *
    * @param onFailure receives the cause when ordering stops
@@ -103,6 +110,7 @@ public final class RecordMachine implements OrderedMachine {
 
   @Override
   public synchronized byte[] apply(Position position, byte[] entry, @Nullable Object hint) {
+    requireNoInterruptedCatchUp();
     ApplyResult result = record.apply(entry, hint instanceof CheckedEntry checked ? checked : null);
     appliedPosition = position;
     return switch (result) {
@@ -115,6 +123,12 @@ public final class RecordMachine implements OrderedMachine {
         yield ByteBuffer.allocate(1 + text.length).put(RESULT_TAG_REFUSED).put(text).array();
       }
     };
+  }
+
+  private void requireNoInterruptedCatchUp() {
+    if (catchUpInterrupted) {
+      throw new IllegalStateException("an interrupted catch-up has not been rolled back");
+    }
   }
 
   private static byte[] encodePlacedResult(long index, byte[] leaf) {
@@ -153,19 +167,31 @@ public final class RecordMachine implements OrderedMachine {
   @Override
   public boolean awaitDurable(long index, Duration timeout) throws IOException {
     return publicationCounter.awaitUntil(
-        () -> lastDurablePoint().position().index() >= index, timeout);
+        () -> {
+          // No checkpoint is published for a position at which the record has not grown.
+          pendingPublication()
+              .filter(pending -> pending.edge().size() <= record.outcomes().publishedSize())
+              .ifPresent(pending -> advanceDurablePoint(pending.mark()));
+          return lastDurablePoint().position().index() >= index;
+        },
+        timeout);
+  }
+
+  private void advanceDurablePoint(RestorePoint point) {
+    durableRestorePoint.updateAndGet(
+        current -> current.position().compareTo(point.position()) > 0 ? current : point);
   }
 
   /**
    * Returns the current frontiers of both logs, for which checkpoints can be published. The result
-   * is empty while entries from before a restart are still being replayed, or while a state loaded
-   * from a snapshot is unconfirmed.
+   * is empty while entries from before a restart are still being replayed, while a state loaded
+   * from a snapshot is unconfirmed, and after an interrupted catch-up.
    */
   synchronized Optional<PendingPublication> pendingPublication() {
     Position position = appliedPosition;
     return record
         .frontiers()
-        .filter(_ -> record.trust().isVerifiedOrConfirmedByPeer())
+        .filter(_ -> !catchUpInterrupted && record.trust().isVerifiedOrConfirmedByPeer())
         .map(frontiers ->
             new PendingPublication(
                 frontiers,
@@ -181,7 +207,7 @@ public final class RecordMachine implements OrderedMachine {
 
   /** Records that both logs are published up to the given frontiers. */
   void onPublished(PendingPublication pending) {
-    durableRestorePoint.set(pending.mark());
+    advanceDurablePoint(pending.mark());
     publicationCounter.increment();
   }
 
@@ -236,9 +262,25 @@ public final class RecordMachine implements OrderedMachine {
   @Override
   public synchronized void catchUp(RestorePoint restorePoint, QueryChannel otherMachine)
       throws IOException {
+    requireNoInterruptedCatchUp();
     if (restorePoint.position().compareTo(appliedPosition) <= 0) {
       return;
     }
+    long sizeBefore = record.size();
+    try {
+      fetchMissingEntries(restorePoint, otherMachine);
+    } catch (IOException | RuntimeException e) {
+      if (record.size() == sizeBefore && !record.isEntryPartlyApplied()) {
+        throw e;
+      }
+      catchUpInterrupted = true;
+      throw new IllegalStateException("catching up with the leader was interrupted", e);
+    }
+    appliedPosition = restorePoint.position();
+  }
+
+  private void fetchMissingEntries(RestorePoint restorePoint, QueryChannel otherMachine)
+      throws IOException {
     ByteBuffer in = ByteBuffer.wrap(restorePoint.state());
     Frontier entries = readFrontier(in);
     Frontier outcomes = readFrontier(in);
@@ -257,6 +299,10 @@ public final class RecordMachine implements OrderedMachine {
                 "entry " + record.size() + " is not admissible under this machine's rules");
           }
         }
+        // A log holds only a limited number of unsynced entries, and the publisher, which normally
+        // syncs them, has to wait until the catch-up ends.
+        long _ = record.entries().sync();
+        long _ = record.outcomes().sync();
       }
     } catch (LogDamage e) {
       throw new IOException("the leader's tiles do not match its snapshot", e);
@@ -267,7 +313,6 @@ public final class RecordMachine implements OrderedMachine {
         || !record.outcomes().rootAt(size).equals(outcomes.root())) {
       throw new IOException("this machine's record or rules differ from the leader's");
     }
-    appliedPosition = restorePoint.position();
   }
 
   private static Frontier readFrontier(ByteBuffer in) throws IOException {
@@ -284,7 +329,7 @@ public final class RecordMachine implements OrderedMachine {
 
   @Override
   public synchronized void rollBackPartialEntry() throws IOException {
-    if (!record.isEntryPartlyApplied()) {
+    if (!record.isEntryPartlyApplied() && !catchUpInterrupted) {
       return;
     }
     RestorePoint restorePoint = lastDurablePoint();
@@ -293,6 +338,7 @@ public final class RecordMachine implements OrderedMachine {
             ? 0
             : readFrontier(ByteBuffer.wrap(restorePoint.state())).size());
     appliedPosition = restorePoint.position();
+    catchUpInterrupted = false;
   }
 
   @Override
