@@ -51,8 +51,8 @@ public final class SuiteFilter implements PostDiscoveryFilter {
 
   /**
    * Returns whether the given suite includes the test method. {@code ciRunNumber} selects which
-   * group of the slow and browser tests the CI suite includes. The mark of a method takes
-   * precedence over that of its class.
+   * group of the slow and browser tests the CI suite includes. A {@link LongTest} on a method
+   * overrides a {@link GateTest} on its class.
    */
   static boolean isIncludedInSuite(
       Suite suite, int ciRunNumber, Class<?> testClass, Method method) {

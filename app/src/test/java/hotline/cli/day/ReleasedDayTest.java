@@ -74,8 +74,9 @@ class ReleasedDayTest {
   private final List<String> differences = new ArrayList<>();
 
   /**
-   * Supplies the time in microseconds while a feed plays, and otherwise zero. A feed follows real
-   * time, so the node would take a standing clock for a clock step and drop its alerts.
+   * Supplies a time in microseconds that advances with real time, or zero when no feed is playing.
+   * If the clock stood still while a feed played, the node would conclude that it had been set back
+   * and would drop its alerts.
    */
   private volatile LongSupplier runningClockUs = () -> 0;
 

@@ -47,7 +47,7 @@ class AlertTest {
 
   /**
    * Starts a line whose feed replays two aircraft flying head-on, 200 ft apart vertically, for the
-   * given number of seconds, at a multiple of real time.
+   * given number of seconds. The replay runs at {@code speed} times real time.
    */
   private TwoNodes startLine(
       AlertConfig alertConfig, int feedDurationS, int speed, String... leadingCsvRows)
