@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.TimeoutError;
 import com.microsoft.playwright.WebSocket;
 import hotline.api.auth.Role;
 import hotline.node.account.Account;
@@ -100,8 +101,13 @@ class IdleNightTest {
   }
 
   private static void awaitSpeech(OfficerBrowser desk) {
-    desk.page()
-        .waitForFunction("() => document.querySelector('[data-call-part=output]')?.value > 0");
+    try {
+      desk.page()
+          .waitForFunction("() => document.querySelector('[data-call-part=output]')?.value > 0");
+    } catch (TimeoutError e) {
+      Object card = desk.page().evaluate("document.querySelector('#todo .call')?.outerHTML");
+      throw new AssertionError("No speech was heard. The card of the call is: " + card, e);
+    }
   }
 
   /** The supervisor's further rights have lapsed, and return without a new document. */
