@@ -119,6 +119,28 @@ class DemoBrowserTest {
     north.locator("main button:text-is('Declare')").click();
   }
 
+  /** A visitor who presses Next quickly reaches a step while an earlier one is opening its page. */
+  @Test
+  void roomEndsOnThePageOfTheLatestStep() throws Exception {
+    try (DemoVisitor visitor = DemoVisitor.start("--only", "tampering")) {
+      Page page = visitor.openGuide();
+      Frame north = visitor.room("north");
+      north.waitForFunction("() => location.pathname === '/' && window.hotline.selection");
+      north.evaluate(
+          """
+          (origin) => {
+            for (const path of ["/messages", "/"]) {
+              const data = { type: "step", path, pointer: null, typed: {}, tidies: false };
+              dispatchEvent(new MessageEvent("message", { source: parent, origin, data }));
+            }
+          }
+          """,
+          page.evaluate("location.origin"));
+      north.locator("html:not([data-loading])").waitFor();
+      assertThat(north.evaluate("location.pathname")).isEqualTo("/");
+    }
+  }
+
   @Test
   void roomsShowTheClaimsOfTheBusySky() throws Exception {
     try (DemoVisitor visitor = DemoVisitor.start("--only", "tampering")) {

@@ -21,7 +21,8 @@
     const target = new URL(path, location.href);
     if (target.origin !== location.origin) return;
     const isWatchPage = (address) => address.pathname === "/" && !address.searchParams.has("at");
-    if (isWatchPage(target) && isWatchPage(new URL(location.href)) && hotline.selection) {
+    // A page that is still being opened would replace the watch page, unless that is opened anew.
+    if (opening === 0 && isWatchPage(target) && isWatchPage(new URL(location.href)) && hotline.selection) {
       hotline.selection.set(target.searchParams.get("select"));
     } else {
       opening += 1;
