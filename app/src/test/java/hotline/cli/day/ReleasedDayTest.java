@@ -75,8 +75,8 @@ class ReleasedDayTest {
 
   /**
    * Supplies a time in microseconds that advances with real time, or zero when no feed is playing.
-   * If the clock stood still while a feed played, the node would conclude that it had been set back
-   * and would drop its alerts.
+   * If the clock stood still while a feed played, the node would conclude that the clock had been
+   * set back, and would drop its alerts.
    */
   private volatile LongSupplier runningClockUs = () -> 0;
 

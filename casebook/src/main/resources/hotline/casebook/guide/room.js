@@ -21,7 +21,7 @@
     const target = new URL(path, location.href);
     if (target.origin !== location.origin) return;
     const isWatchPage = (address) => address.pathname === "/" && !address.searchParams.has("at");
-    // A page that is still being opened would replace the watch page, unless that is opened anew.
+    // If another page is still loading, open the watch page again, so that the earlier request is superseded.
     if (opening === 0 && isWatchPage(target) && isWatchPage(new URL(location.href)) && hotline.selection) {
       hotline.selection.set(target.searchParams.get("select"));
     } else {

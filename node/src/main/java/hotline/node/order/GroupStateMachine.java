@@ -266,7 +266,10 @@ final class GroupStateMachine extends RatisStateMachine {
     }
   }
 
-  /** Catches up while no entry is being applied. A failure halfway leads to a restart. */
+  /**
+   * Fetches the missing entries under the lock that {@link #applyTransaction} holds. If this leaves
+   * the machine partly changed, it is stopped, so that the supervisor rolls it back.
+   */
   private void advanceMachine(RestorePoint restorePoint, Connection leader) throws IOException {
     synchronized (machine) {
       try {

@@ -164,7 +164,8 @@ class RatisStateMachine extends BaseStateMachine {
 
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
-    // A catch-up holds this lock, and must not pass the entry's position after it has been checked.
+    // GroupStateMachine holds the same lock while it fetches entries from the leader. This prevents
+    // the machine from advancing between the check of the entry's position and its application.
     synchronized (machine) {
       return applyIfNew(transaction);
     }

@@ -37,7 +37,7 @@ class GroupStateMachineTest {
   private final ListMachine leaderMachine = new ListMachine();
   private final ListMachine followerMachine = new ListMachine();
 
-  /** Runs when the follower's machine queries the leader, which is in the middle of a catch-up. */
+  /** An action that runs while the follower is fetching the missing entries from the leader. */
   private volatile Runnable duringCatchUp = () -> {};
 
   private final GroupStateMachine leader = newStateMachine(leaderMachine);

@@ -168,7 +168,8 @@ public final class RecordMachine implements OrderedMachine {
   public boolean awaitDurable(long index, Duration timeout) throws IOException {
     return publicationCounter.awaitUntil(
         () -> {
-          // No checkpoint is published for a position at which the record has not grown.
+          // Duplicates and refused statements advance the position without adding entries, so no
+          // checkpoint follows them. Such a position is durable if all entries are published.
           pendingPublication()
               .filter(pending -> pending.edge().size() <= record.outcomes().publishedSize())
               .ifPresent(pending -> advanceDurablePoint(pending.mark()));

@@ -92,7 +92,7 @@ class RecordMachineTest {
     return leader.pendingPublication().orElseThrow().mark();
   }
 
-  /** No checkpoint follows such a catch-up, because the record has not grown. */
+  /** A catch-up that adds no entries triggers no checkpoint, so it must not wait for one. */
   @Test
   void catchUpThatAddsNoEntriesIsDurableAtOnce() throws IOException {
     byte[] duplicate = leaderRecord.entries().entry(1);
