@@ -3,6 +3,7 @@
 @import hotline.console.page.Form
 @import hotline.console.page.Format
 @import hotline.console.page.Option
+@import hotline.api.input.FieldReader
 @import hotline.api.request.NoticeRequest
 @import hotline.api.view.FlightViews
 @import java.util.List
@@ -10,13 +11,16 @@
 @param FlightViews.Notice notice
 !{var read = Form.forAction(page, "/act/notices/" + notice.entity() + "/read-back").withFields("position", "floor", "ceiling");}
 !{var dispute = page.form(NoticeRequest.Dispute.class);}
-!{var levels = List.of(notice.band().text().toString().split("–", 2));}
+!{var band = notice.band();}
+!{var levels = List.of(band.text().split("–", 2));}
+<%-- GND and UNL name no datum, so the floor of a W84 band is given as a number. --%>
+!{var floor = band.startsAtGround() && !band.atStandardPressure() ? FieldReader.formatLevel(band.datum(), band.floor()) : levels.getFirst();}
 !{var grounds = Option.of(List.of("CONDITION", "POSITION", "TIME", "OTHER"), each -> page.word("notice.ground", each));}
 @template.part.pane("nr", page.text("read-back.title"), body = @`
   <p class="soft">${page.text("read-back.hint", Format.party(notice.party()))}</p>
   @template.part.form(read, body = @`
     @template.part.field(read, "position", page.text("read-back.place"), 80, true, LocationText.formatPosition(notice))
-    @template.part.field(read, "floor", page.text("condition.floor"), 24, true, notice.band().atStandardPressure() && notice.band().startsAtGround() ? "GND" : levels.getFirst())
+    @template.part.field(read, "floor", page.text("condition.floor"), 24, true, floor)
     @template.part.field(read, "ceiling", page.text("condition.ceiling"), 24, true, levels.getLast())
     <button class="btn big">${page.text("read-back.send", Format.party(notice.party()))}</button>
   `)

@@ -22,10 +22,8 @@ public final class LevelText {
    */
   public static String text(FlightViews.Band band) {
     if (!band.atStandardPressure()) {
-      String[] limits = band.text().toString().split("–", 2);
-      return range(
-          band.startsAtGround() ? "GND" : limits[0],
-          band.hasNoCeiling() ? "UNL" : limits[limits.length - 1]);
+      String[] limits = band.text().split("–", 2);
+      return range(limits[0], limits[limits.length - 1]);
     }
     String floor =
         band.startsAtGround()

@@ -78,6 +78,12 @@ public final class PlaceText {
   }
 
   private static String formatHeight(Datum datum, long height) {
+    if (height == datum.least()) {
+      return "GND";
+    }
+    if (height == datum.most()) {
+      return "UNL";
+    }
     if (datum == Datum.STANDARD_PRESSURE && height >= 0 && height % 100 == 0) {
       return TypedHeight.flightLevel(height / 100);
     }
