@@ -3,6 +3,7 @@ package hotline.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
@@ -11,6 +12,7 @@ import hotline.api.view.CallViews.Fallback;
 import hotline.api.view.Views;
 import hotline.testkit.GateTest;
 import hotline.text.Sentence;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,19 @@ class CallBrowserTest extends BrowserTest {
         return output.stream;
       };
       navigator.mediaDevices.enumerateDevices = async () => [{ kind: "audioinput", deviceId: "headset", label: "Headset" }];
+      """;
+
+  /** Drops the lists that the event stream delivers, as if the node were slow to render them. */
+  private static final String NO_STREAMED_LISTS_SCRIPT =
+      """
+      window.SharedWorker = class extends SharedWorker {
+        constructor(address) {
+          super(address);
+          this.port.addEventListener("message", (event) => {
+            if (event.data.name === "alarms") event.stopImmediatePropagation();
+          });
+        }
+      };
       """;
 
   private static final String OPEN_MICROPHONES =
@@ -142,6 +157,71 @@ class CallBrowserTest extends BrowserTest {
     awaitOpenMicrophones(page, 0);
     assertThat(line.calls.spokenPackets).isEmpty();
     assertThat(page.locator("textarea[name=text]").inputValue()).isEqualTo("half a sentence");
+  }
+
+  /** Rings South while the page's updates are held back, and adds their requests to the list. */
+  private Page ringWithoutUpdates(List<Route> heldUpdates) {
+    Page page = openPage();
+    page.context().grantPermissions(List.of("microphone"));
+    page.addInitScript(NO_STREAMED_LISTS_SCRIPT);
+    navigateTo(page, "/messages/new");
+    page.route("**/messages/new", heldUpdates::add);
+    page.waitForCondition(() -> !heldUpdates.isEmpty());
+    press(page, "F7");
+    awaitOpenMicrophones(page, 1);
+    assertThat(page.locator("#todo .call").count()).isZero();
+    return page;
+  }
+
+  private static void advanceClock(Page page, int seconds) {
+    page.evaluate(
+        """
+        (seconds) => {
+          const now = performance.now.bind(performance);
+          performance.now = () => now() + 1000 * seconds;
+          document.dispatchEvent(new Event("hotline:tick"));
+        }
+        """,
+        seconds);
+  }
+
+  @Test
+  void callerStaysOnACallWhoseCardArrivesLate() {
+    List<Route> heldUpdates = new ArrayList<>();
+    Page page = ringWithoutUpdates(heldUpdates);
+
+    advanceClock(page, 10);
+
+    assertThat(page.evaluate(OPEN_MICROPHONES)).isEqualTo(1);
+    setCall(true, CallState.CONNECTED, null);
+    page.route("**/messages/new", Route::resume);
+    heldUpdates.forEach(Route::resume);
+    awaitConnection(page, "open");
+    assertToneIsHeardBack(page);
+  }
+
+  @Test
+  void callWhoseCardNeverArrivesFailsVisibly() {
+    Page page = ringWithoutUpdates(new ArrayList<>());
+
+    advanceClock(page, 100);
+
+    page.locator("#call-problem " + TELEPHONE).waitFor();
+    awaitOpenMicrophones(page, 0);
+  }
+
+  @Test
+  void microphoneClosesWhenNewerListsLackTheCall() {
+    Page page = openPage();
+    press(page, "F7");
+    awaitText(page, "#todo .call", "Ringing at South");
+    awaitOpenMicrophones(page, 1);
+
+    line.calls.remove();
+    line.notifyChange();
+
+    awaitOpenMicrophones(page, 0);
+    assertThat(page.locator("#call-problem").isVisible()).isFalse();
   }
 
   @Test

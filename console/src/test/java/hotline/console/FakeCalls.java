@@ -91,6 +91,11 @@ public final class FakeCalls implements CallApi {
                 : null);
   }
 
+  /** Removes the call, so that the list has no card for it. */
+  public void remove() {
+    call = null;
+  }
+
   void apply(CallRequest request, String statementId) {
     boolean own = call != null && call.own();
     switch (request) {

@@ -5,6 +5,7 @@
   "use strict";
   const TALK_KEY = "F4";
   const CARD_MISSING_MS = 5000; // An outdated list can lack the card for a moment.
+  const CARD_MISSING_UPDATES = 2; // The first update may have been requested before the call began.
   const RING_MS_MAX = 90000; // Longer than the node's ring timeout, to detect a lost node.
   const DEVICE_DELAY_MS = 100; // An estimate for the microphone, the codec and the loudspeaker.
   const DELAY_SHOWN_MS = 400; // ITU-T G.114 gives this as the limit for conversation.
@@ -29,6 +30,7 @@
     talkHeld = false;
     acceptedAt = 0;
     cardSeenAt = 0;
+    updatesWithoutCard = 0;
     cardRevealed = false;
     audio = new CallAudio(render);
     worker = new Worker(paths().worker);
@@ -126,11 +128,22 @@
   // ---- The card
   const cardOf = (call) => document.querySelector(`#todo [data-call="${call}"]`);
 
+  // On a slow node or browser, the card can arrive late. Only a newer list shows that the call is over.
+  function awaitCard() {
+    const missingMs = performance.now() - session.cardSeenAt;
+    if (missingMs > CARD_MISSING_MS && session.updatesWithoutCard >= CARD_MISSING_UPDATES) end(session);
+    else if (missingMs > RING_MS_MAX) end(session, "failed");
+  }
+  document.addEventListener("hotline:changed", () => {
+    if (session?.call && !cardOf(session.call)) session.updatesWithoutCard += 1;
+  });
+
   function followCard() {
     if (!session?.call) return;
     const card = cardOf(session.call);
-    if (!card) return performance.now() - session.cardSeenAt > CARD_MISSING_MS && end(session);
+    if (!card) return awaitCard();
     session.cardSeenAt = performance.now();
+    session.updatesWithoutCard = 0;
     if (!session.cardRevealed) card.closest(".item").scrollIntoView({ block: "nearest" });
     session.cardRevealed = true;
     const { state } = card.dataset;
