@@ -142,6 +142,24 @@ class DemoBrowserTest {
   }
 
   @Test
+  void captionQuotesTheAdviceAndIsMarkedAsEarlierOnceTheAircraftHaveFlownOn() throws Exception {
+    try (DemoVisitor visitor = DemoVisitor.start("--only", "positions")) {
+      visitor.openGuide();
+      visitor.pause();
+      assertThat(visitor.advance("#start")).isTrue();
+      assertThat(visitor.assertClaim()).startsWith("An aircraft without a transponder");
+      assertThat(visitor.advance("#next")).isTrue();
+      assertThat(visitor.assertClaim()).contains("South's node advises");
+
+      visitor.awaitTitle("Earlier: ");
+
+      assertThat(visitor.assertClaim()).startsWith("Earlier: South's node advises");
+      assertThat(visitor.advance("#next")).isFalse();
+      assertThat(visitor.stopAndReadOutput()).doesNotContain("FAILED");
+    }
+  }
+
+  @Test
   void roomsShowTheClaimsOfTheBusySky() throws Exception {
     try (DemoVisitor visitor = DemoVisitor.start("--only", "tampering")) {
       visitor.openGuide();

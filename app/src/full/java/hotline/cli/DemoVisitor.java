@@ -132,11 +132,20 @@ final class DemoVisitor implements AutoCloseable {
    * press, words such as "north presses WILCO".
    */
   String assertClaim() {
-    JsonNode caption =
-        JsonMapper.shared()
-            .readTree((String) page.evaluate("fetch('state').then((answer) => answer.text())"))
-            .path("playback")
-            .path("caption");
+    JsonNode caption = readCaption();
+    try {
+      return assertClaim(caption);
+    } catch (AssertionError e) {
+      // The state may have passed during the check. The demo must then have withdrawn its claim.
+      JsonNode latest = readCaption();
+      if (!latest.path("title").asString().equals("Earlier: " + caption.path("title").asString())) {
+        throw e;
+      }
+      return assertClaim(latest);
+    }
+  }
+
+  private String assertClaim(JsonNode caption) {
     String title = caption.path("title").asString();
     JsonNode pointer = caption.path("pointer");
     assertThat(pointer.isObject()).as("the pointer of %s", caption).isTrue();
@@ -166,6 +175,19 @@ final class DemoVisitor implements AutoCloseable {
     }
     assertThat(scriptErrors).isEmpty();
     return claim;
+  }
+
+  private JsonNode readCaption() {
+    return JsonMapper.shared()
+        .readTree((String) page.evaluate("fetch('state').then((answer) => answer.text())"))
+        .path("playback")
+        .path("caption");
+  }
+
+  /** Waits, without pressing anything, until the caption's title contains {@code text}. */
+  void awaitTitle(String text) {
+    page.locator("#title", new Page.LocatorOptions().setHasText(text))
+        .waitFor(new Locator.WaitForOptions().setTimeout(STEP_TIMEOUT_MS));
   }
 
   /** Presses a button, and checks every caption until the story ends. Returns their claims. */

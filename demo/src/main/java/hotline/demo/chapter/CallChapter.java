@@ -35,11 +35,12 @@ public final class CallChapter implements Chapter {
             .pointingAt(DemoNames.NORTH, RoomElements.CALL_BUTTON, "F7"));
     demo.showPress(north, RoomElements.CALL_BUTTON, "F7");
     ring(demo);
-    demo.show(
+    demo.showPassing(
         Caption.of(
                 "The call from North rings at every post of South.",
                 "It needs no telephone, and works while the line is suspended.")
-            .pointingAt(DemoNames.SOUTH, RoomElements.CALL_CARD, "call from North"));
+            .pointingAt(DemoNames.SOUTH, RoomElements.CALL_CARD, "call from North"),
+        () -> callAt(south).state() == CallState.RINGING);
     if (!isAnswered(south) && callAt(south).state() != CallState.RINGING) {
       ring(demo); // The visitor has declined the call, or paused until it stopped ringing.
     }

@@ -72,7 +72,7 @@ public final class PositionsChapter implements Chapter {
       List<String> instructions = flyUntilAdvised(demo);
       Patrol north = PATROLS.getFirst();
       Patrol south = PATROLS.getLast();
-      demo.show(
+      demo.showPassing(
           Caption.of(
                   "An aircraft without a transponder approaches %s. South shares its position."
                       .formatted(north.callsign()),
@@ -81,14 +81,20 @@ public final class PositionsChapter implements Chapter {
               .selecting(DemoNames.NORTH, "flight:" + flights.getLast())
               .selecting(DemoNames.SOUTH, "flight:" + flights.getFirst())
               .pointingAt(
-                  DemoNames.NORTH, RoomElements.REPORTED_ALERT_CARD, instructions.getFirst()));
-      demo.show(
+                  DemoNames.NORTH,
+                  RoomElements.REPORTED_ALERT_CARD,
+                  targetOf(instructions.getFirst())),
+          () -> currentInstructions(demo.north()).contains(instructions.getFirst()));
+      demo.showPassing(
           Caption.of(
                   "South's node advises its own aircraft, %s: %s."
                       .formatted(south.callsign(), instructions.getLast()),
                   "The two manoeuvres fit together, although the nodes exchange only positions.")
               .pointingAt(
-                  DemoNames.SOUTH, RoomElements.REPORTED_ALERT_CARD, instructions.getLast()));
+                  DemoNames.SOUTH,
+                  RoomElements.REPORTED_ALERT_CARD,
+                  targetOf(instructions.getLast())),
+          () -> currentInstructions(demo.south()).contains(instructions.getLast()));
     } finally {
       for (int i = 0; i < PATROLS.size(); i++) {
         Housekeeping.endFlight(demo.partyNamed(PATROLS.get(i).party()), flights.get(i));
@@ -152,11 +158,7 @@ public final class PositionsChapter implements Chapter {
     String instruction =
         side.await(
             side.displayName() + " has advice that rests on a shared position",
-            () ->
-                side.client().positions().sharedTraffic().alerts().stream()
-                    .flatMap(alert ->
-                        FlightTracks.findInstruction(String.valueOf(alert.advice())).stream())
-                    .findFirst());
+            () -> currentInstructions(side).stream().findFirst());
     Set<String> others =
         PATROLS.stream()
             .filter(each -> !each.equals(patrol))
@@ -170,6 +172,19 @@ public final class PositionsChapter implements Chapter {
             .formatted(side.displayName(), patrol.callsign(), instruction),
         Tone.CARE);
     return instruction;
+  }
+
+  /** Omits the angle of a turn, because the card counts it down while the aircraft turns. */
+  private static List<String> currentInstructions(DemoParty side) {
+    return side.client().positions().sharedTraffic().alerts().stream()
+        .flatMap(alert -> FlightTracks.findInstruction(String.valueOf(alert.advice())).stream())
+        .map(instruction -> instruction.replaceFirst(" \\d+°", ""))
+        .toList();
+  }
+
+  /** Returns the part of an instruction that names the new track or level. */
+  private static String targetOf(String instruction) {
+    return instruction.replaceFirst("^TURN \\w+, ", "");
   }
 
   private static boolean loseSeparation(List<RecordedTrack> pair) {

@@ -77,12 +77,13 @@ public final class SpoofingChapter implements Chapter {
             north.await("the aircraft is named", () -> !unreliableAircraft(north).isEmpty());
             namedAircraft = unreliableAircraft(north);
           });
-      demo.show(
+      demo.showPassing(
           Caption.of(
                   "No aircraft can jump, so North reads: %s is not reliably checked."
                       .formatted(CALLSIGN),
                   "The false position is marked as doubtful. It can still raise an alert, but it gets no advice, and does not count as a deviation.")
-              .pointingAt(DemoNames.NORTH, RoomElements.CARD, "not reliably checked"));
+              .pointingAt(DemoNames.NORTH, RoomElements.CARD, "not reliably checked"),
+          () -> unreliableAircraft(north).contains(CALLSIGN));
       sky.changeTrack(aircraft, _ -> truth);
       demo.showWhile(
           Caption.of(

@@ -10,12 +10,17 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** The state that the chapters share: the two sides, the flights so far, and the commentary. */
 public final class DemoContext {
   private static final Duration PRESS_TIME = Duration.ofMillis(1_300);
+  private static final long PASSING_POLL_INTERVAL_MS = 500;
 
   private final DemoParty north;
   private final DemoParty south;
@@ -79,6 +84,38 @@ public final class DemoContext {
     try (ParallelCalls calls = new ParallelCalls(1)) {
       calls.submit(preparation);
       awaitReader(caption.readingTime());
+    }
+  }
+
+  /**
+   * Shows a step about a passing state of the watch page, such as an alert. A pause does not stop
+   * the aircraft or the nodes, so the caption says so once {@code isCurrent} has become false.
+   */
+  public void showPassing(Caption caption, BooleanSupplier isCurrent) {
+    present(caption);
+    CountDownLatch read = new CountDownLatch(1);
+    try (ParallelCalls calls = new ParallelCalls(1)) {
+      calls.submit(() -> markWhenOver(caption, isCurrent, read));
+      awaitReader(caption.readingTime());
+      read.countDown();
+    }
+  }
+
+  private void markWhenOver(Caption caption, BooleanSupplier isCurrent, CountDownLatch read) {
+    try {
+      while (!read.await(PASSING_POLL_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
+        if (!isCurrent.getAsBoolean()) {
+          String party = Objects.requireNonNull(caption.pointer()).party();
+          playback.show(
+              Caption.of(
+                      "Earlier: " + caption.title(),
+                      caption.text() + " The room runs in real time, and no longer shows this.")
+                  .pointingAt(party, RoomElements.MAP, ""));
+          return;
+        }
+      }
+    } catch (InterruptedException _) {
+      // The demo has ended.
     }
   }
 
