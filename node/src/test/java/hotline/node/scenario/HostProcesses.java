@@ -7,6 +7,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -88,9 +89,30 @@ public final class HostProcesses implements AutoCloseable {
             });
   }
 
-  private String readOutputLine(String machine) throws InterruptedException {
+  private String readOutputLine(String machine) throws IOException, InterruptedException {
     BlockingQueue<String> lines = Objects.requireNonNull(outputLinesByMachine.get(machine));
-    return String.valueOf(lines.poll(RESPONSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+    String line = lines.poll(RESPONSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    if (line == null) {
+      throw new AssertionError("Machine " + machine + " is silent.\n" + dumpThreads(machine));
+    }
+    return line;
+  }
+
+  /** Returns each thread's stack and processor time, which tell a deadlock from a slow machine. */
+  private String dumpThreads(String machine) throws IOException, InterruptedException {
+    Path dump = folder.resolve(machine + "-threads.txt");
+    Process jcmd =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+                String.valueOf(Objects.requireNonNull(processesByMachine.get(machine)).pid()),
+                "Thread.print")
+            .redirectErrorStream(true)
+            .redirectOutput(dump.toFile())
+            .start();
+    if (!jcmd.waitFor(RESPONSE_TIMEOUT)) {
+      jcmd.destroyForcibly();
+    }
+    return Files.readString(dump);
   }
 
   /** Sends a command to a {@link MachineProcess} and returns its result. */
