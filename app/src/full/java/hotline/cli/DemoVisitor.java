@@ -13,10 +13,12 @@ import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 import hotline.demo.stage.ChildProgram;
+import hotline.testkit.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -165,7 +167,10 @@ final class DemoVisitor implements AutoCloseable {
       PlaywrightAssertions.assertThat(element)
           .isInViewport(
               new LocatorAssertions.IsInViewportOptions().setRatio(0.9).setTimeout(TIMEOUT_MS));
-      room(party).waitForFunction(IS_UNCOVERED_SCRIPT, element.elementHandle());
+      // Each attempt finds the element again, because a step may reload the page that contains it.
+      Await.atMost(Duration.ofMillis(TIMEOUT_MS))
+          .pollingEvery(Duration.ofMillis(100))
+          .until(() -> (Boolean) element.evaluate(IS_UNCOVERED_SCRIPT), "an uncovered element");
       page.locator(".room[data-large] .ring").waitFor();
     } catch (AssertionError | PlaywrightException e) {
       throw new AssertionError("The room does not show the claim of " + caption, e);
