@@ -48,6 +48,9 @@ public final class GroupAdmin {
    */
   private static final Duration MEMBERSHIP_CHANGE_TIMEOUT = Duration.ofSeconds(30);
 
+  /** How long to wait for an added machine to learn that it is a member. */
+  private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(2);
+
   private static final int REQUEST_ATTEMPTS_MAX = 40;
   private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
@@ -89,7 +92,7 @@ public final class GroupAdmin {
         .toList();
   }
 
-  /** Adds a running machine that is waiting to join. It becomes a member once it has caught up. */
+  /** Adds a running machine that is waiting to join, and returns once it can vote. */
   public Machine addMachine(ListenAddress machineAddress) throws IOException {
     return addToMembers(ensurePeersHaveRealAddresses(), machineAddress);
   }
@@ -122,7 +125,39 @@ public final class GroupAdmin {
       throw new IOException("A group has at most " + MACHINE_COUNT_MAX + " machines.");
     }
     setMembers(all);
+    awaitMembership(added, machineAddress);
     return new Machine(added.getId().toString(), added.getAddress(), false, -1);
+  }
+
+  /**
+   * Waits until an added machine knows that it is a member. The other machines can commit the
+   * change without it, and Ratis refuses to vote until a leader has told it of the change. If the
+   * leader failed in the meantime, a group of three could not elect another.
+   */
+  private void awaitMembership(RaftPeer added, ListenAddress machineAddress) throws IOException {
+    String message =
+        "The machine at "
+            + added.getAddress()
+            + " was added, but has not confirmed it. Until it does, the group may stop if another"
+            + " machine fails. Check that it is running and that the other machines can reach it.";
+    long sinceNs = System.nanoTime();
+    while (System.nanoTime() - sinceNs < JOIN_TIMEOUT.toNanos()) {
+      try {
+        if (isSettledMember(added, fetchGroupInfo(machineAddress))) {
+          return;
+        }
+      } catch (IOException e) {
+        throw new IOException(message, e);
+      }
+      LockSupport.parkNanos(RETRY_DELAY.toNanos());
+    }
+    throw new IOException(message);
+  }
+
+  /** Returns whether the reply lists the machine as a member, with no change in progress. */
+  private static boolean isSettledMember(RaftPeer machine, GroupInfoReply info) {
+    return info.getGroup().getPeer(machine.getId()) != null
+        && info.getConf().filter(members -> members.getOldPeersCount() == 0).isPresent();
   }
 
   private static List<RaftPeer> withoutMachine(List<RaftPeer> peers, String machineId)

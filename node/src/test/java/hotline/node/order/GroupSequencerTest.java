@@ -30,12 +30,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.FollowerInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +51,9 @@ class GroupSequencerTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration ELECTION_TIMEOUT = Duration.ofMinutes(3);
   private static final long SNAPSHOT_INTERVAL_ENTRIES = 10;
+
+  /** The name of the hook that Ratis runs whenever a machine receives entries or a heartbeat. */
+  private static final String APPEND_ENTRIES_HOOK = "RaftServerImpl.appendEntries";
 
   @TempDir Path folder;
 
@@ -64,6 +69,7 @@ class GroupSequencerTest {
 
   @AfterEach
   void closeSequencers() throws IOException {
+    CodeInjectionForTesting.remove(APPEND_ENTRIES_HOOK);
     for (GroupSequencer each : sequencers) {
       each.close();
     }
@@ -214,6 +220,42 @@ class GroupSequencerTest {
     int index = submitUntilOrdered(sequencer, nextEntryIndex);
     assertThat(index).isGreaterThanOrEqualTo(nextEntryIndex);
     return index + 1;
+  }
+
+  @Test
+  void groupSurvivesLossOfLeaderAsSoonAsTheThirdMachineIsAdded() throws IOException {
+    int a = startMachine("a", true);
+    assertThat(submitUntilOrdered(sequencers.get(a), 0)).isEqualTo(0);
+    int b = startMachine("b", false);
+    int c = startMachine("c", false);
+    var _ = newAdminClient().addMachine(addresses.get(b));
+    AtomicInteger requestsToLose = loseFirstRequestsAfterAdmission(memberId("c"));
+    var _ = newAdminClient().addMachine(addresses.get(c));
+    int leader = awaitLeader(a, b, c);
+    sequencers.get(leader).close();
+    assertThat(submitUntilOrdered(sequencers.get(leader == a ? b : a), 1)).isEqualTo(1);
+    assertThat(requestsToLose).hasValueLessThanOrEqualTo(0);
+  }
+
+  /**
+   * Makes a joining machine lose the first requests that the leader sends after admitting it, so
+   * that the other machines commit the change without it. Returns the number that are still to be
+   * lost. The leader pauses for a second after each failure but the first ten.
+   */
+  private static AtomicInteger loseFirstRequestsAfterAdmission(String memberId) {
+    AtomicInteger requestsToLose = new AtomicInteger(20);
+    CodeInjectionForTesting.put(
+        APPEND_ENTRIES_HOOK,
+        (receiver, _, arguments) -> {
+          if (receiver.toString().equals(memberId)
+              && arguments[1] instanceof AppendEntriesRequestProto request
+              && !request.getInitializing()
+              && requestsToLose.getAndDecrement() > 0) {
+            throw new IllegalStateException("the test loses this request");
+          }
+          return true;
+        });
+    return requestsToLose;
   }
 
   @Test
