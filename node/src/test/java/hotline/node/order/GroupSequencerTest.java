@@ -238,9 +238,11 @@ class GroupSequencerTest {
   }
 
   /**
-   * Makes a joining machine lose the first requests that the leader sends after admitting it, so
-   * that the other machines commit the change without it. Returns the number that are still to be
-   * lost. The leader pauses for a second after each failure but the first ten.
+   * Makes a joining machine reject the first 20 requests that the leader sends after admitting it.
+   * The other machines then commit the membership change without it. Because the leader backs off
+   * after repeated failures, the new machine is unable to vote for several seconds.
+   *
+   * @return a counter of the requests that remain to be rejected
    */
   private static AtomicInteger loseFirstRequestsAfterAdmission(String memberId) {
     AtomicInteger requestsToLose = new AtomicInteger(20);
