@@ -23,6 +23,8 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,6 +41,9 @@ import picocli.CommandLine.Parameters;
       "Adding or removing a machine requires the TLS certificate authority in the data folder."
     })
 final class MachineCommand {
+  /** The logger of Ratis's gRPC library. A logger keeps its level only while it is referenced. */
+  private static final Logger GRPC_LOGGER = Logger.getLogger("org.apache.ratis.thirdparty.io.grpc");
+
   /** The option that selects which machine of the group to contact. */
   static final class ContactOption {
     @Option(
@@ -54,7 +59,7 @@ final class MachineCommand {
       TlsConfig.HostGroupSettings machines = config.tls().machines();
       ListenAddress contact =
           contactAddress != null
-              ? ListenAddress.parse("--at", contactAddress)
+              ? parseAddress(node, "--at", contactAddress)
               : machines == null ? null : machines.listen();
       if (contact == null) {
         throw new IOException(
@@ -81,6 +86,8 @@ final class MachineCommand {
 
   private static <T> T runOnGroup(
       NodeOptions node, ContactOption contact, GroupOperation<T> operation) {
+    // gRPC would print a stack trace for each attempt to resolve an unknown host name.
+    GRPC_LOGGER.setLevel(Level.SEVERE);
     try {
       return operation.run(contact.openGroupAdmin(node));
     } catch (IllegalArgumentException e) {
@@ -176,7 +183,7 @@ final class MachineCommand {
       @Mixin NodeOptions node,
       @Mixin ContactOption contact,
       @Parameters(paramLabel = "HOST:PORT") String machine) {
-    ListenAddress added = parseAddress(node, machine);
+    ListenAddress added = parseAddress(node, "machine", machine);
     return printAddedMachine(
         node, runOnGroup(node, contact, group -> group.addMachine(added)), "added");
   }
@@ -214,17 +221,24 @@ final class MachineCommand {
               description = "The id of the lost machine, as shown by host machine list.")
           String id,
       @Parameters(paramLabel = "HOST:PORT") String machine) {
-    ListenAddress added = parseAddress(node, machine);
+    ListenAddress added = parseAddress(node, "machine", machine);
     return printAddedMachine(
         node, runOnGroup(node, contact, group -> group.replaceMachine(id, added)), "added");
   }
 
-  private static ListenAddress parseAddress(NodeOptions node, String text) {
+  private static ListenAddress parseAddress(NodeOptions node, String argumentName, String text) {
+    ListenAddress address;
     try {
-      return ListenAddress.parse("machine", text);
+      address = ListenAddress.parse(argumentName, text);
     } catch (IllegalArgumentException e) {
       throw node.usageError(String.valueOf(e.getMessage()));
     }
+    if (address.host().isEmpty() || address.port() == 0) {
+      throw node.usageError(
+          "%s: expected the host:port of the machine's machine-listen setting, but found: %s"
+              .formatted(argumentName, text));
+    }
+    return address;
   }
 
   private static int printAddedMachine(

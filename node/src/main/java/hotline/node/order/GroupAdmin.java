@@ -253,7 +253,7 @@ public final class GroupAdmin {
             .setAddress(GroupMember.formatAddress(machineAddress))
             .build();
     try (RaftClient client = newClient(List.of(target), QUERY_TIMEOUT)) {
-      GroupInfoReply reply = fetchGroupInfoWithRetry(client, target.getId());
+      GroupInfoReply reply = fetchGroupInfoWithRetry(client, target);
       if (!reply.isSuccess()) {
         throw new IOException(
             "The machine at " + target.getAddress() + " does not answer.", reply.getException());
@@ -263,12 +263,12 @@ public final class GroupAdmin {
   }
 
   /** Requests the group's state, and retries while the machine is starting or restarting. */
-  private static GroupInfoReply fetchGroupInfoWithRetry(RaftClient client, RaftPeerId target)
+  private static GroupInfoReply fetchGroupInfoWithRetry(RaftClient client, RaftPeer target)
       throws IOException {
     long sinceNs = System.nanoTime();
     while (true) {
       try {
-        return client.getGroupManagementApi(target).info(RatisServer.GROUP_ID);
+        return client.getGroupManagementApi(target.getId()).info(RatisServer.GROUP_ID);
       } catch (StatusRuntimeException e) {
         Status.Code code = e.getStatus().getCode();
         Duration timeout =
@@ -278,7 +278,11 @@ public final class GroupAdmin {
               default -> Duration.ZERO;
             };
         if (System.nanoTime() - sinceNs > timeout.toNanos()) {
-          throw new IOException("No machine of the host answers at that address: " + code, e);
+          throw new IOException(
+              ("No machine of the host answers at %s (%s). Check the address, and that the machine"
+                      + " is running.")
+                  .formatted(target.getAddress(), code),
+              e);
         }
         LockSupport.parkNanos(RETRY_DELAY.toNanos());
       }
