@@ -185,6 +185,11 @@ class DemoBrowserTest {
       for (String chapter : chapters.reversed()) {
         assertThat(visitor.assertClaimsAfter(chapterButton(chapter))).as(chapter).isNotEmpty();
         assertThat(page.locator(chapterButton(chapter)).isDisabled()).isTrue();
+        if (chapter.equals("An incident")) {
+          assertThat(visitor.room("south").locator("#main").textContent())
+              .as("the timeline compares the two tracks")
+              .containsPattern("(?i)closest.{1,40}NOR88.{1,20}SOU19");
+        }
       }
       assertThat(page.locator("#tasks [data-done]").count()).as("the visitor did nothing").isZero();
       assertThat(visitor.stopAndReadOutput()).doesNotContain("FAILED");

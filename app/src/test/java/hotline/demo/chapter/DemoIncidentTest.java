@@ -23,9 +23,9 @@ class DemoIncidentTest {
     assertThat(new String(csv, StandardCharsets.UTF_8))
         .isEqualTo(
             """
-            time,lat,lng,height_ft_std
-            2027-01-15T08:00:00Z,47.000000001,-8.500000000,35000
-            2027-01-15T08:00:10.500Z,-0.000000001,179.999999999,-50
+            time,lat,lng,height_ft_std,callsign
+            2027-01-15T08:00:00Z,47.000000001,-8.500000000,35000,TEST1
+            2027-01-15T08:00:10.500Z,-0.000000001,179.999999999,-50,TEST1
             """);
     byte[] changed = csv.clone();
     changed[TrackFile.digitOffset(csv)] ^= 1;

@@ -22,6 +22,7 @@ import hotline.demo.stage.DemoSky;
 import hotline.demo.stage.RoomElements;
 import hotline.line.body.Kind;
 import hotline.line.commitment.ExactVolume;
+import hotline.traffic.RecordedTrack;
 import hotline.traffic.TrackPoint;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -33,13 +34,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The chapter in which North opens an incident about a near pass, and discloses one of its exact
- * volumes and its track.
+ * volumes and the tracks of both aircraft.
  */
 public final class IncidentChapter implements Chapter {
   private final DemoIncident demoIncident;
   private final DemoSky sky;
   private Optional<Views.Entry> commitmentEntry = Optional.empty();
   private @Nullable Reply replyToChangedCopy;
+  private String otherTrackDisclosureId = "";
 
   public IncidentChapter(DemoIncident demoIncident, DemoSky sky) {
     this.sky = sky;
@@ -63,7 +65,8 @@ public final class IncidentChapter implements Chapter {
                 QuantityText.formatTime(pass.closestApproachTime())));
     openIncident(demo, pass);
     discloseVolume(demo, pass);
-    handOverTrack(demo, pass);
+    handOverOwnTrack(demo, pass);
+    handOverOtherTrack(demo, pass);
     Housekeeping.endFlight(demo.north(), pass.north().entity());
     Housekeeping.endFlight(demo.south(), pass.south().entity());
     demo.show(
@@ -72,8 +75,8 @@ public final class IncidentChapter implements Chapter {
                 Caption.of(
                     "They pass %s apart. North opens an incident."
                         .formatted(pass.describeDistance()),
-                    "North discloses its exact route and its track. South's node confirms that both"
-                        + " match what North committed to in the record."))
+                    "North discloses its exact route and the tracks of both aircraft. South's node"
+                        + " confirms that they match what North committed to in the record."))
             .pointingAt(
                 DemoNames.SOUTH, RoomElements.accountOf(DemoNames.NORTH), pass.describeDistance()));
   }
@@ -185,26 +188,34 @@ public final class IncidentChapter implements Chapter {
             new DemoException("%s has no %s.".formatted(side.displayName(), notice.reference())));
   }
 
-  private void handOverTrack(DemoContext demo, NearPass pass) {
-    byte[] file = TrackFile.toCsv(pass.northTrack());
-    String digest = TrackFile.sha256Hex(file);
+  /** Has North seal and disclose the file of a track, and returns the id of the disclosure. */
+  private String discloseTrack(
+      DemoContext demo, String flightReference, RecordedTrack track, byte[] file) {
     DemoParty north = demo.north();
     IncidentRequest.Seal seal =
         new IncidentRequest.Seal(
             SealedSort.TRACK,
-            "the track of " + pass.northReference(),
-            digest,
+            "the track of " + flightReference,
+            TrackFile.sha256Hex(file),
             file.length,
-            formatInstant(pass.northTrack().startUs()),
-            formatInstant(pass.northTrack().endUs()),
+            formatInstant(track.startUs()),
+            formatInstant(track.endUs()),
             demoIncident.reference());
-    String sealed = north.submitAndGetId("seal its track", seal);
-    north.submitOrFail("store its track", new IncidentRequest.KeepSealed(file));
+    String sealed = north.submitAndGetId("seal a track", seal);
+    north.submitOrFail("store a track", new IncidentRequest.KeepSealed(file));
     IncidentRequest.Disclose request =
         new IncidentRequest.Disclose(demoIncident.reference(), null, null, null, sealed);
-    String id = north.submitAndGetId("hand over its track", request);
-    demoIncident.recordTrackDisclosure(id, file);
+    String id = north.submitAndGetId("hand over a track", request);
     demoIncident.awaitExhibit(demo.south(), id);
+    return id;
+  }
+
+  private void handOverOwnTrack(DemoContext demo, NearPass pass) {
+    RecordedTrack track = pass.flownTrackOf(pass.north());
+    byte[] file = TrackFile.toCsv(track);
+    String digest = TrackFile.sha256Hex(file);
+    demoIncident.recordTrackDisclosure(
+        discloseTrack(demo, pass.northReference(), track, file), file);
     demo.narrate(
         ("North seals its own track, a CSV file of %s bytes; the record contains only its "
                 + "SHA-256 %s.")
@@ -221,6 +232,14 @@ public final class IncidentChapter implements Chapter {
         Tone.GOOD);
   }
 
+  private void handOverOtherTrack(DemoContext demo, NearPass pass) {
+    RecordedTrack track = pass.flownTrackOf(pass.south());
+    byte[] file = TrackFile.toCsv(track);
+    otherTrackDisclosureId = discloseTrack(demo, pass.southReference(), track, file);
+    demo.south().submitOrFail("store the track", new IncidentRequest.KeepSealed(file));
+    demo.narrate("North also seals and hands over its track of " + pass.southReference() + ".");
+  }
+
   private static String formatInstant(long us) {
     return Instant.EPOCH.plus(us, ChronoUnit.MICROS).toString();
   }
@@ -230,7 +249,7 @@ public final class IncidentChapter implements Chapter {
     NearPass pass = demoIncident.nearPass();
     boolean sameAtBoth = true;
     boolean volumeHolds = true;
-    boolean trackHolds = true;
+    boolean tracksHold = true;
     for (DemoParty side : demo.parties()) {
       CaseViews.Incident incidentView = demoIncident.viewAt(side);
       sameAtBoth &=
@@ -244,9 +263,9 @@ public final class IncidentChapter implements Chapter {
       volumeHolds &=
           isExpectedVolume(
               DemoIncident.findExhibit(incidentView, demoIncident.volumeDisclosureId()), pass);
-      trackHolds &=
-          DemoIncident.findExhibit(incidentView, demoIncident.trackDisclosureId()).holds()
-              == DisclosureCheck.HOLDS;
+      for (String id : List.of(demoIncident.trackDisclosureId(), otherTrackDisclosureId)) {
+        tracksHold &= DemoIncident.findExhibit(incidentView, id).holds() == DisclosureCheck.HOLDS;
+      }
     }
     checks.recordCheck(
         pass.isDistanceConfirmed(),
@@ -262,10 +281,10 @@ public final class IncidentChapter implements Chapter {
         "both nodes show the volume that the flight was in, as committed in entry "
             + commitmentEntry.map(Views.Entry::index).orElse(-1L));
     checks.recordCheck(
-        trackHolds
+        tracksHold
             && replyToChangedCopy != null
             && replyToChangedCopy.code().equals(RefusalCodes.NOT_SEALED),
-        "both nodes confirm that the track is the sealed one, and a changed copy is refused");
+        "both nodes confirm that the tracks are the sealed ones, and a changed copy is refused");
   }
 
   private static boolean isAtTrackPoint(FlightViews.@Nullable Place place, TrackPoint point) {

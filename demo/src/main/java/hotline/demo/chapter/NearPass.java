@@ -12,6 +12,7 @@ import hotline.traffic.RecordedTrack;
 import hotline.traffic.TrackPoint;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -82,6 +83,16 @@ record NearPass(DemoFlight north, DemoFlight south, Loss loss, FlightViews.Confl
   /** Returns North's amended track. */
   RecordedTrack northTrack() {
     return north.amendedTrack();
+  }
+
+  /** Returns the part of a flight's track that had been flown when the event ended. */
+  RecordedTrack flownTrackOf(DemoFlight flight) {
+    RecordedTrack track = flight.amendedTrack();
+    long endUs = ChronoUnit.MICROS.between(Instant.EPOCH, eventEndTime());
+    List<TrackPoint> points =
+        new ArrayList<>(track.during(track.startUs(), endUs).orElseThrow().points());
+    points.add(track.at(endUs).orElseThrow());
+    return new RecordedTrack(track.aircraft(), track.callsign(), points);
   }
 
   String northReference() {

@@ -10,7 +10,7 @@ import java.time.temporal.ChronoUnit;
 
 /** Formats a flight's track as the CSV file that a party retains outside the record. */
 final class TrackFile {
-  private static final String CSV_HEADER = "time,lat,lng,height_ft_std\n";
+  private static final String CSV_HEADER = "time,lat,lng,height_ft_std,callsign\n";
   private static final int DEGREE_DECIMAL_PLACES = 9;
 
   private TrackFile() {}
@@ -25,6 +25,8 @@ final class TrackFile {
           .append(formatDegrees(point.lngNanodegrees()))
           .append(',')
           .append(point.heightFt())
+          .append(',')
+          .append(track.callsign())
           .append('\n');
     }
     return csv.toString().getBytes(StandardCharsets.UTF_8);
