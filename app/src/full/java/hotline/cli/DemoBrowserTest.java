@@ -185,14 +185,19 @@ class DemoBrowserTest {
       for (String chapter : chapters.reversed()) {
         assertThat(visitor.assertClaimsAfter(chapterButton(chapter))).as(chapter).isNotEmpty();
         assertThat(page.locator(chapterButton(chapter)).isDisabled()).isTrue();
-        if (chapter.equals("An incident")) {
-          assertThat(visitor.room("south").locator("#main").textContent())
-              .as("the timeline compares the two tracks")
-              .containsPattern("(?i)closest.{1,40}NOR88.{1,20}SOU19");
-        }
       }
       assertThat(page.locator("#tasks [data-done]").count()).as("the visitor did nothing").isZero();
+      assertIncidentComparesBothTracks(visitor);
       assertThat(visitor.stopAndReadOutput()).doesNotContain("FAILED");
     }
+  }
+
+  private static void assertIncidentComparesBothTracks(DemoVisitor visitor) {
+    // The room may be the small one, in which a real click would only enlarge it.
+    Frame south = visitor.room("south");
+    south.locator(".bar a[href='/incidents']").first().dispatchEvent("click");
+    south.locator("#main a[href^='/incidents/I-']").first().dispatchEvent("click");
+    assertThat(south.locator("#main a:has-text('Closest point of the tracks')").textContent())
+        .containsSubsequence("NOR88", "SOU19", "0.7 NM", "300 ft");
   }
 }
