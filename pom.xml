@@ -18,30 +18,30 @@
   <!-- Each module depends only on those before it. ArchitectureTest checks the finer rules. -->
   <modules>
     <module>testkit</module>
-    <module>text</module>
-    <module>airspace</module>
-    <module>record</module>
-    <module>traffic</module>
-    <module>planner</module>
-    <module>terrain</module>
-    <module>line</module>
-    <module>positions</module>
-    <module>api</module>
-    <module>alarms</module>
-    <module>atlas</module>
-    <module>formats</module>
-    <module>spreadsheet</module>
-    <module>connectors</module>
-    <module>voice</module>
-    <module>oidc</module>
+    <module>core/text</module>
+    <module>core/airspace</module>
+    <module>core/record</module>
+    <module>core/traffic</module>
+    <module>core/planner</module>
+    <module>core/terrain</module>
+    <module>core/line</module>
+    <module>core/positions</module>
+    <module>room/api</module>
+    <module>room/alarms</module>
+    <module>room/atlas</module>
+    <module>core/formats</module>
+    <module>integrations/spreadsheet</module>
+    <module>integrations/connectors</module>
+    <module>integrations/voice</module>
+    <module>integrations/oidc</module>
     <module>node</module>
-    <module>console</module>
-    <module>simulator</module>
-    <module>bench</module>
-    <module>casebook</module>
+    <module>room/console</module>
+    <module>evaluation/simulator</module>
+    <module>evaluation/bench</module>
+    <module>evaluation/casebook</module>
     <module>cli</module>
-    <module>demo</module>
-    <module>interop</module>
+    <module>evaluation/demo</module>
+    <module>evaluation/interop</module>
     <module>app</module>
   </modules>
 

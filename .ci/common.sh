@@ -83,9 +83,9 @@ install_missing() {
 # verify MAVEN-ARGUMENT...: builds everything with all static checks, and runs the tests.
 verify() {
   # Maven would not compile, and so not check, classes that an earlier build has left.
-  rm -rf ./*/target
+  rm -rf ./*/target ./*/*/target
   mvn -B verify -Pchecks,full "$@" && return 0
-  grep -lsE '<<< (FAILURE|ERROR)!' ./*/target/surefire-reports/*.txt | head -n 5 | while read -r report; do
+  grep -lsE '<<< (FAILURE|ERROR)!' ./*/target/surefire-reports/*.txt ./*/*/target/surefire-reports/*.txt | head -n 5 | while read -r report; do
     log=${report%.txt}-output.txt
     [ ! -f "$log" ] || { echo "ci: the end of $log:" && tail -n 40 "$log" | cut -c1-400; }
   done

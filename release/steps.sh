@@ -64,7 +64,7 @@ build_release() {
 copy_sources() {
   mkdir "$1"
   (cd "$project" &&
-    cp -r --parents --no-preserve=mode .mvn bin pom.xml ./*/pom.xml ./*/src/main docs/images "$1")
+    cp -r --parents --no-preserve=mode .mvn bin pom.xml ./{*,*/*}/{pom.xml,src/main} docs/images "$1")
   echo "$commit" >"$1/.mvn/commit"
 }
 
@@ -158,7 +158,7 @@ add_files() {
   install -Dm644 -t "$2/share" "$project"/release/files/hotline.{service,env}
   install -Dm644 -t "$doc" "$project"/{LICENSE,*.md} "$1/generated-sources/license/THIRD-PARTY.txt"
   cp -r --no-preserve=mode "$project"/{docs,spec} "$doc"
-  install -Dm644 -t "$doc/bench" "$project/bench/README.md"
+  install -Dm644 -t "$doc/evaluation/bench" "$project/evaluation/bench/README.md"
   "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "$2/hotline.jar" \
     "$project/release/Manual.java" "$project/release/files/hotline.1" "$2/share"
 }

@@ -43,8 +43,8 @@ jobs:
         with:
           name: test-reports
           path: |
-            */target/surefire-reports
-            */target/child-java/stderr.log
+            **/target/surefire-reports
+            **/target/child-java/stderr.log
 
   demo-on-macos:
     runs-on: macos-latest

@@ -40,5 +40,5 @@ jobs:
         with:
           name: test-reports
           path: |
-            */target/surefire-reports
-            */target/child-java/stderr.log
+            **/target/surefire-reports
+            **/target/child-java/stderr.log

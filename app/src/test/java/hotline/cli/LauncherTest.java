@@ -41,7 +41,7 @@ class LauncherTest {
       #!/bin/sh
       echo "[INFO] a Maven log"
       echo "[INFO] Building hotline-text 1.0                [2/15]"
-      echo "[INFO] Building jar: text/target/hotline-text.jar"
+      echo "[INFO] Building jar: core/text/target/hotline-text.jar"
       echo built >>builds
       [ -z "${FAIL:-}" ] || { echo "[ERROR] no such symbol: Frobnicator"; exit 1; }
       sleep 0.3
@@ -67,7 +67,13 @@ class LauncherTest {
       Files.copy(ProjectRoot.resolve(name), to);
       assertThat(to.toFile().setExecutable(true)).isTrue();
     }
-    for (String name : List.of("pom.xml", "app/pom.xml", "cli/src/main/java/A.java")) {
+    for (String name :
+        List.of(
+            "pom.xml",
+            "app/pom.xml",
+            "cli/src/main/java/A.java",
+            "core/text/pom.xml",
+            "core/text/src/main/java/B.java")) {
       Path to = checkoutDirectory.resolve(name);
       Files.createDirectories(to.resolveSibling(""));
       Files.writeString(to, name);

@@ -167,9 +167,9 @@ class SourceConventionsTest {
           if (forbidden.matcher(line).find()) {
             found.add(PROJECT_ROOT.relativize(file) + ": " + line.strip());
           }
-          // The programs in bench/src/browser are measurements, not tests.
+          // The programs in evaluation/bench/src/browser are measurements, not tests.
           if (PAUSE_CALL_PATTERN.matcher(line).find()
-              && !file.startsWith(PROJECT_ROOT.resolve("bench/src/browser"))) {
+              && !file.startsWith(PROJECT_ROOT.resolve("evaluation/bench/src/browser"))) {
             pauses.merge(file.getFileName().toString(), 1L, Long::sum);
           }
         }

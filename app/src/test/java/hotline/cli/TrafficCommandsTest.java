@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the offline traffic commands: {@code separation}, {@code decode} and {@code replay}. */
 class TrafficCommandsTest {
   private static final Path SAMPLES_DIRECTORY =
-      ProjectRoot.resolve("traffic/src/test/resources/hotline/traffic");
+      ProjectRoot.resolve("core/traffic/src/test/resources/hotline/traffic");
 
   @TempDir private Path temp;
 

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 public final class SuiteReport {
   private static final Pattern TEST_SOURCE_PATH_PATTERN =
-      Pattern.compile("([^/]+)/src/(test|full|browser)/java/(.*)\\.java");
+      Pattern.compile("(?:[^/]+/)?([^/]+)/src/(test|full|browser)/java/(.*)\\.java");
   private static final Pattern TEST_METHOD_PATTERN =
       Pattern.compile(
           "^  @(?:Test|ParameterizedTest|RepeatedTest|TestFactory|FuzzTest)\\b.*?"
@@ -69,7 +69,7 @@ public final class SuiteReport {
             .matcher(text)
             .results()
             .forEach(method -> testsNotRun.add(type + "#" + method.group(1)));
-      } else if (name.matches("[^/]+/target/surefire-reports/TEST-.*\\.xml")
+      } else if (name.matches(".+/target/surefire-reports/TEST-.*\\.xml")
           && !Files.getLastModifiedTime(file).toInstant().isBefore(buildStart)) {
         String report = Files.readString(file);
         REPORTED_TEST_CASE_PATTERN
@@ -163,7 +163,7 @@ public final class SuiteReport {
 
   private static List<Path> listSourcesAndReports(Path root) throws IOException {
     List<Path> files = new ArrayList<>();
-    try (Stream<Path> modules = Files.list(root)) {
+    try (Stream<Path> modules = Files.walk(root, 2)) {
       for (Path module : modules.toList()) {
         for (Path folder :
             List.of(module.resolve("src"), module.resolve("target/surefire-reports"))) {

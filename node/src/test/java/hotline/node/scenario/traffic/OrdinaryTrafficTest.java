@@ -151,7 +151,8 @@ class OrdinaryTrafficTest {
 
   private static String recordingThatStartsAt(long startS) throws IOException {
     Path recording =
-        ProjectRoot.resolve("demo/src/main/resources/hotline/demo/stage/swiss-two-hours.csv.gz");
+        ProjectRoot.resolve(
+            "evaluation/demo/src/main/resources/hotline/demo/stage/swiss-two-hours.csv.gz");
     List<String> rows = new ArrayList<>();
     try (InputStream in = new GZIPInputStream(Files.newInputStream(recording))) {
       for (String row : new String(in.readAllBytes(), StandardCharsets.US_ASCII).lines().toList()) {

@@ -124,7 +124,7 @@ class RandomAreasTest {
         given != null
             ? Path.of(given)
             : ProjectRoot.resolve(
-                "demo/src/main/resources/hotline/demo/stage/swiss-two-hours.csv.gz");
+                "evaluation/demo/src/main/resources/hotline/demo/stage/swiss-two-hours.csv.gz");
     List<Flight> flights = new ArrayList<>();
     try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
       String csv = new String(in.readAllBytes(), StandardCharsets.US_ASCII);
