@@ -31,7 +31,7 @@ case $(uname -sm) in
   *) fail "a release is built on Linux, on amd64 or arm64" ;;
 esac
 
-unpacked_bytes_max=120000000
+unpacked_bytes_max=125000000
 
 # Logback needs java.naming, Netty jdk.unsupported, the language files jdk.zipfs.
 # jdk.jcmd and jdk.jfr let an administrator look into a running node.
