@@ -68,17 +68,11 @@
     -->
     <test.forks>1</test.forks>
     <test.parallel>true</test.parallel>
-    <!-- In short tests the optimising JIT costs more than it gives. Longer ones take it, with less inlining. -->
-    <jit.quick>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</jit.quick>
-    <test.jit>${jit.quick}</test.jit>
-    <jit.optimising>-XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5 -XX:LoopOptsCount=5</jit.optimising>
-    <test.youngHeap>256m</test.youngHeap>
+    <!-- In short tests the optimising JIT costs more than it gives. -->
+    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
     <lint.more/>
     <!-- JaCoCo (-Pcoverage) fills it in; the same two switches stand in the launcher. -->
     <argLine/>
-    <!-- quick, gate or long; see docs/internals/testing.md. -->
-    <hotline.suite>quick</hotline.suite>
-    <hotline.parts/>
     <!-- The log output of tests goes to target/surefire-reports, so that a passing run is quiet. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <jvm.switches>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.switches>
@@ -273,7 +267,11 @@
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-Xms512m</arg>
-            <arg>-J-Xmn96m</arg>
+            <arg>-J-Xmn256m</arg>
+            <!-- The first compiler, which runs alone, archives its classes so that the others start faster. -->
+            <arg>-J-XX:+AutoCreateSharedArchive</arg>
+            <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/testkit/target/javac.jsa</arg>
+            <arg>-J-Xlog:disable</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -281,7 +279,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>@{argLine} ${jvm.switches} ${test.jit} -XX:+UseSerialGC -Xmn${test.youngHeap}</argLine>
+          <argLine>@{argLine} ${jvm.switches} ${test.jit} -XX:+UseSerialGC -Xmn96m</argLine>
           <forkCount>${test.forks}</forkCount>
           <systemPropertyVariables>
             <junit.jupiter.execution.parallel.enabled>${test.parallel}</junit.jupiter.execution.parallel.enabled>
@@ -298,10 +296,6 @@
     <profile>
       <id>quick</id>
       <activation><property><name>!hotline.suite</name></property></activation>
-      <properties>
-        <jit.optimising>${jit.quick}</jit.optimising>
-        <test.youngHeap>96m</test.youngHeap>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -343,13 +337,37 @@
         </plugins>
       </build>
     </profile>
+    <!-- Lets .ci/checks find the jars of the checkers. -->
+    <profile>
+      <id>checkers</id>
+      <dependencies>
+        <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></dependency>
+        <dependency><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></dependency>
+      </dependencies>
+    </profile>
     <!--
       In the modules, this profile compiles the tests in src/full and src/browser, which need a browser, Go or a C
       compiler. Those tests start processes that need the cores too, so each JVM runs one class at a time.
     -->
     <profile>
       <id>full</id>
-      <properties><test.parallel>false</test.parallel><test.forks>2</test.forks></properties>
+      <properties><test.parallel>false</test.parallel></properties>
+      <build>
+        <plugins>
+          <!-- The gate and the long suite start their own JVMs, with this class path. -->
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-classpath</id>
+                <phase>package</phase>
+                <goals><goal>build-classpath</goal></goals>
+                <configuration><outputFile>${project.build.directory}/test-classpath</outputFile></configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Reports in target/site/jacoco. They decide nothing, and counting slows the tests. -->
     <profile>

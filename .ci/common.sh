@@ -1,8 +1,8 @@
 # shellcheck shell=sh
-# The steps that .ci/run and .ci/long share. They source this file from the project's root.
+# The steps that the scripts in .ci share. They source this file from the project's root.
 
 JAVA_HOME=$(bin/find-jdk)
-MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Xmx2g ${MAVEN_OPTS:-}"
+MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Xmx2g -Xms1g ${MAVEN_OPTS:-}"
 export JAVA_HOME MAVEN_OPTS
 
 missing=
@@ -80,14 +80,16 @@ install_missing() {
   done
 }
 
-# verify MAVEN-ARGUMENT...: builds everything with all static checks, and runs the tests.
-verify() {
-  # Maven would not compile, and so not check, classes that an earlier build has left.
-  rm -rf ./*/target ./*/*/target
-  mvn -B verify -Pchecks,full "$@" && return 0
-  grep -lsE '<<< (FAILURE|ERROR)!' ./*/target/surefire-reports/*.txt ./*/*/target/surefire-reports/*.txt | head -n 5 | while read -r report; do
-    log=${report%.txt}-output.txt
-    [ ! -f "$log" ] || { echo "ci: the end of $log:" && tail -n 40 "$log" | cut -c1-400; }
-  done
-  return 1
+# build MAVEN-ARGUMENT...: builds the jars and all tests, and writes the class paths for run_suite.
+build() {
+  mvn -B package -Pfull -DskipTests "$@"
+}
+
+# run_suite MODULES JAVA-OPTION...: runs the tests of built modules (package hotline.testkit.runner).
+run_suite() {
+  tested=$1
+  shift
+  # shellcheck disable=SC2086 # a list of words
+  "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "$@" \
+    -cp "testkit/target/classes:$(cat testkit/target/test-classpath)" hotline.testkit.runner.SuiteRunner $tested
 }

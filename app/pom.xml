@@ -10,10 +10,9 @@
   <artifactId>hotline-app</artifactId>
   <description>Assembles the program that is shipped, and tests it as a whole.</description>
 
-  <!-- From the end of the alphabet, so that the long test of the demo begins early. -->
   <properties>
     <test.parallel>false</test.parallel>
-    <surefire.runOrder>reversealphabetical</surefire.runOrder>
+    <test.forks>2</test.forks>
     <!-- The toolchain's JDK, if Maven runs on an older one. -->
     <summary.java>java</summary.java>
   </properties>
@@ -156,12 +155,10 @@
             <configuration>
               <executable>${summary.java}</executable>
               <arguments>
-                <argument>-Dhotline.suite=${hotline.suite}</argument>
-                <argument>-Dhotline.parts=${hotline.parts}</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-cp</argument>
                 <argument>${project.basedir}/../testkit/target/classes</argument>
-                <argument>hotline.testkit.SuiteReport</argument>
-                <argument>${project.basedir}/..</argument>
+                <argument>hotline.testkit.runner.QuickSummary</argument>
                 <argument>${maven.build.timestamp}</argument>
               </arguments>
             </configuration>

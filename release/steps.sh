@@ -64,7 +64,8 @@ build_release() {
 copy_sources() {
   mkdir "$1"
   (cd "$project" &&
-    cp -r --parents --no-preserve=mode .mvn bin pom.xml ./{*,*/*}/{pom.xml,src/main} docs/images "$1")
+    bin/modules | sed 's|.*|&/pom.xml &/src/main|' |
+    xargs cp -r --parents --no-preserve=mode -t "$1" .mvn bin pom.xml docs/images)
   echo "$commit" >"$1/.mvn/commit"
 }
 

@@ -44,6 +44,7 @@ jobs:
           name: test-reports
           path: |
             **/target/surefire-reports
+            **/target/test-logs
             **/target/child-java/stderr.log
 
   demo-on-macos:

@@ -41,4 +41,5 @@ jobs:
           name: test-reports
           path: |
             **/target/surefire-reports
+            **/target/test-logs
             **/target/child-java/stderr.log

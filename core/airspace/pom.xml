@@ -11,8 +11,6 @@
   <artifactId>hotline-airspace</artifactId>
   <description>4-D volumes, cells, intersection, units.</description>
 
-  <properties><test.jit>${jit.optimising}</test.jit></properties>
-
   <dependencies>
     <dependency><groupId>hotline</groupId><artifactId>hotline-text</artifactId></dependency>
     <dependency><groupId>com.google.geometry</groupId><artifactId>s2-geometry</artifactId></dependency>

@@ -11,8 +11,6 @@
   <artifactId>hotline-line</artifactId>
   <description>The core: a pure fold of statements into state.</description>
 
-  <properties><test.jit>${jit.optimising}</test.jit></properties>
-
   <dependencies>
     <dependency><groupId>hotline</groupId><artifactId>hotline-airspace</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-record</artifactId></dependency>

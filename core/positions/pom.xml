@@ -11,8 +11,6 @@
   <artifactId>hotline-positions</artifactId>
   <description>Selects the positions that a party shares, and checks those that it receives.</description>
 
-  <properties><test.jit>${jit.optimising}</test.jit></properties>
-
   <dependencies>
     <dependency><groupId>hotline</groupId><artifactId>hotline-airspace</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-record</artifactId></dependency>

@@ -16,7 +16,6 @@
     every class, which slows all tests threefold: JAZZER_FUZZ=1 mvn -pl core/record -am -Djazzer.hooks=true -Dtest=CborFuzzTest test
   -->
   <properties>
-    <test.jit>${jit.optimising}</test.jit>
     <jazzer.hooks>false</jazzer.hooks>
     <jvm.switches>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:off -Djazzer.hooks=${jazzer.hooks}</jvm.switches>
   </properties>

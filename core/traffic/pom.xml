@@ -12,12 +12,11 @@
   <description>Tracks, feeds' formats, losses of separation.</description>
 
   <!--
-    Jazzer replays kept inputs in the build, and searches for new ones for 20 s in the profile fuzz. For an hour:
+    Jazzer replays kept inputs in the build, and searches for new ones for 20 s in .ci/fuzz. For an hour:
     JAZZER_FUZZ=1 mvn -pl core/traffic -am -Djazzer.hooks=true -Dsurefire.failIfNoSpecifiedTests=false -Djazzer.max_duration=1h -Dtest=DecoderFuzzTest test
     It attaches itself to the running JVM and rewrites every class, which slows all tests: the search has a JVM of its own.
   -->
   <properties>
-    <test.jit>${jit.optimising}</test.jit>
     <jazzer.hooks>false</jazzer.hooks>
     <jvm.switches>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:off -Djazzer.hooks=${jazzer.hooks}</jvm.switches>
   </properties>
@@ -30,30 +29,6 @@
     <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <id>fuzz</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>search</id>
-                <goals><goal>test</goal></goals>
-                <configuration>
-                  <test>DecoderFuzzTest</test>
-                  <argLine>${jvm.switches} -Djazzer.hooks=true</argLine>
-                  <environmentVariables><JAZZER_FUZZ>1</JAZZER_FUZZ></environmentVariables>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 
   <build>
     <plugins>

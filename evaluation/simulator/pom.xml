@@ -11,12 +11,9 @@
   <artifactId>hotline-simulator</artifactId>
   <description>Whole lines in one thread from one seed.</description>
 
-  <properties><test.jit>${jit.optimising}</test.jit></properties>
-
   <dependencies>
     <dependency><groupId>hotline</groupId><artifactId>hotline-node</artifactId></dependency>
     <!-- The officer's list, which the duty-room model is compared with. -->
-    <dependency><groupId>hotline</groupId><artifactId>hotline-console</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>

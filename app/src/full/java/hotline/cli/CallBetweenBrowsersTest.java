@@ -8,6 +8,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
 import hotline.testkit.InBrowser;
 import hotline.testkit.Melody;
+import hotline.testkit.RealTime;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Makes a call between two real nodes, each with a browser of its own. */
 @InBrowser
+@RealTime
 class CallBetweenBrowsersTest {
   private static final String FAKE_MICROPHONE = "--use-fake-device-for-media-stream";
   private static final String ALLOW_MICROPHONE = "--use-fake-ui-for-media-stream";

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Frame;
 import com.microsoft.playwright.Page;
+import hotline.testkit.GateTest;
 import hotline.testkit.InBrowser;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.data.Offset;
@@ -13,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /** Steps through the demo in a browser, and checks that the rooms show what each caption claims. */
 @InBrowser
-@LongTest(slice = 1)
+@LongTest
+@RealTime
 class DemoBrowserTest {
   private static final List<String> STORY =
       List.of(
@@ -50,6 +53,7 @@ class DemoBrowserTest {
           "wants the record to say",
           "Verification catches the change");
 
+  @GateTest
   @Test
   void roomsShowTheClaimsOfTheStoryAndTheVisitorsTasksTickThemselvesOff() throws Exception {
     try (DemoVisitor visitor = DemoVisitor.start()) {

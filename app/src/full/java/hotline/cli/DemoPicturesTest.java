@@ -6,6 +6,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ScreenshotAnimations;
 import hotline.testkit.InBrowser;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * The script {@code docs/images/regenerate} runs this test and stores its results.
  */
 @InBrowser
+@RealTime
 class DemoPicturesTest {
   private static final int ANIMATION_BYTES_MAX = 2_000_000;
   private static final int FRAMES_PER_CAPTION = 3;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.InBrowser;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -12,8 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the watch page, a STOP and a call in Firefox, at two real nodes. */
 @InBrowser
-@LongTest(slice = 11)
+@LongTest
 @Timeout(600)
+@RealTime
 class FirefoxTest {
   private static final String HEARS_SPEECH =
       "document.querySelector('[data-call-part=output]')?.value > 0";

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that GnuPG opens encrypted backups, and that what GnuPG encrypts can be restored. */
-@LongTest(slice = 3)
+@LongTest
 @Timeout(300)
 class GnuPgBackupTest {
   @TempDir private Path temp;

@@ -14,6 +14,7 @@ import hotline.node.account.PasswordHash;
 import hotline.testkit.InBrowser;
 import hotline.testkit.LongTest;
 import hotline.testkit.ProcessClock;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -30,8 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
  * North, and a supervisor at South.
  */
 @InBrowser
-@LongTest(slice = 6)
+@LongTest
 @Timeout(600)
+@RealTime
 class IdleNightTest {
   private static final String PASSWORD = "a phrase for the quiet night";
 

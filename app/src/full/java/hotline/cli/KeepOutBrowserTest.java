@@ -7,6 +7,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.WaitForSelectorState;
 import hotline.testkit.Await;
+import hotline.testkit.GateTest;
 import hotline.testkit.InBrowser;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows a keep-out through the pages of two real nodes, on a suspended line. */
 @InBrowser
+@GateTest
 class KeepOutBrowserTest {
   private static final String TITLE = "Keep-out from South";
   private static final String MAP_VIEW =

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the recipe in docs/operations/sso.md with a real Keycloak and a real browser. */
-@LongTest(slice = 8)
+@LongTest
 class KeycloakTest {
   @TempDir private Path temp;
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dseed=N} selects other faults, and {@code -Dhotline.faults.seconds=N} sets the duration. The
  * history is saved in {@code target/history-SEED.jsonl}.
  */
-@LongTest(slice = 0)
+@LongTest
 class LinearizableTest {
   private static final long SEED = Long.getLong("seed", 1);
   private static final long FAULT_PHASE_DURATION_S = Long.getLong("hotline.faults.seconds", 30);

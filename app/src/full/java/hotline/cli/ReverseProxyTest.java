@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * real browser. Only the names, ports and paths in the recipes are replaced.
  */
 @InBrowser
-@LongTest(slice = 6)
+@LongTest
 @Timeout(300)
 class ReverseProxyTest {
   private static final String PASSWORD = "a phrase for the proxy test";

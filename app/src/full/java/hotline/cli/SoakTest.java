@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * SoakFault}. {@code -Dseed=N} selects another plan, and {@code -Dhotline.soak=10m} repeats
  * three-month periods for at least that long.
  */
-@LongTest(slice = 1)
+@LongTest
 class SoakTest {
   private static final long SEED = Long.getLong("seed", 1);
   private static final Duration MIN_DURATION =

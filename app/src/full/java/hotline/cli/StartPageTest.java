@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * and replaces the folders {@code /etc/hotline} and {@code /var/lib/hotline}.
  */
 @InBrowser
-@LongTest(slice = 11)
+@LongTest
 @Timeout(900)
 class StartPageTest {
   private static final String PASSWORD = "seven quiet lanterns";

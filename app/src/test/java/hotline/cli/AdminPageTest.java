@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the administration pages on real nodes. */
-@LongTest(slice = 4)
+@LongTest
 @Timeout(180)
 class AdminPageTest {
   private static final String PASSWORD = "violet-kettle-mountain";

@@ -51,7 +51,7 @@ class ArchitectureTest {
     "alarms, text api",
     "node, positions alarms oidc voice text atlas record airspace traffic planner terrain formats spreadsheet connectors api line",
     "console, text atlas api alarms",
-    "simulator, text record airspace api line node console",
+    "simulator, text record airspace api line node",
     "casebook, text airspace api line node console simulator",
     "cli, voice text atlas record airspace traffic terrain api line node console",
     "interop, text record airspace api line node cli",

@@ -40,7 +40,7 @@ class BackupTest {
   @TempDir private Path temp;
 
   @Test
-  @LongTest(slice = 6)
+  @LongTest
   void killedFollowerAndHostAreRestoredFromTheirBackups() throws Exception {
     try (TwoPartyLine line = new TwoPartyLine(temp);
         NodeSubprocess north =

@@ -94,7 +94,6 @@ class ChangeOfHostTest {
   }
 
   @Test
-  @LongTest(slice = 10)
   void keepOutsAreCheckedUntilTheyAreRepeatedOrDismissed() throws IOException {
     declare("south", "S1", "46.9 N 9.5 E");
     for (String party : List.of("north", "east")) {
@@ -295,7 +294,7 @@ class ChangeOfHostTest {
   }
 
   @Test
-  @LongTest(slice = 10)
+  @LongTest
   void outdatedPartyFileAndSecondHostAreCorrectedWithoutLosingAnything() throws IOException {
     // The two flights of a formation have identical declarations, and must remain two flights.
     for (int i = 0; i < 2; i++) {

@@ -63,7 +63,7 @@ class ChangeOfHostTrustTest {
   }
 
   @Test
-  @LongTest(slice = 6)
+  @LongTest
   void suspensionThatTheOldHostClaimedToRefuseSurvives() throws Exception {
     HttpsServer oldHost = answerAsNorth(409);
     try {

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the commands that run a server take their data folder from the environment. */
-@LongTest(slice = 3)
+@LongTest
 class DataFolderVariableTest {
   @TempDir private Path folder;
 

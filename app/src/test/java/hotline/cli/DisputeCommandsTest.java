@@ -260,7 +260,7 @@ class DisputeCommandsTest {
   }
 
   @Test
-  @LongTest(slice = 8)
+  @LongTest
   void vetoedProposalIsReplacedByANarrowerOne() {
     String opened =
         submit(
@@ -342,7 +342,7 @@ class DisputeCommandsTest {
   }
 
   @Test
-  @LongTest(slice = 8)
+  @LongTest
   void zoneIsSuspendedAndRestoredByACounterOffer() {
     for (Path data : new Path[] {northDir, southDir}) {
       runSuccessfully("status restore --data", data, "Open.");

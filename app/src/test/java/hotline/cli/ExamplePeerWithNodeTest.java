@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the example peer against a real node, which the conformance test only imitates. */
-@LongTest(slice = 8)
+@LongTest
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ExamplePeerWithNodeTest {
   @TempDir private Path temp;

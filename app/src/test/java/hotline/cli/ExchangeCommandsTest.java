@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a signed exchange can be attached to an incident, and verified by a third party. */
-@LongTest(slice = 3)
+@LongTest
 class ExchangeCommandsTest {
   @Test
   void attachedExchangeVerifiesOfflineUnlessItIsAltered(@TempDir Path folder) throws IOException {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Checks that in exercise mode, only the open items of the exercise's own handover must be read.
  */
-@LongTest(slice = 5)
+@LongTest
 class ExerciseHandoverTest {
   @TempDir private Path temp;
 

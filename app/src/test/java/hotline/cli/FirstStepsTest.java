@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Takes two real nodes through the page of first steps, as a browser without scripts would. */
-@LongTest(slice = 10)
+@LongTest
 class FirstStepsTest {
   @TempDir private Path folder;
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Admits an observer and a witness to a running line with the commands that operators would use.
  */
-@LongTest(slice = 9)
+@LongTest
 class GuestCommandsTest {
   @TempDir private Path temp;
 

@@ -29,7 +29,7 @@ class LargeBodyTest {
           process.command().addAll(process.command().indexOf("-cp"), List.of("-Xmx128m"));
 
   @Test
-  @LongTest(slice = 1)
+  @LongTest
   void refusedUploadDoesNotCauseBusyResponseToNextUpload(@TempDir Path folder) throws Exception {
     try (TwoPartyLine line = new TwoPartyLine(folder)) {
       int port = NodeConfigFile.readFrom(line.northData).toNodeConfig(line.northData).port();

@@ -22,7 +22,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.ParseResult;
 
 /** Runs the commands against a node that sends values and members that they do not know. */
-@LongTest(slice = 8)
+@LongTest
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LaterNodeTest {
   private final LaterNode node;

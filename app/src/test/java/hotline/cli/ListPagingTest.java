@@ -40,7 +40,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the paging of items that sound only on the officer's list, on real nodes with pages. */
-@LongTest(slice = 1)
+@LongTest
 class ListPagingTest {
   private static final Await AWAIT =
       Await.atMost(Duration.ofSeconds(60)).pollingEvery(Duration.ofMillis(50));

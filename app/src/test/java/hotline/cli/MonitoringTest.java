@@ -65,7 +65,7 @@ class MonitoringTest {
   }
 
   @Test
-  @LongTest(slice = 0)
+  @LongTest
   void metricsReflectLineStateAndMetricsTokenGrantsNoOtherAccess() throws Exception {
     Files.writeString(
         line.southData.resolve("hotline.toml"),
@@ -137,7 +137,7 @@ class MonitoringTest {
   }
 
   @Test
-  @LongTest(slice = 0)
+  @LongTest
   void damagedRecordIsDetectedByCheckReadinessAndVerify() throws Exception {
     line.startBothNodes().agreeOnFirstTerms();
     TwoPartyLine.awaitJson(
@@ -193,7 +193,7 @@ class MonitoringTest {
   }
 
   @Test
-  @LongTest(slice = 0)
+  @LongTest
   void checkHasOneVersionsRowAndPassesANodeThatHasNoRulesQuery() throws IOException {
     line.startNode(line.southData);
     LineApi api = line.startNode(line.northData).api();

@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ArrayNode;
  * Tests moving from a line that must end to its successor. The terms and notices are carried over,
  * and all keys except the root keys are replaced.
  */
-@LongTest(slice = 8)
+@LongTest
 class NextLineCommandsTest {
   @TempDir private Path temp;
 

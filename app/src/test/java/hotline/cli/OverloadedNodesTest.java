@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * are overloaded. North serves its pages over TLS, and South in plain text.
  */
 @Timeout(900)
-@LongTest(slice = 8)
+@LongTest
 class OverloadedNodesTest {
   private static final boolean IS_LONG_SUITE = Suite.isLong();
 

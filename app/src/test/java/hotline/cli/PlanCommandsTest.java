@@ -44,7 +44,7 @@ class PlanCommandsTest {
   }
 
   @Test
-  @LongTest(slice = 0)
+  @LongTest
   void planCanUseDoubledLimitsAndBeAppliedInPart() {
     String easy = declareConflictingFlights("EASY", "46.3 N 6.5 E", "FL310", "FL320");
     String deep = declareConflictingFlights("DEEP", "46.3 N 7.5 E", "FL310", "FL340");

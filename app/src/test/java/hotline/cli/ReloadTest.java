@@ -98,7 +98,7 @@ class ReloadTest {
   }
 
   @Test
-  @LongTest(slice = 0)
+  @LongTest
   void newCertificateAuthorityTakesEffectWithoutARestart() throws IOException {
     try (TwoPartyLine line = TwoPartyLine.createWithTls(temp, "127.0.0.1").startBothNodes()) {
       Path tls = line.northData.resolve("tls");

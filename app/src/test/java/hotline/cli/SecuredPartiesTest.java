@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * line.
  */
 @Timeout(180)
-@LongTest(slice = 7)
+@LongTest
 class SecuredPartiesTest {
   @TempDir private Path temp;
   private TwoPartyLine line;

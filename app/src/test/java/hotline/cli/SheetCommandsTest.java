@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Tests editing the first and the next terms as a sheet file. */
-@LongTest(slice = 0)
+@LongTest
 class SheetCommandsTest {
   @TempDir private Path temp;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands that change the terms, and those for the third parties that terms name. */
-@LongTest(slice = 5)
+@LongTest
 class TermsChangeCommandsTest {
   @TempDir private static Path temp;
   private static TwoPartyLine line;

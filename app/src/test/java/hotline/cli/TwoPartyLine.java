@@ -2,28 +2,30 @@ package hotline.cli;
 
 import static hotline.cli.Cli.runSuccessfully;
 import static hotline.cli.Cli.singleArgument;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.setup.PartyFolder;
 import hotline.console.Console;
 import hotline.node.Node;
 import hotline.node.config.NodeConfigFile;
+import hotline.testkit.Await;
 import hotline.testkit.FreePort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * A test line between North, which hosts, and South. It is set up through the command line, and its
  * nodes run in the test's process.
  */
 public final class TwoPartyLine implements AutoCloseable {
-  private static final int POLLS_MAX = 2_000;
 
   private final Path folder;
   private final Map<Path, Node> nodes = new HashMap<>();
@@ -204,14 +206,13 @@ public final class TwoPartyLine implements AutoCloseable {
 
   /** Repeats a command until its JSON output satisfies a condition, and returns that output. */
   public static JsonNode awaitJson(Path data, String command, Predicate<JsonNode> condition) {
-    JsonNode output = runForJson(data, command);
-    for (int polls = 0; !condition.test(output); polls++) {
-      assertThat(polls)
-          .as("the condition was never met; last output: %s", output)
-          .isLessThan(POLLS_MAX);
-      output = runForJson(data, command);
-    }
-    return output;
+    var output = new AtomicReference<JsonNode>(MissingNode.getInstance());
+    Await.atMost(Duration.ofMinutes(2))
+        .pollingEvery(Duration.ofMillis(50))
+        .until(
+            () -> condition.test(output.updateAndGet(_ -> runForJson(data, command))),
+            () -> command + ", whose last output was " + output);
+    return output.get();
   }
 
   /** Waits until the node of {@code data} shows the given status for a party. */

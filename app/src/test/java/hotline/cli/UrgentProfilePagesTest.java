@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads every page of a node whose other party receives urgent messages only. */
-@LongTest(slice = 7)
+@LongTest
 class UrgentProfilePagesTest {
   @TempDir private Path folder;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests stopping the demo early, with SIGTERM and with SIGKILL. */
-@LongTest(slice = 10)
+@LongTest
 class DemoShutdownTest {
   private static final int EXIT_TIMEOUT_S = 30;
 

@@ -7,17 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a test that drives a browser. Each run of the CI script {@code .ci/run} includes a
- * different twelfth of these tests, and all those that are also marked {@link GateTest}. The script
- * {@code .ci/long} runs all of them.
+ * Marks a test class that drives a browser. It belongs to the part {@code browser} of the long
+ * suite. The gate runs only those of its tests that are also marked {@link GateTest}.
  */
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)
-@Target({ElementType.TYPE, ElementType.METHOD})
-public @interface InBrowser {
-  /**
-   * The number of groups into which the browser tests are divided. Each run of {@code .ci/run}
-   * includes one group.
-   */
-  int SLICES = 12;
-}
+@Target(ElementType.TYPE)
+public @interface InBrowser {}

@@ -88,7 +88,8 @@ public final class MutantLoader extends ClassLoader {
       if (loadedClass != null) {
         return loadedClass;
       }
-      return name.startsWith("hotline.")
+      // Each copy of FreePort would reserve one of the few ranges of ports.
+      return name.startsWith("hotline.") && !name.equals(FreePort.class.getName())
           ? defineProjectClass(name)
           : super.loadClass(name, resolve);
     }

@@ -1,7 +1,10 @@
 package hotline.testkit;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
 
 /** Locates the project's source tree, for tests that read files outside their own module. */
 public final class ProjectRoot {
@@ -23,6 +26,15 @@ public final class ProjectRoot {
             + " nor a parent contains "
             + ROOT_MARKER_FILE
             + "; run tests inside the project");
+  }
+
+  /** Returns the folders of the modules that a root's {@code pom.xml} lists, in that order. */
+  public static List<Path> modulesOf(Path root) throws IOException {
+    return Pattern.compile("<module>(.*?)</module>")
+        .matcher(Files.readString(root.resolve("pom.xml")))
+        .results()
+        .map(module -> root.resolve(module.group(1)))
+        .toList();
   }
 
   /** Resolves a path that is relative to the project's root, such as {@code spec/vectors}. */

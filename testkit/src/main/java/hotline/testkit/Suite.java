@@ -1,5 +1,7 @@
 package hotline.testkit;
 
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -9,17 +11,16 @@ import java.util.stream.LongStream;
  * The three test suites, and the seeds and sizes that tests use in each. The system property {@code
  * hotline.suite} selects the suite.
  *
- * <p>The {@link #GATE} suite also runs one part of the long suite. The CI run number, given in the
- * system property {@code rotation}, selects that part. Consecutive numbers together cover all
- * tests, seeds and cases of the long suite.
+ * <p>Each suite always contains the same tests. In {@link #GATE}, the system property {@code
+ * rotation} selects their seeds and cases. Consecutive numbers together cover those of the long
+ * suite.
  */
 public enum Suite {
   /** The suite that {@code mvn verify} runs. It always contains the same tests. */
   QUICK,
   /**
    * The suite that the CI script {@code .ci/run} runs after the quick suite. It contains slower
-   * tests and a changing part of the long suite. It repeats a quick test only with other seeds or
-   * with Ratis.
+   * tests, and repeats a quick test only with other seeds or with Ratis.
    */
   GATE,
   /**
@@ -30,8 +31,6 @@ public enum Suite {
 
   /** The system property that names the suite. */
   public static final String SUITE_PROPERTY_NAME = "hotline.suite";
-
-  private static final int CI_RUNS_PER_RATIS_RUN = 8;
 
   /** Returns the suite that is running, which is {@link #QUICK} unless another one is named. */
   public static Suite current() {
@@ -49,10 +48,9 @@ public enum Suite {
   }
 
   /**
-   * Returns the number that selects which part of the long suite {@link #GATE} includes, or 0 if
-   * none is given.
+   * Returns the number that selects the seeds and cases of {@link #GATE}, or 0 if none is given.
    */
-  public static int ciRunNumber() {
+  private static int ciRunNumber() {
     String number = System.getProperty("rotation", "0");
     if (!number.matches("[0-9]{1,9}")) {
       throw new IllegalArgumentException(
@@ -103,7 +101,7 @@ public enum Suite {
   /**
    * Works like {@link #selectSeeds(int, int)}, but includes the fixed seeds in {@link #GATE} too.
    * Use it in a test that also asserts something about all of its seeds together, such as the cases
-   * that they cover, which an arbitrary slice need not satisfy.
+   * that they cover, which an arbitrary selection need not satisfy.
    */
   public static LongStream selectSeedsWithFixed(int fixedSeedCount, int totalSeedCount) {
     LongStream selected = selectSeeds(fixedSeedCount, totalSeedCount);
@@ -133,18 +131,24 @@ public enum Suite {
     };
   }
 
-  /**
-   * Returns whether the scenario tests of the named class order their statements with Ratis. They
-   * never do in {@link #QUICK}, always do in {@link #LONG}, and do in one of eight consecutive runs
-   * of {@link #GATE}.
-   */
-  public boolean usesRatis(String testClassName, int ciRunNumber) {
-    return includesTestGroup(testClassName.hashCode(), CI_RUNS_PER_RATIS_RUN, ciRunNumber);
+  /** Returns whether the scenario tests of a class order their statements with Ratis. */
+  public boolean usesRatis(Class<?> testClass) {
+    return this == LONG || (this == GATE && testClass.isAnnotationPresent(RatisInGate.class));
   }
 
-  boolean includesTestGroup(int groupNumber, int groupCount, int ciRunNumber) {
-    return this == LONG
-        || (this == GATE && Math.floorMod(groupNumber, groupCount) == ciRunNumber % groupCount);
+  /** Returns whether this suite runs a test. A mark on the method overrides one on its class. */
+  public boolean includes(Class<?> testClass, Method method) {
+    for (AnnotatedElement marked : List.of(method, testClass)) {
+      if (marked.isAnnotationPresent(GateTest.class)) {
+        return this != QUICK;
+      }
+      if (marked.isAnnotationPresent(LongTest.class)
+          || marked.isAnnotationPresent(InBrowser.class)) {
+        return this == LONG;
+      }
+    }
+    // The gate follows the quick suite, which has already run this test.
+    return this != GATE || method.isAnnotationPresent(RotatingTest.class) || usesRatis(testClass);
   }
 
   /** Returns {@code count} consecutive indexes below {@code size}, wrapping around at the end. */

@@ -35,7 +35,7 @@ class GoingBackTest {
   }
 
   @Test
-  @LongTest(slice = 0)
+  @LongTest
   void previousReleaseOpensEverythingAndRetainsEveryRestriction(@TempDir Path rules3Line)
       throws Exception {
     useEveryFeature();
@@ -52,7 +52,7 @@ class GoingBackTest {
   }
 
   @Test
-  @LongTest(slice = 2)
+  @LongTest
   void release030OpensALineUnderRules2() throws Exception {
     useEveryFeature();
     try (ReleaseBuild release = ReleaseBuild.obtain(Released.V0_3_0, builds.resolve("release"))) {
@@ -74,7 +74,7 @@ class GoingBackTest {
   }
 
   @Test
-  @LongTest(slice = 9)
+  @LongTest
   void release020WorksAfterTheManualStepAndAdmitsNobodyElse() throws Exception {
     useEveryFeature();
     String settings;

@@ -24,7 +24,7 @@ class KeepOutBesideOlderNodeTest {
   @TempDir private Path builds;
 
   @Test
-  @LongTest(slice = 0)
+  @LongTest
   void olderNodeTreatsEachVersionAsAStopUntilOneCommandLiftsThemAll() throws Exception {
     try (ReleaseBuild release = ReleaseBuild.obtain(Released.V0_4_0, builds.resolve("release"));
         LineSite older = new LineSite(release, line);

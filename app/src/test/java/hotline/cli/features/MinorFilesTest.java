@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a node starts and opens its record although all of its minor files are damaged. */
-@LongTest(slice = 6)
+@LongTest
 @Timeout(300)
 class MinorFilesTest {
   private static final List<String> MINOR_FILES =

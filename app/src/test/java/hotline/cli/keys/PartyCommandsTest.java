@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
  * Follows the procedures in docs/operations/parties.md by which one party joins a running line and
  * another leaves it.
  */
-@LongTest(slice = 10)
+@LongTest
 class PartyCommandsTest {
   @TempDir private Path temp;
 

@@ -6,6 +6,7 @@ import hotline.cli.NodeSubprocess;
 import hotline.demo.chapter.DemoFlightVerifier;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,11 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
  * processes.
  */
 @GateTest
+@RealTime
 class DemoTest {
   @TempDir private Path temp;
 
   @Test
-  @LongTest(slice = 4)
+  @LongTest
   void demoPassesAllItsChecks() throws IOException {
     Path savedDataDirectory = temp.resolve("kept data");
     Process demo =

@@ -38,7 +38,7 @@ class SwissHoursTest {
   private static final Instant START_TIME = Instant.parse("2026-11-22T15:00:00Z");
 
   @Test
-  @LongTest(slice = 9)
+  @LongTest
   void conflictSearchAgreesWithBruteForceAndCoversAllLosses() {
     SwissHours recording = SwissHours.read();
     List<RecordedTrack> north = recording.shiftedTracks(DemoNames.NORTH, START_TIME);

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that importing ten times as many items allocates about ten times as much memory. Also
  * prints the CPU time.
  */
-@LongTest(slice = 9)
+@LongTest
 class ImportGrowthTest {
   @ParameterizedTest
   @ValueSource(

@@ -81,7 +81,7 @@ class MemoryTest {
     return lastCode;
   }
 
-  @LongTest(slice = 1)
+  @LongTest
   @Test
   void floodOfLargestStatementsUsesBoundedMemory() {
     StatementId caseId =

@@ -245,7 +245,7 @@ class PerPartyLimitsTest {
    * Checks that the 8 MiB limit on the text in incidents and working group cases applies to each
    * party separately.
    */
-  @LongTest(slice = 2)
+  @LongTest
   @ParameterizedTest
   @EnumSource
   void memoryLimitForIncidentsAndCasesIsPerPartyUnderRulesTwo(RulesVersion rules) {

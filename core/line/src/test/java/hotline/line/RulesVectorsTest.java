@@ -67,7 +67,7 @@ class RulesVectorsTest {
         .isTrue();
   }
 
-  @LongTest(slice = 5)
+  @LongTest
   @Test
   void wholeRecordMatchesThePublishedOne() throws IOException {
     RulesRecord whole = new RulesRecord();

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that {@link FlyableMovesTest} fails if one of the rules for a flyable move is removed. */
-@LongTest(slice = 7)
+@LongTest
 class FlyableMovesMutantsTest {
   private static final String PREFIX = "hotline.planner.";
 

@@ -28,7 +28,7 @@ class HighLevelsTest {
     return Chance.seeds();
   }
 
-  @LongTest(slice = 10)
+  @LongTest
   @ParameterizedTest
   @MethodSource("seeds")
   void planCreatesNoConflictAndListsExactlyThoseThatRemain(long seed) {
@@ -36,7 +36,7 @@ class HighLevelsTest {
     assertCreatesNoConflict(problem, Planner.resolve(problem));
   }
 
-  @LongTest(slice = 10)
+  @LongTest
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
   void briefPlanIsJustAsSafe(long seed) {
@@ -44,7 +44,7 @@ class HighLevelsTest {
     assertCreatesNoConflict(problem, Planner.resolveBriefly(problem));
   }
 
-  @LongTest(slice = 10)
+  @LongTest
   @ParameterizedTest
   @MethodSource("seeds")
   void planThroughTheFloorOrCeilingOfAZoneCreatesNoConflict(long seed) {

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Test;
  * Superimposes two recorded hours as two parties. North sees only its own aircraft, and South sends
  * it positions every 4 s within 15 NM and 3,000 ft. The reference is a watch that sees everything.
  */
-@LongTest(slice = 8)
+@LongTest
 class SwissSharingTest {
   private static final long SECOND_US = 1_000_000;
   private static final long HOUR_US = 3_600 * SECOND_US;

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reads DTED files that GDAL has converted from SRTM, as the manual recommends. */
-@LongTest(slice = 5)
+@LongTest
 class GdalTerrainTest {
   private static final int POSTS = 1_201;
 

@@ -29,14 +29,11 @@ class LanguageFilesTest {
 
   @BeforeAll
   static void readSources() throws IOException {
-    try (Stream<Path> modules = Files.walk(ProjectRoot.path(), 2)) {
-      for (Path main :
-          modules.map(each -> each.resolve("src/main")).filter(Files::exists).toList()) {
-        try (Stream<Path> files = Files.walk(main)) {
-          for (Path file :
-              files.filter(each -> each.toString().matches(".*\\.(java|jte|js)")).toList()) {
-            ALL_SOURCE_TEXT.append(Files.readString(file));
-          }
+    for (Path module : ProjectRoot.modulesOf(ProjectRoot.path())) {
+      try (Stream<Path> files = Files.walk(module.resolve("src/main"))) {
+        for (Path file :
+            files.filter(each -> each.toString().matches(".*\\.(java|jte|js)")).toList()) {
+          ALL_SOURCE_TEXT.append(Files.readString(file));
         }
       }
     }

@@ -31,7 +31,7 @@ class DrillTest {
           .followRedirects(HttpClient.Redirect.NORMAL)
           .build();
 
-  @LongTest(slice = 2)
+  @LongTest
   @Test
   void drillReportsTimingsAfterOfficerAcknowledgesAndAnswersTheStop() throws Exception {
     FutureTask<Drill.Result> drill =

@@ -49,7 +49,7 @@ class ExamplePeerTest {
   }
 
   @Test
-  @LongTest(slice = 1)
+  @LongTest
   void brokenVariantOfEachDutyFailsAtItsLine() throws Exception {
     List<String[]> variants = readVariants();
     assertThat(variants.stream().map(variant -> variant[0]).distinct())

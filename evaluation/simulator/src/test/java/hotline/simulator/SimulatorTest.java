@@ -75,7 +75,7 @@ class SimulatorTest {
     }
   }
 
-  @LongTest(slice = 10)
+  @LongTest
   @ParameterizedTest
   @ValueSource(longs = {1798308177, 4124, 109})
   void previouslyFailingSeedHasNoViolations(long seed) {
@@ -87,7 +87,7 @@ class SimulatorTest {
    * only copy of the newest STOPs. After the restart, the node must not evict those STOPs in favour
    * of older ones that are already recorded.
    */
-  @LongTest(slice = 3)
+  @LongTest
   @Test
   void restartDuringFloodLosesNoUrgentMessage() {
     assertThat(Scenarios.runAndGetViolations("FLOODS", 3448)).isEmpty();

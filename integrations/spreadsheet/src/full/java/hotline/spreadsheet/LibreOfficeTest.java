@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the workbooks of {@link RandomPlanTest} after LibreOffice has opened and saved them. */
-@LongTest(slice = 5)
+@LongTest
 class LibreOfficeTest {
   private static final int WORKBOOKS = 40;
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the import of workbooks written by the Python library openpyxl. Like a spreadsheet program,
  * it stores dates, times and numbers as typed cells.
  */
-@LongTest(slice = 5)
+@LongTest
 class OpenpyxlTest {
   /**
    * The Python interpreter. The default is Debian's, for which its openpyxl package is installed.

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests random day plans in random layouts. */
-@LongTest(slice = 4)
+@LongTest
 class RandomPlanTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})

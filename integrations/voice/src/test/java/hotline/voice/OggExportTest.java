@@ -48,7 +48,7 @@ class OggExportTest {
    * with {@code opusinfo} and {@code opusdec}.
    */
   @Test
-  @LongTest(slice = 3)
+  @LongTest
   void opusToolsAcceptTheExportAndFindEachSpeakerOnAChannel() throws Exception {
     TestLine line = new TestLine(folder);
     StatementId id = line.connect();

@@ -46,21 +46,17 @@ public final class DirectSequencer implements Sequencer {
   }
 
   /**
-   * Returns the sequencer factory for the calling test class. It creates a Ratis sequencer in the
-   * long suite and in one of every eight CI runs, and a direct sequencer otherwise.
+   * Returns the sequencer factory for the calling test class. {@link Suite#usesRatis} decides
+   * between Ratis and a direct sequencer.
    */
   public static Factory factoryForCurrentSuite() {
-    String test =
-        StackWalker.getInstance()
+    boolean usesRatis =
+        StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
             .walk(frames ->
                 frames
-                    .map(StackWalker.StackFrame::getClassName)
-                    .filter(name -> name.startsWith("hotline.") && name.endsWith("Test"))
-                    .findFirst()
-                    .orElse(""));
-    return Suite.current().usesRatis(test, Suite.ciRunNumber())
-        ? RatisSequencer::of
-        : DirectSequencer::new;
+                    .map(StackWalker.StackFrame::getDeclaringClass)
+                    .anyMatch(Suite.current()::usesRatis));
+    return usesRatis ? RatisSequencer::of : DirectSequencer::new;
   }
 
   @Override

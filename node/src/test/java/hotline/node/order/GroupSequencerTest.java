@@ -10,6 +10,7 @@ import hotline.testkit.Await;
 import hotline.testkit.FreePort;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  * one process, and are connected by mutual TLS.
  */
 @GateTest
+@RealTime
 class GroupSequencerTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration ELECTION_TIMEOUT = Duration.ofMinutes(3);
@@ -346,7 +348,7 @@ class GroupSequencerTest {
   }
 
   @Test
-  @LongTest(slice = 3)
+  @LongTest
   void groupMembershipCanChangeWhileEntriesAreSubmitted() throws Exception {
     int a = startMachine("a", true);
     int b = startMachine("b", false);

@@ -61,7 +61,7 @@ class LargePacketsTest {
   }
 
   @Test
-  @LongTest(slice = 7)
+  @LongTest
   void probeTellsLostLargePacketsFromASilentParty() throws IOException {
     assertThat(probeServerThatAnswersUpTo(4_000)).isEqualTo(PathMonitor.Probe.PASSED);
     assertThat(probeServerThatAnswersUpTo(1_460)).isEqualTo(PathMonitor.Probe.LOST);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * checkpoints only every five minutes, but the check fails 90 s after the record was last known to
  * be current.
  */
-@LongTest(slice = 7)
+@LongTest
 class IdleLineHealthTest {
   /**
    * The number of times that the record's health check must be refreshed. The few checkpoint

@@ -66,25 +66,25 @@ class OneWayLineTest {
   }
 
   @Test
-  @LongTest(slice = 2)
+  @LongTest
   void lineWorksWhenConnectionsToFollowerAreRefused() throws IOException {
     assertLineWorksWithOneWayConnections(SOUTH, NewConnectionPolicy.REFUSE);
   }
 
   @Test
-  @LongTest(slice = 5)
+  @LongTest
   void lineWorksWhenConnectionsToHostAreDropped() throws IOException {
     assertLineWorksWithOneWayConnections(NORTH, NewConnectionPolicy.DROP);
   }
 
   @Test
-  @LongTest(slice = 8)
+  @LongTest
   void lineWorksWhenConnectionsToHostAreRefused() throws IOException {
     assertLineWorksWithOneWayConnections(NORTH, NewConnectionPolicy.REFUSE);
   }
 
   @Test
-  @LongTest(slice = 11)
+  @LongTest
   void reverseChannelAdaptsToLinkChangesAndRestartsOfBothNodes() throws IOException {
     line.start().agreeOnTerms();
     assertSucceeded(line.api(NORTH).submit(new RecordRequest.Sequencer(false)));

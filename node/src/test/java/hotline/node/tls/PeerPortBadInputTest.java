@@ -126,7 +126,7 @@ class PeerPortBadInputTest {
   }
 
   @Test
-  @LongTest(slice = 9)
+  @LongTest
   void stalledRequestBodyTimesOut() throws Exception {
     assertThat(
             sendRawRequest(

@@ -16,6 +16,7 @@ import hotline.node.Node;
 import hotline.node.scenario.call.TestPage;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.link.SimulatedLink;
 import hotline.testkit.link.TcpRelay.NewConnectionPolicy;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests calls from page to page over TLS, on links that are restricted. */
 @GateTest
+@RealTime
 class SecuredCallTest {
   private final SimulatedLink link = new SimulatedLink();
   private final List<HttpClient> clients = new ArrayList<>();
@@ -72,7 +74,7 @@ class SecuredCallTest {
   }
 
   @Test
-  @LongTest(slice = 3)
+  @LongTest
   void stopPassesOnALinkThatSpeechFillsAndTheCallFallsBackToTheTelephone() throws Exception {
     connect();
     link.setBitsPerSecond(16_000);

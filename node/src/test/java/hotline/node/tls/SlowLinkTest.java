@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs pairs of real nodes with mutual TLS over slow links. The tests check what arrives and count
  * bytes; the benchmark {@code hotline.bench.Links} measures the times.
  */
-@LongTest(slice = 7)
+@LongTest
 class SlowLinkTest {
   private static final List<String> PARTIES = List.of(NORTH, SOUTH);
   private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(90);

@@ -177,7 +177,7 @@ class UnauthenticatedPeersTest {
    * time out, so that a retry can reach South's real node.
    */
   @Test
-  @LongTest(slice = 2)
+  @LongTest
   void stalledHandshakeDoesNotBlockLaterDelivery() throws Exception {
     var connected = new java.util.concurrent.CountDownLatch(1);
     try (FakeServer _ =
@@ -253,7 +253,7 @@ class UnauthenticatedPeersTest {
   }
 
   @Test
-  @LongTest(slice = 2)
+  @LongTest
   void incompleteHandshakeIsClosed() throws Exception {
     try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), line.peerPort(NORTH));
         Socket half = new Socket(InetAddress.getLoopbackAddress(), line.peerPort(NORTH))) {

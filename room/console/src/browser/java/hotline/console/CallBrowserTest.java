@@ -6,10 +6,12 @@ import com.microsoft.playwright.Page;
 import hotline.api.view.CallViews.CallState;
 import hotline.api.view.CallViews.Fallback;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Tests the page's audio and controls during a call, and their failures. */
+@RealTime
 class CallBrowserTest extends CallPageTest {
   private Page openPageOnACall() {
     setCall(false, CallState.RINGING, null);

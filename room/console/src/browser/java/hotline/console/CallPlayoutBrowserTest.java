@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.options.ColorScheme;
 import hotline.testkit.ProjectRoot;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Runs the audio thread's processor on a simulated clock, so the results are exact. */
+@RealTime
 class CallPlayoutBrowserTest extends BrowserTest {
   /**
    * Simulates 40 s of a speaker who alternates 500 ms of speech with 300 ms of room noise. The link

@@ -148,7 +148,7 @@ class BreachTest {
     assertThat(submitFollowUp("north", id, Step.WITHDRAWN)).isEqualTo("ok");
   }
 
-  @LongTest(slice = 8)
+  @LongTest
   @Test
   void breachClaimLimitOfOnePartyDoesNotBlockOthersUnderRulesOne() {
     line = TestLine.createWithRules(RulesVersion.ONE, "east", "north", "south");

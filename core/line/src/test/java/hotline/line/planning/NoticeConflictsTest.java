@@ -40,7 +40,7 @@ class NoticeConflictsTest {
     return Chance.seeds();
   }
 
-  @LongTest(slice = 2)
+  @LongTest
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void conflictSearchMatchesPairwiseComparison(long seed) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Verifies a complete log with an independent tool, Tessera's fsck, which is installed with the Go
  * toolchain. The tool exits with 0 even on failure, so the tests check its output.
  */
-@LongTest(slice = 10)
+@LongTest
 class OutsideCheckTest {
   private static final String FSCK_GO_PACKAGE =
       "github.com/transparency-dev/tessera/cmd/fsck@v1.0.4";

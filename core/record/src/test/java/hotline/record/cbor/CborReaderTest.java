@@ -131,7 +131,7 @@ class CborReaderTest {
         .hasToString("{10: 1, 100: 1, -1: 1, -2: 1}".replace(": 1", ": CborInt[value=1]"));
   }
 
-  @LongTest(slice = 5)
+  @LongTest
   @Test
   void readerAcceptsExactlyTheValidEncodingsUpToThreeBytes() {
     assertThat(CborReader.read(new byte[0], 3).fault()).isPresent();

@@ -129,7 +129,7 @@ class LogCrashTest {
     assertThat(findProblemsAfterEveryCrash(SMALL_LOG_SIZES, _ -> {}, true)).isEmpty();
   }
 
-  @LongTest(slice = 10)
+  @LongTest
   @Test
   void publishedEntriesSurviveCrashAcrossTileBoundaries() throws IOException {
     assertThat(findProblemsAfterEveryCrash(SIZES_ACROSS_TILES, _ -> {}, false)).isEmpty();

@@ -22,7 +22,7 @@ class ConflictSearchTest {
    * Covers dense and sparse, local and worldwide, and slow and fast traffic, with short and long
    * look-aheads.
    */
-  @LongTest(slice = 8)
+  @LongTest
   @Test
   void searchFindsExactlyThePairsOfExhaustiveSearch() {
     long[] found = new long[1];

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the tests of the advice fail if one of its safeguards is removed. */
-@LongTest(slice = 7)
+@LongTest
 class AdviceMutantsTest {
   private static final String PREFIX = "hotline.traffic.watch.";
 

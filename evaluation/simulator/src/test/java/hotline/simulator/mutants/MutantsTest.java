@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tests that the simulator detects each deliberate defect (mutant) listed in {@code mutants.tsv}.
- * {@code -Dmutant=TEXT} runs the mutants whose names contain the text, and prints a better seed for
- * {@code mutants.tsv} if there is one.
+ * {@code -Dmutant=TEXT} runs the mutants whose names contain the text. The test prints a better
+ * seed for {@code mutants.tsv} if there is one.
  *
  * <p>Some defects are not listed because a second safeguard hides them. A follower that does not
  * check consistency proofs still computes every root, and a host that does not check for a reused
@@ -93,7 +93,7 @@ class MutantsTest {
     for (long seed = mutant.seed(); seed < mutant.seed() + SEEDS_TRIED_PER_MUTANT_MAX; seed++) {
       String violations = runner.runAndGetViolations(mutant.scenario(), seed).toString();
       if (violations.contains(mutant.expectedViolation())) {
-        if (seed != mutant.seed() && System.getProperty("mutant") != null) {
+        if (seed != mutant.seed()) {
           IO.println(
               "mutants.tsv: write seed %d for “%s”, to save time".formatted(seed, mutant.name()));
         }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
  * Tests that the sky oracle finds each deliberate fault in {@code sky-mutants.tsv}. A mutant gets
  * only the encounters that have the listed fault.
  */
-@LongTest(slice = 2)
+@LongTest
 class SkyMutantsTest {
   private static final int SEEDS_TRIED = 8;
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Resolves an alert in Debian's Alertmanager, from a node whose clock differs from its own. */
-@LongTest(slice = 6)
+@LongTest
 class AlertmanagerClockTest {
   private static final Await AWAIT =
       Await.atMost(Duration.ofSeconds(60)).pollingEvery(Duration.ofMillis(100));

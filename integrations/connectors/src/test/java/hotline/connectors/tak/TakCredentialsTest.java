@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Reads credentials that OpenSSL has written in the file formats that TAK administrators
  * distribute. All formats must yield the same key and certificates.
  */
-@LongTest(slice = 7)
+@LongTest
 class TakCredentialsTest {
   private static final String CREATE_CREDENTIALS_SCRIPT =
       """

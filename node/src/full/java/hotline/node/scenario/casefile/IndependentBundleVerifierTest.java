@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Verifies a bundle with an independent implementation, src/full/go/bundlecheck. That program uses
  * Go's note and tlog modules, and is given only the root keys.
  */
-@LongTest(slice = 10)
+@LongTest
 class IndependentBundleVerifierTest {
   @TempDir Path folder;
 

@@ -9,6 +9,7 @@ import hotline.node.scenario.HostGroup;
 import hotline.node.scenario.PowerCut;
 import hotline.node.tls.MachineTls;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -38,7 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that a Raft vote is durable before it is sent. A machine that forgot its vote after a power
  * cut could vote twice in the same term.
  */
-@LongTest(slice = 6)
+@LongTest
+@RealTime
 class DurableVoteTest {
   private static final RaftGroupId RAFT_GROUP_ID = RaftGroupId.valueOf(new UUID(0x686f746cL, 1));
 

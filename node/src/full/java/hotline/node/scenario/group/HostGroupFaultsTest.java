@@ -7,6 +7,7 @@ import hotline.node.scenario.GroupWriters;
 import hotline.node.scenario.GroupWriters.SingleMachineSubmission;
 import hotline.node.scenario.HostGroup;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
  * statements. The leader is killed, paused or partitioned, the network becomes slow and lossy, and
  * machines are added and removed.
  */
-@LongTest(slice = 5)
+@LongTest
+@RealTime
 class HostGroupFaultsTest {
   /** The number of acknowledged statements to wait for between two steps of the test. */
   private static final int ACKS_PER_STEP = 100;

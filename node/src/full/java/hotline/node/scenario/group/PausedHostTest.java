@@ -10,6 +10,7 @@ import hotline.node.scenario.HostProcesses;
 import hotline.node.scenario.KillableHost;
 import hotline.testkit.ChildJvmLauncher;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
  * for more than a minute, as during the live migration of a virtual machine. It covers a host of
  * one machine and a host of three machines.
  */
-@LongTest(slice = 2)
+@LongTest
+@RealTime
 class PausedHostTest {
   /**
    * How long the host's processes are frozen. It exceeds 60 s, because by default Ratis shuts down

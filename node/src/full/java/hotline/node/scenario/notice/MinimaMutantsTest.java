@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 /**
  * Tests that {@code MinimaOracleTest} finds each deliberate fault in {@code minima-mutants.tsv}.
  */
-@LongTest(slice = 9)
+@LongTest
 class MinimaMutantsTest {
   @ParameterizedTest(name = "{0}")
   @CsvFileSource(resources = "minima-mutants.tsv", delimiter = '\t', numLinesToSkip = 1)

@@ -12,7 +12,9 @@ import hotline.testkit.LongTest;
 import hotline.testkit.MutantLoader;
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,17 +25,22 @@ import org.junit.jupiter.params.provider.CsvFileSource;
  * Tests that {@code SeparationOracleTest}, which cross-checks conflict detection, finds each
  * deliberate bug listed in {@code separation-mutants.tsv}.
  */
-@LongTest(slice = 9)
+@LongTest
 class SeparationMutantsTest {
+  private static final int SEEDS_PER_LINE = 8;
+
   @ParameterizedTest(name = "{0}")
   @CsvFileSource(resources = "separation-mutants.tsv", delimiter = '\t', numLinesToSkip = 1)
   void oracleKillsTheMutant(
       String fault, String mutatedMethod, String change, String violation, @TempDir Path folder)
       throws ReflectiveOperationException {
     MutantLoader loader = new MutantLoader(mutatedMethod, change, Faults.class);
-    Method run = loader.loadClass(getClass().getName()).getDeclaredMethod("violations", Path.class);
+    Method run =
+        loader
+            .loadClass(getClass().getName())
+            .getDeclaredMethod("violations", Path.class, String.class);
     run.setAccessible(true);
-    List<?> violations = (List<?>) run.invoke(null, folder);
+    List<?> violations = (List<?>) run.invoke(null, folder, violation);
     assertThat(loader.isMutationApplied())
         .as("%s contains the code to be changed", mutatedMethod)
         .isTrue();
@@ -41,12 +48,21 @@ class SeparationMutantsTest {
   }
 
   /**
-   * Runs the separation oracle and returns the violations that it finds. The test calls this method
-   * by reflection, so that the oracle runs on the mutated classes.
+   * Runs the separation oracle until it finds the expected violation, and returns all that it has
+   * found. The test calls this method by reflection, so that the oracle runs on the mutated
+   * classes.
    */
-  static List<String> violations(Path folder) throws IOException {
-    List<Long> seeds = LongStream.range(0, SeparationOracleTest.MIN_SEED_COUNT).boxed().toList();
-    return SeparationOracleTest.runOracle(folder, seeds).violations();
+  static List<String> violations(Path folder, String expected) throws IOException {
+    List<String> found = new ArrayList<>();
+    for (int first = 0;
+        first < SeparationOracleTest.MIN_SEED_COUNT
+            && found.stream().noneMatch(each -> each.startsWith(expected));
+        first += SEEDS_PER_LINE) {
+      List<Long> seeds = LongStream.range(first, first + SEEDS_PER_LINE).boxed().toList();
+      Path line = Files.createDirectory(folder.resolve("from-" + first));
+      found.addAll(SeparationOracleTest.runOracle(line, seeds).violations());
+    }
+    return found;
   }
 
   /**

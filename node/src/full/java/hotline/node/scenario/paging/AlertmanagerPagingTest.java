@@ -26,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Pages through Debian's Alertmanager. The node's settings and Alertmanager's configuration are
  * those of the manual, with only the ports changed.
  */
-@LongTest(slice = 6)
+@LongTest
 class AlertmanagerPagingTest {
   private static final String PAGE = "paging-alertmanager.md";
   private static final Await AWAIT =

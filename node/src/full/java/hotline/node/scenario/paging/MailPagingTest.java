@@ -30,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Pages through aiosmtpd, and lets Python's mail package decode the result. The settings are those
  * of the manual, with the server's address and certificate filled in.
  */
-@LongTest(slice = 6)
+@LongTest
 class MailPagingTest {
   private static final String PASSWORD = "pässwort %41";
   private static final Await AWAIT =

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the outcomes log. Both parties then restore an old backup and record different entries. Neither
  * party can detect the fork, but the witness refuses to cosign it.
  */
-@LongTest(slice = 11)
+@LongTest
 class OutsideWitnessTest {
   private static final String WITNESS_NAME = "witness.example/outside";
   private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(20);

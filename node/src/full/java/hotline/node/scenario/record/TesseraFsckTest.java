@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Verifies the record and the outcomes log with a third-party tool, Tessera's fsck. It checks both
  * the host's logs and the other party's copies of them.
  */
-@LongTest(slice = 10)
+@LongTest
 class TesseraFsckTest {
   /** The number of entries to record, which is more than one full tile holds. */
   private static final int ENTRY_COUNT = 300;

@@ -15,6 +15,7 @@ import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.tiles.TileSource;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that a host machine that lags too far behind to replay the Raft log catches up by
  * downloading the files (tiles) of the record and the outcomes log from the leader.
  */
-@LongTest(slice = 8)
+@LongTest
+@RealTime
 class CatchUpTest {
   private static final long SNAPSHOT_INTERVAL_ENTRIES = 40;
   private static final int STATEMENTS_PER_BATCH = 60;

@@ -11,6 +11,7 @@ import hotline.node.peer.HttpPeerTransport;
 import hotline.node.scenario.GroupWriters;
 import hotline.node.scenario.HostGroup;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
  * use. The line must continue to work. The desk machine must then return without data loss, first
  * after a restart and then from a backup restored on another machine.
  */
-@LongTest(slice = 7)
+@LongTest
+@RealTime
 class DeskMachineLossTest {
   private static final int ACKS_PER_STEP = 50;
   private static final String OFFICERS_MACHINE = HostGroup.OFFICERS_MACHINE;

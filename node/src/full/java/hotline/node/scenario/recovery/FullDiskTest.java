@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a real host process on a full disk. The host must report what failed and how to fix it,
  * must lose no statement that it has acknowledged, and must resume when space is available again.
  */
-@LongTest(slice = 3)
+@LongTest
 class FullDiskTest {
   private static final int EXIT_TIMEOUT_MINUTES = 3;
   private static final List<String> SUBMISSION_COMMANDS = List.of("TEXT", "STOP", "NOTICE");

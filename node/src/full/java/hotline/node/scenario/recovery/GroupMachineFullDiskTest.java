@@ -7,6 +7,7 @@ import hotline.node.scenario.GroupWriters;
 import hotline.node.scenario.HostGroup;
 import hotline.node.scenario.PowerCut;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a host of three machines, one of which has a full disk. That machine must report the
  * problem while the others continue to order statements, and must catch up once space is available.
  */
-@LongTest(slice = 4)
+@LongTest
+@RealTime
 class GroupMachineFullDiskTest {
   private static final int ACKS_PER_STEP = 100;
   private static final String FULL_DISK_MACHINE = "c";

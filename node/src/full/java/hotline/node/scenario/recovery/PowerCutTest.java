@@ -82,7 +82,7 @@ class PowerCutTest {
    * files to disk.
    */
   @Test
-  @LongTest(slice = 7)
+  @LongTest
   void dataLossCheckFailsIfNodeNeverSyncs() throws Exception {
     List<String> acknowledged =
         runHostAndCutPower(MAX_ACKS_BEFORE_CUT, Optional.of("/"), Optional.empty());
@@ -96,7 +96,7 @@ class PowerCutTest {
    * disk.
    */
   @Test
-  @LongTest(slice = 7)
+  @LongTest
   void dataLossCheckFailsIfSequencerNeverSyncs() throws Exception {
     List<String> acknowledged =
         runHostAndCutPower(MAX_ACKS_BEFORE_CUT, Optional.of("/order/"), Optional.empty());

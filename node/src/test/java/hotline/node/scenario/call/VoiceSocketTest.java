@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the WebSocket of a call, from one node's page to the other's. */
-@LongTest(slice = 7)
+@LongTest
 class VoiceSocketTest {
   @TempDir Path folder;
 

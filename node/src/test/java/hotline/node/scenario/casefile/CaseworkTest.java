@@ -35,6 +35,7 @@ import hotline.node.config.TrafficConfig;
 import hotline.node.scenario.TwoNodes;
 import hotline.record.merkle.Merkle;
 import hotline.testkit.GateTest;
+import hotline.testkit.RatisInGate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Tests, on two real nodes, opening an incident in one step and the items that wait for a party.
  */
+@RatisInGate
 class CaseworkTest {
   @TempDir private Path folder;
 

@@ -87,7 +87,7 @@ class ObserverAndWitnessNodesTest {
   }
 
   @Test
-  @LongTest(slice = 2)
+  @LongTest
   void observerReadsAndVerifiesEverythingButCannotMakeStatements() throws IOException {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
       line.joinAsGuest(OBSERVER_NAME);

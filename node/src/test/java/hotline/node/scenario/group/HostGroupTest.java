@@ -13,6 +13,7 @@ import hotline.node.scenario.HostGroup;
 import hotline.node.scenario.KillableHost;
 import hotline.record.statement.Statement;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -25,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a host of three machines whose leader runs in a child process and is killed while clients
  * keep submitting statements.
  */
-@LongTest(slice = 3)
+@LongTest
+@RealTime
 class HostGroupTest {
   private static final int ACKS_PER_STEP = 20;
   private static final long SNAPSHOT_INTERVAL_ENTRIES = 50;

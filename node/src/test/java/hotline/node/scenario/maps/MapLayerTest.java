@@ -194,7 +194,7 @@ class MapLayerTest {
   }
 
   @Test
-  @LongTest(slice = 7)
+  @LongTest
   void gdalReadsBothFormatsFromTheirUrls() throws Exception {
     try (TwoNodes line = startWithConflict()) {
       String url = create(line, "qgis", true);

@@ -58,7 +58,7 @@ class TakTest {
   }
 
   @Test
-  @LongTest(slice = 3)
+  @LongTest
   void shapesAndEmergenciesAreSentAgainAfterAnOutageAndWithdrawnAfterARestart() throws Exception {
     try (FakeTakServer server = new FakeTakServer(folder);
         TwoNodes line = start(server)) {
@@ -153,7 +153,7 @@ class TakTest {
   }
 
   @Test
-  @LongTest(slice = 3)
+  @LongTest
   void longOrRejectedEventsBlockNeitherAnEmergencyNorAShape() throws Exception {
     try (FakeTakServer server = new FakeTakServer(folder);
         TwoNodes line = start(server)) {

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that taky has made. A second client of the server plays the crew. The environment variable {@code
  * TAKY_BIN} names the folder of taky's commands.
  */
-@LongTest(slice = 6)
+@LongTest
 class TakyTest {
   private static final char[] PASSWORD = "atakatak".toCharArray();
 

@@ -25,6 +25,7 @@ import hotline.node.scenario.TwoNodes;
 import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;
 import hotline.testkit.GateTest;
+import hotline.testkit.RatisInGate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that a host cannot suppress them by not recording them.
  */
 @GateTest
+@RatisInGate
 class DirectDeliveryTest {
   private static final Request SUSPEND_REQUEST =
       new StatusRequest.State(PartyState.SUSPENDED, null, null, "after an incident");

@@ -105,7 +105,7 @@ class FloodTest {
   }
 
   @Test
-  @LongTest(slice = 7)
+  @LongTest
   void floodExceedingUrgentStorageSurvivesRestartWithRecordUnavailable() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
       String first = sendMessage(line.south(), MessageKind.STOP, "first");
@@ -135,7 +135,7 @@ class FloodTest {
   }
 
   @Test
-  @LongTest(slice = 4)
+  @LongTest
   void unrecordedLiftingRemainsValidAfterFloodEvictsIt() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
       assertSucceeded(line.north().submit(new RecordRequest.Sequencer(false)));
@@ -157,7 +157,7 @@ class FloodTest {
   }
 
   @Test
-  @LongTest(slice = 4)
+  @LongTest
   void recordedStopStaysLiftedAfterFloodEvictsItsUnrecordedLifting() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
       String stop = sendMessage(line.south(), MessageKind.STOP, "lifted");

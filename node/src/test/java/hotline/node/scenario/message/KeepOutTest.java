@@ -33,6 +33,7 @@ import hotline.node.scenario.SouthStatements;
 import hotline.node.scenario.TwoNodes;
 import hotline.record.statement.Mode;
 import hotline.testkit.GateTest;
+import hotline.testkit.RatisInGate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests keep-outs between two real nodes. South sends them. */
 @GateTest
+@RatisInGate
 class KeepOutTest {
   @TempDir private Path folder;
 

@@ -107,7 +107,7 @@ class LiftTest {
   }
 
   @Test
-  @LongTest(slice = 10)
+  @LongTest
   void stopRecordedAfterBeingLiftedStaysLiftedAfterFloodAndRestart() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
       Statement stop = SouthStatements.signUrgentMessage(line, 0, Kind.STOP, List.of(), null);

@@ -8,12 +8,14 @@ import hotline.api.view.MessageKind;
 import hotline.api.view.Views;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
+import hotline.testkit.RatisInGate;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @GateTest
+@RatisInGate
 class MessageEndToEndTest {
   @TempDir Path folder;
 

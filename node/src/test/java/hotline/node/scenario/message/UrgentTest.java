@@ -14,6 +14,7 @@ import hotline.api.view.MessagingViews;
 import hotline.api.view.SequencerState;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.RatisInGate;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -22,6 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@RatisInGate
 class UrgentTest {
   private static final MessageRequest.Send STOP_REQUEST =
       MessageRequest.Send.toAll(MessageKind.STOP, null, null);

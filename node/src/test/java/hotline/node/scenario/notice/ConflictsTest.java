@@ -16,6 +16,7 @@ import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews;
 import hotline.api.view.MessageKind;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.RatisInGate;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the life cycle of a conflict between two overlapping notices, from their declaration to the
  * answer to the CONFLICT message.
  */
+@RatisInGate
 public class ConflictsTest {
   private static final String NORTH_FLIGHT_CENTRE = "47.0 N 8.0 E";
   private static final String SOUTH_FLIGHT_CENTRE = "47.02 N 8.03 E";

@@ -24,6 +24,7 @@ import hotline.line.terms.Terms;
 import hotline.node.scenario.TwoNodes;
 import hotline.record.merkle.Merkle;
 import hotline.testkit.GateTest;
+import hotline.testkit.RatisInGate;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests how two real nodes negotiate terms, suspensions and restorations when the parties disagree.
  */
 @GateTest
+@RatisInGate
 class TermsAndStatusNegotiationTest {
   private static final Views.Scope WEST_ZONE_SCOPE = new Views.Scope("west", null);
 

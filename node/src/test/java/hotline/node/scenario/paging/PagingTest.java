@@ -178,7 +178,7 @@ class PagingTest {
   }
 
   @Test
-  @LongTest(slice = 3)
+  @LongTest
   void faultIsPagedWithTheNameIdAndTimeOfItsItem() throws IOException {
     configure("");
     line.start().agreeOnTerms();
@@ -368,7 +368,7 @@ class PagingTest {
   }
 
   @Test
-  @LongTest(slice = 3)
+  @LongTest
   void floodOfStopsIsCollapsedAndEndsWithItsAcknowledgement() throws IOException {
     configure("");
     line.start().agreeOnTerms();

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a line of two parties that another party joins while it is running, and that one of the
  * parties then leaves.
  */
-@LongTest(slice = 0)
+@LongTest
 class MembershipChangeTest {
   private static final String EAST = "east";
 

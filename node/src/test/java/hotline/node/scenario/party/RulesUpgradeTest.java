@@ -13,6 +13,7 @@ import hotline.line.base.RulesVersion;
 import hotline.line.terms.Clauses;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
+import hotline.testkit.RatisInGate;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * supports the new version, and the parties then sign the change.
  */
 @GateTest
+@RatisInGate
 class RulesUpgradeTest {
   @TempDir Path folder;
 

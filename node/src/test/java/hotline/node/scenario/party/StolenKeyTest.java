@@ -37,6 +37,7 @@ import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;
 import hotline.testkit.GateTest;
+import hotline.testkit.RatisInGate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the key procedures of docs/operations/keys.md with real nodes and a simulated thief. */
 @GateTest
+@RatisInGate
 class StolenKeyTest {
   private static final MessageRequest.Send STOP_REQUEST =
       MessageRequest.Send.toAll(MessageKind.STOP, null, null);

@@ -28,6 +28,7 @@ import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
 import hotline.testkit.GateTest;
+import hotline.testkit.RatisInGate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * nothing is recorded.
  */
 @GateTest
+@RatisInGate
 class BadStatementsTest {
   private static final Body BEGIN_BODY = new ChainBody.Begin(List.of(), Optional.empty());
   private static final Body TEXT_BODY = MessageBody.Message.withoutContent(Kind.TEXT);

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that the statements of many threads that submit concurrently on one node are all recorded,
  * whether or not the host supports batches.
  */
-@LongTest(slice = 6)
+@LongTest
 class BatchTest {
   private static final int WRITER_COUNT = 200;
 

@@ -9,6 +9,7 @@ import hotline.api.view.NoticeStatus;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
+import hotline.testkit.RatisInGate;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * each other, and that each still gets its own result.
  */
 @GateTest
+@RatisInGate
 class BulkDeclarationTest {
   private static final int NOTICE_COUNT = 20;
 

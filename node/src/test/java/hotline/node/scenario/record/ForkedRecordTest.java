@@ -24,6 +24,7 @@ import hotline.record.tiles.LogStore;
 import hotline.record.tiles.TileSource;
 import hotline.record.witness.AddCheckpointRequest;
 import hotline.testkit.GateTest;
+import hotline.testkit.RatisInGate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * version to South in various ways.
  */
 @GateTest
+@RatisInGate
 class ForkedRecordTest {
   @TempDir Path folder;
   private TwoNodes line;

@@ -22,6 +22,7 @@ import hotline.node.stick.OfflineTransferFile;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.testkit.GateTest;
+import hotline.testkit.RatisInGate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests offline transfer by removable medium between two nodes that have no network connection. */
 @GateTest
+@RatisInGate
 class OfflineTransferTest {
   private static final MessageRequest.Send STOP_REQUEST =
       MessageRequest.Send.toAll(MessageKind.STOP, null, null);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.node.scenario.KillableHost;
 import hotline.testkit.Chance;
 import hotline.testkit.ChildJvmLauncher;
-import hotline.testkit.LongTest;
+import hotline.testkit.GateTest;
 import hotline.testkit.Suite;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Repeatedly kills real host processes at random points, and checks that no statement that a host
  * has acknowledged is lost.
  */
-@LongTest(slice = 5)
+@GateTest
 class HostProcessKillTest {
   private static final int TOTAL_KILL_COUNT = Suite.isLong() ? 200 : 20;
 

@@ -64,7 +64,7 @@ class RestartTest {
   }
 
   @Test
-  @LongTest(slice = 10)
+  @LongTest
   void followerFetchesEntriesWhenTheHostCannotReachIt() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).useRatis().start().agreeOnTerms()) {
       line.unreachableTargets.put(TwoNodes.SOUTH, true);

@@ -239,7 +239,7 @@ class AlertTest {
   }
 
   @Test
-  @LongTest(slice = 10)
+  @LongTest
   void endedAlertRemainsListedUntilAcknowledged() throws IOException {
     try (TwoNodes line = startLine(AlertConfig.DEFAULT, 100, 20)) {
       replayFeedUntilAlertIsRaised(line);

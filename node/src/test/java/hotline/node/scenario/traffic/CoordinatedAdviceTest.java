@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the coordinated advice of a running node, from the feed to the other party's WARNING. */
-@LongTest(slice = 9)
+@LongTest
 class CoordinatedAdviceTest {
   private static final String ROW = "%d,%s,%s,%.6f,7,%d,466,%d,0%n";
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a formation on a running node, from its declaration to the officer's list. */
-@LongTest(slice = 9)
+@LongTest
 class FormationScenarioTest {
   @TempDir private Path folder;
 

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * lost. The flights are given alternately to the two parties, declared along their true paths with
  * heights snapped to the level, activated, and fed to North.
  */
-@LongTest(slice = 4)
+@LongTest
 class OrdinaryTrafficTest {
   private static final long RECORDING_START_S = 1_533_123_600;
   private static final long RECORDING_LENGTH_S = 600;

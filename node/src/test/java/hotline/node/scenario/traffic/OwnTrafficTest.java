@@ -171,7 +171,7 @@ class OwnTrafficTest {
    * would block if North sent it to one party at a time.
    */
   @Test
-  @LongTest(slice = 0)
+  @LongTest
   void slowRecipientDoesNotDelayTelemetryToOthers() throws IOException {
     CountDownLatch bothReceivedLatch = new CountDownLatch(2);
     try (ThreeNodes line =
@@ -301,7 +301,7 @@ class OwnTrafficTest {
   }
 
   @Test
-  @LongTest(slice = 0)
+  @LongTest
   void proposeModeLeavesTheStateChangeToTheOfficer() throws IOException {
     try (TwoNodes line = startLine(ConformanceConfig.ReportingMode.PROPOSE)) {
       String entity = flyOutsideNotice(line);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Tests shared positions when a flight has several aircraft. */
 class SharedFormationTest extends SharingScenario {
   @Test
-  @LongTest(slice = 9)
+  @LongTest
   void formationHasOneReportedCardAndASplitMakesTheBatchIncomplete() throws IOException {
     Aircraft wing = new Aircraft("4b0004", "WING", 47.005, 8.0, 31_000, 300, 90);
     try (TwoNodes line = newLine(OURS, wing)) {

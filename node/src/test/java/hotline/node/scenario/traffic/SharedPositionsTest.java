@@ -43,6 +43,7 @@ import hotline.node.scenario.paging.ManualSettings;
 import hotline.record.cbor.CborMap;
 import hotline.record.merkle.Merkle;
 import hotline.testkit.GateTest;
+import hotline.testkit.RatisInGate;
 import hotline.testkit.RecordingHttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,6 +59,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what a party shares of its positions, and what the receiver makes of them. */
 @GateTest
+@RatisInGate
 class SharedPositionsTest extends SharingScenario {
   @Test
   void aircraftThatOnlyItsPartySeesRaisesAnAlertAndLeaksNowhere() throws IOException {

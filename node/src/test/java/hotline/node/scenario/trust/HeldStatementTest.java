@@ -42,6 +42,7 @@ import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;
 import hotline.testkit.GateTest;
+import hotline.testkit.RatisInGate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,6 +62,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a host that holds one of South's statements back, and records it when it chooses. */
 @GateTest
+@RatisInGate
 class HeldStatementTest {
   private static final Request OPEN =
       new StatusRequest.State(PartyState.IN_FORCE, null, null, "open");

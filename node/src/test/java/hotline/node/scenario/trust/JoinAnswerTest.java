@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a joining party does not take the host's word for the recording of its signature. */
-@LongTest(slice = 6)
+@LongTest
 class JoinAnswerTest {
   @Test
   void signatureIsReportedAsRecordedOnlyOnceTheRecordShowsIt(@TempDir Path folder)

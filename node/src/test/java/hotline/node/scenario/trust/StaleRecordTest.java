@@ -42,7 +42,7 @@ class StaleRecordTest {
   @TempDir private Path folder;
 
   @Test
-  @LongTest(slice = 10)
+  @LongTest
   void followerThatTheHostKeepsOnAnOldCheckpointCatchesUpFromAnotherParty() throws IOException {
     try (ThreeNodes line = new ThreeNodes(folder)) {
       LineApi south = line.api(SOUTH);

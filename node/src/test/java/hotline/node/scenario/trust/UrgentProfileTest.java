@@ -151,7 +151,7 @@ class UrgentProfileTest {
   }
 
   @Test
-  @LongTest(slice = 0)
+  @LongTest
   void flightOfThatPartyRaisesAWarningAndRemainsAPossibleConflict() throws IOException {
     try (TwoNodes line = startLine()) {
       var flight = line.circleNotice("47.0 N 8.0 E", "5 NM", 10_000, 60);

@@ -75,7 +75,7 @@ class QuotaWarningsTest {
   }
 
   @Test
-  @LongTest(slice = 3)
+  @LongTest
   void nearlyExhaustedTextQuotaRaisesWarning() {
     LineState state = newLineState(RulesVersion.TWO);
     EventTime noon = new EventTime(0, 0);
