@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the real launcher and {@code find-jdk} scripts, in a checkout whose path contains spaces.
@@ -49,6 +51,13 @@ class LauncherTest {
       echo jar >app/target/hotline.jar
       """;
 
+  private static final String MODULES =
+      """
+      <module>core/text</module>
+      <module>cli</module>
+      <module>app</module>
+      """;
+
   @TempDir private Path temp;
   private Path checkoutDirectory;
   private Path toolsDirectory;
@@ -61,7 +70,7 @@ class LauncherTest {
   void createCheckout() throws IOException {
     checkoutDirectory = temp.resolve("check out");
     toolsDirectory = Files.createDirectory(temp.resolve("tools"));
-    for (String name : List.of("hotline", "bin/find-jdk", "bin/jvm.sh")) {
+    for (String name : List.of("hotline", "bin/find-jdk", "bin/jvm.sh", "bin/modules")) {
       Path to = checkoutDirectory.resolve(name);
       Files.createDirectories(to.resolveSibling(""));
       Files.copy(ProjectRoot.resolve(name), to);
@@ -71,12 +80,14 @@ class LauncherTest {
         List.of(
             "pom.xml",
             "app/pom.xml",
+            "app/src/main/Main.java",
+            "cli/pom.xml",
             "cli/src/main/java/A.java",
             "core/text/pom.xml",
             "core/text/src/main/java/B.java")) {
       Path to = checkoutDirectory.resolve(name);
       Files.createDirectories(to.resolveSibling(""));
-      Files.writeString(to, name);
+      Files.writeString(to, name.equals("pom.xml") ? MODULES : name);
       backdate(to);
     }
     createStubJdk(temp.resolve("jdks/jdk 25"), "25.0.3");
@@ -130,8 +141,10 @@ class LauncherTest {
   }
 
   @GateTest
-  @Test
-  void launcherRebuildsOnlyWhenSourcesAreNewer() throws Exception {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"cli/src/main/java/A.java", "core/text/src/main/java/B.java", "core/text/pom.xml"})
+  void launcherRebuildsOnlyWhenSourcesAreNewer(String changed) throws Exception {
     Path hotline = checkoutDirectory.resolve("hotline");
     ScriptResult first = runLauncher(checkoutDirectory, hotline, "status", "show", "two words");
     assertThat(first.code()).isEqualTo(0);
@@ -148,10 +161,30 @@ class LauncherTest {
     }
     assertThat(countBuilds()).isEqualTo(1);
 
-    Path source = checkoutDirectory.resolve("cli/src/main/java/A.java");
+    Path source = checkoutDirectory.resolve(changed);
     Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(1)));
     assertThat(runLauncher(checkoutDirectory, hotline, "up").err()).contains("building");
     assertThat(countBuilds()).isEqualTo(2);
+  }
+
+  @GateTest
+  @Test
+  void noTrainingRunsBeforeOrBesideTheDemo() throws Exception {
+    Path hotline = checkoutDirectory.resolve("hotline");
+    assertThat(runLauncher(checkoutDirectory, hotline, "demo").out())
+        .endsWith("<demo>\n")
+        .doesNotContain("AOTCache");
+
+    // This process takes the place of a demo that is still running.
+    Path marker = checkoutDirectory.resolve("app/target/demo.pid");
+    String endedDemo = Files.readString(marker);
+    Files.writeString(marker, ProcessHandle.current().pid() + "\n");
+    assertThat(runLauncher(checkoutDirectory, hotline, "status").out()).endsWith("<status>\n");
+    assertThat(checkoutDirectory.resolve("app/target/rehearsal.log")).doesNotExist();
+
+    Files.writeString(marker, endedDemo);
+    assertThat(runLauncher(checkoutDirectory, hotline, "status").out()).contains("AOTCache=");
+    assertThat(runLauncher(checkoutDirectory, hotline, "demo").out()).contains("AOTCache=");
   }
 
   /** The JDK would otherwise run cached machine code on a processor that lacks its instructions. */
