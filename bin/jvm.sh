@@ -21,6 +21,9 @@ node_flags='-XX:+ExitOnOutOfMemoryError -XX:MaxTenuringThreshold=1 -XX:G1Periodi
 # Only on Linux can the JVM give back the C library's free memory.
 [ ! -d /proc/self ] || node_flags="$node_flags -XX:TrimNativeHeapInterval=60000"
 
+# A long computation needs throughput, and no short pauses.
+batch_flags='-XX:+UseSerialGC -Xmn256m'
+
 # JDK 25 stores machine code in the start cache and uses it without checking the processor
 # (JDK-8388703). After a move to an older processor, every start could end with SIGILL.
 cache_flags='-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching'
@@ -51,6 +54,9 @@ exec_hotline() {
   case "${1:-} ${2:-} ${3:-}" in
     up\ * | witness\ * | "host machine up") kind=$node_flags ;;
     replay\ * | decode\ * | separation\ *) kind=-XX:MaxRAMPercentage=75 ;;
+    # Several simulated worlds occupy all cores. Optimising pays only after the first seeds.
+    "simulate --only"*) kind="$batch_flags -XX:TieredStopAtLevel=1" ;;
+    simulate\ * | "record verify "*) kind=$batch_flags ;;
     *) kind=-XX:TieredStopAtLevel=1 ;;
   esac
   set -- -jar "$jar" "$@"

@@ -6,11 +6,20 @@ import hotline.simulator.greedy.AbuseRun;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /** The simulator's entry point, which runs consecutive seeds and combines their results. */
 public final class Simulator {
+  /** A printed trace is readable only if one world runs at a time. */
+  private static final int THREAD_COUNT =
+      Boolean.getBoolean("hotline.simulator.trace")
+          ? 1
+          : Runtime.getRuntime().availableProcessors();
+
   private Simulator() {}
 
   /**
@@ -48,16 +57,25 @@ public final class Simulator {
 
   /**
    * Runs all simulations of one seed: the random simulation, the simulation in which one party
-   * abuses the rules, and the fault scenarios.
+   * abuses the rules, and the fault scenarios. They share no state, so they run side by side. Their
+   * results are combined in a fixed order, and do not depend on the number of cores.
    */
   private static SeedRun.Result runSeed(long seed) {
-    SeedRun.Result result = SeedRun.run(seed).withAbuseRun(AbuseRun.run(seed));
-    for (FaultScenario each : FaultScenario.forSeed(seed)) {
-      if (result.violations().isEmpty()) {
-        result = result.plus(each.run(seed));
+    try (ExecutorService threads = Executors.newFixedThreadPool(THREAD_COUNT)) {
+      var random = CompletableFuture.supplyAsync(() -> SeedRun.run(seed), threads);
+      List<CompletableFuture<SeedRun.Result>> scenarios =
+          FaultScenario.forSeed(seed).stream()
+              .map(each -> CompletableFuture.supplyAsync(() -> each.run(seed), threads))
+              .toList();
+      var abuse = CompletableFuture.supplyAsync(() -> AbuseRun.run(seed), threads);
+      SeedRun.Result result = random.join().withAbuseRun(abuse.join());
+      for (CompletableFuture<SeedRun.Result> each : scenarios) {
+        if (result.violations().isEmpty()) {
+          result = result.plus(each.join());
+        }
       }
+      return result;
     }
-    return result;
   }
 
   /**

@@ -47,7 +47,10 @@ final class MissedFlightModel {
   void readNewFlights(Machine machine) {
     Observations seen = observationsOf(machine);
     // A follower may have rolled back entries that no cosigned checkpoint covered.
-    seen.readEntryCount = Math.min(seen.readEntryCount, machine.api().line().record().size());
+    while (seen.readEntryCount > 0
+        && machine.api().record().entryBytes(seen.readEntryCount - 1).isEmpty()) {
+      seen.readEntryCount--;
+    }
     List<Views.Entry> page;
     do {
       page = machine.api().record().entries(seen.readEntryCount, ENTRIES_PER_PAGE);
