@@ -3,16 +3,12 @@ package hotline.cli.features;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import hotline.testkit.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that a build opens a line that {@link EveryFeatureWriter} wrote with another build: all
@@ -37,7 +33,7 @@ final class EveryFeatureCheck {
         check::assertEncryptedBackupIsRestored,
         check::stateTerrainAccuracy,
         () -> site.start("south", "east"),
-        () -> check.assertReadingsAreUnchanged(isOlder),
+        () -> Reading.assertUnchanged(site, 21, isOlder),
         check::assertCallIsWhole,
         check::assertFlightsAndStopsStillApply,
         check::assertConnectorsWork,
@@ -74,27 +70,6 @@ final class EveryFeatureCheck {
     byte[] bytes = Files.readAllBytes(tile);
     System.arraycopy("0009".getBytes(StandardCharsets.US_ASCII), 0, bytes, 28, 4);
     Files.write(tile, bytes);
-  }
-
-  /** Repeats the commands until they agree, because a node loads some of its state lazily. */
-  private void assertReadingsAreUnchanged(boolean isOlder) throws IOException {
-    List<Reading> pending = new ArrayList<>(Reading.loadAll(site));
-    assertThat(pending).hasSizeGreaterThan(20);
-    List<String> differences = new ArrayList<>();
-    Await.atMost(Duration.ofMinutes(2))
-        .pollingEvery(Duration.ofMillis(200))
-        .until(
-            () -> {
-              differences.clear();
-              for (Reading each : List.copyOf(pending)) {
-                JsonNode output = site.await(each.party(), each.command(), _ -> true);
-                if (!differences.addAll(each.findDifferences(output, isOlder))) {
-                  pending.remove(each);
-                }
-              }
-              return differences.isEmpty();
-            },
-            () -> "the saved output, but:\n" + String.join("\n", differences));
   }
 
   private void assertCallIsWhole() throws IOException {

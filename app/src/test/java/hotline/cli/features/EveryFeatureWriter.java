@@ -305,7 +305,7 @@ final class EveryFeatureWriter {
     addReading("east", "notice list --all");
     List<Reading> taken = new ArrayList<>();
     for (Reading each : readings) {
-      taken.add(new Reading(each.party(), each.command(), site.run(each.party(), each.command())));
+      taken.add(Reading.take(site, each.party(), each.command()));
     }
     Reading.saveAll(site, taken);
     site.run("south", "backup --out FOLDER/south.zip.gpg --passphrase-file FOLDER/password.txt");

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Records the fixtures {@code folders.zip}, {@code rules-3.zip}, {@code openapi.json} and {@code
- * cli.txt} of a release. The arguments are the release's {@code hotline.jar}, and a new folder for
- * the results.
+ * Records the fixtures {@code folders.zip}, the other ZIP files of lines, {@code openapi.json} and
+ * {@code cli.txt} of a release. The arguments are the release's {@code hotline.jar}, and a new
+ * folder for the results.
  */
 final class FixtureRecorder {
   private static final Pattern SUBCOMMAND_PATTERN = Pattern.compile("(?m)^  ([a-z][a-z-]*)");
@@ -33,9 +33,17 @@ final class FixtureRecorder {
     Path results = Files.createDirectory(Path.of(args[1]).toAbsolutePath());
     Path line = Files.createDirectory(results.resolve("line"));
     Path rules3Line = Files.createDirectory(results.resolve("rules-3"));
+    Path rules4Line = Files.createDirectory(results.resolve("rules-4"));
+    Path urgentLine = Files.createDirectory(results.resolve("urgent-profile"));
     try (ReleaseBuild release = new ReleaseBuild(Path.of(args[0]));
         LineSite site = new LineSite(new WithSmallBackups(release, line), line);
-        LineSite rules3Site = new LineSite(release, rules3Line)) {
+        LineSite rules3Site = new LineSite(release, rules3Line);
+        LineSite rules4Site = new LineSite(release, rules4Line);
+        LineSite urgentSite = new LineSite(release, urgentLine)) {
+      Rules4Line.write(rules4Site);
+      pack(rules4Line, results.resolve("rules-4.zip"));
+      UrgentProfileLine.write(urgentSite);
+      pack(urgentLine, results.resolve("urgent-profile.zip"));
       Rules3Writer.write(rules3Site);
       pack(rules3Line, results.resolve("rules-3.zip"));
       EveryFeatureWriter.write(site);

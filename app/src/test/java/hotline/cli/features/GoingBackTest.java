@@ -15,18 +15,20 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Starts earlier releases on a line on which the current build has used every feature, as
  * docs/operations/upgrade.md describes. The releases are built from the Git history.
  */
+@LongTest
 @Timeout(1_800)
 class GoingBackTest {
   private static final Build CURRENT = new Build.Current(InstantSource.system());
   private static final List<String> PARTIES = List.of("south", "east");
 
   @TempDir private Path line;
-  @TempDir private Path builds;
 
   private void useEveryFeature() throws Exception {
     try (LineSite site = new LineSite(CURRENT, line)) {
@@ -34,34 +36,48 @@ class GoingBackTest {
     }
   }
 
-  @Test
-  @LongTest
-  void previousReleaseOpensEverythingAndRetainsEveryRestriction(@TempDir Path rules3Line)
-      throws Exception {
-    useEveryFeature();
-    try (LineSite site = new LineSite(CURRENT, rules3Line)) {
+  @ParameterizedTest
+  @EnumSource(from = "V0_4_0")
+  void releaseOpensALineUnderRules3(Released release) throws Exception {
+    try (LineSite site = new LineSite(CURRENT, line)) {
       Rules3Writer.write(site);
     }
-    try (ReleaseBuild previous =
-        ReleaseBuild.obtain(Released.latest(), builds.resolve("release"))) {
-      assertOpensEverything(previous);
-      try (LineSite site = new LineSite(previous, rules3Line)) {
-        Rules3Check.assertOpensWhole(site);
-      }
+    try (ReleaseBuild build = ReleaseBuild.obtain(release);
+        LineSite site = new LineSite(build, line)) {
+      Rules3Check.assertOpensWhole(site);
     }
   }
 
-  @Test
-  @LongTest
-  void release030OpensALineUnderRules2() throws Exception {
+  @ParameterizedTest
+  @EnumSource(from = "V0_5_0")
+  void releaseOpensALineUnderRules4(Released release) throws Exception {
+    try (LineSite site = new LineSite(CURRENT, line)) {
+      Rules4Line.write(site);
+    }
+    try (ReleaseBuild build = ReleaseBuild.obtain(release);
+        LineSite site = new LineSite(build, line)) {
+      Rules4Line.assertOpensWhole(site, true);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(from = "V0_5_0")
+  void releaseOpensALineWithTheUrgentProfile(Released release) throws Exception {
+    try (LineSite site = new LineSite(CURRENT, line)) {
+      UrgentProfileLine.write(site);
+    }
+    try (ReleaseBuild build = ReleaseBuild.obtain(release);
+        LineSite site = new LineSite(build, line)) {
+      UrgentProfileLine.assertOpensWhole(site, true);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(from = "V0_3_0")
+  void releaseOpensEverythingAndRetainsEveryRestriction(Released release) throws Exception {
     useEveryFeature();
-    try (ReleaseBuild release = ReleaseBuild.obtain(Released.V0_3_0, builds.resolve("release"))) {
-      assertOpensEverything(release);
-    }
-  }
-
-  private void assertOpensEverything(Build release) throws Exception {
-    try (LineSite site = new LineSite(release, line)) {
+    try (ReleaseBuild build = ReleaseBuild.obtain(release);
+        LineSite site = new LineSite(build, line)) {
       EveryFeatureCheck.assertOpensWhole(site, true);
 
       site.stop("south");
@@ -74,11 +90,10 @@ class GoingBackTest {
   }
 
   @Test
-  @LongTest
   void release020WorksAfterTheManualStepAndAdmitsNobodyElse() throws Exception {
     useEveryFeature();
     String settings;
-    try (ReleaseBuild release = ReleaseBuild.obtain(Released.V0_2_0, builds.resolve("release"));
+    try (ReleaseBuild release = ReleaseBuild.obtain(Released.V0_2_0);
         LineSite site = new LineSite(release, line)) {
       site.relocate();
       settings = site.read("south/hotline.toml");

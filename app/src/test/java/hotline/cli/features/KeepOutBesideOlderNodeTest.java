@@ -21,12 +21,11 @@ class KeepOutBesideOlderNodeTest {
   private static final String AREA = " --at '47.05 N 8.3 E' --radius '20 NM' --ceiling FL250";
 
   @TempDir private Path line;
-  @TempDir private Path builds;
 
   @Test
   @LongTest
   void olderNodeTreatsEachVersionAsAStopUntilOneCommandLiftsThemAll() throws Exception {
-    try (ReleaseBuild release = ReleaseBuild.obtain(Released.V0_4_0, builds.resolve("release"));
+    try (ReleaseBuild release = ReleaseBuild.obtain(Released.V0_4_0);
         LineSite older = new LineSite(release, line);
         LineSite current = new LineSite(new Build.Current(InstantSource.system()), line)) {
       foundLine(older, current);

@@ -96,6 +96,48 @@ final class LineSite implements Closeable {
     }
   }
 
+  /** The addresses on which the host serves its pages and its peers. */
+  record HostAddresses(String pages, String peers) {}
+
+  /** Creates the data folders of a line that East hosts and South follows. */
+  HostAddresses foundEastSouthLine(String options) throws IOException {
+    String hostAddress = freeAddress();
+    String hostPages = freeAddress();
+    String follower = freeAddress();
+    String export =
+        "party export --party %1$s --address 127.0.0.1 --out FOLDER/%1$s.party"
+            + " --listen %2$s --peer-listen %3$s";
+    run("east", export.formatted("east", hostPages, hostAddress));
+    run(
+        "south",
+        export.formatted("south", freeAddress(), follower)
+            + " --host east --follow https://"
+            + hostAddress);
+    run("east", "party add FOLDER/south.party");
+    run("south", "party add FOLDER/east.party");
+    run("east", "line found --out FOLDER/line.genesis East-South " + options);
+    run("south", "line join FOLDER/line.genesis");
+    edit("east/hotline.toml", text -> text + "\n[peers]\nsouth = \"https://" + follower + "\"\n");
+    return new HostAddresses(hostPages, hostAddress);
+  }
+
+  /** Lets East propose the first terms, with the options of {@code terms draft}, and South sign. */
+  void agreeOnTerms(String options) throws IOException, NoSuchAlgorithmException {
+    run("east", "terms draft --out FOLDER/first.terms " + options);
+    run("east", "terms propose FOLDER/first.terms");
+    String terms = sha256("first.terms");
+    await("south", "terms show", all -> all.toString().contains(terms));
+    run("south", "terms sign " + terms);
+  }
+
+  /** Lets East and South declare that the line is open. */
+  void openLine() throws IOException {
+    awaitConfirmedRecord();
+    run("east", "status restore");
+    run("south", "status restore");
+    awaitConfirmedRecord();
+  }
+
   /** Starts the nodes of the parties, and waits until each has opened its record. */
   void start(String... parties) throws IOException {
     for (String party : parties) {

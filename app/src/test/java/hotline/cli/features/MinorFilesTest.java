@@ -25,6 +25,7 @@ class MinorFilesTest {
           alerts.db tracks.db positions.db proximity.db received confirmed.checkpoint
           metrics.token cookie.id api.url reserve urgent.keys own.party policy record.vkey
           outcomes.vkey blocked-passwords.txt officers/audit.log dted/8_46.dt0
+          keep-outs.json unreadable.json
           """
               .strip()
               .split("\\s+"));
@@ -32,7 +33,7 @@ class MinorFilesTest {
   @ParameterizedTest
   @ValueSource(strings = {"\0 These bytes are not what the node wrote.\n", "null", "{}"})
   void lineContinuesWithDamagedMinorFiles(String damage, @TempDir Path folder) throws Exception {
-    Released release = Released.V0_4_0;
+    Released release = Released.latest();
     release.unpackZip("folders.zip", folder);
     for (String name : MINOR_FILES) {
       Path file = folder.resolve("south").resolve(name);

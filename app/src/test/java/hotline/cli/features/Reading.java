@@ -1,5 +1,8 @@
 package hotline.cli.features;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -33,13 +36,38 @@ record Reading(String party, String command, JsonNode output) {
 
   private static final Duration ROUNDING_MAX = Duration.ofSeconds(10);
 
+  static Reading take(LineSite site, String party, String command) throws IOException {
+    return new Reading(party, command, site.run(party, command));
+  }
+
   static void saveAll(LineSite site, List<Reading> readings) throws IOException {
     Files.write(
         site.path(FILE_NAME),
         readings.stream().map(JsonMapper.shared()::writeValueAsString).toList());
   }
 
-  static List<Reading> loadAll(LineSite site) throws IOException {
+  /** Repeats the saved commands until they agree, because a node loads some of its state lazily. */
+  static void assertUnchanged(LineSite site, int countMin, boolean isOlder) throws IOException {
+    List<Reading> pending = new ArrayList<>(loadAll(site));
+    assertThat(pending).hasSizeGreaterThanOrEqualTo(countMin);
+    List<String> differences = new ArrayList<>();
+    Await.atMost(Duration.ofMinutes(2))
+        .pollingEvery(Duration.ofMillis(200))
+        .until(
+            () -> {
+              differences.clear();
+              for (Reading each : List.copyOf(pending)) {
+                JsonNode output = site.await(each.party(), each.command(), _ -> true);
+                if (!differences.addAll(each.findDifferences(output, isOlder))) {
+                  pending.remove(each);
+                }
+              }
+              return differences.isEmpty();
+            },
+            () -> "the saved output, but:\n" + String.join("\n", differences));
+  }
+
+  private static List<Reading> loadAll(LineSite site) throws IOException {
     return site.read(FILE_NAME)
         .lines()
         .map(line -> JsonMapper.shared().readValue(line, Reading.class))

@@ -34,4 +34,22 @@ class ReleasedFeaturesTest {
       Rules3Check.assertOpensWhole(site);
     }
   }
+
+  @ParameterizedTest
+  @EnumSource(from = "V0_5_0")
+  void lineUnderRules4OpensWhole(Released release, @TempDir Path folder) throws Exception {
+    release.unpackZip("rules-4.zip", folder);
+    try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
+      Rules4Line.assertOpensWhole(site, false);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(from = "V0_5_0")
+  void lineWithTheUrgentProfileOpensWhole(Released release, @TempDir Path folder) throws Exception {
+    release.unpackZip("urgent-profile.zip", folder);
+    try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
+      UrgentProfileLine.assertOpensWhole(site, false);
+    }
+  }
 }

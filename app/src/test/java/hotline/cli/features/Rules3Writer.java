@@ -1,6 +1,5 @@
 package hotline.cli.features;
 
-import static hotline.cli.features.LineSite.freeAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -38,16 +37,17 @@ final class Rules3Writer {
 
   private final LineSite site;
   private final LocalDate day = LocalDate.now(ZoneOffset.UTC).plusDays(2);
-  private final String hostAddress = freeAddress();
+  private final LineSite.HostAddresses host;
 
   private Rules3Writer(LineSite site) throws IOException {
     this.site = site;
+    host = site.foundEastSouthLine("--rules 3");
   }
 
   /** Writes the line into the empty folder of a site, and stops its nodes. */
   static void write(LineSite site) throws Exception {
     Rules3Writer writer = new Rules3Writer(site);
-    writer.foundLine();
+    writer.configureNodes();
     site.start("east", "south");
     writer.agreeOnSharing();
     String sharedFrom = writer.sharePositions();
@@ -64,22 +64,7 @@ final class Rules3Writer {
     Files.copy(site.path("east/tls/browser-ca.crt"), site.path("imported-ca.crt"));
   }
 
-  private void foundLine() throws IOException {
-    String hostPages = freeAddress();
-    String follower = freeAddress();
-    String export =
-        "party export --party %1$s --address 127.0.0.1 --out FOLDER/%1$s.party"
-            + " --listen %2$s --peer-listen %3$s";
-    site.run("east", export.formatted("east", hostPages, hostAddress));
-    site.run(
-        "south",
-        export.formatted("south", freeAddress(), follower)
-            + " --host east --follow https://"
-            + hostAddress);
-    site.run("east", "party add FOLDER/south.party");
-    site.run("south", "party add FOLDER/east.party");
-    site.run("east", "line found --rules 3 --out FOLDER/line.genesis East-South");
-    site.run("south", "line join FOLDER/line.genesis");
+  private void configureNodes() throws IOException {
     Path password = Files.writeString(site.path("password.txt"), SiteVisitor.PASSWORD + "\n");
     Files.setPosixFilePermissions(password, PosixFilePermissions.fromString("rw-------"));
     site.run("south", "officer add duty --role supervisor --password-file FOLDER/password.txt");
@@ -92,15 +77,13 @@ final class Rules3Writer {
             certificate = "tls/browser.pem"
             certificate-key = "tls/browser.pem"
             %s
-            [peers]
-            south = "https://%s"
 
             [feeds.tower]
             kind = "csv"
             at = "tower.csv"
             start = false
             """
-                .formatted(hostPages, text, follower));
+                .formatted(host.pages(), text));
     List<String> rows = new ArrayList<>();
     rows.add("time_s,icao24,callsign,lat_deg,lon_deg,baro_alt_ft,ground_speed_kt,track_deg");
     for (int second = 0; second < 240; second++) {
@@ -115,18 +98,10 @@ final class Rules3Writer {
   }
 
   private void agreeOnSharing() throws Exception {
-    site.run(
-        "east",
-        "terms draft --set rules=3 --category patrol --category transit --out FOLDER/first.terms"
+    site.agreeOnTerms(
+        "--set rules=3 --category patrol --category transit"
             + " --set 'shared-positions=east = south = transit = 1 s = always = continue'");
-    site.run("east", "terms propose FOLDER/first.terms");
-    String terms = site.sha256("first.terms");
-    site.await("south", "terms show", all -> all.toString().contains(terms));
-    site.run("south", "terms sign " + terms);
-    site.awaitConfirmedRecord();
-    site.run("east", "status restore");
-    site.run("south", "status restore");
-    site.awaitConfirmedRecord();
+    site.openLine();
   }
 
   /** Lets East send a few positions, and returns a time before the first of them. */
@@ -196,7 +171,7 @@ final class Rules3Writer {
     site.stop("east");
     SiteVisitor program = site.visit("south");
     String token = site.read("south/api.token");
-    int port = Integer.parseInt(hostAddress.replaceFirst(".*:", ""));
+    int port = Integer.parseInt(host.peers().replaceFirst(".*:", ""));
     Path saved = Files.createDirectory(site.path("saved"));
     try (var _ = new ServerSocket(port, 50, InetAddress.getLoopbackAddress())) {
       CompletableFuture<?> _ = program.postWithoutWaiting(token, "plan/" + id + "/apply", "{}");
