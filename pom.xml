@@ -267,7 +267,7 @@
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-Xms512m</arg>
-            <arg>-J-Xmn256m</arg>
+            <arg>-J-Xmn96m</arg>
             <!-- The first compiler, which runs alone, archives its classes so that the others start faster. -->
             <arg>-J-XX:+AutoCreateSharedArchive</arg>
             <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/testkit/target/javac.jsa</arg>

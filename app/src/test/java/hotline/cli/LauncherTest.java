@@ -319,6 +319,7 @@ class LauncherTest {
               "cksum",
               "tr",
               "grep",
+              "sed",
               "find",
               "head",
               "tail",

@@ -73,13 +73,13 @@ final class Rules4Line {
     assertThat(site.run("south", "keep-out list").findValuesAsString("check"))
         .hasSize(2)
         .containsOnlyOnce("STOPPED");
-    assertThat(callSouth(site, "formations").toString())
-        .contains("VIPER2")
-        .containsIgnoringCase("4b0003");
     JsonNode instructions = callSouth(site, "pilot-instructions");
     assertThat(instructions.findValuesAsString("name")).containsExactly("VIPER1", "MOVED");
     assertThat(instructions.findValuesAsString("id"))
         .isEqualTo(site.read(INSTRUCTIONS_FILE).lines().toList());
+    String leader = instructions.at("/0/entity").asString();
+    assertThat(callSouth(site, "notices/" + leader + "/flown-by").path("members").toString())
+        .isEqualToIgnoringCase("[\"VIPER2\",\"4b0003\"]");
 
     // The stored keep-out can be changed again, and one lifting ends all its versions.
     String changed = send(site, "keep-out change" + AREA + "35NM " + site.read("keep-out.txt"));
