@@ -21,8 +21,10 @@ node_flags='-XX:+ExitOnOutOfMemoryError -XX:MaxTenuringThreshold=1 -XX:G1Periodi
 # Only on Linux can the JVM give back the C library's free memory.
 [ ! -d /proc/self ] || node_flags="$node_flags -XX:TrimNativeHeapInterval=60000"
 
-# A long computation needs throughput, and no short pauses.
-batch_flags='-XX:+UseSerialGC -Xmn256m'
+# A long computation needs throughput, and no short pauses. The JVM refuses two collectors, so
+# these flags give way to those of the user.
+batch_flags=
+[ -n "${HOTLINE_JAVA_OPTIONS:-}" ] || batch_flags='-XX:+UseSerialGC -Xmn256m'
 
 # JDK 25 stores machine code in the start cache and uses it without checking the processor
 # (JDK-8388703). After a move to an older processor, every start could end with SIGILL.
@@ -53,10 +55,10 @@ exec_hotline() {
   # A short command starts fastest without the optimising compiler.
   case "${1:-} ${2:-} ${3:-}" in
     up\ * | witness\ * | "host machine up") kind=$node_flags ;;
-    replay\ * | decode\ * | separation\ *) kind=-XX:MaxRAMPercentage=75 ;;
+    replay\ * | decode\ * | separation\ * | "record verify "*) kind=-XX:MaxRAMPercentage=75 ;;
     # Several simulated worlds occupy all cores. Optimising pays only after the first seeds.
     "simulate --only"*) kind="$batch_flags -XX:TieredStopAtLevel=1" ;;
-    simulate\ * | "record verify "*) kind=$batch_flags ;;
+    simulate\ *) kind=$batch_flags ;;
     *) kind=-XX:TieredStopAtLevel=1 ;;
   esac
   set -- -jar "$jar" "$@"

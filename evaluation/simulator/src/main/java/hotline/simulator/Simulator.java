@@ -63,13 +63,14 @@ public final class Simulator {
   private static SeedRun.Result runSeed(long seed) {
     try (ExecutorService threads = Executors.newFixedThreadPool(THREAD_COUNT)) {
       var random = CompletableFuture.supplyAsync(() -> SeedRun.run(seed), threads);
+      // The last scenarios take longest, so they start first.
       List<CompletableFuture<SeedRun.Result>> scenarios =
-          FaultScenario.forSeed(seed).stream()
+          FaultScenario.forSeed(seed).reversed().stream()
               .map(each -> CompletableFuture.supplyAsync(() -> each.run(seed), threads))
               .toList();
       var abuse = CompletableFuture.supplyAsync(() -> AbuseRun.run(seed), threads);
       SeedRun.Result result = random.join().withAbuseRun(abuse.join());
-      for (CompletableFuture<SeedRun.Result> each : scenarios) {
+      for (CompletableFuture<SeedRun.Result> each : scenarios.reversed()) {
         if (result.violations().isEmpty()) {
           result = result.plus(each.join());
         }
