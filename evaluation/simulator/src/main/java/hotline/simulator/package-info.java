@@ -1,5 +1,5 @@
 /**
- * A deterministic simulator that runs whole lines in one thread. Given a seed, it reports any
+ * A deterministic simulator that runs whole lines, each in one thread. Given a seed, it reports any
  * invariant violation, and the same seed reproduces it. It runs the real node code rather than a
  * model. The code for dishonest parties exists only here.
  *
