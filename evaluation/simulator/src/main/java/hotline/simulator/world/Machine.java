@@ -391,6 +391,11 @@ public final class Machine implements AutoCloseable {
     }
   }
 
+  /** Makes the running node apply its present settings. */
+  public void reload() {
+    runAndHandleFailures("the reload", () -> node().reload(this::config));
+  }
+
   /** Cuts the machine's power immediately, while no disk operation is in progress. */
   public void cutPower() {
     losePower(new PowerCut(party));

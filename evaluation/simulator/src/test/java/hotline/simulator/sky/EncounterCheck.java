@@ -67,9 +67,13 @@ final class EncounterCheck {
         shown.alerts > 0
             ? Character.forDigit(Math.min(9, shown.alerts), 10)
             : shown.namesOurs ? '?' : '.');
+    if (second >= encounter.collisionS - WARNING_TIME_S && second <= encounter.collisionS) {
+      // The gap after an alert has its own property.
+      require(Property.WARNED, second, isWarned || wasAlerted || encounter.isExempt());
+      require(Property.ALERTED, second, shown.alerts > 0 || !encounter.hasGoodSourcesUntil(second));
+    }
     if (second == encounter.collisionS - WARNING_TIME_S) {
       require(Property.WARNED, second, isWarned || encounter.isExempt());
-      require(Property.ALERTED, second, shown.alerts > 0 || !encounter.hasGoodSourcesUntil(second));
       require(Property.ONE_ALERT, second, shown.alerts <= 1 || !encounter.isClean());
     }
     wasAlerted |= shown.alerts > 0 && second >= Encounter.STEADY_S - 1;

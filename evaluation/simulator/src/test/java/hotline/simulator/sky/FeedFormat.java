@@ -96,7 +96,8 @@ enum FeedFormat {
   private static String jsonEntry(Plot plot) {
     Fix fix = plot.fix();
     StringBuilder json = new StringBuilder("{\"hex\":\"" + hex(plot) + "\",\"seen\":0.0");
-    json.append(",\"alt_baro\":").append(roundedFeet(plot));
+    boolean hasHeight = !Double.isNaN(fix.feet());
+    json.append(",\"alt_baro\":").append(hasHeight ? roundedFeet(plot) : "\"ground\"");
     json.append(
         switch (plot.sensor()) {
           case TIS_B -> ",\"type\":\"tisb_trackfile\",\"tisb\":[\"lat\",\"lon\"]";
@@ -117,7 +118,7 @@ enum FeedFormat {
     if (plot.hasVelocity()) {
       json.append(",\"gs\":").append(Math.round(fix.knots()));
       json.append(",\"track\":").append(Math.round(fix.track() * 10) % 3_600 / 10.0);
-      json.append(",\"baro_rate\":").append(Math.round(fix.climbFpm()));
+      json.append(hasHeight ? ",\"baro_rate\":" + Math.round(fix.climbFpm()) : "");
     }
     if (plot.hasPosition() && plot.integrity() != Integrity.UNREPORTED) {
       json.append(
@@ -125,7 +126,7 @@ enum FeedFormat {
               ? ",\"nic\":8,\"rc\":186,\"nac_p\":9"
               : ",\"nic\":0,\"rc\":0,\"nac_p\":0");
     }
-    return json.append(plot.onGround() ? ",\"ground\":true}" : "}").toString();
+    return json.append(plot.onGround() && hasHeight ? ",\"ground\":true}" : "}").toString();
   }
 
   /** Writes the extended squitters for the position, the velocity and the call sign. */

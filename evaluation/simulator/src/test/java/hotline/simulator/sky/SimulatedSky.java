@@ -3,8 +3,10 @@ package hotline.simulator.sky;
 import hotline.api.query.LineApi;
 import hotline.api.query.TodoApi;
 import hotline.api.query.TodoItem;
+import hotline.api.request.KeepOutRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
+import hotline.api.request.TodoRequest;
 import hotline.api.request.TrafficRequest;
 import hotline.api.view.NoticeStatus;
 import hotline.line.terms.PositionSharing;
@@ -21,11 +23,11 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Two real nodes on a simulated clock, whose feeds report a set of aircraft. South shares the
@@ -36,6 +38,15 @@ final class SimulatedSky implements AutoCloseable {
 
   /** A flight in a cylinder of 8,000 ft about a point. */
   record Flight(String party, SkyAircraft aircraft, Fix centre, int radiusNm, boolean hasAddress) {}
+
+  /** What can happen to a node without changing any danger. */
+  enum Disturbance {
+    NONE,
+    RELOAD,
+    CLOCK_FORWARD,
+    CLOCK_BACK,
+    RESTART
+  }
 
   private final World world;
   private final List<SkyFeed> feeds;
@@ -101,17 +112,10 @@ final class SimulatedSky implements AutoCloseable {
     Instant start = world.machine(flight.party()).clock().instant().truncatedTo(ChronoUnit.SECONDS);
     Fix centre = flight.centre();
     long feet = Math.round(centre.feet());
-    String place =
-        String.format(
-            Locale.ROOT,
-            "%.3f%s %.3f%s",
-            Math.abs(centre.lat()),
-            centre.lat() < 0 ? "S" : "N",
-            Math.abs(centre.lng()),
-            centre.lng() < 0 ? "W" : "E");
+
     var volume =
         new NoticeRequest.Volume(
-            List.of(place),
+            List.of(centre.typedPlace()),
             flight.radiusNm() + " NM",
             Math.max(0, feet - 4_000) + " ft STD",
             feet + 4_000 + " ft STD",
@@ -134,7 +138,7 @@ final class SimulatedSky implements AutoCloseable {
     }
   }
 
-  private void submit(String party, Request request) {
+  void submit(String party, Request request) {
     var reply = world.machine(party).api().submit(request);
     if (!reply.done()) {
       throw new IllegalStateException(request + " was refused: " + reply);
@@ -186,6 +190,57 @@ final class SimulatedSky implements AutoCloseable {
       Instant stamp = now.plusMillis(Math.round(1_000 * (feed.clockErrorS() - feed.delayS())));
       Objects.requireNonNull(sessions.get(feed.party() + feed.name()))
           .onBytesReceived(feed.format().encode(plots, stamp, tick % 2 == 1));
+    }
+  }
+
+  /** Makes aircraft the members of the flight that another one leads. */
+  void setMembers(SkyAircraft leader, List<SkyAircraft> members) {
+    List<String> names = members.stream().map(each -> each.callsign).toList();
+    aircraftByFlightId.forEach((id, flown) -> {
+      if (flown.equals(leader)) {
+        submit("north", new TrafficRequest.FlownBy(id, leader.callsign, null, null, null, names));
+      }
+    });
+  }
+
+  /** Lets South close a circle, from the ground to the given ceiling or without one. */
+  void sendKeepOut(Fix centre, int radiusNm, @Nullable String ceiling) {
+    var volume =
+        new KeepOutRequest.KeepOutVolume(
+            List.of(centre.typedPlace()), radiusNm + " NM", null, ceiling, null, null, null);
+    submit("south", new KeepOutRequest.SendKeepOut(volume, null));
+  }
+
+  /** Does something to North's node, after which its feeds continue. */
+  void disturb(Disturbance disturbance) {
+    Machine north = world.machine("north");
+    switch (disturbance) {
+      case NONE -> {}
+      case RELOAD -> {
+        north.setConfigValue("officer", "Shift " + tick);
+        north.reload();
+      }
+      case CLOCK_FORWARD -> north.clock().jumpByNs(Duration.ofSeconds(20).toNanos());
+      case CLOCK_BACK -> north.clock().jumpByNs(Duration.ofSeconds(-8).toNanos());
+      case RESTART -> {
+        north.cutPower();
+        north.disk().recoverFromPowerCut();
+        north
+            .boot()
+            .ifPresent(reason -> {
+              throw new IllegalStateException(reason);
+            });
+      }
+    }
+    sessions.values().forEach(FeedDriver.Session::onOpened);
+  }
+
+  void acknowledge(List<TodoItem> items) {
+    if (!items.isEmpty()) {
+      submit(
+          "north",
+          new TodoRequest.AcknowledgeItems(
+              items.stream().map(TodoItem::key).toList(), "duty", "Duty officer"));
     }
   }
 

@@ -4,6 +4,8 @@ import hotline.simulator.sky.Plot.Integrity;
 import hotline.simulator.sky.Plot.Sensor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +35,23 @@ final class SkyAircraft {
   final List<Spoof> spoofs = new ArrayList<>();
   private final Fix meeting;
   private final double meetingS;
+
+  /** The state at the start of each straight leg after the first, by its time. */
+  private final NavigableMap<Double, Fix> legs = new TreeMap<>();
+
   int squawk;
   boolean reportsIntegrity = true;
   double integrityLostS = NEVER;
   double jammedS = NEVER;
+  double integrityRestoredS = NEVER;
   double groundFlagS = NEVER;
+
+  /** Whether the ground flag replaces the height, as it does in the files of readsb. */
+  boolean flagHidesHeight;
+
+  /** How far to the right of its track every source but the first shows the aircraft. */
+  double misplacedNm;
+
   double dropoutS = NEVER;
   double dropoutEndS = NEVER;
 
@@ -50,7 +64,21 @@ final class SkyAircraft {
   }
 
   Fix truthAt(double timeS) {
-    return meeting.after(timeS - meetingS);
+    var leg = legs.floorEntry(timeS);
+    return leg == null
+        ? meeting.after(timeS - meetingS)
+        : leg.getValue().after(timeS - leg.getKey());
+  }
+
+  /** Flies one second towards a track, at 3° per second, and towards a height. */
+  void steer(int second, double track, double feet, double rateFpm) {
+    Fix now = truthAt(second);
+    double turn = Math.clamp(Math.IEEEremainder(track - now.track(), 360), -3, 3);
+    double climbFpm = Math.clamp(60 * (feet - now.feet()), -rateFpm, rateFpm);
+    legs.put(
+        (double) second,
+        new Fix(now.lat(), now.lng(), now.feet(), 0, 0, climbFpm)
+            .withVelocity(now.knots(), now.track() + turn));
   }
 
   void addSource(SkyFeed feed, Sensor sensor) {
@@ -82,7 +110,14 @@ final class SkyAircraft {
       fix =
           fix.withVelocity(fix.knots() + noise.nextInt(-3, 4), fix.track() + noise.nextInt(-2, 3));
     }
-    Integrity claimed = timeS >= integrityLostS ? Integrity.LOST : Integrity.GOOD;
+    if (misplacedNm != 0 && !isFirst(source)) {
+      fix = fix.moved(fix.track() + 90, misplacedNm);
+    }
+    if (flagHidesHeight && timeS >= groundFlagS) {
+      fix = fix.atHeight(Double.NaN);
+    }
+    Integrity claimed =
+        timeS >= integrityLostS && timeS < integrityRestoredS ? Integrity.LOST : Integrity.GOOD;
     boolean isNamed = isBroadcast || sensor == Sensor.MULTILATERATION;
     return new Plot(
         sensor,

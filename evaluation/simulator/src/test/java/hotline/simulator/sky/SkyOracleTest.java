@@ -24,7 +24,7 @@ class SkyOracleTest {
     String fault = System.getProperty("hotline.sky.fault");
     long encounters = 0;
     long exempt = 0;
-    for (long seed : seeds().toArray()) {
+    for (long seed : seeds(2, 16).toArray()) {
       SkyOracle.Result result =
           SkyOracle.run(seed, faults -> fault == null || faults.contains(SkyFault.valueOf(fault)));
       result.violations().forEach(System.out::println);
@@ -64,11 +64,11 @@ class SkyOracleTest {
     assertThat(result.violations()).isEmpty();
   }
 
-  private static LongStream seeds() {
+  static LongStream seeds(int inGate, int inLongSuite) {
     String[] range = System.getProperty("hotline.skies", "").split(",", -1);
     return range.length == 2
         ? LongStream.iterate(Long.parseLong(range[0]), each -> each + 1)
             .limit(Long.parseLong(range[1]))
-        : Suite.selectSeeds(2, 16);
+        : Suite.selectSeeds(inGate, inLongSuite);
   }
 }
