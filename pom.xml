@@ -26,6 +26,7 @@
     <module>core/terrain</module>
     <module>core/line</module>
     <module>core/positions</module>
+    <module>core/safetynet</module>
     <module>room/api</module>
     <module>room/alarms</module>
     <module>room/atlas</module>
@@ -103,6 +104,7 @@
       <dependency><groupId>hotline</groupId><artifactId>hotline-voice</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-oidc</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-positions</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-safetynet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-alarms</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-api</artifactId><version>${project.version}</version></dependency>
 

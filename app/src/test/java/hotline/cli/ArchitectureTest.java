@@ -46,10 +46,11 @@ class ArchitectureTest {
     "connectors, text airspace api",
     "line, text record airspace traffic",
     "positions, text record airspace traffic line",
+    "safetynet, text record airspace traffic line positions",
     "voice, text record api line",
     "oidc, text api",
     "alarms, text api",
-    "node, positions alarms oidc voice text atlas record airspace traffic planner terrain formats spreadsheet connectors api line",
+    "node, safetynet positions alarms oidc voice text atlas record airspace traffic planner terrain formats spreadsheet connectors api line",
     "console, text atlas api alarms",
     "simulator, text record airspace api line node",
     "casebook, text airspace api line node console simulator",
@@ -122,7 +123,8 @@ class ArchitectureTest {
             "hotline.airspace..",
             "hotline.traffic..",
             "hotline.planner..",
-            "hotline.positions..")
+            "hotline.positions..",
+            "hotline.safetynet..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("java.io..", "java.nio.file..", "java.net..", "java.util.concurrent..")

@@ -7,15 +7,18 @@ import hotline.line.base.RulesVersion;
 import hotline.line.base.UnsupportedRulesException;
 import hotline.line.disclosure.PartyFile;
 import hotline.line.party.Genesis;
+import hotline.node.alert.DangerRecorder;
 import hotline.node.base.Causes;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.CloseStack;
 import hotline.node.base.EntryCounts;
 import hotline.node.base.Heartbeats;
 import hotline.node.base.Loop;
+import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
 import hotline.node.config.NodeConfig;
-import hotline.node.feed.SavedFeedStates;
+import hotline.node.feed.Feeds;
+import hotline.node.feed.LiveTraffic;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
 import hotline.node.ledger.MessageLedger;
@@ -52,6 +55,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +93,8 @@ final class NodeWiring implements Closeable {
   private static final Unavailable NOT_OPENED = new Unavailable(Sentence.of("warning.urgent-only"));
 
   private final EntryCounts entryCounts;
-  private final SavedFeedStates savedFeedStates = new SavedFeedStates();
+  private final LiveTraffic liveTraffic;
+  private final DangerRecorder dangers;
   private final CloseStack resources = new CloseStack();
 
   // These two parts of the stack hold the resources that are registered after the constructor.
@@ -250,6 +255,19 @@ final class NodeWiring implements Closeable {
               connectorWiring.connectors(),
               this::todo);
       todo = TodoWiring.open(baseWiring, api, resources);
+      InstantSource clock = environment.clock();
+      Threads threads = environment.threads();
+      var feeds = new Feeds(clock, threads, environment.feedDriver(), connectorWiring::trackRelay);
+      liveTraffic = new LiveTraffic(feeds, clock, threads, warnings, changes::increment);
+      dangers =
+          new DangerRecorder(
+              data,
+              environment.databaseOpener(),
+              clock,
+              threads,
+              warnings,
+              liveTraffic.net(),
+              todo);
       urgentOnlyPeerEndpoints = createUrgentOnlyEndpoints();
       peerEndpoints = new SwitchedEndpoints(urgentOnlyPeerEndpoints, calls::receiveBatch);
       peerMonitor =
@@ -273,6 +291,8 @@ final class NodeWiring implements Closeable {
   private void registerRunningComponents() {
     resources.register(() -> closeIfRecordOpen(Open::record));
     resources.register(baseWiring.urgent());
+    resources.register(dangers);
+    resources.register(liveTraffic);
     resources.register(() -> closeIfRecordOpen(Open::services));
     resources.register(calls.switchboard()::stopSenders);
     // Closing the transport aborts the calls in progress, so that the loops that made them can end.
@@ -486,11 +506,10 @@ final class NodeWiring implements Closeable {
       RecordWiring recordWiring = stack.register(RecordWiring.open(baseWiring));
       ServiceWiring serviceWiring =
           stack.register(
-              new ServiceWiring(
-                  baseWiring, recordWiring, entryCounts, connectorWiring::trackRelay));
+              new ServiceWiring(baseWiring, recordWiring, entryCounts, liveTraffic, dangers));
       recordWiring.context().record().trust().setUnusableListener(recordOpenLoop::wake);
       urgentWiring.setRecordAccess(serviceWiring.recordAccess());
-      serviceWiring.start(savedFeedStates);
+      serviceWiring.start();
       peerEndpoints.switchTo(serviceWiring.peerEndpoints());
       recordState = new Open(recordWiring, serviceWiring);
     } catch (IOException | RuntimeException | LinkageError failure) {

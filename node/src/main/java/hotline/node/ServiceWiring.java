@@ -1,19 +1,18 @@
 package hotline.node;
 
 import hotline.api.alarm.WarningKind;
-import hotline.connectors.spi.TrackRelay;
 import hotline.line.agreement.TermsEffect;
 import hotline.line.key.KeyEffect;
 import hotline.line.rule.Effect;
-import hotline.node.alert.AlertTracker;
+import hotline.node.alert.DangerRecorder;
 import hotline.node.base.CloseStack;
 import hotline.node.base.EntryCounts;
 import hotline.node.config.NodeConfig;
+import hotline.node.config.TrafficConfig;
 import hotline.node.conformance.ConformanceMonitor;
 import hotline.node.details.DetailExchange;
 import hotline.node.direct.DirectExchange;
 import hotline.node.feed.LiveTraffic;
-import hotline.node.feed.SavedFeedStates;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.node.peer.PeerEndpoints.PeerReply;
@@ -65,7 +64,7 @@ final class ServiceWiring implements Closeable {
   private final LiveTraffic liveTraffic;
   private final ProximityMonitor proximityMonitor;
   private final PositionService positionService;
-  private final AlertTracker alertTracker;
+  private final DangerRecorder dangers;
   private final TrafficRecorder trafficRecorder;
   private final RequestService requestService;
   private final PeerEndpoints peerEndpoints;
@@ -75,8 +74,11 @@ final class ServiceWiring implements Closeable {
       BaseWiring baseWiring,
       RecordWiring recordWiring,
       EntryCounts entryCounts,
-      Function<String, TrackRelay> trackRelays)
+      LiveTraffic liveTraffic,
+      DangerRecorder dangers)
       throws IOException {
+    this.liveTraffic = liveTraffic;
+    this.dangers = dangers;
     this.baseWiring = baseWiring;
     this.recordWiring = recordWiring;
     context = recordWiring.context();
@@ -136,20 +138,11 @@ final class ServiceWiring implements Closeable {
                   context.threads(),
                   context.sender(),
                   undeclaredFlights));
-      liveTraffic =
-          resources.register(
-              new LiveTraffic(
-                  config.traffic(),
-                  environment.clock(),
-                  environment.threads(),
-                  environment.feedDriver(),
-                  trackRelays,
-                  baseWiring.warnings(),
-                  this::onTrafficChanged));
+
       conformanceMonitor =
           resources.register(
-              new ConformanceMonitor(config.traffic().conformance(), context, detailExchange));
-      conformanceMonitor.attach(liveTraffic);
+              new ConformanceMonitor(
+                  config.traffic().conformance(), context, detailExchange, liveTraffic));
       proximityMonitor =
           resources.register(
               new ProximityMonitor(
@@ -160,7 +153,6 @@ final class ServiceWiring implements Closeable {
                   detailExchange.store(),
                   noticeFollowUp.conflictTracker(),
                   liveTraffic,
-                  conformanceMonitor,
                   environment.databaseOpener()));
       positionService =
           resources.register(
@@ -170,19 +162,10 @@ final class ServiceWiring implements Closeable {
                       detailExchange,
                       baseWiring.transport(),
                       liveTraffic,
-                      conformanceMonitor,
+                      dangers,
                       proximityMonitor),
                   environment.databaseOpener()));
-      alertTracker =
-          resources.register(
-              AlertTracker.open(
-                  config.traffic().feeds().isEmpty() ? null : data.resolve("alerts.db"),
-                  environment.databaseOpener(),
-                  environment.clock(),
-                  environment.threads(),
-                  baseWiring.warnings(),
-                  baseWiring.changes()::increment,
-                  () -> liveTraffic.latestSnapshot().situations()));
+
       trafficRecorder =
           resources.register(
               new TrafficRecorder(
@@ -198,8 +181,7 @@ final class ServiceWiring implements Closeable {
                   noticeFollowUp,
                   undeclaredFlights,
                   liveTraffic,
-                  conformanceMonitor,
-                  alertTracker,
+                  dangers,
                   proximityMonitor,
                   positionService,
                   trafficRecorder,
@@ -234,11 +216,6 @@ final class ServiceWiring implements Closeable {
                 baseWiring.changes()::increment));
     context.statements().onSigned(exchange::onSigned);
     return exchange;
-  }
-
-  private void onTrafficChanged() {
-    alertTracker.wake();
-    baseWiring.changes().increment();
   }
 
   private PeerEndpoints createPeerHandlers() throws IOException {
@@ -298,7 +275,7 @@ final class ServiceWiring implements Closeable {
   }
 
   /** Starts all background work. Calls from peers can be answered even before this. */
-  void start(SavedFeedStates savedFeedStates) throws IOException {
+  void start() throws IOException {
     recordWiring.signFirstEntryIfHostRecordIsEmpty();
     updateMissingPeerAddressWarnings();
     RestartCatchUp.deliverMissedNotifications(context);
@@ -312,9 +289,7 @@ final class ServiceWiring implements Closeable {
     suspensionMonitor.start();
     overdueNoticeMonitor.start();
     conformanceMonitor.start();
-    alertTracker.start();
-    proximityMonitor.start();
-    liveTraffic.start(savedFeedStates);
+    startTraffic();
     positionService.start();
     requestService.start();
     if (context.follower().isPresent()) {
@@ -322,6 +297,20 @@ final class ServiceWiring implements Closeable {
     }
     context.host().ifPresent(hosting -> hosting.startPeerSync(context.sender()::wake));
     writePublicVerificationFiles();
+  }
+
+  private void startTraffic() {
+    TrafficConfig config = baseWiring.config().traffic();
+    dangers.open(context::terms, !config.feeds().isEmpty(), liveTraffic.feeds().nowUs());
+    proximityMonitor.start();
+    resources.register(liveTraffic::detach);
+    liveTraffic.attach(
+        conformanceMonitor::readPlans,
+        () -> {
+          proximityMonitor.onTrafficUpdate();
+          conformanceMonitor.onChecked(liveTraffic.picture().flights());
+        });
+    liveTraffic.configure(config);
   }
 
   private void updateMissingPeerAddressWarnings() {

@@ -24,7 +24,7 @@
     </span>
   @else
     <span class="advice">
-      @if(each.withdrawn() != null)<strong>${page.text("traffic.advice.changed", each.since(), each.withdrawn())}</strong>@endif
+      @if(each.withdrawn() != null)<strong>${page.text("traffic.advice.changed", each.since(), each.withdrawn(), each.reason())}</strong>@endif
       @if(advice == null)
         <b>${page.text("traffic.advice.nothing-safe", name)}</b>
       @else

@@ -133,7 +133,8 @@ public final class AlertCommand {
             Sentence.of(
                     "traffic.advice.changed",
                     QuantityText.formatTime(each.since()),
-                    each.withdrawn())
+                    each.withdrawn(),
+                    each.reason())
                 .toString());
       }
       TrafficViews.Aircraft first = detail.alert().first();

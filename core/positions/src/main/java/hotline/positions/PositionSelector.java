@@ -48,7 +48,8 @@ public final class PositionSelector {
 
   /**
    * Selects the airborne aircraft that are within the agreed scope. A doubtful position is omitted,
-   * and makes the selection incomplete wherever it is, because the aircraft may be elsewhere.
+   * and makes the selection incomplete wherever it is, because the aircraft may be elsewhere. So
+   * does a position that may be late, although it is sent.
    *
    * @param tracks the track of each of the sender's flights, from its own feeds
    * @param nowUs the present time on the clock of those tracks
@@ -66,6 +67,7 @@ public final class PositionSelector {
         hasDoubtful = true;
       } else if (report != null) {
         Optional<EntityId> nearFlight = findNearFlight(report, scope.orElse(PRIORITY_SCOPE), plan);
+        hasDoubtful |= track != null && track.assessment().delayUs() > 0;
         if (scope.isEmpty() || nearFlight.isPresent()) {
           selected.add(new Selected(report, nearFlight));
         }

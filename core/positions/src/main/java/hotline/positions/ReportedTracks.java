@@ -5,8 +5,11 @@ import hotline.line.base.EntityId;
 import hotline.line.disclosure.PositionBatch;
 import hotline.line.disclosure.PositionBatch.Report;
 import hotline.line.disclosure.Telemetry;
+import hotline.traffic.report.AircraftLimits;
 import hotline.traffic.report.Place;
+import hotline.traffic.track.Doubt;
 import hotline.traffic.track.Track;
+import hotline.traffic.track.TrackAssessment;
 import hotline.traffic.track.Tracks;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -41,6 +44,15 @@ public final class ReportedTracks {
 
   private static final int TRANSITS_MAX = 256;
   private static final long SAME_POSITION_US = 1_000_000;
+  private static final String ID_INFIX = "/flight:";
+
+  /**
+   * A position has jumped if it is further from the last than these errors and any motion explain.
+   */
+  private static final double JUMP_MIN_M = 3 * 1852;
+
+  private static final double JUMP_MIN_FT = 1_000;
+  private static final double CLIMB_MAX_FPS = 300;
 
   /** What became of a batch or of a single position. */
   public enum Result {
@@ -58,6 +70,10 @@ public final class ReportedTracks {
    * @param trafficUs when it arrived, by the clock of this node's tracks
    */
   public record Arrival(long signedUs, long arrivedUs, long trafficUs) {
+    long clockOffsetUs() {
+      return arrivedUs - trafficUs;
+    }
+
     long transitUs() {
       return arrivedUs - signedUs;
     }
@@ -66,7 +82,19 @@ public final class ReportedTracks {
   /** The latest batch that was accepted. */
   public record LastBatch(Arrival arrival, PositionBatch.Status status) {}
 
-  private record Received(Report report, long placeUs, long arrivedUs) {}
+  private record Received(Report report, long placeUs, long arrivedUs, long doubtedUntilUs) {
+    /** Returns until when a track is doubtful once the given report follows this one. */
+    long doubtAfter(Report next, long nextUs) {
+      double seconds = (nextUs - placeUs) / 1e6;
+      int feet =
+          report.pressureFt().flatMap(from -> next.pressureFt().map(to -> to - from)).orElse(0);
+      boolean hasJumped =
+          Math.abs(feet) > JUMP_MIN_FT + CLIMB_MAX_FPS * seconds
+              || report.position().distanceMm(next.position()) / 1e3
+                  > JUMP_MIN_M + AircraftLimits.FASTEST_MPS * seconds;
+      return hasJumped ? nextUs + RETAINED_US : doubtedUntilUs;
+    }
+  }
 
   private final String party;
   private final Map<EntityId, Received> receivedByFlight = new LinkedHashMap<>();
@@ -81,7 +109,7 @@ public final class ReportedTracks {
 
   /** Returns the id of a reported track. No track of a feed can have such an id. */
   public static String trackId(String party, EntityId flight) {
-    return trackIdPrefix(party) + flight.hex();
+    return party + ID_INFIX + flight.hex();
   }
 
   /** Returns the flight of a reported track. */
@@ -89,8 +117,9 @@ public final class ReportedTracks {
     return new EntityId(HexFormat.of().parseHex(trackId.substring(trackId.indexOf(':') + 1)));
   }
 
-  static String trackIdPrefix(String party) {
-    return party + "/flight:";
+  /** Returns whether an id is that of a reported track. */
+  public static boolean isReported(String trackId) {
+    return trackId.contains(ID_INFIX);
   }
 
   /**
@@ -101,7 +130,7 @@ public final class ReportedTracks {
    */
   public synchronized Result add(
       PositionBatch batch, Arrival arrival, long intervalUs, Predicate<EntityId> isSendersFlight) {
-    forgetIfClockWasSetBack(arrival.trafficUs());
+
     if (Math.abs(arrival.transitUs()) > RETAINED_US
         || (lastBatch != null && arrival.signedUs() <= lastBatch.arrival().signedUs())) {
       return Result.STALE;
@@ -124,7 +153,7 @@ public final class ReportedTracks {
 
   /** Adds the verified position of one of the party's deviating flights. */
   public synchronized Result add(Telemetry telemetry, Arrival arrival) {
-    forgetIfClockWasSetBack(arrival.trafficUs());
+
     long ageMs = Math.max(0, (arrival.signedUs() - telemetry.atUs()) / 1_000);
     if (Math.abs(arrival.transitUs()) > RETAINED_US || ageMs > PositionBatch.AGE_MAX_MS) {
       return Result.STALE;
@@ -155,15 +184,11 @@ public final class ReportedTracks {
     return Result.ACCEPTED;
   }
 
-  private void forgetIfClockWasSetBack(long trafficUs) {
-    Arrival last = recentArrivals.peekLast();
-    if (last != null && trafficUs < last.trafficUs() - LINK_DELAY_MAX_US) {
-      clear();
-    }
-  }
-
   private long signingTimeOnTrafficClock(Arrival arrival) {
-    recentArrivals.removeIf(each -> arrival.arrivedUs() - each.arrivedUs() > RETAINED_US);
+    // Transit times from before a step of this node's clock cannot be compared with later ones.
+    recentArrivals.removeIf(each ->
+        arrival.trafficUs() - each.trafficUs() > RETAINED_US
+            || Math.abs(arrival.clockOffsetUs() - each.clockOffsetUs()) >= SAME_POSITION_US);
     if (recentArrivals.size() >= TRANSITS_MAX) {
       recentArrivals.removeFirst();
     }
@@ -185,8 +210,13 @@ public final class ReportedTracks {
     receivedByFlight.put(
         report.flight(),
         known == null || isNew
-            ? new Received(report, placeUs, arrival.trafficUs())
-            : new Received(known.report(), known.placeUs(), arrival.trafficUs()));
+            ? new Received(
+                report,
+                placeUs,
+                arrival.trafficUs(),
+                known == null ? 0 : known.doubtAfter(report, placeUs))
+            : new Received(
+                known.report(), known.placeUs(), arrival.trafficUs(), known.doubtedUntilUs()));
     if (receivedByFlight.size() > TRACKS_MAX) {
       receivedByFlight.remove(receivedByFlight.keySet().iterator().next());
     }
@@ -194,7 +224,7 @@ public final class ReportedTracks {
 
   /** Returns the track of each flight that has been reported within the last minute. */
   public synchronized Map<EntityId, Track> tracksAt(long trafficUs) {
-    forgetIfClockWasSetBack(trafficUs);
+
     receivedByFlight.values().removeIf(each -> trafficUs - each.arrivedUs() > RETAINED_US);
     Map<EntityId, Track> tracks = new TreeMap<>();
     receivedByFlight.forEach((flight, each) -> tracks.put(flight, toTrack(each, trafficUs)));
@@ -221,7 +251,8 @@ public final class ReportedTracks {
         report.climbFpm().orElse(null),
         false,
         0,
-        0);
+        0,
+        TrackAssessment.of(nowUs < received.doubtedUntilUs() ? Doubt.JUMP : null));
   }
 
   public synchronized Optional<LastBatch> lastBatch() {

@@ -19,11 +19,11 @@ import hotline.testkit.ProjectRoot;
 import hotline.traffic.RecordedTrack;
 import hotline.traffic.RecordedTraffic;
 import hotline.traffic.TrackPoint;
+import hotline.traffic.area.AreaWatch;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.LiveWatch;
 import hotline.traffic.watch.Situation;
-import hotline.traffic.watch.Surroundings;
 import java.awt.geom.Line2D;
 import java.awt.geom.Point2D;
 import java.io.IOException;
@@ -111,8 +111,8 @@ class SwissSharingTest {
   private void flyOneHour(List<RecordedTrack> north, List<RecordedTrack> south) {
     ReportedTracks received = new ReportedTracks("south");
     LiveWatch everything = new LiveWatch(MINIMA, 120);
-    ReportWatch sharing = new ReportWatch("south", MINIMA, 120, Surroundings.UNKNOWN);
-    ReportWatch withTwins = new ReportWatch("south", MINIMA, 120, Surroundings.UNKNOWN);
+    ReportWatch sharing = new ReportWatch(new LiveWatch(MINIMA, 120), new AreaWatch());
+    ReportWatch withTwins = new ReportWatch(new LiveWatch(MINIMA, 120), new AreaWatch());
     Map<Long, Set<String>> referenceAlerts = new HashMap<>();
     Map<Long, Set<String>> sharedAlerts = new HashMap<>();
     Map<String, Long> lossStarts = new HashMap<>();
@@ -135,15 +135,15 @@ class SwissSharingTest {
       sharedAlerts.put(
           nowUs,
           sharing.update(reported, picture(nowUs, ours)).alerts().stream()
-              .filter(each -> isOpen(each.situation()))
-              .map(each -> each.seenId() + " " + southId(each))
+              .filter(each -> isOpen(each))
+              .map(each -> ReportWatch.seenIdOf(each) + " " + southId(each))
               .collect(Collectors.toSet()));
       List<Track> withTheirs =
           Stream.concat(ours.stream(), tracksAt(south, "s", nowUs, OFFSET_MM).values().stream())
               .toList();
       assertThat(withTwins.update(reported, picture(nowUs, withTheirs)).alerts())
           .as("alerts of an aircraft against itself")
-          .filteredOn(each -> each.seenId().equals(southId(each)))
+          .filteredOn(each -> ReportWatch.seenIdOf(each).equals(southId(each)))
           .isEmpty();
     }
     lossCount += lossStarts.size();
@@ -159,8 +159,8 @@ class SwissSharingTest {
     return situation.state() != Situation.State.PAST;
   }
 
-  private static String southId(ReportWatch.PairAlert alert) {
-    return "s" + ReportedTracks.flightOf(alert.reportedId()).hex();
+  private static String southId(Situation alert) {
+    return "s" + ReportedTracks.flightOf(ReportWatch.reportedIdOf(alert)).hex();
   }
 
   private static long countForeseen(Map<String, Long> lossStarts, Map<Long, Set<String>> alerts) {

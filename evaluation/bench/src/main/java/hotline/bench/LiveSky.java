@@ -1,12 +1,16 @@
 package hotline.bench;
 
 import hotline.api.view.traffic.FeedKind;
+import hotline.connectors.spi.TrackRelay;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
 import hotline.node.config.ConformanceConfig;
 import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
+import hotline.node.feed.FeedDriver;
+import hotline.node.feed.Feeds;
 import hotline.node.feed.LiveTraffic;
+import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.watch.Situation;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -69,18 +73,23 @@ public final class LiveSky {
     LiveTraffic[] traffic = new LiveTraffic[1];
     try (LiveTraffic live =
         new LiveTraffic(
-            new TrafficConfig(
-                List.of(feed),
-                TrafficConfig.DEFAULT_MINIMA,
-                TrafficConfig.DEFAULT_JITTER_FT,
-                TrafficConfig.DEFAULT_LOOK_AHEAD_S,
-                ConformanceConfig.DEFAULT),
+            new Feeds(
+                InstantSource.system(),
+                Threads.system(),
+                FeedDriver.OWN_THREAD,
+                _ -> new TrackRelay()),
             InstantSource.system(),
             Threads.system(),
             new Warnings(InstantSource.system(), () -> {}),
             () -> onPictureChanged(traffic[0]))) {
       traffic[0] = live;
-      live.start();
+      live.configure(
+          new TrafficConfig(
+              List.of(feed),
+              TrafficConfig.DEFAULT_MINIMA,
+              TrafficConfig.DEFAULT_JITTER_FT,
+              TrafficConfig.DEFAULT_LOOK_AHEAD_S,
+              ConformanceConfig.DEFAULT));
       long startNs = System.nanoTime();
       for (int second = 0; second < durationS; second++) {
         for (int tick = 0; tick < TICKS_PER_SECOND; tick++) {
@@ -98,7 +107,7 @@ public final class LiveSky {
 
   private void onPictureChanged(LiveTraffic live) {
     long now = System.nanoTime();
-    for (Situation each : live.latestSnapshot().situations()) {
+    for (Situation each : live.picture().situations()) {
       Long sent = sendTimeNsByAddress.get(each.second());
       if (sent != null) {
         delayNsByAlertNumber.putIfAbsent(each.number(), now - sent);
@@ -107,7 +116,7 @@ public final class LiveSky {
   }
 
   private void printResults(LiveTraffic live) {
-    LiveTraffic.TrafficSnapshot picture = live.latestSnapshot();
+    TrafficPicture.Totals picture = live.picture().totals();
     var health = live.feeds().feedStatusViews().getFirst();
     long[] sorted =
         delayNsByAlertNumber.values().stream().mapToLong(each -> each).sorted().toArray();
@@ -126,7 +135,7 @@ public final class LiveSky {
         toMillis(sorted[sorted.length / 2]),
         toMillis(sorted[(int) (sorted.length * 0.99)]),
         toMillis(sorted[sorted.length - 1]),
-        picture.monitoredCount(),
+        picture.watched(),
         health.reports(),
         health.dropped(),
         picture.isComplete());

@@ -1,8 +1,12 @@
 package hotline.bench;
 
 import hotline.airspace.Minima;
+import hotline.safetynet.SafetyNet;
+import hotline.safetynet.flight.DeclaredPlans;
+import hotline.safetynet.picture.WatchSettings;
 import hotline.traffic.report.Place;
 import hotline.traffic.report.TargetReport;
+import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.Tracks;
 import hotline.traffic.watch.LiveWatch;
 import java.io.File;
@@ -18,8 +22,9 @@ import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
 
 /**
- * Compares the processor time of the tracker and the watch with that of another release. Both
- * versions run in one process, each in its own class loader, and take turns with the same traffic.
+ * Compares the processor time from reports to dangers with that of another release's tracker and
+ * watch, without what its node adds to them. Both versions run in one process, each in its own
+ * class loader, and take turns with the same traffic.
  *
  * <p>Each aircraft is reported once a second by every feed, and the watch runs twice a second, as
  * in a node. The aircraft fly in all directions, at 20 levels over an area of the size of Europe.
@@ -41,7 +46,8 @@ public final class LiveWatchCost {
     int tracks = args.length > 1 ? Integer.parseInt(args[1]) : 10_000;
     int feeds = args.length > 2 ? Integer.parseInt(args[2]) : 1;
     IntSupplier[] versions = {
-      load(List.of(args[0]), tracks, feeds), load(List.of(), tracks, feeds)
+      load(Workload.class, List.of(args[0]), tracks, feeds),
+      load(NetWorkload.class, List.of(), tracks, feeds)
     };
     long[][] cpuNs = new long[2][MEASURED_S];
     int[] alerts = new int[2];
@@ -67,7 +73,7 @@ public final class LiveWatchCost {
   }
 
   /** Loads the workload with the given libraries ahead of the class path. */
-  private static IntSupplier load(List<String> first, int tracks, int feeds)
+  private static IntSupplier load(Class<?> workload, List<String> first, int tracks, int feeds)
       throws IOException, ReflectiveOperationException {
     List<String> paths = new ArrayList<>(first);
     paths.addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1)));
@@ -76,14 +82,14 @@ public final class LiveWatchCost {
       urls.add(Path.of(each).toUri().toURL());
     }
     return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())
-        .loadClass(Workload.class.getName())
+        .loadClass(workload.getName())
         .asSubclass(IntSupplier.class)
         .getConstructor(int.class, int.class)
         .newInstance(tracks, feeds);
   }
 
   /** Plays the traffic second by second. It uses only what every release since 0.3.0 has. */
-  public static final class Workload implements IntSupplier {
+  public static class Workload implements IntSupplier {
     private static final double KNOTS = 450;
     private static final double DEGREES_PER_S = KNOTS / 3_600 / 60;
 
@@ -107,11 +113,19 @@ public final class LiveWatchCost {
       for (int i = 0; i < trackCount; i++) {
         TargetReport report = report(i, nowUs);
         for (String feed : feeds) {
-          tracks.hear(feed, report);
+          tracks().hear(feed, report);
         }
       }
+      int _ = check(nowUs);
+      return check(nowUs + 500_000);
+    }
+
+    Tracks tracks() {
+      return tracks;
+    }
+
+    int check(long nowUs) {
       watch.update(nowUs, tracks.at(nowUs), _ -> false);
-      watch.update(nowUs + 500_000, tracks.at(nowUs + 500_000), _ -> false);
       return watch.situations().size();
     }
 
@@ -129,6 +143,35 @@ public final class LiveWatchCost {
           .motion(KNOTS, Math.toDegrees(radians))
           .climbFpm(0)
           .build();
+    }
+  }
+
+  /** Plays the same traffic through the whole fast check of this version. */
+  public static final class NetWorkload extends Workload {
+    private final SafetyNet net = new SafetyNet(() -> {});
+
+    /** Creates the traffic of the given number of aircraft and feeds. */
+    public NetWorkload(int trackCount, int feedCount) {
+      super(trackCount, feedCount);
+    }
+
+    @Override
+    Tracks tracks() {
+      return net.tracks();
+    }
+
+    @Override
+    int check(long nowUs) {
+      net.update(
+          nowUs,
+          0,
+          WatchSettings.DEFAULT,
+          DeclaredPlans.NONE,
+          FeedOutages.NONE,
+          failure -> {
+            throw failure;
+          });
+      return net.alerts().list().size();
     }
   }
 }

@@ -1,10 +1,6 @@
 /**
- * Records the officers' actions on traffic alerts: acknowledging, warning other parties, and
- * marking as a nuisance.
- *
- * <p>Alerts are stored in a private file, so that statistics survive a restart. None of this data
- * enters the record. Nothing here may block the proximity monitor, which only signals that
- * something has changed.
+ * Stores the dangers that {@code hotline.safetynet} finds, and relates them to the to-do list. The
+ * file is private, and nothing in it enters the record.
  */
 @NullMarked
 package hotline.node.alert;

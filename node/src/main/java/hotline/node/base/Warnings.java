@@ -137,4 +137,13 @@ public final class Warnings {
     }
     return active;
   }
+
+  /** Raises a warning while its condition holds, and clears it otherwise. */
+  public void set(WarningId id, boolean holds, CharSequence message) {
+    if (holds) {
+      raise(id, message);
+    } else {
+      clear(id);
+    }
+  }
 }

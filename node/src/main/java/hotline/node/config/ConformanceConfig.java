@@ -3,6 +3,7 @@ package hotline.node.config;
 import static hotline.node.config.SettingValues.require;
 
 import hotline.airspace.conformance.Tolerance;
+import hotline.safetynet.flight.ConformanceLimits;
 
 /**
  * The settings that determine when one of this party's aircraft is considered outside its notice,
@@ -17,8 +18,6 @@ import hotline.airspace.conformance.Tolerance;
 public record ConformanceConfig(
     ReportingMode raise, Tolerance tolerance, int afterS, int contingentS) {
 
-  private static final long MICROS_PER_SECOND = 1_000_000;
-
   /**
    * The default conformance settings. If an aircraft deviates from its notice by more than 0.2 NM,
    * 200 ft or 30 s, the node proposes the state NONCONFORMING after 10 s, and CONTINGENT after a
@@ -26,7 +25,10 @@ public record ConformanceConfig(
    */
   public static final ConformanceConfig DEFAULT =
       new ConformanceConfig(
-          ReportingMode.PROPOSE, new Tolerance(370_400, 200, 30 * MICROS_PER_SECOND), 10, 60);
+          ReportingMode.PROPOSE,
+          ConformanceLimits.DEFAULT.tolerance(),
+          ConformanceLimits.DEFAULT.afterS(),
+          ConformanceLimits.DEFAULT.contingentS());
 
   /** Who reports that an aircraft has left its notice: an officer or the node itself. */
   public enum ReportingMode {

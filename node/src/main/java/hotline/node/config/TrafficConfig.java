@@ -3,7 +3,10 @@ package hotline.node.config;
 import static hotline.node.config.SettingValues.require;
 
 import hotline.airspace.Minima;
+import hotline.safetynet.flight.ConformanceLimits;
+import hotline.safetynet.picture.WatchSettings;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,13 +32,13 @@ public record TrafficConfig(
    * minimum is below 1,000 ft to allow for fluctuations in the reported altitudes of aircraft at
    * adjacent levels.
    */
-  public static final Minima DEFAULT_MINIMA = new Minima(9_260_000, 800);
+  public static final Minima DEFAULT_MINIMA = WatchSettings.DEFAULT_MINIMA;
 
   /**
    * The default allowance for fluctuations in reported altitudes (jitter), in feet. It allows 100
    * ft for each of two aircraft.
    */
-  public static final int DEFAULT_JITTER_FT = 200;
+  public static final int DEFAULT_JITTER_FT = WatchSettings.DEFAULT.jitterFt();
 
   /**
    * The largest permitted allowance for fluctuations in reported altitudes (jitter), in feet. A
@@ -44,7 +47,7 @@ public record TrafficConfig(
   public static final int JITTER_MAX_FT = 500;
 
   /** The default for how far ahead a loss of separation is predicted, in seconds. */
-  public static final int DEFAULT_LOOK_AHEAD_S = 120;
+  public static final int DEFAULT_LOOK_AHEAD_S = WatchSettings.DEFAULT.lookAheadS();
 
   /** The default traffic settings, which have no surveillance feed. */
   public static final TrafficConfig WITHOUT_FEEDS =
@@ -77,5 +80,16 @@ public record TrafficConfig(
       int lookAheadS,
       ConformanceConfig conformance) {
     this(feeds, minima, jitterFt, lookAheadS, conformance, AlertConfig.DEFAULT);
+  }
+
+  /** Returns the part of these settings that the checks need. */
+  public WatchSettings toWatchSettings() {
+    return new WatchSettings(
+        minima,
+        jitterFt,
+        lookAheadS,
+        new ConformanceLimits(
+            conformance.tolerance(), conformance.afterS(), conformance.contingentS()),
+        feeds.stream().collect(Collectors.toMap(FeedConfig::name, FeedConfig::limits)));
   }
 }

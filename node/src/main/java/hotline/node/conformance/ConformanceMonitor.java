@@ -12,51 +12,36 @@ import hotline.node.base.Loop;
 import hotline.node.base.Warnings;
 import hotline.node.config.ConformanceConfig;
 import hotline.node.details.DetailExchange;
-import hotline.node.details.MemberNames;
 import hotline.node.details.PrivateStore;
 import hotline.node.feed.LiveTraffic;
 import hotline.node.record.ApplyResult;
 import hotline.node.record.LocalRecord;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.StatementService;
+import hotline.safetynet.flight.ConformanceStatus;
+import hotline.safetynet.flight.DeclaredPlans;
+import hotline.safetynet.flight.FormationStatus;
+import hotline.safetynet.flight.MatchedFlights;
 import hotline.text.Sentence;
-import hotline.traffic.track.Track;
-import hotline.traffic.watch.Declarations;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Matches tracks to this party's notices, checks whether the aircraft conform, and proposes state
- * changes to the officer. If so configured, it reports NONCONFORMING automatically. At most {@link
- * #MAX_CHECKED_NOTICES} notices are checked: first those being flown, then those nearest in time.
- *
- * <p>Checks run on the traffic thread. Their results may be read from any thread.
+ * Supplies the checks with the plans, and acts on their results for this party's flights. If so
+ * configured, it reports NONCONFORMING automatically.
  */
 public final class ConformanceMonitor implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(ConformanceMonitor.class);
-
-  /**
-   * The maximum number of notices that are checked against the live traffic in one pass. A pass of
-   * this size takes a fraction of a second. A warning is raised if there are more notices.
-   */
-  static final int MAX_CHECKED_NOTICES = 1_000;
 
   private static final Duration REPORT_LOOP_IDLE_INTERVAL = Duration.ofMinutes(1);
   private static final int MAX_NOTICES_NAMED_IN_WARNING = 3;
@@ -72,17 +57,6 @@ public final class ConformanceMonitor implements Closeable {
   private final TelemetrySender telemetry;
   private final boolean hasFeeds;
 
-  /**
-   * The conformance history of each notice that is being checked. Accessed only by the traffic
-   * thread.
-   */
-  private final Map<EntityId, WatchedNotice> watchedNotices = new HashMap<>();
-
-  private final Map<EntityId, WatchedFormation> watchedFormations = new HashMap<>();
-
-  /** The members that were identified by a track's number, and whose track has been lost since. */
-  private final Set<String> lostTrackNumbers = ConcurrentHashMap.newKeySet();
-
   private String lastPublishedStatusSummary = "[]";
 
   /**
@@ -92,14 +66,7 @@ public final class ConformanceMonitor implements Closeable {
   private final Set<NonconformanceReport> queuedOrSentReports = new HashSet<>();
 
   private final Deque<NonconformanceReport> nonconformanceReportQueue = new ArrayDeque<>();
-
-  private volatile List<ConformanceStatus> statuses = List.of();
-  private volatile List<FormationStatus> formations = List.of();
-  private volatile List<Set<String>> formationTrackIds = List.of();
-  private volatile Set<String> ownTrackIds = Set.of();
-  private volatile Supplier<List<IdentifiedFlight>> identifiedFlightsSupplier = List::of;
   private volatile boolean disclosedPathsNeedReload;
-  private volatile Declarations declaredPaths = Declarations.NONE;
 
   /**
    * Identifies a report that a notice is NONCONFORMING. The report is sent only once for each
@@ -109,7 +76,10 @@ public final class ConformanceMonitor implements Closeable {
 
   /** Creates the monitor without starting it. */
   public ConformanceMonitor(
-      ConformanceConfig config, ServiceContext context, DetailExchange detailExchange) {
+      ConformanceConfig config,
+      ServiceContext context,
+      DetailExchange detailExchange,
+      LiveTraffic traffic) {
     PrivateStore store = detailExchange.store();
     this.config = config;
     record = context.record();
@@ -121,24 +91,8 @@ public final class ConformanceMonitor implements Closeable {
     // A separate loop sends statements and reads disclosed volumes, so that the disk never delays
     // traffic processing.
     reportLoop = context.threads().newLoop("conformance", this::sendReportsAndReloadPaths);
-    telemetry = new TelemetrySender(context, context.threads(), detailExchange, this::statuses);
+    telemetry = new TelemetrySender(context, context.threads(), detailExchange, traffic::picture);
     hasFeeds = !context.config().traffic().feeds().isEmpty();
-  }
-
-  /**
-   * Subscribes this monitor to the live traffic. It also tells the traffic processing which tracks
-   * are this party's own, which flight paths have been declared, and which terms are in force.
-   */
-  public void attach(LiveTraffic traffic) {
-    traffic.setTermsSource(() -> record.read(LineState::terms));
-    traffic.setTrackObserver(this::checkConformance);
-    traffic.setClockStepListener(() -> {
-      watchedNotices.clear();
-      watchedFormations.clear();
-    });
-    traffic.setOwnFormationsSource(() -> formationTrackIds);
-    traffic.setOwnTrackPredicate(this::isOwnAircraft);
-    traffic.setDeclarationsSource(() -> declaredPaths);
   }
 
   /**
@@ -160,109 +114,26 @@ public final class ConformanceMonitor implements Closeable {
     ownNoticeCache.onEffects(entry.outcome().effects());
   }
 
-  /** Checks the tracks against this party's notices. Runs on the traffic thread. */
-  void checkConformance(long nowUs, List<Track> tracks) {
-    Collection<OwnNotice> all = ownNoticeCache.refreshAndGetNotices();
-    TrackMatcher matcher = new TrackMatcher(all, tracks, Set.copyOf(lostTrackNumbers), nowUs);
-    ownTrackIds = matcher.ownTrackIds();
-    List<OwnNotice> noticesCopy = List.copyOf(all);
-    identifiedFlightsSupplier =
-        () -> noticesCopy.stream().map(each -> identify(each, matcher)).toList();
-    declaredPaths = new Declarations(matcher.declaredPaths(all), disclosedPaths.pathsAt(nowUs));
+  /** Returns the plans at a time in µs since 1970 UTC. Runs on the traffic thread. */
+  public DeclaredPlans readPlans(long utcUs) {
     disclosedPathsNeedReload = disclosedPaths.isStale();
     if (disclosedPathsNeedReload) {
       reportLoop.wake();
     }
-    List<OwnNotice> checked =
-        all.stream()
-            .filter(each -> each.isFlyingOrImminent(nowUs))
-            .sorted(
-                Comparator.comparing((OwnNotice each) -> !each.isFlying())
-                    .thenComparingLong(each -> each.timeOutsideSpanUs(nowUs))
-                    .thenComparing(each -> each.notice().entity()))
-            .toList();
-    if (checked.size() > MAX_CHECKED_NOTICES) {
-      warnings.raise(WarningKind.CONFORMANCE_CROWDED, Sentence.of("warning.too-many-flown"));
-      checked = checked.subList(0, MAX_CHECKED_NOTICES);
-    } else {
-      warnings.clear(WarningKind.CONFORMANCE_CROWDED);
-    }
-    long datumMarginFt =
-        record.read(
-            state -> state.terms().map(terms -> terms.separation().datumMarginFt()).orElse(0L));
-    List<ConformanceStatus> results = new ArrayList<>();
-    List<FormationStatus> formationResults = new ArrayList<>();
-    for (OwnNotice each : checked) {
-      EntityId entity = each.notice().entity();
-      ConformanceStatus status =
-          watchedNotices
-              .computeIfAbsent(entity, _ -> new WatchedNotice(config, nowUs))
-              .updateConformance(each, matcher.matchFor(entity), datumMarginFt, nowUs);
-      if (!each.members().isEmpty()) {
-        WatchedFormation.Result result =
-            watchedFormations
-                .computeIfAbsent(entity, _ -> new WatchedFormation(config))
-                .update(each, status, matcher, datumMarginFt, nowUs);
-        formationResults.add(result.formation());
-        status = result.conformance();
-      }
-      results.add(status);
-    }
-    publishFormations(formationResults, matcher);
-    Set<EntityId> checkedIds =
-        checked.stream().map(each -> each.notice().entity()).collect(Collectors.toSet());
-    var _ = watchedNotices.keySet().retainAll(checkedIds);
-    statuses = List.copyOf(results);
-    queueNonconformanceReports(results);
-    publishChanges(results);
+    return new DeclaredPlans(
+        List.copyOf(ownNoticeCache.refreshAndGetNotices()),
+        disclosedPaths.pathsAt(utcUs),
+        record.read(LineState::terms));
   }
 
-  private IdentifiedFlight identify(OwnNotice notice, TrackMatcher matcher) {
-    Set<String> tracks = matcher.identifiedTrackIds(notice.flownBy());
-    notice
-        .members()
-        .forEach(
-            name -> tracks.addAll(matcher.identifiedTrackIds(MemberNames.toIdentifiers(name))));
-    Set<String> wingmen = new HashSet<>();
-    if (!notice.members().isEmpty()) {
-      formationOf(notice.notice().entity()).ifPresent(each -> wingmen.addAll(each.wingmen()));
-    }
-    return new IdentifiedFlight(notice.notice(), notice.volumes(), tracks, wingmen);
-  }
-
-  private void publishFormations(List<FormationStatus> results, TrackMatcher matcher) {
-    Set<EntityId> flights = new HashSet<>();
-    Set<String> names = new HashSet<>();
-    for (FormationStatus each : results) {
-      flights.add(each.notice().entity());
-      for (FormationStatus.Member member : each.members()) {
-        names.add(member.name());
-        Track track = member.track();
-        if (track != null
-            && track.state() == Track.State.LOST
-            && MemberNames.isTrackNumber(member.name())) {
-          lostTrackNumbers.add(member.name());
-        }
-      }
-    }
-    var _ = lostTrackNumbers.retainAll(names);
-    var _ = watchedFormations.keySet().retainAll(flights);
-    formationTrackIds = flights.stream().map(matcher::formationOf).toList();
-    formations = List.copyOf(results);
-  }
-
-  /** Returns the current or imminent flights that have several aircraft. */
-  public List<FormationStatus> formations() {
-    return formations;
-  }
-
-  public Optional<FormationStatus> formationOf(EntityId flight) {
-    return formations.stream().filter(each -> each.notice().entity().equals(flight)).findFirst();
-  }
-
-  /** Lets a track number identify a member again, because an officer has just confirmed it. */
-  public void onMemberIdentified(String trackId) {
-    lostTrackNumbers.remove(trackId);
+  /** Acts on the results of a check. Runs on the traffic thread. */
+  public void onChecked(MatchedFlights flights) {
+    warnings.set(
+        WarningKind.CONFORMANCE_CROWDED,
+        !flights.isComplete(),
+        Sentence.of("warning.too-many-flown"));
+    queueNonconformanceReports(flights.statuses());
+    publishChanges(flights.statuses(), flights.formations().values());
   }
 
   private void queueNonconformanceReports(List<ConformanceStatus> results) {
@@ -325,7 +196,8 @@ public final class ConformanceMonitor implements Closeable {
    * Raises a warning if any notice should be declared NONCONFORMING or CONTINGENT, and refreshes
    * the console's pages if any conformance result has changed.
    */
-  private void publishChanges(List<ConformanceStatus> results) {
+  private void publishChanges(
+      List<ConformanceStatus> results, Collection<FormationStatus> formations) {
     List<String> deviating =
         results.stream()
             .filter(each ->
@@ -359,27 +231,6 @@ public final class ConformanceMonitor implements Closeable {
       lastPublishedStatusSummary = summary;
       changeCounter.increment();
     }
-  }
-
-  /**
-   * Returns the conformance of each of this party's current or imminent flights, with active ones
-   * first.
-   */
-  public List<ConformanceStatus> statuses() {
-    return statuses;
-  }
-
-  /**
-   * Returns this party's flights and their matching tracks, as of the last conformance check. The
-   * result is computed on the caller's thread.
-   */
-  public List<IdentifiedFlight> identifiedFlights() {
-    return identifiedFlightsSupplier.get();
-  }
-
-  /** Returns whether the track belongs to one of this party's aircraft. */
-  public boolean isOwnAircraft(Track track) {
-    return ownTrackIds.contains(track.id());
   }
 
   @Override

@@ -5,6 +5,7 @@ import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
 import hotline.node.details.PrivateStore;
 import hotline.node.record.LocalRecord;
+import hotline.safetynet.flight.DeclaredPaths;
 import hotline.traffic.watch.Declarations;
 import hotline.traffic.watch.DeclaredWay;
 import java.io.IOException;

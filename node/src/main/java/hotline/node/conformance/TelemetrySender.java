@@ -6,6 +6,8 @@ import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import hotline.node.details.DetailExchange;
 import hotline.node.service.common.ViewContext;
+import hotline.safetynet.flight.ConformanceStatus;
+import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
 import java.io.Closeable;
@@ -31,7 +33,7 @@ final class TelemetrySender implements Closeable {
 
   private final ViewContext context;
   private final DetailExchange detailExchange;
-  private final Supplier<List<ConformanceStatus>> conformanceStatuses;
+  private final Supplier<TrafficPicture> picture;
 
   /**
    * The background loops that send aircraft positions. There is one loop for each other party, so
@@ -45,10 +47,10 @@ final class TelemetrySender implements Closeable {
       ViewContext context,
       Threads threads,
       DetailExchange detailExchange,
-      Supplier<List<ConformanceStatus>> conformanceStatuses) {
+      Supplier<TrafficPicture> picture) {
     this.context = context;
     this.detailExchange = detailExchange;
-    this.conformanceStatuses = conformanceStatuses;
+    this.picture = picture;
     for (String party : context.config().peers().keySet()) {
       if (context.config().runsFullNode(party)) {
         senderLoops.add(threads.newLoop("telemetry to " + party, () -> sendDueTelemetry(party)));
@@ -65,7 +67,7 @@ final class TelemetrySender implements Closeable {
     List<Telemetry> due =
         intervalUs == 0 || !context.isParty() || !context.keyring().isParty(party)
             ? List.of()
-            : conformanceStatuses.get().stream().flatMap(TelemetrySender::toTelemetry).toList();
+            : picture.get().flights().statuses().stream().flatMap(this::toTelemetry).toList();
     if (due.isEmpty()) {
       return POLL_INTERVAL;
     }
@@ -73,7 +75,7 @@ final class TelemetrySender implements Closeable {
     return Duration.of(intervalUs, ChronoUnit.MICROS);
   }
 
-  private static Stream<Telemetry> toTelemetry(ConformanceStatus status) {
+  private Stream<Telemetry> toTelemetry(ConformanceStatus status) {
     Track track = status.track();
     Place place = track == null ? null : track.place();
     if (track == null
@@ -86,7 +88,7 @@ final class TelemetrySender implements Closeable {
     return Stream.of(
         new Telemetry(
             status.notice().versionRef(),
-            track.placeUs(),
+            track.placeUs() + picture.get().clockOffsetUs(),
             new Position(place.latNanodegrees(), place.lngNanodegrees()),
             Optional.ofNullable(track.pressureFt()),
             Optional.ofNullable(track.trackMillidegrees()),

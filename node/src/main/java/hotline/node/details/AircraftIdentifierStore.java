@@ -2,6 +2,8 @@ package hotline.node.details;
 
 import hotline.line.base.EntityId;
 import hotline.node.store.NodeDatabase;
+import hotline.safetynet.flight.AircraftIdentifiers;
+import hotline.safetynet.flight.MemberNames;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

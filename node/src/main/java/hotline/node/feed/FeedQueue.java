@@ -120,7 +120,7 @@ public final class FeedQueue {
 
   /**
    * Returns the current time on the {@link TrafficClock}, in µs since 1970 UTC. Reports are dated
-   * by this clock when they enter and leave the queue.
+   * by this clock when they enter the queue, and by the monotonic time when they leave it.
    */
   long nowUs() {
     return monotonicUs() + trafficClockOffsetUs.getAsLong();
@@ -286,8 +286,7 @@ public final class FeedQueue {
       drained = queuedReports;
       queuedReports = new ArrayDeque<>();
     }
-    long offset = trafficClockOffsetUs.getAsLong();
-    return drained.stream().map(report -> withTime(report, report.timeUs() + offset)).toList();
+    return List.copyOf(drained);
   }
 
   synchronized Statistics statistics() {

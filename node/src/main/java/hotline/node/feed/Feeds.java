@@ -2,6 +2,7 @@ package hotline.node.feed;
 
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
+import hotline.api.view.traffic.FeedState;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.connectors.spi.TrackRelay;
 import hotline.node.base.Threads;
@@ -17,63 +18,83 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Manages all traffic feeds of a node. This class is thread-safe. */
 public final class Feeds implements Closeable {
   private final InstantSource clock;
   private final TrafficClock trafficClock;
-  private final Map<String, Feed> feedsByName = new LinkedHashMap<>();
+  private final FeedDriver driver;
+  private final Function<String, TrackRelay> trackRelays;
+
+  /** The feeds that had delivered aircraft before a reload replaced them. */
+  private final Set<String> formerlyWorking = ConcurrentHashMap.newKeySet();
+
+  /** The feeds in the order of the settings. The map is replaced, and never modified. */
+  private volatile Map<String, Feed> feedsByName = Map.of();
 
   /**
-   * The object in which the feeds' states are saved when they are closed, so that they survive a
-   * reload of the settings. It is null before the feeds are started and after they are closed.
+   * Creates an empty set of feeds, which get their input from {@code driver}, or from the relay of
+   * the connector that they name.
    */
-  private volatile @Nullable SavedFeedStates savedStates;
-
-  /** Creates the configured feeds without starting them. */
-  public Feeds(List<FeedConfig> configs, InstantSource clock, Threads threads) {
-    this(configs, clock, threads, FeedDriver.OWN_THREAD, _ -> new TrackRelay());
-  }
-
-  Feeds(
-      List<FeedConfig> configs,
+  public Feeds(
       InstantSource clock,
       Threads threads,
       FeedDriver driver,
       Function<String, TrackRelay> trackRelays) {
     this.clock = clock;
-    int speed = configs.stream().mapToInt(FeedConfig::speed).max().orElse(1);
-    TrafficClock traffic = new TrafficClock(clock, threads, speed);
-    trafficClock = traffic;
-    for (FeedConfig config : configs) {
-      feedsByName.put(
-          config.name(),
-          new Feed(
-              config,
-              () -> FeedSource.create(config, traffic, trackRelays),
-              new FeedQueue(traffic::monotonicUs, traffic::offsetFromMonotonicUs),
-              driver));
-    }
-  }
-
-  /** Starts the feeds that are configured to start with the node. */
-  public void start() {
-    start(new SavedFeedStates());
+    this.driver = driver;
+    this.trackRelays = trackRelays;
+    trafficClock = new TrafficClock(clock, threads);
   }
 
   /**
-   * Starts the feeds that were running before the settings were reloaded. A newly added feed is
-   * started if it is configured to start with the node.
+   * Applies the settings, and returns those of the feeds that this has closed. A running feed whose
+   * settings are unchanged is not interrupted. A manual start or stop is preserved, unless the
+   * feed's {@code start} setting has changed.
    */
-  void start(SavedFeedStates previousStates) {
-    savedStates = previousStates;
-    feedsByName.values().stream()
-        .filter(each -> previousStates.shouldRun(each.config()))
-        .forEach(each -> each.start(clock.instant()));
+  public synchronized List<FeedConfig> configure(List<FeedConfig> configs) {
+    List<FeedConfig> running = configs.stream().filter(this::shouldRun).toList();
+    List<Feed> closed =
+        feedsByName.values().stream()
+            .filter(each -> !configs.contains(each.config()) || each.state() != FeedState.RUNNING)
+            .toList();
+    for (Feed each : closed) {
+      each.usableReportAge().ifPresent(_ -> formerlyWorking.add(each.config().name()));
+      each.close();
+    }
+    if (closed.size() == feedsByName.size()) {
+      trafficClock.restartAt(configs.stream().mapToInt(FeedConfig::speed).max().orElse(1));
+    }
+    Map<String, Feed> next = new LinkedHashMap<>();
+    for (FeedConfig config : configs) {
+      Feed feed = feedsByName.get(config.name());
+      if (feed == null || closed.contains(feed)) {
+        var queue = new FeedQueue(trafficClock::monotonicUs, trafficClock::offsetFromMonotonicUs);
+        feed =
+            new Feed(
+                config, () -> FeedSource.create(config, trafficClock, trackRelays), queue, driver);
+        if (running.contains(config)) {
+          feed.start(clock.instant());
+        }
+      }
+      next.put(config.name(), feed);
+    }
+    formerlyWorking.retainAll(next.keySet());
+    feedsByName = next;
+    return closed.stream().map(Feed::config).toList();
+  }
+
+  private boolean shouldRun(FeedConfig config) {
+    Feed before = feedsByName.get(config.name());
+    return before == null
+            || before.config().start() != config.start()
+            || before.state() == FeedState.ENDED
+        ? config.start()
+        : before.state() != FeedState.STOPPED;
   }
 
   /**
@@ -89,19 +110,19 @@ public final class Feeds implements Closeable {
    * silent.
    */
   boolean hasLostAircraft(TrafficViews.Feed feed) {
-    SavedFeedStates before = savedStates;
+
     long coastingUs = limitsOf(feed.name()).coastingUs();
     return !feed.kind().isRecorded()
         && usableReportAge(feed.name())
             .map(age -> age.compareTo(Duration.ofNanos(coastingUs * 1_000)) > 0)
-            .orElse(before != null && before.hasDeliveredAircraft(feed.name()));
+            .orElse(formerlyWorking.contains(feed.name()));
   }
 
   /**
    * Returns the speed at which a recording is replayed, as a multiple of real time. It is 1 for
    * live feeds.
    */
-  int playbackSpeed() {
+  public int playbackSpeed() {
     return trafficClock.playbackSpeed();
   }
 
@@ -111,23 +132,23 @@ public final class Feeds implements Closeable {
     return feed == null ? SilenceLimits.DEFAULT : feed.config().limits();
   }
 
-  /** Creates an empty table of tracks that applies each feed's limits. */
-  Tracks newTracks() {
-    return new Tracks(
-        feedsByName.keySet().stream().collect(Collectors.toMap(name -> name, this::limitsOf)));
-  }
-
   /** Returns whether no feed is configured. */
   public boolean isEmpty() {
     return feedsByName.isEmpty();
   }
 
-  /**
-   * Returns the current time on the {@link TrafficClock}, by which aircraft reports are dated, in
-   * µs since 1970 UTC.
-   */
+  /** Returns the monotonic time of the {@link TrafficClock}, by which the tracks are dated. */
   public long nowUs() {
-    return trafficClock.nowUs();
+    return trafficClock.monotonicUs();
+  }
+
+  /** Returns what must be added to {@link #nowUs} to obtain UTC. */
+  public long clockOffsetUs() {
+    if (isEmpty()) {
+      // Without a feed, there is no traffic thread that would follow the node's clock.
+      long _ = adjustForClockStep();
+    }
+    return trafficClock.offsetFromMonotonicUs();
   }
 
   /** Passes each feed's queued reports to the consumer, oldest first. */
@@ -170,11 +191,7 @@ public final class Feeds implements Closeable {
 
   @Override
   public void close() {
-    SavedFeedStates next = savedStates;
-    savedStates = null;
-    if (next != null) {
-      next.saveStates(List.copyOf(feedsByName.values()));
-    }
+
     feedsByName.values().forEach(Feed::close);
   }
 }

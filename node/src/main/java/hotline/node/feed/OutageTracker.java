@@ -4,6 +4,7 @@ import hotline.api.view.traffic.FeedState;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.node.base.Micros;
 import hotline.traffic.track.FeedOutages;
+import hotline.traffic.track.Tracks;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -27,15 +28,26 @@ final class OutageTracker {
   private final Map<String, Instant> faultStartByFeed = new HashMap<>();
   private final Map<String, Instant> silenceStartByFeed = new HashMap<>();
 
+  /**
+   * Until when each recording that a reload has closed counts as finished, on the tracks' clock.
+   */
+  private final Map<String, Long> closedUntilUs = new HashMap<>();
+
   OutageTracker(InstantSource clock) {
     this.clock = clock;
+  }
+
+  /** Lets a recording count as finished for long enough that every check notices it. */
+  void onRecordingClosed(String feed, long nowUs) {
+    closedUntilUs.put(feed, nowUs + Tracks.LOST_US);
   }
 
   /** Notes the present states of the feeds, and returns their outages. */
   FeedOutages update(Feeds feeds, List<TrafficViews.Feed> states) {
     Map<String, Long> failed = new HashMap<>();
     Map<String, Long> silent = new HashMap<>();
-    Set<String> finished = new HashSet<>();
+    closedUntilUs.values().removeIf(each -> each < feeds.nowUs());
+    Set<String> finished = new HashSet<>(closedUntilUs.keySet());
     for (TrafficViews.Feed feed : states) {
       if (feed.trouble() == null && feed.state() != FeedState.CONNECTING) {
         faultStartByFeed.remove(feed.name());

@@ -3,7 +3,9 @@ package hotline.node.keepout;
 import hotline.airspace.AgreedMinima;
 import hotline.airspace.DeclaredVolume;
 import hotline.airspace.Volume;
+import hotline.traffic.area.ProtectedArea;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A keep-out against which flights and aircraft are checked.
@@ -21,5 +23,10 @@ public record KeepOutObstacle(String id, String party, boolean own, List<Volume>
   /** Returns its volumes as blocks. A flight crosses the keep-out if it conflicts with one. */
   public List<DeclaredVolume> blocksUnder(AgreedMinima minima) {
     return volumes.stream().map(each -> new DeclaredVolume(each, null, minima)).toList();
+  }
+
+  /** Returns it as an area against which all aircraft are checked, or only this party's. */
+  public ProtectedArea toArea(boolean allAircraft) {
+    return new ProtectedArea(id, allAircraft, volumes, List.of(), Set.of(), true);
   }
 }

@@ -12,10 +12,13 @@ import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
-import hotline.node.conformance.IdentifiedFlight;
 import hotline.node.details.ConflictTracker;
 import hotline.node.details.PrivateStore;
+import hotline.node.keepout.KeepOutObstacle;
 import hotline.node.service.common.ViewContext;
+import hotline.safetynet.area.DeclaredArea;
+import hotline.safetynet.danger.AreaTitle;
+import hotline.safetynet.flight.IdentifiedFlight;
 import hotline.traffic.area.AreaWatch;
 import hotline.traffic.area.ProtectedArea;
 import hotline.traffic.watch.AircraftState;
@@ -69,12 +72,26 @@ final class DeclaredAreas {
     this.exclusions = exclusions;
   }
 
+  /**
+   * Returns the areas at a time in µs since 1970 UTC.
+   *
+   * @param endangered the flights of other parties that have a warning. They are included even if
+   *     no aircraft is seen near them, because that aircraft may be lost.
+   */
   List<DeclaredArea> areasAt(
-      long nowUs, List<IdentifiedFlight> flights, List<AircraftState> ownAircraft) {
+      long nowUs,
+      List<IdentifiedFlight> flights,
+      List<AircraftState> ownAircraft,
+      List<EntityId> endangered) {
     List<DeclaredArea> areas = new ArrayList<>();
     addOwnAreas(nowUs, flights, areas);
-    context.keepOuts().obstacles().forEach(each -> areas.add(DeclaredArea.of(each)));
-    List<Notice> foreign = findForeignNoticesNear(nowUs, ownAircraft);
+    for (KeepOutObstacle each : context.keepOuts().obstacles()) {
+      // Whoever has sent a keep-out, only this party's aircraft are checked against it.
+      areas.add(
+          new DeclaredArea(
+              null, new AreaTitle(each.id(), each.party(), null, null, 0), each.toArea(false)));
+    }
+    List<Notice> foreign = findForeignNoticesNear(nowUs, ownAircraft, endangered);
     includedAllForeignNotices = foreign.size() <= FOREIGN_NOTICES_MAX;
     foreign.stream().limit(FOREIGN_NOTICES_MAX).forEach(each -> areas.add(foreignArea(each)));
     return areas;
@@ -121,15 +138,24 @@ final class DeclaredAreas {
     volumeGroupsByNotice = used;
   }
 
-  private List<Notice> findForeignNoticesNear(long nowUs, List<AircraftState> ownAircraft) {
+  private List<Notice> findForeignNoticesNear(
+      long nowUs, List<AircraftState> ownAircraft, List<EntityId> endangered) {
     Map<String, NearbyNotices> next = new HashMap<>();
     Map<EntityId, Notice> found = new LinkedHashMap<>();
+    for (EntityId each : endangered) {
+      context
+          .read(state -> state.notices().findLive(each))
+          .filter(notice -> notice.endUs() > nowUs)
+          .ifPresent(notice -> found.put(each, notice));
+    }
+    Map<String, Integer> stateCounts = new HashMap<>();
     for (AircraftState aircraft : ownAircraft) {
-      NearbyNotices known = nearbyNoticesByAircraftId.get(aircraft.id());
+      String key = aircraft.id() + " " + stateCounts.merge(aircraft.id(), 1, Integer::sum);
+      NearbyNotices known = nearbyNoticesByAircraftId.get(key);
       if (known == null || Math.abs(nowUs - known.foundUs()) >= NEARBY_NOTICE_REFRESH_INTERVAL_US) {
         known = new NearbyNotices(nowUs, findNoticesWithinReach(nowUs, aircraft));
       }
-      next.put(aircraft.id(), known);
+      next.put(key, known);
       for (Notice notice : known.notices()) {
         found.merge(notice.entity(), notice, (a, b) -> a.version() < b.version() ? b : a);
       }
@@ -196,9 +222,12 @@ final class DeclaredAreas {
                 .anyMatch(DeclaredAreas::isPossibleConflict);
     return new DeclaredArea(
         notice,
-        notice.party(),
-        own ? store.label(notice.entity()).orElse(null) : null,
-        firstVolumeNumber,
+        new AreaTitle(
+            notice.entity().hex(),
+            notice.party(),
+            notice.category(),
+            own ? store.label(notice.entity()).orElse(null) : null,
+            firstVolumeNumber),
         new ProtectedArea(id, own, volumes, extents, memberTrackIds, enabled, unanswered));
   }
 

@@ -85,10 +85,13 @@ public final class ProximityExclusionStore implements Closeable {
    * warnings by its choice of category.
    */
   public boolean isExcluded(Notice notice, boolean isOwnNotice) {
+    return isExcluded(notice.entity().hex(), notice.category(), isOwnNotice);
+  }
+
+  boolean isExcluded(String entity, String category, boolean isOwnNotice) {
     Map<Subject, Exclusion> allExclusions = exclusionsBySubject;
-    return allExclusions.containsKey(new Subject(Scope.NOTICE, notice.entity().hex()))
-        || (isOwnNotice
-            && allExclusions.containsKey(new Subject(Scope.CATEGORY, notice.category())));
+    return allExclusions.containsKey(new Subject(Scope.NOTICE, entity))
+        || (isOwnNotice && allExclusions.containsKey(new Subject(Scope.CATEGORY, category)));
   }
 
   public boolean contains(Subject subject) {

@@ -29,9 +29,9 @@ import hotline.api.request.TrafficRequest;
 import hotline.api.request.WaitingItemRequest;
 import hotline.api.request.WatchRequest;
 import hotline.api.view.EntryVerdict;
-import hotline.node.alert.AlertTracker;
+import hotline.node.alert.DangerRecorder;
+import hotline.node.base.Loop;
 import hotline.node.base.RunningTasks;
-import hotline.node.conformance.ConformanceMonitor;
 import hotline.node.details.DetailExchange;
 import hotline.node.feed.LiveTraffic;
 import hotline.node.proximity.ProximityMonitor;
@@ -74,6 +74,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +91,7 @@ public final class RequestService implements Closeable {
   private final NoticeFollowUp noticeFollowUp;
   private final PastStates pastStates;
   private final TrafficRecorder trafficRecorder;
+  private final Loop alertLoop;
   private final PostMonitor postMonitor;
   private final KeepOutEffects keepOutEffects;
   private final UndeclaredFlights undeclaredFlights;
@@ -124,8 +126,7 @@ public final class RequestService implements Closeable {
       NoticeFollowUp noticeFollowUp,
       UndeclaredFlights undeclaredFlights,
       LiveTraffic traffic,
-      ConformanceMonitor conformance,
-      AlertTracker alerts,
+      DangerRecorder dangers,
       ProximityMonitor proximity,
       PositionService positions,
       TrafficRecorder trafficRecorder,
@@ -144,7 +145,7 @@ public final class RequestService implements Closeable {
     this.traffic = new TrafficService(traffic, context::terms);
     this.conformance =
         new ConformanceService(
-            context, context.changes(), detailExchange, services.notices, conformance);
+            context, context.changes(), detailExchange, services.notices, traffic.net());
 
     messages =
         new MessageService(
@@ -163,6 +164,7 @@ public final class RequestService implements Closeable {
             detailExchange.store(),
             proximity,
             traffic,
+            dangers.items(),
             services.notices,
             services.watches);
     this.alerts =
@@ -170,11 +172,12 @@ public final class RequestService implements Closeable {
             context,
             detailExchange,
             traffic,
-            this.traffic,
-            alerts,
+            dangers,
             messages,
             services.messageViews,
             services.watches);
+    alertLoop =
+        context.threads().newDiskWriterLoop("alerts", Duration.ZERO, alerts::attendToOpenAlerts);
     planning =
         new PlanningService(
             context,
@@ -235,8 +238,7 @@ public final class RequestService implements Closeable {
             context,
             detailExchange.store(),
             undeclaredFlights,
-            new FlightCoverageService(
-                    context, detailExchange.store(), traffic, conformance, positions)
+            new FlightCoverageService(context, detailExchange.store(), traffic, positions)
                 ::compute);
     keepOutEffects =
         new KeepOutEffects(
@@ -275,6 +277,9 @@ public final class RequestService implements Closeable {
   /** Starts recording aircraft tracks and alerts, so that they can be replayed later. */
   public void start() {
     trafficRecorder.start(traffic, alerts);
+    if (!traffic.feeds().isEmpty()) {
+      alertLoop.start();
+    }
   }
 
   /**
@@ -382,6 +387,7 @@ public final class RequestService implements Closeable {
 
   @Override
   public void close() {
+    alertLoop.close();
     planner.close();
     postMonitor.close();
   }

@@ -285,4 +285,13 @@ public final class NodeDatabase implements AutoCloseable {
   public interface Transaction {
     void run() throws IOException;
   }
+
+  /** Returns the size of the database without its free pages. */
+  public long usedBytes() throws IOException {
+    return read(
+            "SELECT (page_count - freelist_count) * page_size"
+                + " FROM pragma_page_count, pragma_freelist_count, pragma_page_size",
+            row -> row.getLong(1))
+        .getFirst();
+  }
 }

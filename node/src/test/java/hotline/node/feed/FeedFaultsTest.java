@@ -35,18 +35,20 @@ class FeedFaultsTest {
   private final InstantSource clock = () -> threads.instant().plusSeconds(clockOffsetSeconds.get());
   private final Warnings warnings = new Warnings(clock, () -> {});
 
-  private LiveTraffic startTraffic(
-      FakeReceiver receiver, boolean autoStart, SavedFeedStates savedStates) {
-    TrafficConfig config =
-        new TrafficConfig(
-            List.of(new FeedConfig("tower", FeedKind.SBS, receiver.address(), null, 1, autoStart)),
-            TrafficConfig.DEFAULT_MINIMA,
-            TrafficConfig.DEFAULT_JITTER_FT,
-            TrafficConfig.DEFAULT_LOOK_AHEAD_S,
-            ConformanceConfig.DEFAULT);
-    LiveTraffic traffic = new LiveTraffic(config, clock, threads, warnings, () -> {});
-    traffic.start(savedStates);
+  private LiveTraffic startTraffic(FakeReceiver receiver, boolean autoStart) {
+    LiveTraffic traffic =
+        new LiveTraffic(FeedFixture.newFeeds(clock, threads), clock, threads, warnings, () -> {});
+    traffic.configure(configOf(receiver, autoStart));
     return traffic;
+  }
+
+  private static TrafficConfig configOf(FakeReceiver receiver, boolean autoStart) {
+    return new TrafficConfig(
+        List.of(new FeedConfig("tower", FeedKind.SBS, receiver.address(), null, 1, autoStart)),
+        TrafficConfig.DEFAULT_MINIMA,
+        TrafficConfig.DEFAULT_JITTER_FT,
+        TrafficConfig.DEFAULT_LOOK_AHEAD_S,
+        ConformanceConfig.DEFAULT);
   }
 
   private static FeedState firstFeedState(LiveTraffic traffic) {
@@ -73,7 +75,7 @@ class FeedFaultsTest {
   @Test
   void feedWarningSurvivesReconnectionAndAlarmsOnlyIfFeedHasReportedAircraft() throws IOException {
     try (FakeReceiver receiver = new FakeReceiver();
-        LiveTraffic traffic = startTraffic(receiver, true, new SavedFeedStates())) {
+        LiveTraffic traffic = startTraffic(receiver, true)) {
       try (Socket _ = receiver.acceptConnection()) {
         awaitFeedState(traffic, FeedState.RUNNING);
         threads.advance(Duration.ofSeconds(62));
@@ -104,7 +106,7 @@ class FeedFaultsTest {
   @Test
   void trafficTimeFollowsAStepOfTheClockInEitherDirection() throws IOException {
     try (FakeReceiver receiver = new FakeReceiver();
-        LiveTraffic traffic = startTraffic(receiver, true, new SavedFeedStates());
+        LiveTraffic traffic = startTraffic(receiver, true);
         Socket connection = receiver.acceptConnection()) {
       sendReportAndWait(connection, traffic);
       for (long seconds : new long[] {1_200, -3_600}) {
@@ -116,8 +118,8 @@ class FeedFaultsTest {
 
         sendReportAndWait(connection, traffic);
         long nowUs = Micros.fromInstant(clock.instant());
-        assertThat(traffic.latestSnapshot().nowUs()).isBetween(nowUs - 1_000_000, nowUs);
-        assertThat(traffic.latestSnapshot().tracks()).hasSize(1);
+        assertThat(traffic.picture().utcUs()).isBetween(nowUs - 1_000_000, nowUs);
+        assertThat(traffic.picture().tracks()).hasSize(1);
 
         threads.advance(Duration.ofSeconds(40));
         sendReportAndWait(connection, traffic);
@@ -130,14 +132,13 @@ class FeedFaultsTest {
   @Test
   void manualStartOrStopOfFeedSurvivesReload() throws IOException {
     for (boolean autoStart : new boolean[] {false, true}) {
-      SavedFeedStates savedStates = new SavedFeedStates();
+
       try (FakeReceiver receiver = new FakeReceiver()) {
-        try (LiveTraffic before = startTraffic(receiver, autoStart, savedStates)) {
-          assertThat(firstFeedState(before) == FeedState.STOPPED).isEqualTo(!autoStart);
-          assertThat(before.feeds().setFeedRunning("tower", !autoStart).done()).isTrue();
-        }
-        try (LiveTraffic after = startTraffic(receiver, autoStart, savedStates)) {
-          assertThat(firstFeedState(after) == FeedState.STOPPED).isEqualTo(autoStart);
+        try (LiveTraffic traffic = startTraffic(receiver, autoStart)) {
+          assertThat(firstFeedState(traffic) == FeedState.STOPPED).isEqualTo(!autoStart);
+          assertThat(traffic.feeds().setFeedRunning("tower", !autoStart).done()).isTrue();
+          traffic.configure(configOf(receiver, autoStart));
+          assertThat(firstFeedState(traffic) == FeedState.STOPPED).isEqualTo(autoStart);
         }
       }
     }

@@ -2,6 +2,7 @@ package hotline.node.feed;
 
 import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.TrafficViews;
+import hotline.connectors.spi.TrackRelay;
 import hotline.node.Waiting;
 import hotline.node.base.Threads;
 import hotline.node.config.FeedConfig;
@@ -22,8 +23,8 @@ final class FeedFixture implements AutoCloseable {
   private final List<Map.Entry<String, TargetReport>> receivedReports = new ArrayList<>();
 
   FeedFixture(FeedConfig... configs) {
-    feeds = new Feeds(List.of(configs), InstantSource.system(), Threads.system());
-    feeds.start();
+    feeds = newFeeds(InstantSource.system(), Threads.system());
+    feeds.configure(List.of(configs));
   }
 
   /** Returns the configuration of a feed that starts automatically and runs at real-time speed. */
@@ -61,5 +62,9 @@ final class FeedFixture implements AutoCloseable {
   @Override
   public void close() {
     feeds.close();
+  }
+
+  static Feeds newFeeds(InstantSource clock, Threads threads) {
+    return new Feeds(clock, threads, FeedDriver.OWN_THREAD, _ -> new TrackRelay());
   }
 }

@@ -43,15 +43,20 @@ class LiveTrafficTest {
             TrafficConfig.DEFAULT_LOOK_AHEAD_S,
             ConformanceConfig.DEFAULT);
     LiveTraffic traffic =
-        new LiveTraffic(config, InstantSource.system(), Threads.system(), warnings, onChange);
-    traffic.start();
+        new LiveTraffic(
+            FeedFixture.newFeeds(InstantSource.system(), Threads.system()),
+            InstantSource.system(),
+            Threads.system(),
+            warnings,
+            onChange);
+    traffic.configure(config);
     return traffic;
   }
 
   private static void waitUntil(LiveTraffic traffic, BooleanSupplier condition) {
     Waiting.until(
         condition,
-        traffic.feeds().feedStatusViews() + " " + traffic.latestSnapshot(),
+        traffic.feeds().feedStatusViews() + " " + traffic.picture(),
         Duration.ofSeconds(60),
         Map.of());
   }
@@ -78,24 +83,22 @@ class LiveTrafficTest {
       waitUntil(
           traffic,
           () ->
-              traffic.latestSnapshot().situations().stream()
+              traffic.picture().situations().stream()
                   .anyMatch(each -> each.state() == Situation.State.CURRENT));
-      Situation situation = traffic.latestSnapshot().situations().getFirst();
+      Situation situation = traffic.picture().situations().getFirst();
       assertThat(List.of(situation.first(), situation.second()))
           .containsExactly("00000a", "00000b");
       assertThat(situation.firstUs()).isLessThan(situation.beginsUs());
       assertThat(changes.get()).isPositive();
-      assertThat(traffic.latestSnapshot().tracks()).hasSize(2);
-      assertThat(traffic.latestSnapshot().isComplete()).isTrue();
+      assertThat(traffic.picture().tracks()).hasSize(2);
+      assertThat(traffic.picture().totals().isComplete()).isTrue();
       traffic.feeds().setFeedRunning("near", false);
       waitUntil(
           traffic,
           () ->
-              traffic.latestSnapshot().tracks().stream()
-                      .allMatch(each -> each.state() == Track.State.LOST)
-                  && traffic.latestSnapshot().situations().getFirst().state()
-                      == Situation.State.PAST);
-      assertThat(traffic.latestSnapshot().tracks()).hasSize(2);
+              traffic.picture().tracks().stream().allMatch(each -> each.state() == Track.State.LOST)
+                  && traffic.picture().situations().getFirst().state() == Situation.State.PAST);
+      assertThat(traffic.picture().tracks()).hasSize(2);
     }
   }
 

@@ -25,7 +25,7 @@ import hotline.line.terms.TermsDefaults;
 import hotline.line.terms.Zone;
 import hotline.line.terms.ZoneLevels;
 import hotline.line.terms.ZoneMinima;
-import hotline.node.feed.TermsMinima;
+import hotline.safetynet.picture.TermsMinima;
 import hotline.testkit.Chance;
 import java.util.ArrayList;
 import java.util.Arrays;

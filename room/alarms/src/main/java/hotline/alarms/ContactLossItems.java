@@ -1,11 +1,14 @@
 package hotline.alarms;
 
+import hotline.api.alarm.Severity;
 import hotline.api.query.TodoItem;
+import hotline.api.view.traffic.DangerOccurrence;
 import hotline.api.view.traffic.TrafficViews.ContactLoss;
 import hotline.text.Sentence;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
-/** Provides what the items of all alerts that ended with a loss of contact have in common. */
+/** Provides what the items of all dangers have in common, above all after a loss of contact. */
 final class ContactLossItems {
   private ContactLossItems() {}
 
@@ -18,9 +21,21 @@ final class ContactLossItems {
     return new TitleNames.Identifier(String.join(", ", loss.aircraft().stream().limit(3).toList()));
   }
 
-  /** Gives an item the outage as its cause. Its start is the time at which it begins to sound. */
-  static TodoItem withOutage(TodoItem item, ContactLoss loss) {
-    return item.withCause(causeOf(loss.source(), loss.since())).withRaised(null);
+  /**
+   * Gives a danger's item the key of its revision, and the outage or flood whose sound it shares. A
+   * flood ranks below every other alert.
+   */
+  static TodoItem complete(
+      TodoItem item, @Nullable DangerOccurrence occurrence, @Nullable ContactLoss loss) {
+    TodoItem next = occurrence == null ? item : item.withKey(occurrence.key());
+    if (loss != null) {
+      next = next.withCause(causeOf(loss.source(), loss.since())).withRaised(null);
+    }
+    return occurrence == null || occurrence.flood() == null || !next.sounds()
+        ? next
+        : next.withCause(occurrence.flood())
+            .withRank(TodoItem.Rank.DUE)
+            .withSeverity(Severity.MAJOR);
   }
 
   /** Identifies an outage of a feed, or of the positions that a party reports. */

@@ -3,9 +3,7 @@ package hotline.alarms;
 import hotline.api.alarm.Severity;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
-import hotline.api.query.TodoItem.State;
 import hotline.api.view.ConformanceViews;
-import hotline.api.view.traffic.AlertAlarm;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.FlightCoverage;
 import hotline.api.view.traffic.TrafficViews;
@@ -27,13 +25,9 @@ final class FlightItems {
   private FlightItems() {}
 
   static List<TodoItem> alertItems(RuleContext context) {
-    List<TrafficViews.Alert> alerts = context.api().alerts().alerts(false);
+    List<TrafficViews.Alert> alerts = context.api().alerts().alerts(true);
     Duration timeOffset = alerts.isEmpty() ? Duration.ZERO : recordingTimeOffset(context);
-    return alerts.stream()
-        .filter(alert ->
-            alert.state() != AlertState.PAST || alert.life().alarm() != AlertAlarm.ACCEPTED)
-        .map(alert -> toAlertItem(alert, timeOffset))
-        .toList();
+    return alerts.stream().map(alert -> toAlertItem(alert, timeOffset)).toList();
   }
 
   /**
@@ -68,23 +62,16 @@ final class FlightItems {
     var second = aircraftName(secondIsOurs ? alert.first() : alert.second());
     TrafficViews.ContactLoss loss = alert.contactLost();
     Sentence title = title(alert.state(), loss, first, second);
-    if (loss != null) {
-      return ContactLossItems.withOutage(
-          TodoItem.of(ItemKind.CONTACT_LOST, "contact-lost:" + alert.number(), alert, title), loss);
-    }
+    ItemKind ended = loss == null ? ItemKind.PAST_SEPARATION_LOSS : ItemKind.CONTACT_LOST;
     TodoItem item =
-        TodoItem.of(
-                past ? ItemKind.PAST_SEPARATION_LOSS : live,
-                "traffic:" + alert.number(),
-                alert,
-                title)
+        TodoItem.of(past ? ended : live, "traffic:" + alert.number(), alert, title)
             .withRaised(alert.raised())
             .withTime(past ? null : alert.begins().plus(timeOffset));
     // Two false positions at one place are typical of spoofing, and must not sound like a STOP.
     if (current && alert.first().doubt() != null && alert.second().doubt() != null) {
       item = item.withSeverity(Severity.MAJOR);
     }
-    return alert.life().alarm() == AlertAlarm.ACCEPTED ? item.withState(State.ACCEPTED) : item;
+    return ContactLossItems.complete(item, alert.occurrence(), loss);
   }
 
   /** Returns the title of an alert between two aircraft or formations. */

@@ -215,11 +215,7 @@ final class Occurrences {
   void acknowledge(TodoItem item, Acknowledgement by, Evaluation evaluation, long nowNs) {
     put(item.occurrenceId(), item, by, evaluation, nowNs);
     hoverFilter.onAcknowledged(item, nowNs);
-    acknowledgeCause(item, by, evaluation, nowNs);
-  }
 
-  /** Silences the other items that have the same cause as this one. */
-  void acknowledgeCause(TodoItem item, Acknowledgement by, Evaluation evaluation, long nowNs) {
     String cause = causeIdOf(item);
     if (cause != null && item.sounds()) {
       put(cause, item, by, evaluation, nowNs);
@@ -228,8 +224,10 @@ final class Occurrences {
 
   private void put(
       String id, TodoItem item, Acknowledgement by, Evaluation evaluation, long nowNs) {
+    // After a restart, every danger has a new revision.
     acknowledged.put(
-        new Entry(id, item.severity(), item.sounds(), by), !item.kind().endsWithProcess());
+        new Entry(id, item.severity(), item.sounds(), by),
+        !item.kind().endsWithProcess() && !item.isDanger());
     sightingsById.put(id, new Sighting(item, evaluation.rulesOf(item), nowNs));
   }
 

@@ -47,7 +47,7 @@ public final class PositionItems {
     if (alert.aircraft() == null && item.sounds()) {
       item = item.withRank(TodoItem.Rank.DUE);
     }
-    return loss == null ? item : ContactLossItems.withOutage(item, loss);
+    return ContactLossItems.complete(item, alert.occurrence(), loss);
   }
 
   /** Returns the title of an alert, which names the party on whose report it rests. */
@@ -85,12 +85,16 @@ public final class PositionItems {
             "positions.item",
             direction(link),
             Sentence.displayNameOf("positions.state", link.state()));
-    return TodoItem.of(
-            ItemKind.POSITIONS_MISSING,
-            "positions-" + link.party() + ":" + link.outgoing() + link.state(),
-            link,
-            title)
-        .withParty(link.party());
+    // One lack sounds once, however often the party changes its form.
+    Object stage = Objects.requireNonNullElse(link.missedSince(), link.state());
+    TodoItem item =
+        TodoItem.of(
+                ItemKind.POSITIONS_MISSING,
+                "positions-" + link.party() + ":" + link.outgoing() + stage,
+                link,
+                title)
+            .withParty(link.party());
+    return link.missedSince() == null ? item : item.withState(TodoItem.State.UNACCEPTED);
   }
 
   /** Names the direction of a link, as in "Positions from South". */

@@ -5,7 +5,6 @@ import hotline.api.alarm.TodoSection;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.query.TodoItem.State;
-import hotline.api.view.traffic.AlertAlarm;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.ProximityViews.Warning;
@@ -23,10 +22,14 @@ public final class ProximityItems {
   private ProximityItems() {}
 
   static List<TodoItem> of(RuleContext context) {
-    List<Warning> warnings = context.api().proximity().proximityWarnings(false);
+    List<Warning> warnings = context.api().proximity().proximityWarnings(true);
     Duration timeOffset =
         warnings.isEmpty() ? Duration.ZERO : FlightItems.recordingTimeOffset(context);
-    return warnings.stream().map(each -> toItem(each, timeOffset)).toList();
+    return warnings.stream()
+        .filter(
+            each -> !each.quiet() || each.state() != AlertState.PAST || each.contactLost() != null)
+        .map(each -> toItem(each, timeOffset))
+        .toList();
   }
 
   private static TodoItem toItem(Warning warning, Duration timeOffset) {
@@ -45,15 +48,14 @@ public final class ProximityItems {
       // A coarse extent is so large that ordinary flights leave the coverage of a feed inside it.
       boolean isOnlyPossible =
           warning.aircraft().stream().noneMatch(ProximityViews.Intruder::exact);
-      return ContactLossItems.withOutage(
-          isOnlyPossible ? item.withState(State.UNSEEN) : item, loss);
+      item = isOnlyPossible ? item.withState(State.UNSEEN) : item;
     }
     if (warning.quiet() && !past) {
       return item.withState(State.QUIET)
           .withSeverity(Severity.MINOR)
           .inSection(TodoSection.ONGOING);
     }
-    return warning.alarm() == AlertAlarm.ACCEPTED ? item.withState(State.ACCEPTED) : item;
+    return ContactLossItems.complete(item, warning.occurrence(), loss);
   }
 
   private static Sentence title(Warning warning) {

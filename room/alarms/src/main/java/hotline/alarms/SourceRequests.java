@@ -2,22 +2,17 @@ package hotline.alarms;
 
 import hotline.api.query.FlightAttentionApi;
 import hotline.api.query.TodoItem;
-import hotline.api.request.AlertRequest;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
-import hotline.api.request.ProximityRequest;
 import hotline.api.request.Request;
 import hotline.api.view.MessagingViews;
-import hotline.api.view.traffic.ProximityViews;
-import hotline.api.view.traffic.TrafficViews;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Builds the requests that pass an acknowledgement to the source of an item: the signed receipt for
- * a message, or the entry in the history of an alert.
+ * Builds the requests that pass an acknowledgement to the source of an item, such as the signed
+ * receipt for a message.
  */
 record SourceRequests(String post, String officer) {
   private static final Pattern FLOOD_KEY = Pattern.compile("flood-([^:]+):([0-9]{1,18})");
@@ -27,21 +22,13 @@ record SourceRequests(String post, String officer) {
    * an acknowledgement of its own.
    */
   static boolean isSilencedBySource(TodoItem item) {
-    return item.subject() instanceof TrafficViews.Alert
-        || item.subject() instanceof ProximityViews.Warning
-        || item.subject() instanceof FlightAttentionApi.UndeclaredFlight
+    return item.subject() instanceof FlightAttentionApi.UndeclaredFlight
         || (item.isIncoming() && item.flood() != null)
         || item.isAlarm();
   }
 
   Optional<Request> forItem(TodoItem item) {
     return switch (item.subject()) {
-      case TrafficViews.Alert alert ->
-          Optional.of(new AlertRequest.Accept(List.of(alert.number()), post, officer));
-      case ProximityViews.Warning warning ->
-          Optional.of(
-              new ProximityRequest.Acknowledge(
-                  warning.number(), warning.revision(), post, officer));
       case FlightAttentionApi.UndeclaredFlight flight ->
           Optional.of(new NoticeRequest.AcknowledgeUndeclared(flight.id()));
       case MessagingViews.Message _ when item.isIncoming() ->

@@ -24,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -210,19 +209,13 @@ public final class TodoService implements TodoApi {
       return Reply.refused(RefusalCodes.TODO_ITEM_UNKNOWN, Sentence.of("todo.reply.unknown"));
     }
     List<TodoItem> recorded =
-        open.stream()
-            .filter(
-                item -> !SourceRequests.isSilencedBySource(item) || item.facts().cause() != null)
-            .toList();
+        open.stream().filter(item -> !SourceRequests.isSilencedBySource(item)).toList();
     if (!recorded.isEmpty()) {
-      record(
-          recorded,
-          new Acknowledgement(resolveOfficer(request), clock.instant()),
-          SourceRequests::isSilencedBySource);
+      record(recorded, new Acknowledgement(resolveOfficer(request), clock.instant()));
     }
     // A receipt must not wait for the file of acknowledgements.
     List<Reply> replies = requests.stream().map(api::submit).toList();
-    if (!recorded.isEmpty()) {
+    if (!recorded.stream().allMatch(TodoItem::isDanger)) {
       acknowledgedItems.persist();
     }
     return replies.stream()
@@ -256,25 +249,14 @@ public final class TodoService implements TodoApi {
 
   @Override
   public void acknowledgeItems(List<TodoItem> items, Acknowledgement acknowledgement) {
-    record(
-        items.stream().flatMap(item -> item.parts().stream()).toList(),
-        acknowledgement,
-        _ -> false);
+    record(items.stream().flatMap(item -> item.parts().stream()).toList(), acknowledgement);
     acknowledgedItems.persist();
   }
 
-  /** Records an acknowledgement in memory. For some items, it covers only the cause. */
-  private void record(List<TodoItem> items, Acknowledgement by, Predicate<TodoItem> onlyCause) {
+  /** Records an acknowledgement in memory. */
+  private void record(List<TodoItem> items, Acknowledgement by) {
     synchronized (occurrences) {
-      Evaluation evaluation = latest;
-      long nowNs = nanoTime.getAsLong();
-      for (TodoItem item : items) {
-        if (onlyCause.test(item)) {
-          occurrences.acknowledgeCause(item, by, evaluation, nowNs);
-        } else {
-          occurrences.acknowledge(item, by, evaluation, nowNs);
-        }
-      }
+      items.forEach(item -> occurrences.acknowledge(item, by, latest, nanoTime.getAsLong()));
     }
   }
 

@@ -33,7 +33,11 @@ class DoubtPagesTest {
             alert.closestMm(),
             alert.closestFt(),
             alert.life(),
-            alert.heights()));
+            alert.heights(),
+            null,
+            null,
+            null,
+            null));
   }
 
   @Test

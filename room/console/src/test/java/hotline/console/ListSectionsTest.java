@@ -115,7 +115,8 @@ class ListSectionsTest {
             List.of(),
             Stream.of(theirs, ours)
                 .map(each ->
-                    new AlertViews.Coordinated(each.aircraft(), each, Samples.NOW, null, null))
+                    new AlertViews.Coordinated(
+                        each.aircraft(), each, Samples.NOW, null, null, null))
                 .toList(),
             null);
     assertThat(AlertAdvice.coordinated(detail))

@@ -66,7 +66,11 @@ class ProximityPagesTest {
             one.closestMm(),
             one.closestFt(),
             one.life(),
-            AlertHeights.MIXED));
+            AlertHeights.MIXED,
+            null,
+            null,
+            null,
+            null));
     assertThat(screen.fetchHtml("/flights")).contains("agreed margin");
     assertThat(ConsoleClient.countOccurrences(screen.fetchHtml("/alerts/7"), "agreed margin"))
         .isEqualTo(2);

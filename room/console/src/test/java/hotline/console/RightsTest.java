@@ -172,7 +172,8 @@ class RightsTest {
                     agreement,
                     List.of(),
                     null,
-                    0))
+                    0,
+                    null))
             .toList();
     line.sharedTraffic =
         new PositionViews.SharedTraffic(Samples.NOW, links, List.of(), List.of(), null, 0);

@@ -48,7 +48,8 @@ final class SampleProximity {
         alarm == AlertAlarm.ACCEPTED ? "Ann" : null,
         false,
         null,
-        false);
+        false,
+        null);
   }
 
   static ProximityViews.Exclusion transitCategoryExclusion() {

@@ -102,7 +102,11 @@ final class SampleTraffic {
             21_000_000,
             200,
             alertHandling("ACCEPTED"),
-            AlertHeights.PRESSURE));
+            AlertHeights.PRESSURE,
+            null,
+            null,
+            null,
+            null));
   }
 
   /** Returns the officers' actions for an alert in the given alarm state. */
@@ -136,7 +140,11 @@ final class SampleTraffic {
         one.closestMm(),
         one.closestFt(),
         alertHandling(alarm),
-        one.heights());
+        one.heights(),
+        null,
+        null,
+        null,
+        null);
   }
 
   static AlertViews.Detail alertDetail(TrafficViews.Alert alert) {
@@ -175,7 +183,7 @@ final class SampleTraffic {
                 Samples.todayAt("07:59:30"), Sentence.verbatim("raised: level-off"))),
         List.of(
             new AlertViews.Coordinated(
-                alert.first().id(), null, Samples.todayAt("07:59:30"), null, null),
+                alert.first().id(), null, Samples.todayAt("07:59:30"), null, null, null),
             new AlertViews.Coordinated(
                 alert.second().id(),
                 new AlertViews.Advice(
@@ -187,6 +195,7 @@ final class SampleTraffic {
                     List.of()),
                 Samples.todayAt("07:59:50"),
                 Sentence.verbatim("CLIMB TO FL390"),
+                null,
                 null)),
         null);
   }

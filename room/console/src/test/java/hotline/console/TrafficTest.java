@@ -21,7 +21,7 @@ class TrafficTest {
 
   @Test
   void acknowledgedAlertStaysListedUntilItEnds() {
-    line.alerts.set(0, SampleTraffic.alert(7, "PREDICTED", "ACCEPTED"));
+    var _ = screen.postForm("/act/todo/accept", "item=traffic:7");
     assertThat(screen.fetchHtml("/")).containsPattern("\"accepted\"\\s+data-key=\"traffic:7\"");
     line.alerts.set(0, SampleTraffic.alert(7, "PAST", "ACCEPTED"));
     assertThat(screen.fetchHtml("/")).doesNotContain("traffic:7");
@@ -49,7 +49,8 @@ class TrafficTest {
         sample.heights(),
         null,
         null,
-        sample.first().id());
+        sample.first().id(),
+        null);
   }
 
   @Test
@@ -63,11 +64,9 @@ class TrafficTest {
         .doesNotContain("data-key=\"traffic:8\"", "/act/alerts/9/join", "/act/alerts/9/warn");
     var _ = screen.postForm("/act/todo/accept", "item=traffic:8+traffic:9");
     var _ = screen.postForm("/act/alerts/8/join", "post=duty&officer=Ann");
-    assertThat(line.receivedRequests)
-        .containsExactly(
-            "Accept[numbers=[8], post=ops, officer=]",
-            "Accept[numbers=[9], post=ops, officer=]",
-            "Join[number=8, post=duty, officer=Ann]");
+    assertThat(screen.fetchHtml("/"))
+        .containsPattern("\"accepted\"\\s+data-key=\"traffic:8.traffic:9");
+    assertThat(line.receivedRequests).containsExactly("Join[number=8, post=duty, officer=Ann]");
   }
 
   @Test
@@ -125,7 +124,7 @@ class TrafficTest {
             "Conflict",
             "/alerts/5");
     var _ = screen.postForm("/act/todo/accept", "item=traffic:9");
-    assertThat(line.receivedRequests).containsExactly("Accept[numbers=[9], post=ops, officer=]");
+    assertThat(screen.fetchHtml("/")).containsPattern("\"accepted\"\\s+data-key=\"traffic:9\"");
     assertThat(screen.fetchHtml("/traffic")).contains("Acknowledge 3 alerts", "value=\"8 9 5\"");
   }
 

@@ -39,7 +39,15 @@ final class TestJvm implements AutoCloseable {
 
   /** The modules whose tests compute for long enough to repay the optimising compiler. */
   private static final Set<String> COMPUTING_MODULES =
-      Set.of("airspace", "record", "traffic", "planner", "line", "positions", "simulator");
+      Set.of(
+          "airspace",
+          "record",
+          "traffic",
+          "planner",
+          "line",
+          "positions",
+          "safetynet",
+          "simulator");
 
   /** Less inlining makes the optimising compiler cheaper, which matters when all cores are busy. */
   private static final List<String> OPTIMISING_FLAGS =

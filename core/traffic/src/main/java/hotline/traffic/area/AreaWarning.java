@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
  *     applies to one revision
  * @param raisedUs when it was raised, in µs since 1970 UTC
  * @param lastUs when it last applied
- * @param intrusions the earliest entry first; for a past warning, those that applied last
+ * @param intrusions the earliest entry first; for a past warning, those that applied last. An
+ *     intruder of which sight was lost follows the others for ten minutes, and is listed again once
+ *     the warning is past.
  * @param lostContact null unless the warning is past because sight of an intruder was lost. It
  *     becomes null again when that aircraft is seen.
  */

@@ -23,6 +23,9 @@ final class AreaWarningState {
   /** An aircraft that intrudes again within this time is not new, and needs no acknowledgement. */
   private static final long REENTRY_WINDOW_US = 60_000_000;
 
+  /** How long a lost intruder is listed beside the others, which a busy area must limit. */
+  private static final long LOST_LISTED_US = 600_000_000;
+
   private record TrackedIntrusion(
       Intrusion intrusion, long lastUs, boolean wasInside, boolean wasExact) {}
 
@@ -76,6 +79,10 @@ final class AreaWarningState {
   void forgetContacts() {
     unresolvedSinceUs.clear();
     lossesByTrack.clear();
+  }
+
+  Set<String> lostIntruders() {
+    return Set.copyOf(lossesByTrack.keySet());
   }
 
   boolean hasLostContact() {
@@ -161,12 +168,19 @@ final class AreaWarningState {
         intrusionsByTrack.values().stream()
             .filter(each ->
                 (past ? newestUs : nowUs) - each.lastUs() <= INTRUSION_HOLD_US
-                    || (past && lossesByTrack.containsKey(each.intrusion().track())))
+                    || (lossesByTrack.containsKey(each.intrusion().track())
+                        && (past || nowUs - each.lastUs() <= LOST_LISTED_US)))
             .map(TrackedIntrusion::intrusion)
-            .sorted(Comparator.comparingLong(Intrusion::entryUs).thenComparing(Intrusion::track))
+            .sorted(
+                Comparator.comparing(
+                        (Intrusion each) -> !past && lossesByTrack.containsKey(each.track()))
+                    .thenComparingLong(Intrusion::entryUs)
+                    .thenComparing(Intrusion::track))
             .toList();
     Situation.State live =
-        shown.stream().anyMatch(Intrusion::inside)
+        shown.stream()
+                .filter(each -> !lossesByTrack.containsKey(each.track()))
+                .anyMatch(Intrusion::inside)
             ? Situation.State.CURRENT
             : Situation.State.PREDICTED;
     return new AreaWarning(

@@ -43,6 +43,7 @@ public final class AreaWatch {
   private final Map<String, AreaWarningState> warningsByArea = new HashMap<>();
   private final Contacts contacts = new Contacts();
   private Optional<AreaIndex> index = Optional.empty();
+  private long clockOffsetUs;
   private long lastUpdateUs;
   private long raisedWarningCount;
   private boolean lastUpdateComplete = true;
@@ -51,6 +52,8 @@ public final class AreaWatch {
    * The aircraft at one instant.
    *
    * @param nowUs µs since 1970 UTC
+   * @param aircraft the states to check. An aircraft with several possible states is listed once
+   *     for each.
    * @param own the tracks of this party's aircraft
    * @param silent tracks that are no longer reported but not yet lost; their intrusions persist
    * @param tracks all tracks, from which the watch learns whether an intruder has left, has landed
@@ -75,6 +78,15 @@ public final class AreaWatch {
   }
 
   /**
+   * Sets what must be added to the times of observations and warnings to obtain UTC. Areas and lost
+   * contacts always use UTC.
+   */
+  public void setClockOffsetUs(long offsetUs) {
+    clockOffsetUs = offsetUs;
+    contacts.setClockOffsetUs(offsetUs);
+  }
+
+  /**
    * Checks all aircraft at a time that is later than that of the previous update. It is fastest if
    * unchanged volumes and extents are the same objects as in the previous update.
    *
@@ -83,7 +95,7 @@ public final class AreaWatch {
    */
   public void update(Observation traffic, Collection<ProtectedArea> areas, long datumMarginFt) {
     long nowUs = traffic.nowUs();
-    AreaIndex current = new AreaIndex(areas, nowUs, index);
+    AreaIndex current = new AreaIndex(areas, nowUs + clockOffsetUs, index);
     index = Optional.of(current);
     IntrusionSearch search = new IntrusionSearch(current, nowUs, datumMarginFt);
     // Check this party's aircraft first, so that they are covered even if the search reaches its
@@ -108,7 +120,9 @@ public final class AreaWatch {
           if (area != null && (!area.enabled() || warning.removeMembers(area.members()))) {
             return true;
           }
-          if (warning.isClosed(nowUs) && found.containsKey(each.getKey())) {
+          if (warning.isClosed(nowUs)
+              && !warning.hasLostContact()
+              && found.containsKey(each.getKey())) {
             return true;
           }
           Map<String, Intrusion> intrusions = found.remove(each.getKey());
@@ -181,6 +195,12 @@ public final class AreaWatch {
         .map(each -> each.getValue().toAreaWarning(each.getKey(), lastUpdateUs))
         .sorted(Comparator.comparingLong(AreaWarning::number).reversed())
         .toList();
+  }
+
+  /** Returns the intruders of a warning of which sight is lost, even if others keep it active. */
+  public Set<String> lostIntrudersOf(AreaWarning warning) {
+    AreaWarningState state = warningsByArea.get(warning.area());
+    return state == null ? Set.of() : state.lostIntruders();
   }
 
   /** Returns false if the last update reached a limit, so that warnings may be missing. */

@@ -6,6 +6,7 @@ import hotline.traffic.track.SourceTrack.Rank;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -175,7 +176,17 @@ final class Cluster {
       double degrees = Math.toDegrees(Math.atan2(state.eastMps(), state.northMps()));
       course = Math.floorMod(Math.round(degrees * 1000), 360_000);
     }
+    if (onGround && primary.isFresh(nowUs) && !Double.isNaN(primary.knotsIfFlagged(nowUs))) {
+      speed = (int) Math.round(primary.knotsIfFlagged(nowUs) * 1000);
+    }
     List<Kinematics> alternatives = onGround ? List.of() : alternatives(primary, doubt);
+    Kinematics atLastHeight =
+        onGround || pressureFt != null || geometricFt != null
+            ? null
+            : primary.motionAtLastHeight(nowUs);
+    if (atLastHeight != null && atLastHeight.hasVelocity() && primary.isFresh(nowUs)) {
+      alternatives = Stream.concat(alternatives.stream(), Stream.of(atLastHeight)).toList();
+    }
     boolean isPlain = doubt == null && delayUs == 0 && address == null && aliasOf == null && !isQnh;
     return new Track(
         id,

@@ -48,6 +48,12 @@ public final class Contacts {
   private final Map<String, Long> outageStartUsBySource = new HashMap<>();
   private FeedOutages outages = FeedOutages.NONE;
   private long nowUs;
+  private long clockOffsetUs;
+
+  /** Sets what must be added to the time of an update to obtain UTC, by which losses are dated. */
+  public void setClockOffsetUs(long offsetUs) {
+    clockOffsetUs = offsetUs;
+  }
 
   /** Sets the feeds that have stopped, for the next updates. */
   public void setOutages(FeedOutages current) {
@@ -98,7 +104,7 @@ public final class Contacts {
   }
 
   private static boolean isOnlyDoubtful(Track track) {
-    return track.isDoubtful() && track.assessment().aliasOf() == null;
+    return (track.isDoubtful() || !track.hasHeight()) && track.assessment().aliasOf() == null;
   }
 
   /** Returns whether a track has taken the place of a live one that has just been removed. */
@@ -126,13 +132,13 @@ public final class Contacts {
   public Status statusOf(String id, long lastAppliedUs) {
     Track track = present.get(id);
     if (track == null) {
-      return succeeded.contains(id) ? Status.ACCOUNTED_FOR : Status.LOST;
+      Track last = lastKnown.get(id);
+      return succeeded.contains(id) || (last != null && outages.finished().contains(last.source()))
+          ? Status.ACCOUNTED_FOR
+          : Status.LOST;
     }
-    if (track.onGround()) {
-      // A ground flag that sticks during a descent looks like a landing until the speed shows more.
-      return isFasterThanTaxiing(track) && nowUs - lastAppliedUs <= Tracks.LOST_US
-          ? Status.OVERDUE
-          : Status.ACCOUNTED_FOR;
+    if (track.hasLanded()) {
+      return Status.ACCOUNTED_FOR;
     }
     if (checked.contains(id)) {
       return track.placeUs() > lastAppliedUs ? Status.SEEN : Status.OVERDUE;
@@ -149,11 +155,6 @@ public final class Contacts {
       return Status.OVERDUE;
     }
     return outages.finished().contains(track.source()) ? Status.ACCOUNTED_FOR : Status.LOST;
-  }
-
-  private static boolean isFasterThanTaxiing(Track track) {
-    Integer milliknots = track.speedMilliknots();
-    return milliknots != null && milliknots >= GroundStatus.TAXI_MAX_KNOTS * 1000;
   }
 
   /** Returns whether a followed aircraft has jumped to the same point as several others. */
@@ -178,18 +179,13 @@ public final class Contacts {
       }
     }
     String source = sources.isEmpty() ? "" : sources.getFirst();
-    return new LostContact(lost, source, outageStartUsBySource.computeIfAbsent(source, _ -> nowUs));
+    return new LostContact(
+        lost, source, outageStartUsBySource.computeIfAbsent(source, _ -> nowUs) + clockOffsetUs);
   }
 
-  /** Returns whether every aircraft of a loss is checked again, or has been seen on the ground. */
+  /** Returns whether every aircraft of a loss is checked again, or is accounted for. */
   public boolean isRegained(LostContact loss) {
     return loss.tracks().stream()
-        .allMatch(id ->
-            checked.contains(id) || isOnGround(id) || statusOf(id, nowUs) == Status.ACCOUNTED_FOR);
-  }
-
-  private boolean isOnGround(String id) {
-    Track track = present.get(id);
-    return track != null && track.onGround();
+        .allMatch(id -> checked.contains(id) || statusOf(id, nowUs) == Status.ACCOUNTED_FOR);
   }
 }

@@ -2,6 +2,7 @@ package hotline.traffic.track;
 
 import hotline.traffic.report.AircraftLimits;
 import hotline.traffic.report.Quality;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -168,5 +169,32 @@ final class DoubtMonitor {
     return lastTrusted == null || nowUs - lastTrustedUs > DEAD_RECKONING_MAX_US
         ? null
         : lastTrusted.after((nowUs - lastTrustedUs) / 1e6);
+  }
+
+  /** Returns the evidence against a track, with its times increased by the offset. */
+  DoubtEvidence toEvidence(SourceTrack track, long offsetUs) {
+    return new DoubtEvidence(
+        track.key,
+        track.feed,
+        track.sensor,
+        positionUs + offsetUs,
+        jumpUs == NEVER ? null : jumpUs + offsetUs,
+        hasLostIntegrity(),
+        wasFastAndHigh,
+        lastTrusted,
+        lastTrustedUs + offsetUs);
+  }
+
+  /** Continues from stored evidence, at the time of the source's first report. */
+  void restore(DoubtEvidence evidence, long timeUs) {
+    jumpUs = Objects.requireNonNullElse(evidence.jumpUs(), NEVER);
+    wasFastAndHigh = evidence.wasFastAndHigh();
+    lastTrusted = evidence.lastTrusted();
+    lastTrustedUs = evidence.lastTrustedUs();
+    if (evidence.hasLostIntegrity()) {
+      hadGoodNic = true;
+      hadGoodNacp = true;
+      integrityLostUs = timeUs;
+    }
   }
 }

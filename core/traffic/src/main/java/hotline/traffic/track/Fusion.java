@@ -389,11 +389,15 @@ final class Fusion {
         && (one.wasSameAs(other) || areParallel(one.leader(), other.leader()));
   }
 
+  /** A velocity that has not arrived yet is no difference, and one call sign allows for a turn. */
   private boolean areParallel(SourceTrack first, SourceTrack second) {
     Kinematics one = first.motionAt(nowUs);
     Kinematics other = second.motionAt(nowUs);
-    return one.relativeSpeedMps(other) <= PARALLEL_MPS
-        && !PairIdentity.heightsDiffer(one, other, TrackLinks.DATUM_MARGIN_FT, 1);
+    boolean differ =
+        first.values.callsign != null && first.values.callsign.equals(second.values.callsign)
+            ? PairIdentity.velocitiesDiffer(one, other, 1)
+            : one.relativeSpeedMps(other) > PARALLEL_MPS;
+    return !differ && !PairIdentity.heightsDiffer(one, other, TrackLinks.DATUM_MARGIN_FT, 1);
   }
 
   /** Records the ID under which a cluster's members are shown, and returns their other IDs. */

@@ -163,17 +163,32 @@ final class GroundStatus {
     return lastPositionUs - steadySinceUs >= STEADY_US && lastPositionUs > rollOutUntilUs;
   }
 
-  /** Returns whether the aircraft reports a height and moves in a way that proves flight. */
+  /**
+   * Returns whether the aircraft moves in a way that proves flight. Receivers omit the height of a
+   * flagged aircraft, and its speed then counts only as far as its positions confirm it.
+   */
   boolean isFlying(ReportedValues values, long timeUs) {
-    if (Math.max(values.pressureFt.timeUs(), values.geometricFt.timeUs()) < flaggedSinceUs) {
-      return false;
-    }
-    double knots = Double.isNaN(values.knots(timeUs)) ? lastKnots : values.knots(timeUs);
+    boolean hasHeight =
+        Math.max(values.pressureFt.timeUs(), values.geometricFt.timeUs()) >= flaggedSinceUs;
+    double knots =
+        !hasHeight || Double.isNaN(values.knots(timeUs)) ? lastKnots : values.knots(timeUs);
     boolean isHigh = values.pressureFt.orNaN(timeUs) > AIRFIELD_ELEVATION_MAX_FT;
-    return isStuck
-        || isSteady()
-        || Math.abs(knots - cruiseKnots) <= STEADY_TOLERANCE_KNOTS
-        || highPositions == HIGH_POSITIONS_NEEDED
-        || knots > (isHigh ? HIGH_FLIGHT_MIN_KNOTS : GROUND_ROLL_MAX_KNOTS);
+    return (hasHeight || lastPositionUs - fastSinceUs >= 2 * CONFIRMATION_US)
+        && (isStuck
+            || isSteady()
+            || Math.abs(knots - cruiseKnots) <= STEADY_TOLERANCE_KNOTS
+            || highPositions == HIGH_POSITIONS_NEEDED
+            || knots > (isHigh ? HIGH_FLIGHT_MIN_KNOTS : GROUND_ROLL_MAX_KNOTS));
+  }
+
+  /**
+   * Returns the speed of a flagged aircraft. Its positions overrule the reported speed if they show
+   * taxiing, because a receiver may repeat the speed of the landing, and if they show a speed that
+   * is impossible on the ground. Unknown values are NaN.
+   */
+  static double judgeKnots(double reported, double derived) {
+    boolean isOverruled =
+        reported < TAXI_MAX_KNOTS ? derived > GROUND_ROLL_MAX_KNOTS : derived < TAXI_MAX_KNOTS;
+    return isOverruled || Double.isNaN(reported) ? derived : reported;
   }
 }

@@ -55,7 +55,7 @@ final class SourceTrack {
   private static final double METRES_PER_FOOT_OF_MISFIT = 3;
 
   final String feed;
-  final SilenceLimits limits;
+  SilenceLimits limits;
   final ReportedValues values = new ReportedValues();
   final DoubtMonitor doubts = new DoubtMonitor();
   final GroundStatus ground = new GroundStatus();
@@ -81,10 +81,14 @@ final class SourceTrack {
   long aliasUs = Long.MIN_VALUE / 2;
 
   private final int tracker;
-  private final Sensor sensor;
+  final Sensor sensor;
   private final VelocityCheck velocityCheck = new VelocityCheck();
   private @Nullable Trail trail;
   private @Nullable Kinematics state;
+
+  /** The last state that had a height, until the aircraft lands. */
+  private @Nullable Kinematics lastWithHeight;
+
   private @Nullable Integer trackNumber;
   private Rank rank = Rank.ORDINARY;
   private @Nullable Kinematics beforeJump;
@@ -171,11 +175,20 @@ final class SourceTrack {
 
   private void updateGroundStatus(Place place, long timeUs) {
     double knots = values.knots(timeUs);
-    if (Double.isNaN(knots) && trail != null && trail.isVelocitySettled()) {
-      knots = trail.speedMps() * AircraftLimits.KNOTS_PER_MPS;
+    if (!(knots >= GroundStatus.TAXI_MAX_KNOTS)) {
+      knots = knotsIfFlagged(timeUs);
     }
     double stepM = trail == null ? 0 : Kinematics.length(trail.eastM(place), trail.northM(place));
     ground.updatePosition(stepM, values.pressureFt.orNaN(timeUs), knots, timeUs);
+  }
+
+  /** Returns the speed by which a ground flag is judged, or NaN if it is unknown. */
+  double knotsIfFlagged(long timeUs) {
+    return GroundStatus.judgeKnots(
+        values.knots(timeUs),
+        trail != null && trail.isVelocitySettled()
+            ? trail.speedMps() * AircraftLimits.KNOTS_PER_MPS
+            : Double.NaN);
   }
 
   private void updateValues(TargetReport report) {
@@ -186,6 +199,7 @@ final class SourceTrack {
 
   private void appear(long timeUs) {
     appearedUs = timeUs;
+    lastWithHeight = null;
     links.restartAll();
   }
 
@@ -248,6 +262,11 @@ final class SourceTrack {
             Double.isNaN(climbFpm) ? 0 : climbFpm / 60,
             positions.scatterM());
     state = now;
+    if (isOnGround(timeUs) && knotsIfFlagged(timeUs) < GroundStatus.TAXI_MAX_KNOTS) {
+      lastWithHeight = null;
+    } else if (!Double.isNaN(now.anyHeightFt())) {
+      lastWithHeight = now;
+    }
     // A radar may repeat the aircraft's false speed beside its own true position.
     boolean isVelocityFalse = velocityCheck.isImpossible() && rank.weight < Rank.TRACKER.weight;
     doubts.update(now, timeUs, quality, highestKnots(positions), isVelocityFalse);
@@ -326,6 +345,13 @@ final class SourceTrack {
     return beforeJump == null || nowUs - beforeJumpUs > JUMP_PROBATION_US
         ? null
         : beforeJump.after((nowUs - beforeJumpUs) / 1e6);
+  }
+
+  /** Returns the state at the last known height if the height has ceased, and otherwise null. */
+  @Nullable Kinematics motionAtLastHeight(long nowUs) {
+    return lastWithHeight == null || !Double.isNaN(lastState().anyHeightFt())
+        ? null
+        : motionAt(nowUs).withHeights(lastWithHeight.pressureFt(), lastWithHeight.geometricFt());
   }
 
   /** Returns whether the track has no other state that could come to differ from its own. */

@@ -108,6 +108,21 @@ public record Track(
         || (state == State.LIVE && place != null && nowUs - placeUs > Tracks.HELD_US);
   }
 
+  /**
+   * Returns whether the aircraft is on the ground and no faster than it taxis. The ground flag
+   * alone is no proof of a landing, because it can stick.
+   */
+  public boolean hasLanded() {
+    return onGround
+        && speedMilliknots != null
+        && speedMilliknots < GroundStatus.TAXI_MAX_KNOTS * 1000;
+  }
+
+  /** Returns whether the aircraft reports a height of either kind. */
+  public boolean hasHeight() {
+    return pressureFt != null || geometricFt != null;
+  }
+
   /** Returns why the position may be false, or null if it is trusted. */
   public @Nullable Doubt doubt() {
     return assessment.doubt();

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param mergedIds the other IDs under which this aircraft has been shown, or would be shown if its
  *     tracks had not been merged
  * @param alternatives other states that the aircraft may have at the time of the snapshot: that of
- *     a source which differs, that which follows if the feed is late, and that which follows from
- *     the last trusted position
+ *     a source which differs, that at the last known height, and that which follows from the last
+ *     trusted position
  * @param qnhAltitude whether {@link Track#geometricFt} is an altitude corrected for QNH
  */
 public record TrackAssessment(

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,7 +65,11 @@ public final class Tracks {
   private static final Set<String> PLACEHOLDER_ADDRESSES = Set.of("000000", "ffffff");
 
   private final int maxTracks;
-  private final Function<String, SilenceLimits> limitsOfFeed;
+  private Map<String, SilenceLimits> limitsByFeed;
+
+  /** The restored evidence of the sources that have not reported yet, by address. */
+  private final Map<String, List<DoubtEvidence>> restored = new HashMap<>();
+
   private final Map<String, Target> targetsByKey = new LinkedHashMap<>();
   private final FeedTimings timings = new FeedTimings();
   private final LinkedHashMap<TrackNumberKey, TrackNumberAssignment> assignments =
@@ -125,7 +129,59 @@ public final class Tracks {
 
   private Tracks(int maxTracks, Map<String, SilenceLimits> limitsByFeed) {
     this.maxTracks = maxTracks;
-    limitsOfFeed = feed -> limitsByFeed.getOrDefault(feed, SilenceLimits.DEFAULT);
+    this.limitsByFeed = limitsByFeed;
+  }
+
+  private SilenceLimits limitsOf(String feed) {
+    return limitsByFeed.getOrDefault(feed, SilenceLimits.DEFAULT);
+  }
+
+  /** Replaces the limits of the feeds, for the existing tracks too. */
+  public void setLimits(Map<String, SilenceLimits> next) {
+    limitsByFeed = Map.copyOf(next);
+    targetsByKey
+        .values()
+        .forEach(target -> target.ownTracks().forEach(each -> each.limits = limitsOf(each.feed)));
+  }
+
+  /** Removes the aircraft that only the given feed has reported. */
+  public void forget(String feed) {
+    targetsByKey.values().stream()
+        .filter(target -> target.ownTracks().stream().allMatch(each -> each.feed.equals(feed)))
+        .toList()
+        .forEach(target -> remove(target.key));
+  }
+
+  /**
+   * Returns the evidence against the given addresses, and the restored evidence that is still
+   * unused.
+   *
+   * @param clockOffsetUs what must be added to the times of the reports to obtain UTC
+   */
+  public List<DoubtEvidence> evidenceAgainst(Set<String> addresses, long clockOffsetUs) {
+    return Stream.concat(
+            addresses.stream()
+                .flatMap(each -> Stream.ofNullable(targetsByKey.get(each)))
+                .flatMap(each -> each.ownTracks().stream())
+                .filter(each -> each.doubts.ownDoubt() != null)
+                .map(each -> each.doubts.toEvidence(each, clockOffsetUs)),
+            restored.values().stream().flatMap(List::stream))
+        .toList();
+  }
+
+  /** Holds earlier evidence against a source as soon as that source reports the aircraft. */
+  public void restore(DoubtEvidence evidence) {
+    restored.computeIfAbsent(evidence.address(), _ -> new ArrayList<>()).add(evidence);
+  }
+
+  private void applyRestoredEvidence(SourceTrack track, long timeUs) {
+    List<DoubtEvidence> all = restored.getOrDefault(track.key, List.of());
+    for (DoubtEvidence each : List.copyOf(all)) {
+      if (each.feed().equals(track.feed) && each.sensor() == track.sensor) {
+        track.doubts.restore(each, timeUs);
+        all.remove(each);
+      }
+    }
   }
 
   /** Applies a report from the given feed. */
@@ -158,7 +214,7 @@ public final class Tracks {
     }
     String numberedId = assignment == null ? null : assignment.numberedId;
     sourceTrackCount -= target.size();
-    if (!target.hear(feed, limitsOfFeed.apply(feed), report, numberedId, mayGrow)) {
+    if (!target.hear(feed, limitsOf(feed), report, numberedId, mayGrow)) {
       refusedReportCount++;
     }
     sourceTrackCount += target.size();
@@ -168,6 +224,7 @@ public final class Tracks {
       target.formerKeyUs = report.timeUs();
     }
     noteSource(target.ownTracks().getLast());
+    applyRestoredEvidence(target.ownTracks().getLast(), report.timeUs());
     if (report.place() != null && target.hasOneSource()) {
       // Fusing now, while the state is in the processor's cache, is much cheaper than later.
       new Fusion(report.timeUs(), timings).fuseOneSource(target);
@@ -225,7 +282,7 @@ public final class Tracks {
   private TrackNumberAssignment assign(TrackNumberKey trackNumber, TargetReport report) {
     TrackNumberAssignment assignment = assignments.get(trackNumber);
     if (assignment == null
-        || report.timeUs() - assignment.timeUs > limitsOfFeed.apply(trackNumber.feed()).lostUs()) {
+        || report.timeUs() - assignment.timeUs > limitsOf(trackNumber.feed()).lostUs()) {
       // Trackers reuse their numbers, so remove the aircraft that had this one before.
       assignment = new TrackNumberAssignment(idWithoutAddress(trackNumber));
       remove(assignment.numberedId);

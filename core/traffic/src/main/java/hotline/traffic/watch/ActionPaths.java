@@ -36,6 +36,8 @@ final class ActionPaths {
 
   private static final int[] TURNS_DEGREES = {30, 60, 90};
   private static final int LEVELS_PER_DIRECTION = 3;
+  private static final double PASSED_DEGREES = 10;
+  private static final double PASSED_FT = 700;
 
   /** A smaller difference between the heights of two members can be an error of their reports. */
   private static final double STACK_MIN_FT = 200;
@@ -171,11 +173,21 @@ final class ActionPaths {
    * reached or passed the target.
    */
   int remaining(AvoidingAction action) {
+    return (int) Math.round(Math.max(0, toGo(action)));
+  }
+
+  /** Returns whether the aircraft is so far beyond an action's target that its words are false. */
+  boolean hasPassed(AvoidingAction action) {
+    return action.manoeuvre() != Manoeuvre.STOP_CLIMB_OR_DESCENT
+        && toGo(action) < -(action.isTurn() ? PASSED_DEGREES : PASSED_FT);
+  }
+
+  private double toGo(AvoidingAction action) {
     double toGo =
         action.isTurn()
             ? Math.IEEEremainder(action.target() - Math.toDegrees(state.trackRadians()), 360)
             : state.heightFt() - action.target();
-    return (int) Math.round(Math.max(0, isRightOrDownward(action) ? toGo : -toGo));
+    return isRightOrDownward(action) ? toGo : -toGo;
   }
 
   /** Unlike {@link #isRightOrDown}, this gives the direction in which the aircraft itself moves. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -59,7 +60,14 @@ final class ActionSelector {
   private final ActionPaths self;
   private final PairGeometry geometry;
   private final List<PairGeometry> picturesOfOtherNode;
+
+  // For each member, these check the trusted states of third aircraft, and the merely possible
+  // ones.
   private final List<ThirdAircraftCheck> thirdAircraft = new ArrayList<>();
+  private final List<ThirdAircraftCheck> possibleAircraft = new ArrayList<>();
+
+  /** Tests for the actions that the present selection avoids, although they are permitted. */
+  private Predicate<AvoidingAction> isAvoided = _ -> false;
 
   /** What the other aircraft is advised on this node's screens. */
   private final List<AvoidingAction> shownForOther;
@@ -92,10 +100,21 @@ final class ActionSelector {
     AvoidingAction shown = advised.apply(other.id);
     shownForOther = shown == null ? List.of() : List.of(shown);
     earlierForOther = isAdviceForOtherNew ? List.of() : shownForOther;
-    List<String> involved = Stream.concat(self.ids.stream(), other.ids.stream()).toList();
+    List<String> involved =
+        Stream.concat(self.ids.stream(), other.ids.stream().filter(id -> !scene.isDoubtful(id)))
+            .toList();
     for (int i = 0; i < self.ids.size(); i++) {
+      AircraftSnapshot state = self.states.get(i);
+      var byTrust =
+          scene.statesNear(state, involved, HAZARD_LEGS * PathGenerator.LEG_DURATION_S).stream()
+              .filter(each -> !other.states.contains(each.state()))
+              .collect(Collectors.partitioningBy(SceneStates.Possibility::isTrusted));
       thirdAircraft.add(
-          new ThirdAircraftCheck(scene, self.ids.get(i), self.states.get(i), involved, advised));
+          new ThirdAircraftCheck(
+              scene, self.ids.get(i), state, byTrust.getOrDefault(true, List.of()), advised));
+      possibleAircraft.add(
+          new ThirdAircraftCheck(
+              scene, self.ids.get(i), state, byTrust.getOrDefault(false, List.of()), advised));
     }
   }
 
@@ -104,7 +123,8 @@ final class ActionSelector {
    *
    * @param otherAlerts the selectors for the other alerts of the same aircraft
    */
-  @Nullable Choice select(List<ActionSelector> otherAlerts) {
+  @Nullable Choice select(List<ActionSelector> otherAlerts, Predicate<AvoidingAction> avoided) {
+    isAvoided = avoided;
     Map<Boolean, List<AvoidingAction>> byBlindDescent =
         geometry.helpfulActions().stream().collect(Collectors.partitioningBy(this::isBlindDescent));
     AvoidingAction action = selectFrom(byBlindDescent.getOrDefault(false, List.of()), otherAlerts);
@@ -353,7 +373,7 @@ final class ActionSelector {
   }
 
   /** Returns whether an action that avoids protected airspace separates less than another one. */
-  private boolean costsSeparation(AvoidingAction avoiding, AvoidingAction other) {
+  boolean costsSeparation(AvoidingAction avoiding, AvoidingAction other) {
     if (avoiding.equals(other)) {
       return false;
     }
@@ -429,20 +449,36 @@ final class ActionSelector {
     return (closest < PairGeometry.SAFE_DISTANCE
             && closest + REVERSAL_GAIN < geometry.closestToOther(abandoned))
         || shownForOther.stream().anyMatch(each -> geometry.leadToSameLevel(action, each))
-        || holdsForAnyMember(action, (check, flown) -> check.requiresAbandoning(flown, ageS))
+        || holdsForAnyMember(
+            thirdAircraft, action, (check, flown) -> check.requiresAbandoning(flown, ageS))
         || approachesTerrain(remaining, abandoned);
   }
 
+  /** Returns whether an action leads towards a place at which a third aircraft may be. */
+  boolean mayMeetAircraft(AvoidingAction action, double ageS) {
+    return holdsForAnyMember(
+        possibleAircraft,
+        action,
+        (check, flown) -> ageS == 0 ? check.forbids(flown) : check.requiresAbandoning(flown, ageS));
+  }
+
+  boolean entersKeepOut(AvoidingAction action, double ageS) {
+    return surroundings.entersKeepOut(outcome(action, self.remainingPath(action, ageS)));
+  }
+
   private boolean holdsForAnyMember(
-      AvoidingAction action, BiPredicate<ThirdAircraftCheck, AvoidingAction> condition) {
-    return IntStream.range(0, thirdAircraft.size())
+      List<ThirdAircraftCheck> checks,
+      AvoidingAction action,
+      BiPredicate<ThirdAircraftCheck, AvoidingAction> condition) {
+    return IntStream.range(0, checks.size())
         .anyMatch(i ->
             self.variantsFor(i, action).stream()
-                .anyMatch(flown -> condition.test(thirdAircraft.get(i), flown)));
+                .anyMatch(flown -> condition.test(checks.get(i), flown)));
   }
 
   private boolean leadsIntoHazard(AvoidingAction action) {
-    return holdsForAnyMember(action, ThirdAircraftCheck::forbids)
+    return isAvoided.test(action)
+        || holdsForAnyMember(thirdAircraft, action, ThirdAircraftCheck::forbids)
         || self.paths(action).getFirst().stream()
             .anyMatch(path -> approachesTerrain(path, self.unadvised.getFirst()));
   }

@@ -9,11 +9,12 @@ import org.jspecify.annotations.Nullable;
  * @param action what it should do; null if no manoeuvre is both helpful and safe
  * @param outcome the predicted path and effects if only this aircraft acts; null without an action
  * @param sinceUs when this advice was first given, in µs since 1970 UTC
- * @param withdrawn the latest earlier action that became unsafe; null if there was none
+ * @param withdrawn the latest earlier action that was replaced; null if there was none
  * @param remaining the degrees or feet that remain of the action
  * @param withdrawnSize the degrees or feet of the withdrawn action when it was advised
  * @param mayBeCancelled whether the other aircraft's manoeuvre could cancel this one, so that the
  *     officer should also call the other party
+ * @param change why the action last changed; null if it has not
  */
 public record AircraftAdvice(
     String aircraft,
@@ -23,7 +24,44 @@ public record AircraftAdvice(
     @Nullable AvoidingAction withdrawn,
     int remaining,
     int withdrawnSize,
-    boolean mayBeCancelled) {
+    boolean mayBeCancelled,
+    @Nullable Change change) {
+  /** The reasons for which an action is replaced. */
+  public enum Change {
+    /** It leads towards terrain, or towards a place at which an aircraft is or may be. */
+    UNSAFE,
+    /** Another action separates the aircraft clearly better. */
+    INSUFFICIENT,
+    /** It enters a keep-out, and another action does not. */
+    KEEP_OUT,
+    /** The aircraft has joined a formation that has another action. */
+    FORMATION,
+    /** The aircraft has flown beyond its target, or away from it. */
+    NOT_FLOWN
+  }
+
+  /** Creates advice without the reason for a change. It is retained for compatibility. */
+  public AircraftAdvice(
+      String aircraft,
+      @Nullable AvoidingAction action,
+      @Nullable Advice outcome,
+      long sinceUs,
+      @Nullable AvoidingAction withdrawn,
+      int remaining,
+      int withdrawnSize,
+      boolean mayBeCancelled) {
+    this(
+        aircraft,
+        action,
+        outcome,
+        sinceUs,
+        withdrawn,
+        remaining,
+        withdrawnSize,
+        mayBeCancelled,
+        null);
+  }
+
   /** Creates advice without sizes. This constructor is retained for compatibility. */
   public AircraftAdvice(
       String aircraft,

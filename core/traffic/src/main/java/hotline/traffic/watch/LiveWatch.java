@@ -8,7 +8,6 @@ import hotline.traffic.separation.RelativeMotion;
 import hotline.traffic.track.Contacts;
 import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.Track;
-import hotline.traffic.track.TrackAssessment;
 import hotline.traffic.watch.Predictor.Prediction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +36,9 @@ import org.jspecify.annotations.Nullable;
  * HeightBasis}). It uses their reported motion, or else derives it ({@link DerivedMotion}). Each
  * position is extrapolated to the time of the update, by at most {@link
  * Tracker#EXTRAPOLATION_MAX_US}. At most {@link #SITUATIONS_MAX} situations are open at once, with
- * priority for those that begin soonest. The same number of ended situations is retained for {@link
- * #KEPT_US}, or for {@link Contacts#LOST_RETENTION_US} if contact was lost.
+ * priority for this party's aircraft, then for trusted positions, and then for those that begin
+ * soonest. The same number of ended situations is retained for {@link #KEPT_US}, or for {@link
+ * Contacts#LOST_RETENTION_US} if contact was lost.
  *
  * <p>Every state that an aircraft may have is checked ({@link Reading}), and all states of two
  * aircraft share one situation. Doubt about a position therefore only adds alerts.
@@ -73,7 +74,8 @@ public final class LiveWatch {
   /** How long a track counts as new. The motion of one on a slow feed takes this long to derive. */
   private static final long FIRST_SIGHT_US = 30_000_000;
 
-  private final int lookAheadS;
+  private int lookAheadS;
+  private long clockOffsetUs;
   private final FormationTracker formationTracker = new FormationTracker();
   private final Map<Minima, Predictor> predictorsByMinima = new HashMap<>();
   private long datumMarginFt = DEFAULT_DATUM_MARGIN_FT;
@@ -99,11 +101,8 @@ public final class LiveWatch {
    * @param lookAheadS the look-ahead in seconds, 10 to 600
    */
   public LiveWatch(Minima minima, int lookAheadS) {
-    if (lookAheadS < 10 || lookAheadS > 600) {
-      throw new IllegalArgumentException("the look-ahead must be 10 s to 600 s, not " + lookAheadS);
-    }
+    this.lookAheadS = requireLookAhead(lookAheadS);
     largestMinima = minima;
-    this.lookAheadS = lookAheadS;
     candidateFinder = new CandidatePairFinder(minima, lookAheadS);
     minimaLookup = (_, _) -> minima;
   }
@@ -179,6 +178,34 @@ public final class LiveWatch {
       throw new IllegalArgumentException("the datum margin must be 0 to 100,000 ft, not " + feet);
     }
     datumMarginFt = feet;
+  }
+
+  private static int requireLookAhead(int seconds) {
+    if (seconds < 10 || seconds > 600) {
+      throw new IllegalArgumentException("the look-ahead must be 10 s to 600 s, not " + seconds);
+    }
+    return seconds;
+  }
+
+  /** Sets the look-ahead for the next updates, 10 to 600 s. */
+  public void setLookAheadS(int seconds) {
+    lookAheadS = requireLookAhead(seconds);
+    minima(largestMinima, minimaLookup);
+  }
+
+  /**
+   * Sets what must be added to the times of updates, tracks and situations to obtain UTC. A caller
+   * that measures elapsed time can thus follow a step of its clock without losing any state.
+   * Declarations, lost contacts and the {@link #scene} always use UTC.
+   */
+  public void setClockOffsetUs(long offsetUs) {
+    clockOffsetUs = offsetUs;
+    contacts.setClockOffsetUs(offsetUs);
+  }
+
+  /** Returns the upper bound on the minima at any location. */
+  public Minima largestMinima() {
+    return largestMinima;
   }
 
   /** Sets the declarations for the next updates. */
@@ -294,8 +321,15 @@ public final class LiveWatch {
             .toList();
     rememberedFormations = formationTracker.rememberedFormations().separatedBy(alerted);
     scene =
-        toScene(
-            readings.subList(0, watchedTrackCount), ids, formations.separatedBy(alerted), nowUs);
+        new Scene(
+            nowUs,
+            clockOffsetUs,
+            new SceneStates(readings),
+            largestMinima,
+            minimaLookup,
+            lookAheadS,
+            datumMarginFt,
+            formations.separatedBy(alerted));
     lastUpdateUs = nowUs;
   }
 
@@ -305,27 +339,8 @@ public final class LiveWatch {
     // height.
     return known == null || known.geometricOnly()
         ? known
-        : known.withDeclaredPath(declarations.bestMatchingPath(track.id(), known, nowUs));
-  }
-
-  private Scene toScene(List<Reading> shown, List<String> ids, Formations formations, long nowUs) {
-    Map<String, TrackAssessment> assessments = new HashMap<>();
-    for (Reading each : shown) {
-      if (each.track().isDoubtful() || !each.isMain()) {
-        assessments.put(each.track().id(), each.track().assessment());
-      }
-    }
-    List<AircraftSnapshot> states = shown.stream().map(Reading::state).toList();
-    return new Scene(
-        nowUs,
-        ids,
-        states,
-        largestMinima,
-        minimaLookup,
-        lookAheadS,
-        datumMarginFt,
-        assessments,
-        formations);
+        : known.withDeclaredPath(
+            declarations.bestMatchingPath(track.id(), known, nowUs + clockOffsetUs));
   }
 
   /** Transfers the situations of a track that has merged into another, or ends the duplicates. */
@@ -338,6 +353,9 @@ public final class LiveWatch {
       for (String mergedId : track.assessment().mergedIds()) {
         successors.put(mergedId, track.mainId());
       }
+      if (track.assessment().aliasOf() != null) {
+        successors.put(track.id(), track.mainId());
+      }
     }
     for (TrackIdPair pair :
         successors.isEmpty() ? List.<TrackIdPair>of() : List.copyOf(openSituations.keySet())) {
@@ -347,7 +365,9 @@ public final class LiveWatch {
               successors.getOrDefault(pair.second(), pair.second()));
       if (!next.equals(pair)
           && (next.first().equals(next.second()) || openSituations.containsKey(next))) {
-        Objects.requireNonNull(openSituations.get(pair)).state = Situation.State.PAST;
+        OpenSituation duplicate = Objects.requireNonNull(openSituations.get(pair));
+        duplicate.state = Situation.State.PAST;
+        duplicate.lostContact = null;
       } else if (!next.equals(pair)) {
         OpenSituation moved = Objects.requireNonNull(openSituations.remove(pair));
         moved.tracks = next;
@@ -361,16 +381,8 @@ public final class LiveWatch {
     Set<String> followed = new HashSet<>();
     openSituations.keySet().forEach(pair -> followed.addAll(pair.ids()));
     contacts.update(nowUs, followed, tracks, checkedIds);
-    openSituations.forEach((pair, each) -> {
-      // An alert that a common point has caused is no conflict of which sight could be lost.
-      boolean isSpurious =
-          each.beganInDoubt && pair.ids().stream().allMatch(contacts::isAtCommonPoint);
-      each.review(
-          isSpurious ? List.of() : pair.ids(),
-          contacts,
-          pair.ids().stream().anyMatch(silent::contains),
-          nowUs);
-    });
+    openSituations.forEach((pair, each) ->
+        each.review(pair.ids(), contacts, pair.ids().stream().anyMatch(silent::contains), nowUs));
   }
 
   private Formations findFormations(
@@ -414,8 +426,8 @@ public final class LiveWatch {
           boolean isOtherOwn = own.test(other.track());
           if (formationTracker.isSilent(one, other, isOneOwn || isOtherOwn, datumMarginFt)) {
             closeIfPast(TrackIdPair.of(one.track().mainId(), other.track().mainId()));
-          } else {
-            checkPair(one, other, isOneOwn && isOtherOwn, nowUs);
+          } else if (!one.isSamePointAs(other, isOneOwn || isOtherOwn)) {
+            checkPair(one, other, isOneOwn && isOtherOwn, isOneOwn || isOtherOwn, nowUs);
           }
         }
       }
@@ -433,7 +445,8 @@ public final class LiveWatch {
     }
   }
 
-  private void checkPair(Reading first, Reading second, boolean sameParty, long nowUs) {
+  private void checkPair(
+      Reading first, Reading second, boolean sameParty, boolean involvesOwn, long nowUs) {
     TrackIdPair aircraft = TrackIdPair.of(first.track().mainId(), second.track().mainId());
     OpenSituation known = openSituations.get(aircraft);
     if (known != null && known.hasAppliedAt(nowUs)) {
@@ -464,12 +477,12 @@ public final class LiveWatch {
     }
     TrackIdPair tracks = TrackIdPair.of(first.track().id(), second.track().id());
     if (known == null) {
-      known =
-          new OpenSituation(
-              tracks, first.track().isDoubtful() && second.track().isDoubtful(), nowUs);
+      known = new OpenSituation(tracks, nowUs);
       openSituations.put(aircraft, known);
     }
     known.tracks = tracks;
+    known.isTrusted = first.isTrusted() && second.isTrusted();
+    known.involvesOwn = involvesOwn;
     if (predicted.isPresent()) {
       known.recordPrediction(predicted.get(), nowUs, lastUpdateUs);
     }
@@ -510,10 +523,7 @@ public final class LiveWatch {
           openSituations.values().stream().filter(each -> each.lostContact == null).count()
               <= SITUATIONS_MAX;
       openSituations.entrySet().stream()
-          .sorted(
-              Comparator.comparing(
-                      (Map.Entry<TrackIdPair, OpenSituation> each) -> each.getValue().isPast())
-                  .thenComparingLong(each -> each.getValue().lossStartUs))
+          .sorted(Map.Entry.comparingByValue(OpenSituation.RETENTION_ORDER))
           .skip(SITUATIONS_MAX)
           .map(Map.Entry::getKey)
           .toList()
@@ -535,6 +545,14 @@ public final class LiveWatch {
     }
     all.sort(Comparator.comparingLong(Situation::number).reversed());
     return all;
+  }
+
+  /** Returns the numbers of the situations that the last update found between trusted states. */
+  public Set<Long> trustedSituations() {
+    return openSituations.values().stream()
+        .filter(each -> each.isTrusted && each.hasAppliedAt(lastUpdateUs))
+        .map(each -> each.alertNumber)
+        .collect(Collectors.toSet());
   }
 
   /**

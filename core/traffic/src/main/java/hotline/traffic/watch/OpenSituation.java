@@ -4,6 +4,7 @@ import hotline.traffic.separation.RelativeMotion;
 import hotline.traffic.track.Contacts;
 import hotline.traffic.track.Contacts.Status;
 import hotline.traffic.track.LostContact;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +17,20 @@ final class OpenSituation {
   private static final double CLOSURE_MIN_MPS = 3;
   private static final double CLOSURE_MIN_FPS = 5;
 
+  /** The order in which situations are kept if there are too many. */
+  static final Comparator<OpenSituation> RETENTION_ORDER =
+      Comparator.comparing((OpenSituation each) -> each.isPast() && each.lostContact == null)
+          .thenComparing(each -> !each.involvesOwn)
+          .thenComparing(each -> !each.isTrusted)
+          .thenComparing(OpenSituation::isPast)
+          .thenComparingLong(each -> each.lossStartUs);
+
   final PairAlertState alertState;
-  final boolean beganInDoubt;
+
+  /** Whether the situation last applied to two trusted states. */
+  boolean isTrusted;
+
+  boolean involvesOwn;
 
   /** The tracks for which the situation last applied. Either can be an alias of its aircraft. */
   TrackIdPair tracks;
@@ -37,10 +50,9 @@ final class OpenSituation {
   private double verticalDistanceAtClosestFt;
   private HeightBasis heightBasis = HeightBasis.PRESSURE;
 
-  /** Creates a situation, and notes whether both positions are already doubtful. */
-  OpenSituation(TrackIdPair tracks, boolean beganInDoubt, long timeUs) {
+  OpenSituation(TrackIdPair tracks, long timeUs) {
     this.tracks = tracks;
-    this.beganInDoubt = beganInDoubt;
+
     alertState = new PairAlertState(timeUs);
   }
 

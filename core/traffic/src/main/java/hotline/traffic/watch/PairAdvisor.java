@@ -1,6 +1,7 @@
 package hotline.traffic.watch;
 
 import hotline.traffic.watch.ActionSelector.Choice;
+import hotline.traffic.watch.AircraftAdvice.Change;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +37,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>A {@linkplain Surroundings#isBlindDescent descent over unknown ground} is a last resort.
  *   <li>An aircraft has one action for all of its alerts, and aircraft that {@linkplain Formations
  *       fly together} have the same one. It is kept until it becomes unsafe.
- *   <li>An aircraft whose position is doubtful gets no action.
+ *   <li>An aircraft whose position is doubtful gets no action. Its earlier action resumes when the
+ *       doubt ends.
+ *   <li>Keep-outs, and places at which a third aircraft may be, are avoided if another action will
+ *       do. They never leave an aircraft without advice.
  * </ul>
  *
  * <p>This class is not thread-safe.
@@ -43,6 +48,11 @@ import org.jspecify.annotations.Nullable;
 public final class PairAdvisor {
   /** An action is complete when at most 6° or 200 ft remain. */
   private static final double COMPLETED_SIZE = 0.2;
+
+  /**
+   * The share of the minima that an action must keep while it avoids a merely possible aircraft.
+   */
+  private static final double CAUTIOUS_DISTANCE_MIN = 0.5;
 
   /**
    * The number of an aircraft's other alerts that its action is chosen to resolve too. The aircraft
@@ -63,13 +73,21 @@ public final class PairAdvisor {
       int size,
       long sinceUs,
       @Nullable AvoidingAction withdrawn,
-      int withdrawnSize) {
+      int withdrawnSize,
+      @Nullable Change change) {
+    static Given nothing(Scene scene) {
+      return new Given(null, 0, scene.elapsedUs, null, 0, null);
+    }
+
     @Nullable AvoidingAction action() {
       return choice == null ? null : choice.action();
     }
   }
 
-  private final Surroundings surroundings;
+  /** A choice, and the reason to give if it differs from the earlier one. */
+  private record Decision(@Nullable Choice choice, Change reason) {}
+
+  private Surroundings surroundings;
   private final Map<Long, Situation> alertsByNumber = new HashMap<>();
 
   /** The advice by the ID of each aircraft's main track. */
@@ -81,6 +99,11 @@ public final class PairAdvisor {
   /** Creates an advisor that has given no advice yet. */
   public PairAdvisor(Surroundings surroundings) {
     this.surroundings = surroundings;
+  }
+
+  /** Replaces the surroundings, and keeps the advice that has been given. */
+  public void setSurroundings(Surroundings next) {
+    surroundings = next;
   }
 
   /**
@@ -111,7 +134,9 @@ public final class PairAdvisor {
    * another alert of the same aircraft can replace it.
    */
   public boolean isInEffect(Scene scene, AircraftAdvice advice) {
-    return Objects.equals(advice.action(), actionOf(scene, advice.aircraft()));
+    return Objects.equals(
+        advice.action(),
+        scene.isDoubtful(advice.aircraft()) ? null : actionOf(scene, advice.aircraft()));
   }
 
   /**
@@ -175,6 +200,9 @@ public final class PairAdvisor {
       List<String> other,
       boolean isNewAlert,
       boolean isAdviceForOtherNew) {
+    if (scene.isDoubtful(own.getFirst())) {
+      return Given.nothing(scene);
+    }
     ActionPaths self = pathsOf(scene, own, own.getFirst());
     List<Given> ofMembers =
         own.stream()
@@ -184,7 +212,7 @@ public final class PairAdvisor {
     Given earlier =
         ofMembers.stream()
             .min(Comparator.comparing(each -> each.choice() == null))
-            .orElse(new Given(null, 0, scene.nowUs(), null, 0));
+            .orElse(Given.nothing(scene));
     List<ActionSelector> selectors =
         Stream.concat(Stream.of(other), otherOpponents(scene, own, other).stream())
             .map(ids ->
@@ -199,25 +227,34 @@ public final class PairAdvisor {
     AvoidingAction held = earlier.action();
     if (isNewAlert && held != null && self.size(held) <= COMPLETED_SIZE) {
       // The action for an earlier alert has been flown, so there is nothing left to cancel.
-      earlier = new Given(null, 0, scene.nowUs(), null, 0);
+      earlier = Given.nothing(scene);
       held = null;
     }
-    Choice choice =
-        scene.isDoubtful(self.id)
-            ? null
+    Decision decision =
+        held != null && self.hasPassed(held)
+            ? new Decision(selectForAll(selectors, _ -> false), Change.NOT_FLOWN)
             : choose(selectors, earlier.choice(), ageS(scene, earlier), isNewAlert);
+    decision =
+        withCaution(
+            selectors,
+            decision,
+            Objects.equals(decision.choice(), earlier.choice()) ? ageS(scene, earlier) : 0);
+    Choice choice = decision.choice();
+    AvoidingAction action = choice == null ? null : choice.action();
     Given given = earlier;
-    if (!Objects.equals(choice == null ? null : choice.action(), held)) {
+    if (!Objects.equals(action, held)) {
+      AvoidingAction withdrawn = held == null ? earlier.withdrawn() : held;
       given =
           new Given(
               choice,
-              choice == null ? 0 : self.remaining(choice.action()),
-              scene.nowUs(),
-              held == null ? earlier.withdrawn() : held,
-              held == null ? earlier.withdrawnSize() : earlier.size());
+              action == null ? 0 : self.remaining(action),
+              scene.elapsedUs,
+              Objects.equals(withdrawn, action) ? null : withdrawn,
+              held == null ? earlier.withdrawnSize() : earlier.size(),
+              held == null ? earlier.change() : decision.reason());
     }
     if (held == null || held.equals(given.action())) {
-      given = withdrawingOthers(given, ofMembers, self, scene.nowUs());
+      given = withdrawingOthers(given, ofMembers, self, scene.elapsedUs);
     }
     for (String id : own) {
       givenById.put(scene.mainId(id), given);
@@ -231,40 +268,71 @@ public final class PairAdvisor {
     for (Given each : ofMembers) {
       AvoidingAction action = each.action();
       if (action != null && !action.equals(given.action()) && self.size(action) > COMPLETED_SIZE) {
-        return new Given(given.choice(), given.size(), nowUs, action, each.size());
+        return new Given(
+            given.choice(), given.size(), nowUs, action, each.size(), Change.FORMATION);
       }
     }
     return given;
   }
 
   /** Returns the earlier choice, unless it has become unsafe or a new alert needs another. */
-  private static @Nullable Choice choose(
+  private static Decision choose(
       List<ActionSelector> selectors, @Nullable Choice held, double ageS, boolean isNewAlert) {
     if (held == null
         || selectors.stream().anyMatch(each -> each.hasBecomeHazardous(held.action(), ageS))) {
-      return selectForAll(selectors);
+      return new Decision(selectForAll(selectors, _ -> false), Change.UNSAFE);
     }
     double sufficient = isNewAlert ? 1 : PairGeometry.SAFE_DISTANCE;
     if (selectors.stream()
         .allMatch(each -> each.closestToOther(held.action(), ageS) >= sufficient)) {
-      return held;
+      return new Decision(held, Change.INSUFFICIENT);
     }
-    Choice next = selectForAll(selectors);
-    return next != null
+    Choice next = selectForAll(selectors, _ -> false);
+    boolean isBetter =
+        next != null
             && distanceSum(selectors, next)
                 > ActionSelector.distanceSum(selectors, held.action(), ageS)
-                    + ActionSelector.REVERSAL_GAIN
-        ? next
-        : held;
+                    + ActionSelector.REVERSAL_GAIN;
+    return new Decision(isBetter ? next : held, Change.INSUFFICIENT);
+  }
+
+  /** Replaces a choice that may meet a third aircraft or enters a keep-out, if another will do. */
+  private static Decision withCaution(
+      List<ActionSelector> selectors, Decision decision, double ageS) {
+    Choice choice = decision.choice();
+    ActionSelector first = selectors.getFirst();
+    if (choice != null && first.mayMeetAircraft(choice.action(), ageS)) {
+      Choice next = selectForAll(selectors, each -> first.mayMeetAircraft(each, 0));
+      if (next != null
+          && selectors.stream()
+              .allMatch(each ->
+                  each.closestToOther(next.action(), 0)
+                      >= Math.min(
+                          CAUTIOUS_DISTANCE_MIN, each.closestToOther(choice.action(), ageS)))) {
+        return new Decision(next, ageS == 0 ? decision.reason() : Change.UNSAFE);
+      }
+    }
+    if (choice != null && first.entersKeepOut(choice.action(), ageS)) {
+      Choice next =
+          selectForAll(
+              selectors, each -> first.entersKeepOut(each, 0) || first.mayMeetAircraft(each, 0));
+      if (next != null
+          && selectors.stream()
+              .noneMatch(each -> each.costsSeparation(next.action(), choice.action()))) {
+        return new Decision(next, ageS == 0 ? decision.reason() : Change.KEEP_OUT);
+      }
+    }
+    return decision;
   }
 
   /** Selects an action for each alert, and returns the one that serves all of them best. */
-  private static @Nullable Choice selectForAll(List<ActionSelector> selectors) {
+  private static @Nullable Choice selectForAll(
+      List<ActionSelector> selectors, Predicate<AvoidingAction> isAvoided) {
     Choice best = null;
     for (ActionSelector selector : selectors) {
       List<ActionSelector> others = new ArrayList<>(selectors);
       others.remove(selector);
-      Choice next = selector.select(others);
+      Choice next = selector.select(others, isAvoided);
       if (next != null
           && (best == null
               || distanceSum(selectors, next)
@@ -280,7 +348,7 @@ public final class PairAdvisor {
   }
 
   private static double ageS(Scene scene, Given given) {
-    return (scene.nowUs() - given.sinceUs()) / 1e6;
+    return (scene.elapsedUs - given.sinceUs()) / 1e6;
   }
 
   private static AircraftAdvice toAdvice(
@@ -288,7 +356,15 @@ public final class PairAdvisor {
     Choice choice = given.choice();
     if (choice == null) {
       return new AircraftAdvice(
-          id, null, null, given.sinceUs(), given.withdrawn(), 0, given.withdrawnSize(), false);
+          id,
+          null,
+          null,
+          given.sinceUs(),
+          given.withdrawn(),
+          0,
+          given.withdrawnSize(),
+          false,
+          given.change());
     }
     ActionPaths formation = pathsOf(scene, own, own.getFirst());
     List<Advice> outcomes = new ArrayList<>();
@@ -315,7 +391,8 @@ public final class PairAdvisor {
         given.withdrawn(),
         formation.remaining(choice.action()),
         given.withdrawnSize(),
-        choice.mayBeCancelled());
+        choice.mayBeCancelled(),
+        given.change());
   }
 
   /**

@@ -1,5 +1,6 @@
 package hotline.traffic.watch;
 
+import hotline.traffic.separation.RelativeMotion;
 import hotline.traffic.track.Doubt;
 import hotline.traffic.track.Kinematics;
 import hotline.traffic.track.Track;
@@ -13,6 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param shown the state that the track itself shows, or this reading's if the track has none
  */
 record Reading(Track track, Kind kind, AircraftSnapshot state, AircraftSnapshot shown) {
+  private static final double AS_ONE_MPS = 10;
+  private static final double POINT_DIAMETER_M = 5 * 1852;
+  private static final double COINCIDENT_M = 100;
+
+  /** Above this height, a group that is slower than {@link #CIRCLING_MPS} is not truly flying. */
+  private static final double CIRCLING_ABOVE_FT = 15_000;
+
+  private static final double CIRCLING_MPS = 45;
+
   enum Kind {
     SHOWN,
     /** One of {@link hotline.traffic.track.TrackAssessment#alternatives}. */
@@ -70,21 +80,38 @@ record Reading(Track track, Kind kind, AircraftSnapshot state, AircraftSnapshot 
 
   /**
    * Returns whether two readings can be two aircraft at one instant. They cannot if they belong to
-   * one aircraft, if they explain one feed's timestamps differently, or if both are the point to
-   * which several aircraft have jumped.
+   * one aircraft, or if they explain one feed's timestamps differently.
    */
   boolean isComparableWith(Reading other) {
     if (track.mainId().equals(other.track.mainId())) {
       return false;
     }
     if (mayBeLate(track) && mayBeLate(other.track) && track.source().equals(other.track.source())) {
-      return (kind == Kind.IF_LATE) == (other.kind == Kind.IF_LATE) && !areAtCommonPoint(other);
+      return (kind == Kind.IF_LATE) == (other.kind == Kind.IF_LATE);
     }
-    return !areAtCommonPoint(other);
+    return true;
   }
 
-  private boolean areAtCommonPoint(Reading other) {
-    return isAtCommonPoint() && other.isAtCommonPoint();
+  /**
+   * Returns whether both readings are one spoofer's point: they have jumped to the same place, and
+   * move as one or circle there impossibly slowly. A stranger that flies beside this party's
+   * aircraft may be intercepting it, so those two must coincide.
+   */
+  boolean isSamePointAs(Reading other, boolean involvesOwn) {
+    if (!isAtCommonPoint() || !other.isAtCommonPoint()) {
+      return false;
+    }
+    RelativeMotion motion = state.relativeTo(other.state);
+    boolean circle =
+        state.heightFt() > CIRCLING_ABOVE_FT
+            && Math.max(state.speedMps(), other.state.speedMps()) < CIRCLING_MPS;
+    return motion.horizontalM(0) <= (involvesOwn && !circle ? COINCIDENT_M : POINT_DIAMETER_M)
+        && (circle || Math.hypot(motion.vxM(), motion.vyM()) <= AS_ONE_MPS);
+  }
+
+  /** Returns whether this state is known to be the present one, and is not merely possible. */
+  boolean isTrusted() {
+    return isMain() && !track.isDoubtful() && !mayBeLate(track);
   }
 
   private boolean isAtCommonPoint() {

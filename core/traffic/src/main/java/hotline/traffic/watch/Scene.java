@@ -6,14 +6,9 @@ import hotline.airspace.Position;
 import hotline.traffic.report.Place;
 import hotline.traffic.separation.Interval;
 import hotline.traffic.separation.RelativeMotion;
-import hotline.traffic.track.TrackAssessment;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -47,26 +42,19 @@ public final class Scene {
   public static final Scene EMPTY =
       new Scene(0, List.of(), List.of(), new Minima(1, 1), (_, _) -> new Minima(1, 1), 10);
 
+  /** The time of the update on the watch's own clock, which never steps. */
+  final long elapsedUs;
+
   private final long nowUs;
-  private final List<String> trackIds;
-  private final List<AircraftSnapshot> snapshots;
+  private final SceneStates states;
   private final double largestHorizontalMinimumM;
   private final Minima largestMinima;
   private final LiveWatch.MinimaByPlace minimaLookup;
   private final int lookAheadS;
   private final long datumMarginFt;
 
-  /** The assessments of the tracks that are doubtful or are aliases, by ID. */
-  private final Map<String, TrackAssessment> assessments;
-
   private final PathGenerator possiblePaths;
   private final Formations formations;
-
-  /**
-   * The index of each track ID. It is built lazily, because most scenes are never queried. Guarded
-   * by this.
-   */
-  private @Nullable Map<String, Integer> indexById;
 
   /**
    * Creates a scene. {@code trackIds} and {@code snapshots} correspond by index, and no area may
@@ -81,32 +69,30 @@ public final class Scene {
       int lookAheadS) {
     this(
         nowUs,
-        trackIds,
-        snapshots,
+        0,
+        new SceneStates(trackIds, snapshots),
         largestMinima,
         minimaLookup,
         lookAheadS,
         LiveWatch.DEFAULT_DATUM_MARGIN_FT,
-        Map.of(),
         Formations.NONE);
   }
 
   Scene(
-      long nowUs,
-      List<String> trackIds,
-      List<AircraftSnapshot> snapshots,
+      long elapsedUs,
+      long clockOffsetUs,
+      SceneStates states,
       Minima largestMinima,
       LiveWatch.MinimaByPlace minimaLookup,
       int lookAheadS,
       long datumMarginFt,
-      Map<String, TrackAssessment> assessments,
       Formations formations) {
     this.formations = formations;
-    this.assessments = assessments;
+
     this.datumMarginFt = datumMarginFt;
-    this.nowUs = nowUs;
-    this.trackIds = trackIds;
-    this.snapshots = snapshots;
+    this.elapsedUs = elapsedUs;
+    nowUs = elapsedUs + clockOffsetUs;
+    this.states = states;
     largestHorizontalMinimumM = largestMinima.horizontalMm() / 1000.0;
     this.largestMinima = largestMinima;
     this.minimaLookup = minimaLookup;
@@ -126,9 +112,49 @@ public final class Scene {
 
   /** Returns the position and motion of every watched aircraft at the time of the update. */
   public List<AircraftState> states() {
-    return IntStream.range(0, trackIds.size())
-        .mapToObj(i -> snapshots.get(i).toAircraftState(trackIds.get(i)))
+    return IntStream.range(0, states.shown.size())
+        .mapToObj(i -> states.shown.get(i).toAircraftState(states.trackIds.get(i)))
         .toList();
+  }
+
+  /**
+   * Returns every state that each aircraft may have, all with the ID of its main track. A check for
+   * a danger must use these, so that a false or late source cannot hide one.
+   */
+  public List<AircraftState> possibleStates() {
+    return states.select(_ -> true).stream()
+        .map(each -> each.state().toAircraftState(each.id()))
+        .toList();
+  }
+
+  /**
+   * Returns the relative motion per second for each combination of two aircraft's possible states.
+   * If they have no common kind of height, their vertical distance is reduced by the margin.
+   */
+  public List<RelativeMotion> possibleMotions(String first, String second) {
+    List<RelativeMotion> all = new ArrayList<>();
+    for (AircraftSnapshot one : states.statesOf(first)) {
+      for (AircraftSnapshot other : states.statesOf(second)) {
+        RelativeMotion motion =
+            one.withHeightAlignedTo(other).relativeTo(other.withHeightAlignedTo(one));
+        double marginFt =
+            one.heightBasisWith(other) == HeightBasis.MIXED ? (double) datumMarginFt : 0;
+        all.add(
+            new RelativeMotion(
+                motion.xM(),
+                motion.yM(),
+                motion.vxM(),
+                motion.vyM(),
+                motion.above() - Math.clamp(motion.above(), -marginFt, marginFt),
+                motion.climb()));
+      }
+    }
+    return all;
+  }
+
+  /** Returns whether an aircraft is watched at a position that is not doubtful. */
+  public boolean isReliablyChecked(String id) {
+    return findAircraft(id) != null && !isDoubtful(id);
   }
 
   /** Returns whether the heights in this aircraft's advice are geometric heights. */
@@ -139,25 +165,16 @@ public final class Scene {
 
   /** Returns whether an aircraft's position is doubtful, in which case it gets no manoeuvre. */
   public boolean isDoubtful(String id) {
-    return assessments.getOrDefault(id, TrackAssessment.TRUSTED).doubt() != null;
+    return states.isDoubtful(id);
   }
 
-  String mainId(String id) {
-    return Objects.requireNonNullElse(
-        assessments.getOrDefault(id, TrackAssessment.TRUSTED).aliasOf(), id);
+  /** Returns the ID of the main track of the aircraft that a track shows. */
+  public String mainId(String id) {
+    return states.mainId(id);
   }
 
-  synchronized @Nullable AircraftSnapshot findAircraft(String id) {
-    Map<String, Integer> all = indexById;
-    if (all == null) {
-      all = HashMap.newHashMap(trackIds.size());
-      for (int i = 0; i < trackIds.size(); i++) {
-        all.put(trackIds.get(i), i);
-      }
-      indexById = all;
-    }
-    Integer at = all.get(id);
-    return at == null ? null : snapshots.get(at);
+  @Nullable AircraftSnapshot findAircraft(String id) {
+    return states.findShown(id);
   }
 
   /**
@@ -194,10 +211,11 @@ public final class Scene {
     Minima minima = minimaAt(one, 0).larger(minimaAt(other, 0));
     return !isDoubtful(first)
         && !isDoubtful(second)
-        && one.relativeTo(other)
-            .lost(minima)
-            .flatMap(lost -> Interval.of(0, seconds).flatMap(lost::meet))
-            .isEmpty();
+        && possibleMotions(first, second).stream()
+            .allMatch(each ->
+                each.lost(minima)
+                    .flatMap(lost -> Interval.of(0, seconds).flatMap(lost::meet))
+                    .isEmpty());
   }
 
   /**
@@ -275,7 +293,9 @@ public final class Scene {
     double lost = lossDurationS(self, path, counterpart);
     List<String> meets = new ArrayList<>();
     for (NearbyAircraft each : near) {
-      if (meets.size() < MEETS_MAX && lossDurationS(self, path, each) > 0) {
+      if (meets.size() < MEETS_MAX
+          && !meets.contains(each.id())
+          && lossDurationS(self, path, each) > 0) {
         meets.add(each.id());
       }
     }
@@ -356,33 +376,27 @@ public final class Scene {
   /** Returns the other aircraft that are close enough to lose separation under some manoeuvre. */
   private List<NearbyAircraft> findNearbyAircraft(
       String id, AircraftSnapshot self, String otherId) {
-    return aircraftNear(id, self, otherId, lookAheadS + PathGenerator.LEG_DURATION_S)
-        .entrySet()
+    return statesNear(self, List.of(id, otherId), lookAheadS + PathGenerator.LEG_DURATION_S)
         .stream()
-        .map(each -> toNearbyAircraft(each.getKey(), each.getValue(), self))
+        .map(each -> toNearbyAircraft(each.id(), each.state(), self))
         .toList();
   }
 
-  /** Returns the third aircraft, by ID, that could lose separation within the given time. */
-  Map<String, AircraftSnapshot> aircraftNear(
-      String id, AircraftSnapshot self, String otherId, int untilS) {
-    Map<String, AircraftSnapshot> near = new LinkedHashMap<>();
-    for (int i = 0; i < snapshots.size(); i++) {
-      AircraftSnapshot each = snapshots.get(i);
-      double reachM =
-          largestHorizontalMinimumM + self.speedMps() * untilS + each.maxTravelDistanceM(untilS);
-      // Check the latitude first, because it is cheap. A degree of latitude is never shorter than
-      // 110.5 km.
-      if (Math.abs(each.latDegrees() - self.latDegrees()) * 110_500 > reachM * 1.01
-          || mainId(trackIds.get(i)).equals(mainId(id))
-          || mainId(trackIds.get(i)).equals(mainId(otherId))) {
-        continue;
-      }
-      double[] apart = each.horizontalOffsetFrom(self);
-      if (Math.hypot(apart[0], apart[1]) <= reachM) {
-        near.put(trackIds.get(i), each);
-      }
-    }
+  /** Returns the states of third aircraft that could lose separation within the given time. */
+  List<SceneStates.Possibility> statesNear(
+      AircraftSnapshot self, List<String> excludedIds, int untilS) {
+    List<SceneStates.Possibility> near =
+        states.select(each -> {
+          double reachM =
+              largestHorizontalMinimumM
+                  + self.speedMps() * untilS
+                  + each.maxTravelDistanceM(untilS);
+          // The latitude is cheap to check. One degree of it is never shorter than 110.5 km.
+          return Math.abs(each.latDegrees() - self.latDegrees()) * 110_500 <= reachM * 1.01
+              && each.relativeTo(self).horizontalM(0) <= reachM;
+        });
+    List<String> excluded = excludedIds.stream().map(this::mainId).toList();
+    near.removeIf(each -> excluded.contains(each.id()));
     return near;
   }
 

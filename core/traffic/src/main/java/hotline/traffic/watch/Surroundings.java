@@ -35,4 +35,11 @@ public interface Surroundings {
   default boolean entersProtectedAirspace(Advice manoeuvre) {
     return false;
   }
+
+  /**
+   * Returns whether the manoeuvre enters a keep-out, which is a reason to revise earlier advice.
+   */
+  default boolean entersKeepOut(Advice manoeuvre) {
+    return false;
+  }
 }

@@ -72,25 +72,19 @@ final class ThirdAircraftCheck {
   /**
    * Creates the check for one aircraft.
    *
-   * @param excludedIds the aircraft of the pair, and those that fly together with either
+   * @param others the states of the third aircraft
    */
   ThirdAircraftCheck(
       Scene scene,
       String id,
       AircraftSnapshot state,
-      List<String> excludedIds,
+      List<SceneStates.Possibility> others,
       Function<String, @Nullable AvoidingAction> advised) {
     this.scene = scene;
     this.advised = advised;
     self = new ActionPaths(id, atFlightLevel(state), state);
-    List<String> excluded = excludedIds.stream().map(scene::mainId).toList();
-    scene
-        .aircraftNear(id, self.state, id, HAZARD_LEGS * PathGenerator.LEG_DURATION_S)
-        .forEach((thirdId, third) -> {
-          if (!excluded.contains(scene.mainId(thirdId))) {
-            thirdAircraft.add(new ActionPaths(thirdId, atFlightLevel(third), self.state));
-          }
-        });
+    others.forEach(each ->
+        thirdAircraft.add(new ActionPaths(each.id(), atFlightLevel(each.state()), self.state)));
   }
 
   /**

@@ -149,9 +149,13 @@ class ClosedLoopAdviceTest {
           });
     }
 
-    /** Aircraft that remain separated by the watch's minima do not count as closer. */
+    /**
+     * Aircraft that remain separated by the watch's minima do not count as closer. The allowance
+     * for a feed's error shrinks with the distance, because it would otherwise excuse turning a
+     * near miss into a collision.
+     */
     private static boolean isCloser(double with, double without) {
-      return with < Math.min(without, 1) - FEED_ERROR;
+      return with < Math.min(without, 1) - Math.min(FEED_ERROR, without / 4);
     }
 
     double fractionOfResolvable() {

@@ -6,7 +6,6 @@ import hotline.airspace.Minima;
 import hotline.testkit.GateTest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -226,13 +225,14 @@ class PairAdvisorTest {
     Scene scene =
         new Scene(
             0,
-            List.of("4b0000", "4b0001", "4b0002"),
-            List.of(NORTHBOUND, SOUTHBOUND, aircraft(30.2, 0.3, 29_800, 180)),
+            0,
+            new SceneStates(
+                List.of("4b0000", "4b0001", "4b0002"),
+                List.of(NORTHBOUND, SOUTHBOUND, aircraft(30.2, 0.3, 29_800, 180))),
             MINIMA,
             (_, _) -> MINIMA,
             120,
             LiveWatch.DEFAULT_DATUM_MARGIN_FT,
-            Map.of(),
             Formations.of(List.of(Set.of("4b0001", "4b0002"))));
     List<AircraftAdvice> leader = advisor.advise(scene, alertWith(1));
     List<AircraftAdvice> wingman = advisor.advise(scene, alertWith(2));
@@ -246,13 +246,14 @@ class PairAdvisorTest {
   private static Scene sceneWithWingman(int atS, AircraftSnapshot... all) {
     return new Scene(
         atS * 1_000_000L,
-        IntStream.range(0, all.length).mapToObj(i -> i == 1 ? "4c0000" : "4b000" + i).toList(),
-        List.of(all),
+        0,
+        new SceneStates(
+            IntStream.range(0, all.length).mapToObj(i -> i == 1 ? "4c0000" : "4b000" + i).toList(),
+            List.of(all)),
         MINIMA,
         (_, _) -> MINIMA,
         120,
         LiveWatch.DEFAULT_DATUM_MARGIN_FT,
-        Map.of(),
         Formations.of(List.of(Set.of("4b0000", "4b0002"))));
   }
 

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.LongStream;
 
 /**
  * Models what each party's to-do list must show while the host's officer has stopped the sequencer.
@@ -26,8 +27,8 @@ final class StalledHostModel {
 
   /**
    * The number of simulated seconds (ticks) within which a node must warn that its statement has
-   * not been recorded. The warning is due 10 s after the node has last seen progress in the record,
-   * and is raised by a check that runs every 2 s.
+   * not been recorded. The warning is due 10 s after the node has last seen one of its own
+   * statements recorded, and is raised by a check that runs every 2 s.
    */
   private static final int STALL_WARNING_GRACE_TICKS = 15;
 
@@ -51,7 +52,10 @@ final class StalledHostModel {
 
   private long sequencerToggledAtNs;
 
-  /** The size of a node's copy of the record, and when that size was first observed. */
+  /**
+   * The size of a node's copy of the record, and when it last gained one of that node's own
+   * statements. Other parties' entries do not excuse a missing warning.
+   */
   private record RecordSize(long entries, long sinceNs) {}
 
   private final Map<Machine, RecordSize> recordSizeByMachine = new HashMap<>();
@@ -109,7 +113,10 @@ final class StalledHostModel {
     recordSizeByMachine.merge(
         todoList.machine(),
         new RecordSize(todoList.machine().api().line().record().size(), world.eventQueue().nowNs()),
-        (before, now) -> before.entries() == now.entries() ? before : now);
+        (before, now) ->
+            hasGainedOwnEntry(todoList.machine(), before, now)
+                ? now
+                : new RecordSize(now.entries(), before.sinceNs()));
     questionsSentDuringStall.forEach(each -> checkUnrecordedAction(todoList, each, "question"));
     for (Machine machine : world.machinesByParty()) {
       OfficerAction suspension = suspensionDuringStallByMachine.get(machine);
@@ -117,6 +124,13 @@ final class StalledHostModel {
         checkUnrecordedAction(todoList, suspension, "suspension");
       }
     }
+  }
+
+  private static boolean hasGainedOwnEntry(Machine machine, RecordSize before, RecordSize now) {
+    return LongStream.range(before.entries(), now.entries())
+        .anyMatch(index ->
+            machine.api().record().entries(index, 1).stream()
+                .anyMatch(each -> each.party().equals(machine.party())));
   }
 
   private void checkUnrecordedAction(

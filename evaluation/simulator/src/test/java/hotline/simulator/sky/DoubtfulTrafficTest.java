@@ -21,36 +21,36 @@ import org.junit.jupiter.api.Test;
 /** Tests what a node does with a doubtful aircraft and with a late feed, apart from its alerts. */
 @GateTest
 class DoubtfulTrafficTest {
-  private static final Fix MEETING = new Fix(47, 8, 30_000, 400, 0, 0);
+  static final Fix MEETING = new Fix(47, 8, 30_000, 400, 0, 0);
   private static final List<SkyFeed> FEEDS = List.of(SkyFeed.WEB, SkyFeed.RADAR, SkyFeed.SOUTH);
 
   /** Returns an aircraft that passes a place on the given track at 100 s. */
-  private static SkyAircraft aircraft(int number, SkyFeed feed, Fix place, int track) {
+  static SkyAircraft aircraft(int number, SkyFeed feed, Fix place, int track) {
     var aircraft =
         new SkyAircraft(0xA10000 + number, "TEST" + number, place.withVelocity(400, track), 100);
     aircraft.addSource(feed, Sensor.ADS_B);
     return aircraft;
   }
 
-  private static SkyAircraft displacedFrom(int second, SkyAircraft aircraft) {
+  static SkyAircraft displacedFrom(int second, SkyAircraft aircraft) {
     aircraft.spoofs.add(
         new SkyAircraft.Spoof(SkyFault.SPOOFED_OFFSET, second, (fix, _) -> fix.moved(90, 80)));
     aircraft.integrityLostS = second;
     return aircraft;
   }
 
-  private static SimulatedSky sky(
+  static SimulatedSky sky(
       List<SkyAircraft> aircraft, Map<String, Object> settings, Flight... flights) {
     var sky = new SimulatedSky(1, FEEDS, aircraft, settings);
     sky.begin(List.of(flights));
     return sky;
   }
 
-  private static Flight flight(String party, SkyAircraft aircraft) {
+  static Flight flight(String party, SkyAircraft aircraft) {
     return new Flight(party, aircraft, aircraft.truthAt(100), 30, true);
   }
 
-  private static List<TodoItem> itemsOf(SimulatedSky sky, ItemKind kind) {
+  static List<TodoItem> itemsOf(SimulatedSky sky, ItemKind kind) {
     return sky.northsList().stream().filter(each -> each.kind() == kind).toList();
   }
 

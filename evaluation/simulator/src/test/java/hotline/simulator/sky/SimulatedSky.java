@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,7 +89,14 @@ final class SimulatedSky implements AutoCloseable {
 
   /** Declares and activates the flights, and then opens the feeds. */
   void begin(List<Flight> flights) {
-    flights.forEach(this::declare);
+    for (String party : List.of("north", "south")) {
+      flights.stream().filter(each -> each.party().equals(party)).forEach(this::declare);
+      // A flight is refused if it overlaps one that its party has not seen yet.
+      if (flights.stream().map(Flight::centre).map(Fix::typedPlace).distinct().count()
+          < flights.size()) {
+        awaitRecorded();
+      }
+    }
     awaitRecorded();
     for (Machine machine : world.machinesByParty()) {
       for (var notice : machine.api().notices().notices(false)) {
@@ -233,6 +241,21 @@ final class SimulatedSky implements AutoCloseable {
       }
     }
     sessions.values().forEach(FeedDriver.Session::onOpened);
+  }
+
+  /** Plays on with an officer who silences the selected items, and returns when any sounded. */
+  List<Integer> soundsUntil(int second, Predicate<TodoItem> isSelected) {
+    List<Integer> seconds = new ArrayList<>();
+    while (tick < 2 * second) {
+      playUntil(tick / 2 + 1);
+      List<TodoItem> sounding =
+          northsList().stream().filter(TodoItem::sounds).filter(isSelected).toList();
+      if (!sounding.isEmpty()) {
+        seconds.add(tick / 2);
+      }
+      acknowledge(sounding);
+    }
+    return seconds;
   }
 
   void acknowledge(List<TodoItem> items) {

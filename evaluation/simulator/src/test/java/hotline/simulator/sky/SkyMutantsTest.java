@@ -7,6 +7,7 @@ import hotline.testkit.MutantLoader;
 import hotline.traffic.report.Quality;
 import hotline.traffic.track.IdentityMatcher;
 import hotline.traffic.track.Kinematics;
+import hotline.traffic.track.Track;
 import java.lang.reflect.Method;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 
 /**
  * Tests that the sky oracle finds each deliberate fault in {@code sky-mutants.tsv}. A mutant gets
- * only the encounters that have the listed fault.
+ * only the encounters that have the listed fault, or the sorties with the listed script.
  */
 @LongTest
 class SkyMutantsTest {
@@ -48,7 +49,10 @@ class SkyMutantsTest {
   static String findViolation(String fault, String violation, long firstSeed) {
     for (long seed = firstSeed; seed < firstSeed + SEEDS_TRIED; seed++) {
       List<String> violations =
-          SkyOracle.run(seed, each -> each.contains(SkyFault.valueOf(fault))).violations();
+          (fault.startsWith("sortie ")
+                  ? SortieOracle.run(seed, each -> fault.endsWith(" " + each))
+                  : SkyOracle.run(seed, each -> each.contains(SkyFault.valueOf(fault))))
+              .violations();
       for (String each : violations) {
         if (each.startsWith(violation)) {
           return each;
@@ -61,6 +65,10 @@ class SkyMutantsTest {
   /** The faulty methods that mutants call instead of the real ones. */
   public static final class Faults {
     private Faults() {}
+
+    public static boolean alwaysTooOld(Track track, long nowUs) {
+      return true;
+    }
 
     public static Quality withoutDelay(Quality quality, long delayUs) {
       return quality;

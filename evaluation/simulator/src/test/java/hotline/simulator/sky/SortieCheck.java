@@ -46,6 +46,7 @@ final class SortieCheck {
   private final Map<Object, Integer> trueSinceS = new HashMap<>();
   private final Map<Set<Integer>, Integer> lastSoundS = new HashMap<>();
   private final Set<Integer> named = new HashSet<>();
+  private final Set<Set<Integer>> acknowledgedAsLost = new HashSet<>();
   private final StringBuilder history = new StringBuilder();
   private View previous = new View();
   private @Nullable String manoeuvre;
@@ -105,7 +106,13 @@ final class SortieCheck {
         sortie.flaw.hidesVictim()
             && second >= sortie.flawS
             && danger.contains(sortie.victim.address);
-    if (durationS(danger, isTrue && second > 20) >= REACTION_S) {
+    if (view.lost.contains(danger) && view.sounding.contains(danger)) {
+      acknowledgedAsLost.add(danger);
+    } else if (view.open.contains(danger)) {
+      acknowledgedAsLost.remove(danger);
+    }
+    boolean isSettled = isHidden && hasRestarted() && acknowledgedAsLost.contains(danger);
+    if (durationS(danger, isTrue && second > 20) >= REACTION_S && !isSettled) {
       require(
           "a danger is not shown",
           view.open.contains(danger)

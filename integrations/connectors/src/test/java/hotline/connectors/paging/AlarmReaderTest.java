@@ -57,6 +57,8 @@ class AlarmReaderTest {
             SECRET,
             SECRET,
             null,
+            null,
+            null,
             null);
     return TodoItem.of(kind, "reported-south:1", alert, SECRET)
         .withParty("south")

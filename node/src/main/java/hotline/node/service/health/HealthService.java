@@ -62,7 +62,7 @@ public final class HealthService implements HealthApi {
   private final long startedNs;
   private final Set<CheckName> checksWithLoggedFailure = ConcurrentHashMap.newKeySet();
 
-  /** The traffic feeds, or null while the record is unavailable, because no feed runs then. */
+  /** The traffic feeds, or null while the record is unavailable. */
   private final @Nullable Feeds feeds;
 
   private HealthService(ServiceContext context, @Nullable Feeds feeds) {

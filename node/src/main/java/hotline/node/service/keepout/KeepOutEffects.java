@@ -21,14 +21,15 @@ import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.details.PrivateStore;
 import hotline.node.feed.LiveTraffic;
-import hotline.node.feed.TermsMinima;
 import hotline.node.keepout.KeepOutObstacle;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.record.statement.Statement;
+import hotline.safetynet.area.AreaCheck;
+import hotline.safetynet.picture.TermsMinima;
+import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.area.AreaWarning;
-import hotline.traffic.area.AreaWatch;
-import hotline.traffic.area.ProtectedArea;
+import hotline.traffic.area.Intrusion;
 import hotline.traffic.track.Track;
 import java.io.IOException;
 import java.time.Instant;
@@ -41,9 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Determines which of this party's flights and aircraft a keep-out affects. It reads only this
@@ -204,30 +203,17 @@ public final class KeepOutEffects {
 
   private Map<String, List<AffectedAircraft>> findAircraft(
       List<KeepOutObstacle> keepOuts, boolean allAircraft) {
-    var scene = traffic.scene();
-    Map<String, Track> tracks = new HashMap<>();
-    traffic.latestSnapshot().tracks().forEach(each -> tracks.put(each.id(), each));
-    Set<String> own =
-        tracks.values().stream()
-            .filter(traffic::isOwnAircraft)
-            .map(Track::id)
-            .collect(Collectors.toSet());
-    var aircraft =
-        scene.states().stream().filter(each -> allAircraft || own.contains(each.id())).toList();
-    if (aircraft.isEmpty()) {
-      return Map.of();
-    }
-    AreaWatch watch = new AreaWatch();
-    watch.update(
-        new AreaWatch.Observation(scene.nowUs(), aircraft, own, Set.of()),
-        keepOuts.stream()
-            .map(each ->
-                new ProtectedArea(
-                    each.id(), allAircraft, each.volumes(), List.of(), Set.of(), true))
-            .toList(),
-        TermsMinima.datumMarginFt(context.terms()));
+    TrafficPicture picture = traffic.picture();
+    List<AreaWarning> warnings =
+        AreaCheck.preview(
+            picture,
+            keepOuts.stream().map(each -> each.toArea(allAircraft)).toList(),
+            TermsMinima.datumMarginFt(context.terms()));
+    Map<String, Track> tracks =
+        picture.find(
+            warnings.stream().flatMap(each -> each.intrusions().stream()).map(Intrusion::track));
     Map<String, List<AffectedAircraft>> found = new HashMap<>();
-    for (AreaWarning warning : watch.warnings()) {
+    for (AreaWarning warning : warnings) {
       List<AffectedAircraft> listed = new ArrayList<>();
       for (var each : warning.intrusions()) {
         Track track = tracks.get(each.track());
@@ -235,9 +221,9 @@ public final class KeepOutEffects {
             new AffectedAircraft(
                 each.track(),
                 Objects.requireNonNullElse(track == null ? null : track.callsign(), each.track()),
-                own.contains(each.track()),
+                picture.isOwn(each.track()),
                 each.inside(),
-                Micros.toInstant(each.entryUs())));
+                Micros.toInstant(each.entryUs() + picture.clockOffsetUs())));
       }
       found.put(warning.area(), listed);
     }

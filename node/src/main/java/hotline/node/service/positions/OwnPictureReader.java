@@ -5,19 +5,15 @@ import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
-import hotline.node.conformance.ConformanceStatus;
-import hotline.node.feed.LiveTraffic;
-import hotline.node.feed.TermsMinima;
 import hotline.node.service.common.ServiceContext;
 import hotline.positions.OwnPicture;
+import hotline.safetynet.picture.TermsMinima;
+import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.area.AreaWatch;
 import hotline.traffic.area.ProtectedArea;
-import hotline.traffic.track.Track;
-import hotline.traffic.watch.AircraftState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -39,23 +35,19 @@ final class OwnPictureReader {
     this.context = context;
   }
 
-  OwnPicture read(long nowUs) {
-    LiveTraffic.TrafficSnapshot snapshot = context.traffic().latestSnapshot();
+  OwnPicture read(TrafficPicture snapshot, long nowUs, long utcUs) {
     if (Math.abs(nowUs - areasReadUs) >= AREA_REFRESH_INTERVAL_US) {
-      areas = readAreas(nowUs);
+      areas = readAreas(snapshot, utcUs);
       areasReadUs = nowUs;
     }
     return new OwnPicture(
         nowUs,
         snapshot.tracks(),
-        snapshot.tracks().stream()
-            .filter(context.traffic()::isOwnAircraft)
-            .map(Track::id)
-            .collect(Collectors.toSet()),
+        snapshot.flights().trackIds(),
         snapshot.situations(),
         areas,
         TermsMinima.datumMarginFt(context.node().terms()),
-        context.traffic().ownFormations());
+        snapshot.flights().formationTrackIds());
   }
 
   /** Returns the flight to which an area belongs. */
@@ -67,7 +59,7 @@ final class OwnPictureReader {
    * Returns one area for each present flight. A corridor is omitted while its aircraft is seen,
    * because the separation alert is then the more precise one.
    */
-  private List<ProtectedArea> readAreas(long nowUs) {
+  private List<ProtectedArea> readAreas(TrafficPicture picture, long nowUs) {
     ServiceContext node = context.node();
     List<Notice> present =
         node.read(state ->
@@ -76,7 +68,11 @@ final class OwnPictureReader {
                     each.party().equals(node.party()) && each.mode() == node.config().mode())
                 .filter(each -> each.startUs() <= nowUs + AREA_HORIZON_US && each.endUs() > nowUs)
                 .toList());
-    Set<EntityId> seen = findSeenFlights();
+    Set<EntityId> seen =
+        picture.flights().statuses().stream()
+            .filter(picture::sees)
+            .map(each -> each.notice().entity())
+            .collect(Collectors.toSet());
     Map<NoticeRef, List<ExactVolume>> used = new HashMap<>();
     List<ProtectedArea> found = new ArrayList<>();
     for (Notice notice : present) {
@@ -106,21 +102,6 @@ final class OwnPictureReader {
     }
     volumesByNotice = used;
     return found;
-  }
-
-  private Set<EntityId> findSeenFlights() {
-    Set<String> checked =
-        context.traffic().reliablyCheckedAircraft().stream()
-            .map(AircraftState::id)
-            .collect(Collectors.toSet());
-    Set<EntityId> seen = new HashSet<>();
-    for (ConformanceStatus status : context.conformance().statuses()) {
-      Track track = status.track();
-      if (track != null && checked.contains(track.id())) {
-        seen.add(status.notice().entity());
-      }
-    }
-    return seen;
   }
 
   /** Returns the exact volumes, or none if they cannot be read. The extents then stand for them. */

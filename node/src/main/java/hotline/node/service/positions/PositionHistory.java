@@ -158,7 +158,8 @@ final class PositionHistory implements Closeable {
         null,
         alert.closestApproach(),
         alert.contactLost(),
-        alert.formation());
+        alert.formation(),
+        null);
   }
 
   private static void insert(NodeDatabase database, String source, Instant at, byte[] bytes)
@@ -173,13 +174,7 @@ final class PositionHistory implements Closeable {
         terms.get().map(each -> each.get(Retention.CLAUSE)).orElse(TermsDefaults.RETENTION);
     opened.executeUpdate(
         "DELETE FROM item WHERE at < ?", clock.millis() - retention.privateUs() / 1_000);
-    long usedBytes =
-        opened
-            .readFirst(
-                "SELECT (page_count - freelist_count) * page_size FROM pragma_page_count, pragma_freelist_count, pragma_page_size",
-                row -> row.getLong(1))
-            .orElseThrow();
-    if (usedBytes > FILE_BYTES_MAX) {
+    if (opened.usedBytes() > FILE_BYTES_MAX) {
       opened.executeUpdate(
           """
           DELETE FROM item WHERE rowid IN (SELECT rowid FROM item WHERE source =

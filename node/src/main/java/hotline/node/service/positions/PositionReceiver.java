@@ -20,14 +20,14 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Verifies the positions that other parties send, and holds each party's tracks. A batch that is
- * invalid, stale or too frequent is counted and skipped. This class is thread-safe.
+ * Verifies the positions that other parties send. A batch that is invalid, stale or too frequent is
+ * counted and skipped. This class is thread-safe.
  */
 final class PositionReceiver {
   private final SharingContext context;
   private final SharingSwitches switches;
   private final Consumer<Document> acceptedListener;
-  private final Map<String, ReportedTracks> tracksByParty = new ConcurrentHashMap<>();
+
   private final Map<String, Long> skippedByParty = new ConcurrentHashMap<>();
   private final AtomicLong unattributed = new AtomicLong();
 
@@ -128,7 +128,7 @@ final class PositionReceiver {
   }
 
   ReportedTracks tracksOf(String party) {
-    return tracksByParty.computeIfAbsent(party, ReportedTracks::new);
+    return context.traffic().net().reportsOf(party).tracks();
   }
 
   long skipped(String party) {

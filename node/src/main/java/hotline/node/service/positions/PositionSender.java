@@ -6,15 +6,18 @@ import hotline.line.base.EntityId;
 import hotline.line.disclosure.Document;
 import hotline.line.disclosure.DocumentType;
 import hotline.line.disclosure.PositionBatch;
-import hotline.node.conformance.ConformanceStatus;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.service.common.NoticeText;
 import hotline.positions.PositionSelector;
 import hotline.positions.SharingPlan;
+import hotline.safetynet.flight.ConformanceStatus;
+import hotline.safetynet.flight.FormationStatus;
+import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.track.Track;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +79,7 @@ final class PositionSender {
             context.transport().linkStatus(party).bulkBytes() / PositionBatch.REPORT_BYTES);
     PositionSelector.Selection selection =
         PositionSelector.select(plan, ownTracks(), context.trafficUs(), limit);
-    if (omitsMemberOfFormation(plan)) {
+    if (omitsAircraft(plan)) {
       selection = new PositionSelector.Selection(selection.positions(), true);
     }
     if (switches.isSending(party)) {
@@ -93,16 +96,28 @@ final class PositionSender {
     return Duration.ofNanos(Math.max(intervalNs / 2, intervalNs - elapsedNs));
   }
 
-  /** A batch has one position for each flight, which is that of its leader. */
-  private boolean omitsMemberOfFormation(SharingPlan plan) {
-    return context.conformance().formations().stream()
-        .anyMatch(each ->
-            each.hasUnrepresentedMember() && plan.flights().contains(each.notice().entity()));
+  /**
+   * Returns whether a batch cannot stand for all aircraft of its flights. It has only the position
+   * of each leader, and the receiver takes an aircraft that is missing to have left.
+   */
+  private boolean omitsAircraft(SharingPlan plan) {
+    TrafficPicture picture = context.traffic().picture();
+    Set<String> unknownIds = context.traffic().net().unreliable().unknownIds();
+    for (ConformanceStatus each : picture.flights().statuses()) {
+      FormationStatus formation = picture.flights().formations().get(each.notice().entity());
+      if (plan.flights().contains(each.notice().entity())
+          && (each.several() > 0
+              || (formation != null && formation.hasUnrepresentedMember())
+              || !Collections.disjoint(picture.flights().tracksOf(each).keySet(), unknownIds))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private Map<EntityId, Track> ownTracks() {
     Map<EntityId, Track> tracks = new HashMap<>();
-    for (ConformanceStatus status : context.conformance().statuses()) {
+    for (ConformanceStatus status : context.traffic().picture().flights().statuses()) {
       Track track = status.track();
       if (track != null) {
         tracks.put(status.notice().entity(), track);

@@ -70,6 +70,9 @@ public final class PositionService implements PositionApi, Closeable {
   /** Starts the threads that the terms in force require. */
   public synchronized void start() {
     running = true;
+    if (monitor.resume(otherParties())) {
+      startMonitor();
+    }
     onTermsChanged();
     if (history.exists()) {
       startHistory();
@@ -95,6 +98,7 @@ public final class PositionService implements PositionApi, Closeable {
   }
 
   private Loop startMonitor() {
+    context.recorder().start();
     // This loop is CPU-bound. On a virtual thread it would starve the other virtual threads.
     return startOnce(
         "shared positions",
@@ -200,7 +204,8 @@ public final class PositionService implements PositionApi, Closeable {
     PositionSender.Progress progress =
         sender == null ? PositionSender.Progress.NONE : sender.progress();
     if (!switches.isSending(party)) {
-      return new SharingLink(party, true, SharingState.SWITCHED_OFF, agreement, List.of(), null, 0);
+      return new SharingLink(
+          party, true, SharingState.SWITCHED_OFF, agreement, List.of(), null, 0, null);
     }
     Map<String, SentFlight> flights = new LinkedHashMap<>();
     progress.flights().forEach(each -> flights.put(each.entity(), each));
@@ -212,7 +217,14 @@ public final class PositionService implements PositionApi, Closeable {
             ? SharingState.RUNNING
             : progress.state();
     return new SharingLink(
-        party, true, state, agreement, List.copyOf(flights.values()), progress.lastBatch(), 0);
+        party,
+        true,
+        state,
+        agreement,
+        List.copyOf(flights.values()),
+        progress.lastBatch(),
+        0,
+        null);
   }
 
   /** Returns the deviating flights whose positions are sent to every party as telemetry. */
@@ -220,7 +232,7 @@ public final class PositionService implements PositionApi, Closeable {
     if (context.node().terms().filter(terms -> terms.times().telemetryEveryUs() > 0).isEmpty()) {
       return List.of();
     }
-    return context.conformance().statuses().stream()
+    return context.traffic().picture().flights().statuses().stream()
         .filter(each ->
             each.notice().state().isDeviating()
                 && each.track() != null
@@ -246,7 +258,8 @@ public final class PositionService implements PositionApi, Closeable {
             .lastBatch()
             .map(each -> Micros.toInstant(each.arrival().arrivedUs()))
             .orElse(null),
-        receiver.skipped(party));
+        receiver.skipped(party),
+        received.missedSince());
   }
 
   @Override

@@ -4,28 +4,30 @@ import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.PositionViews.ReportedTrack;
 import hotline.api.view.traffic.PositionViews.SharingState;
 import hotline.line.base.EntityId;
+import hotline.line.body.NoticeState;
 import hotline.line.disclosure.PositionBatch;
-import hotline.line.terms.Terms;
-import hotline.node.config.TrafficConfig;
-import hotline.node.feed.TermsMinima;
+import hotline.node.base.Micros;
+import hotline.node.service.common.ServiceContext;
 import hotline.node.service.traffic.NodeSurroundings;
 import hotline.positions.OwnPicture;
-import hotline.positions.ReportWatch;
 import hotline.positions.ReportedTracks;
 import hotline.positions.SharingPlan;
+import hotline.safetynet.ReportCheck;
+import hotline.safetynet.SafetyNet;
+import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.track.Track;
 import hotline.traffic.track.Tracks;
-import hotline.traffic.watch.Situation;
 import hotline.traffic.watch.Surroundings;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the received positions on a thread of its own, so that they never delay the alerts of this
@@ -39,8 +41,12 @@ final class ReportMonitor {
   private static final long SILENCE_TOLERANCE_US = 5_000_000;
 
   /** The latest result for one sending party. */
-  record PartyResult(SharingState state, List<ReportedTrack> tracks, List<ReportedAlert> alerts) {
-    static final PartyResult NONE = new PartyResult(SharingState.IDLE, List.of(), List.of());
+  record PartyResult(
+      SharingState state,
+      List<ReportedTrack> tracks,
+      List<ReportedAlert> alerts,
+      @Nullable Instant missedSince) {
+    static final PartyResult NONE = new PartyResult(SharingState.IDLE, List.of(), List.of(), null);
   }
 
   private final SharingContext context;
@@ -49,12 +55,11 @@ final class ReportMonitor {
   private final Surroundings surroundings;
   private volatile Map<String, PartyResult> resultsByParty = Map.of();
   private volatile long checkedNs;
+  private volatile Instant checkedAt = Instant.EPOCH;
 
   // The remaining fields are accessed only by the checking thread.
   private final OwnPictureReader pictureReader;
-  private final Map<String, ReportWatch> watchesByParty = new HashMap<>();
   private final Map<String, Long> expectedSinceUs = new HashMap<>();
-  private long appliedTermsNumber;
   private long lastCheckUs;
   private List<Object> lastSummary = List.of();
 
@@ -66,12 +71,12 @@ final class ReportMonitor {
     pictureReader = new OwnPictureReader(context);
   }
 
-  /** Returns a party's latest result. If the checks have stalled, it is marked as incomplete. */
+  /** Returns a party's latest result. If the checks have stalled, it is incomplete and sounds. */
   PartyResult resultOf(String party) {
     PartyResult result = resultsByParty.getOrDefault(party, PartyResult.NONE);
     boolean stalled = context.node().threads().nanoTime() - checkedNs > Tracks.HELD_US * 1_000;
     return stalled && resultsByParty.containsKey(party)
-        ? new PartyResult(SharingState.INCOMPLETE, List.of(), result.alerts())
+        ? new PartyResult(SharingState.INCOMPLETE, List.of(), result.alerts(), checkedAt)
         : result;
   }
 
@@ -81,97 +86,104 @@ final class ReportMonitor {
     if (Math.abs(nowUs - lastCheckUs) < CHECK_SPACING_MIN_US) {
       return Duration.of(CHECK_SPACING_MIN_US, ChronoUnit.MICROS);
     }
-    if (nowUs < lastCheckUs) {
-      // The clock was set back, so the alerts are dated in the future.
-      watchesByParty.clear();
-      expectedSinceUs.clear();
-    }
     lastCheckUs = nowUs;
-    long termsNumber = context.node().terms().map(Terms::number).orElse(0L);
-    if (termsNumber != appliedTermsNumber) {
-      appliedTermsNumber = termsNumber;
-      watchesByParty.values().forEach(this::applyMinima);
-    }
-    OwnPicture own = pictureReader.read(nowUs);
-    Map<String, Map<EntityId, Track>> tracks = new TreeMap<>();
-    Map<String, ReportWatch.Result> checks = new TreeMap<>();
-    for (String party : context.node().parties()) {
-      if (!switches.isReceiving(party)) {
-        receiver.tracksOf(party).clear();
+    SafetyNet net = context.traffic().net();
+    TrafficPicture picture = net.picture();
+    long offsetUs = context.traffic().feeds().clockOffsetUs();
+    OwnPicture own = pictureReader.read(picture, nowUs, nowUs + offsetUs);
+    Map<String, PartyResult> results = new TreeMap<>();
+    for (String party : context.node().currentAndFormerParties()) {
+      if (!switches.isReceiving(party) || !context.node().parties().contains(party)) {
+        net.ignoreReportsOf(party, nowUs + offsetUs);
         expectedSinceUs.remove(party);
       } else if (!party.equals(context.node().party())) {
-        Map<EntityId, Track> reported = receiver.tracksOf(party).tracksAt(nowUs);
+        ReportCheck check = net.reportsOf(party);
+        Map<EntityId, Track> reported = check.tracks().tracksAt(nowUs);
         reported.keySet().retainAll(receiver.liveFlightsOf(party, reported.keySet()));
-        tracks.put(party, reported);
-        ReportWatch watch = watchesByParty.computeIfAbsent(party, this::newWatch);
-        watch.setOutages(context.traffic().outages());
-        checks.put(party, watch.update(reported.values(), own));
+        context
+            .node()
+            .config()
+            .traffic()
+            .toWatchSettings()
+            .applyTo(check.pairWatch(), context.node().terms());
+        check.update(reported.values(), own, picture.outages(), offsetUs);
+        Set<String> contested = net.alertedApartFrom(party);
+        check.advise(id -> picture.isOwn(id) && !contested.contains(id), surroundings, nowUs);
+        results.put(party, describe(party, reported, nowUs));
       }
     }
-    watchesByParty.keySet().retainAll(checks.keySet());
-    context
-        .traffic()
-        .unreliableTracks()
-        .setIdsInReportedAlerts(
-            checks.values().stream()
-                .flatMap(each -> each.alerts().stream())
-                .filter(each -> each.situation().state() != Situation.State.PAST)
-                .map(ReportWatch.PairAlert::seenId)
-                .collect(Collectors.toSet()));
-    ReportViews views = new ReportViews(context, surroundings, own, checks.values());
-    Map<String, PartyResult> results = new TreeMap<>();
-    checks.forEach((party, check) ->
-        results.put(
-            party,
-            new PartyResult(
-                stateOf(party, check),
-                views.tracks(party, tracks.getOrDefault(party, Map.of()), check),
-                views.alerts(party, check))));
     publish(results);
     return CHECK_INTERVAL;
   }
 
-  private ReportWatch newWatch(String party) {
-    TrafficConfig config = context.node().config().traffic();
-    ReportWatch watch =
-        new ReportWatch(
-            party,
-            Objects.requireNonNullElse(config.minima(), TrafficConfig.DEFAULT_MINIMA),
-            config.lookAheadS(),
-            surroundings);
-    applyMinima(watch);
-    return watch;
-  }
-
-  /** Applies the minima of the terms, unless the settings specify their own. */
-  private void applyMinima(ReportWatch watch) {
-    TrafficConfig config = context.node().config().traffic();
-    if (config.minima() == null) {
-      TermsMinima minima = TermsMinima.of(context.node().terms(), config.jitterFt());
-      watch.setMinima(minima.largestMinima(), minima);
+  /**
+   * Lists what was known before a reload or a restart, so that nothing seems to have ended until
+   * the next check. Returns whether there is a danger.
+   */
+  boolean resume(List<String> parties) {
+    Map<String, PartyResult> results = new TreeMap<>();
+    for (String party : parties) {
+      PartyResult result = describe(party, Map.of(), context.trafficUs());
+      if (!result.alerts().isEmpty() || result.missedSince() != null) {
+        results.put(party, result);
+      }
     }
+    publish(results);
+    return !results.isEmpty();
   }
 
-  private SharingState stateOf(String party, ReportWatch.Result check) {
+  private PartyResult describe(String party, Map<EntityId, Track> reported, long nowUs) {
+    ReportCheck check = context.traffic().net().reportsOf(party);
+    SharingState state = stateOf(party, check, nowUs);
+    boolean isLacking =
+        (state == SharingState.INCOMPLETE
+                || state == SharingState.WITHHELD
+                || state == SharingState.INTERRUPTED)
+            && hasActiveFlight();
+    // An interruption is only recognised when it has already lasted for a while.
+    long lastedUs = state == SharingState.INTERRUPTED ? 2 * SILENCE_TOLERANCE_US : 0;
+    Long missedUs = check.judgeLack(isLacking, lastedUs, nowUs, context.nowUs());
+    ReportViews views = new ReportViews(context, surroundings, party);
+    return new PartyResult(
+        state,
+        views.tracks(reported, nowUs),
+        views.alerts(),
+        missedUs == null ? null : Micros.toInstant(missedUs));
+  }
+
+  private boolean hasActiveFlight() {
+    ServiceContext node = context.node();
+    return node.read(state ->
+        state.notices().liveNotices().stream()
+            .anyMatch(each ->
+                each.party().equals(node.party())
+                    && each.mode() == node.config().mode()
+                    && each.state() != NoticeState.ACCEPTED));
+  }
+
+  private SharingState stateOf(String party, ReportCheck check, long nowUs) {
     SharingPlan plan = context.plan(party, context.node().party()).orElse(null);
     if (plan == null || !plan.expectsBatches()) {
       expectedSinceUs.remove(party);
       if (plan != null && plan.paused()) {
         return SharingState.PAUSED;
       }
-      return check.complete() ? SharingState.IDLE : SharingState.INCOMPLETE;
+      return check.isComplete() ? SharingState.IDLE : SharingState.INCOMPLETE;
     }
-    long nowUs = context.nowUs();
+
     long patienceUs = 2 * plan.agreement().intervalUs() + SILENCE_TOLERANCE_US;
+    patienceUs *= context.traffic().feeds().playbackSpeed();
     long sinceUs = expectedSinceUs.computeIfAbsent(party, _ -> nowUs);
     ReportedTracks.LastBatch last = receiver.tracksOf(party).lastBatch().orElse(null);
-    if (last == null || nowUs - last.arrival().arrivedUs() > patienceUs) {
-      return nowUs - sinceUs > patienceUs ? SharingState.INTERRUPTED : SharingState.IDLE;
+    if (last == null || nowUs - last.arrival().trafficUs() > patienceUs) {
+      return nowUs - sinceUs > patienceUs || check.isMissed()
+          ? SharingState.INTERRUPTED
+          : SharingState.IDLE;
     }
     if (last.status() == PositionBatch.Status.WITHHELD) {
       return SharingState.WITHHELD;
     }
-    if (last.status() == PositionBatch.Status.TRUNCATED || !check.complete()) {
+    if (last.status() == PositionBatch.Status.TRUNCATED || !check.isComplete()) {
       return SharingState.INCOMPLETE;
     }
     return plan.paused() ? SharingState.PAUSED : SharingState.RUNNING;
@@ -179,10 +191,11 @@ final class ReportMonitor {
 
   private void publish(Map<String, PartyResult> results) {
     checkedNs = context.node().threads().nanoTime();
+    checkedAt = context.node().clock().instant();
     resultsByParty = results;
     List<Object> summary = new ArrayList<>();
     for (PartyResult result : results.values()) {
-      summary.add(result.state());
+      summary.add(result.state() + " " + result.missedSince());
       result.tracks().forEach(each -> summary.add(List.of(each.entity(), each.checked())));
       result
           .alerts()

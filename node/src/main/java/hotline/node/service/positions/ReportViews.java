@@ -4,17 +4,21 @@ import hotline.api.input.Distances;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.PositionViews.ReportedTrack;
-import hotline.api.view.traffic.TrackDoubt;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.line.base.EntityId;
+import hotline.node.alert.DangerItems;
 import hotline.node.base.Micros;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.traffic.AdviceText;
-import hotline.node.service.traffic.AlertEndings;
+import hotline.node.service.traffic.DangerViews;
 import hotline.node.service.traffic.TrafficService;
-import hotline.positions.OwnPicture;
 import hotline.positions.ReportWatch;
 import hotline.positions.ReportedTracks;
+import hotline.safetynet.ReportCheck;
+import hotline.safetynet.SafetyNet;
+import hotline.safetynet.danger.Danger;
+import hotline.safetynet.danger.DangerFacts;
+import hotline.safetynet.danger.Dangers;
 import hotline.text.Sentence;
 import hotline.traffic.area.AreaWarning;
 import hotline.traffic.area.Intrusion;
@@ -23,15 +27,16 @@ import hotline.traffic.watch.Advice;
 import hotline.traffic.watch.AircraftAdvice;
 import hotline.traffic.watch.Formations;
 import hotline.traffic.watch.HeightBasis;
+import hotline.traffic.watch.Scene;
 import hotline.traffic.watch.Situation;
 import hotline.traffic.watch.Surroundings;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the views of the reported tracks and their alerts, for one check. */
 final class ReportViews {
@@ -40,40 +45,24 @@ final class ReportViews {
 
   private final SharingContext context;
   private final Surroundings surroundings;
-  private final OwnPicture own;
-  private final Formations seenFormations;
-  private final Map<String, Track> seenById = new HashMap<>();
+  private final String party;
+  private final ReportCheck check;
+  private final Scene scene;
+  private final Map<String, Track> seenById;
+  private final Set<String> contested;
 
-  /** For each seen aircraft, the number of watches with an open alert for it or its formation. */
-  private final Map<String, Integer> alertingWatches = new HashMap<>();
-
-  ReportViews(
-      SharingContext context,
-      Surroundings surroundings,
-      OwnPicture own,
-      Collection<ReportWatch.Result> checks) {
+  ReportViews(SharingContext context, Surroundings surroundings, String party) {
     this.context = context;
     this.surroundings = surroundings;
-    this.own = own;
-    seenFormations = context.traffic().scene().formations();
-    if (checks.stream().anyMatch(each -> !each.alerts().isEmpty())) {
-      own.tracks().forEach(each -> seenById.put(each.id(), each));
-    }
-    countAlerted(own.alerts().stream());
-    checks.forEach(
-        check -> countAlerted(check.alerts().stream().map(ReportWatch.PairAlert::situation)));
+    this.party = party;
+    SafetyNet net = context.traffic().net();
+    check = net.reportsOf(party);
+    scene = check.pairWatch().scene();
+    seenById = net.picture().find(check.alerts().list().stream().flatMap(Danger::trackIds));
+    contested = net.alertedApartFrom(party);
   }
 
-  private void countAlerted(Stream<Situation> alerts) {
-    alerts
-        .filter(each -> each.state() != Situation.State.PAST)
-        .flatMap(each -> Stream.of(each.first(), each.second()))
-        .flatMap(id -> seenFormations.groupOf(id).stream())
-        .distinct()
-        .forEach(id -> alertingWatches.merge(id, 1, Integer::sum));
-  }
-
-  List<ReportedTrack> tracks(String party, Map<EntityId, Track> tracks, ReportWatch.Result check) {
+  List<ReportedTrack> tracks(Map<EntityId, Track> tracks, long nowUs) {
     List<ReportedTrack> views = new ArrayList<>();
     tracks.forEach((flight, track) ->
         views.add(
@@ -81,40 +70,37 @@ final class ReportViews {
                 party,
                 flight.hex(),
                 NoticeText.shortReference(flight),
-                check.checkedIds().contains(track.id()),
-                TrafficService.toTrackView(track, own.nowUs()))));
+                scene.isReliablyChecked(track.id()),
+                TrafficService.toTrackView(track, nowUs))));
     return views;
   }
 
-  List<ReportedAlert> alerts(String party, ReportWatch.Result check) {
+  List<ReportedAlert> alerts() {
     return Stream.concat(
-            check.alerts().stream()
-                .sorted(
-                    Comparator.comparing((ReportWatch.PairAlert each) ->
-                            each.situation().state() == Situation.State.PAST)
-                        .thenComparing(each -> each.situation().lostContact() == null)
-                        .thenComparingLong(each ->
-                            each.situation().state() == Situation.State.PAST
-                                ? -each.situation().lastUs()
-                                : 0))
-                .limit(LISTED_MAX)
-                .map(each -> toView(party, each, check.formations())),
-            check.intrusions().stream()
-                .sorted(
-                    Comparator.comparing((AreaWarning each) -> each.state() == Situation.State.PAST)
-                        .thenComparing(each -> each.lostContact() == null))
-                .limit(LISTED_MAX)
-                .map(each -> toView(party, each)))
+            listed(check.alerts()).map(this::pairView),
+            listed(check.intrusions()).map(this::areaView))
         .toList();
   }
 
-  private ReportedAlert toView(String party, ReportWatch.PairAlert alert, Formations formations) {
+  private static Stream<Danger> listed(Dangers dangers) {
+    return dangers.list().stream()
+        .sorted(
+            Comparator.comparing(Danger::hasEnded)
+                .thenComparing(each -> !each.isOpen())
+                .thenComparing(
+                    each -> each.facts().aircraft().stream().noneMatch(DangerFacts.Involved::own))
+                .thenComparingLong(each ->
+                    each.isOpen() && each.facts().pair() != null ? each.situation().beginsUs() : 0))
+        .limit(LISTED_MAX);
+  }
+
+  private ReportedAlert pairView(Danger alert) {
     Situation situation = alert.situation();
-    EntityId flight = ReportedTracks.flightOf(alert.reportedId());
-    Track seen = seenById.get(alert.seenId());
-    TrackDoubt doubt = TrafficService.doubtOf(seen);
-    String name = seen == null || seen.callsign() == null ? alert.seenId() : seen.callsign();
-    String formation = formations.idOf(alert.seenId());
+    String reportedId = ReportWatch.reportedIdOf(situation);
+    EntityId flight = ReportedTracks.flightOf(reportedId);
+    DangerFacts.Involved seen = alert.aircraft(ReportWatch.seenIdOf(situation));
+    Formations formations = check.pairWatch().formations();
+    var aircraft = DangerViews.toView(seen, seenById.get(seen.id()), formations.idOf(seen.id()));
     Sentence details =
         situation.state() == Situation.State.PREDICTED
             ? null
@@ -129,40 +115,40 @@ final class ReportViews {
               : details.followedBy(Sentence.of("alert.heights.mixed"));
     }
     return new ReportedAlert(
-        "%s-%d-%d.%d".formatted(party, situation.firstUs(), situation.number(), alert.revision()),
+        DangerItems.reportedIdOf(alert, alert.revision()),
         AlertState.valueOf(situation.state().name()),
         party,
         flight.hex(),
         NoticeText.shortReference(flight),
-        new TrafficViews.Aircraft(
-            alert.seenId(),
-            seen == null ? null : seen.callsign(),
-            seen == null ? null : seen.pressureFt(),
-            own.ownTrackIds().contains(alert.seenId()),
-            doubt,
-            formation),
+        aircraft,
         null,
-        Micros.toInstant(situation.firstUs()),
+        Micros.toInstant(alert.raisedUs()),
         Micros.toInstant(situation.beginsUs()),
         details,
-        doubt != null
-            ? doubt.adviceFor(name)
-            : alert.advice().map(advice -> describe(advice, name, formation != null)).orElse(null),
-        AlertEndings.closestApproach(situation),
-        AlertEndings.toView(
-            situation.lostContact(),
-            id ->
-                id.equals(alert.reportedId())
-                    ? NoticeText.shortReference(flight)
-                    : AlertEndings.nameOf(id, seenById)),
-        formations.idOf(alert.reportedId()));
+        adviceFor(alert, aircraft, seen.name()),
+        DangerViews.closestApproach(situation),
+        DangerViews.lossOf(alert),
+        formations.idOf(reportedId),
+        DangerItems.occurrenceOf(alert));
   }
 
   /** Gives no manoeuvre to an aircraft that another watch advises, since the two could conflict. */
-  private Sentence describe(AircraftAdvice advice, String name, boolean isInFormation) {
-    if (alertingWatches.getOrDefault(advice.aircraft(), 0) > 1) {
-      return Sentence.of("positions.advice.other-alert", name);
+  private @Nullable Sentence adviceFor(Danger alert, TrafficViews.Aircraft aircraft, String name) {
+    if (aircraft.doubt() != null) {
+      return aircraft.doubt().adviceFor(name);
     }
+    if (!aircraft.own() || !alert.isOpen()) {
+      return null;
+    }
+    return contested.contains(aircraft.id())
+        ? Sentence.of("positions.advice.other-alert", name)
+        : check
+            .adviceFor(alert)
+            .map(each -> describe(each, name, aircraft.formation() != null))
+            .orElse(null);
+  }
+
+  private Sentence describe(AircraftAdvice advice, String name, boolean isInFormation) {
     Sentence words = AdviceText.describe(advice, surroundings);
     Advice outcome = advice.outcome();
     Sentence text =
@@ -172,7 +158,11 @@ final class ReportViews {
     Sentence withdrawn = AdviceText.describeWithdrawn(advice);
     if (withdrawn != null) {
       text =
-          Sentence.of("traffic.advice.changed", Micros.toInstant(advice.sinceUs()), withdrawn)
+          Sentence.of(
+                  "traffic.advice.changed",
+                  Micros.toInstant(advice.sinceUs()),
+                  withdrawn,
+                  AdviceText.describeChange(advice))
               .followedBy(text);
     }
     if (outcome == null) {
@@ -196,7 +186,8 @@ final class ReportViews {
         : text;
   }
 
-  private ReportedAlert toView(String party, AreaWarning warning) {
+  private ReportedAlert areaView(Danger danger) {
+    AreaWarning warning = danger.warning();
     Intrusion first =
         warning.intrusions().stream()
             .filter(Intrusion::inside)
@@ -205,20 +196,20 @@ final class ReportViews {
     EntityId flight = ReportedTracks.flightOf(first.track());
     int count = warning.intrusions().size();
     return new ReportedAlert(
-        "%s-%d-area-%d.%d"
-            .formatted(party, warning.raisedUs(), warning.number(), warning.revision()),
+        DangerItems.reportedIdOf(danger, danger.revision()),
         AlertState.valueOf(warning.state().name()),
         party,
         flight.hex(),
         NoticeText.shortReference(flight),
         null,
         context.nameOf(OwnPictureReader.flightOf(warning.area())),
-        Micros.toInstant(warning.raisedUs()),
+        Micros.toInstant(danger.raisedUs()),
         Micros.toInstant(first.entryUs()),
         count > 1 ? Sentence.of("positions.alert.several", count) : null,
         null,
         null,
-        AlertEndings.toView(
-            warning.lostContact(), id -> NoticeText.shortReference(ReportedTracks.flightOf(id))));
+        DangerViews.lossOf(danger),
+        null,
+        DangerItems.occurrenceOf(danger));
   }
 }

@@ -2,8 +2,8 @@ package hotline.node.service.positions;
 
 import hotline.line.base.EntityId;
 import hotline.line.terms.PositionSharing;
+import hotline.node.alert.DangerRecorder;
 import hotline.node.base.Micros;
-import hotline.node.conformance.ConformanceMonitor;
 import hotline.node.details.DetailExchange;
 import hotline.node.feed.LiveTraffic;
 import hotline.node.peer.PeerTransport;
@@ -19,15 +19,15 @@ public record SharingContext(
     DetailExchange details,
     PeerTransport transport,
     LiveTraffic traffic,
-    ConformanceMonitor conformance,
+    DangerRecorder recorder,
     ProximityMonitor proximity) {
   long nowUs() {
     return Micros.fromInstant(node.clock().instant());
   }
 
-  /** Returns the time on the clock of the tracks, which is maintained only if there is a feed. */
+  /** Returns the time on the clock of the tracks. */
   long trafficUs() {
-    return traffic.feeds().isEmpty() ? nowUs() : traffic.feeds().nowUs();
+    return traffic.feeds().nowUs();
   }
 
   Optional<PositionSharing> agreement(String from, String to) {

@@ -55,6 +55,16 @@ public final class AdviceText {
     return withdrawn == null ? null : describe(withdrawn, advice.withdrawnSize());
   }
 
+  /** Returns why the withdrawn action must be cancelled, or null if there is none. */
+  public static @Nullable Sentence describeChange(AircraftAdvice advice) {
+    if (advice.withdrawn() == null) {
+      return null;
+    }
+    return advice.change() == null
+        ? Sentence.of("traffic.advice.change.source")
+        : Sentence.displayNameOf("traffic.advice.change", advice.change());
+  }
+
   /** Returns what the officer must do besides passing on the action, or null if nothing. */
   public static @Nullable Sentence describeCaution(AircraftAdvice advice) {
     return advice.mayBeCancelled() ? Sentence.of("traffic.advice.call") : null;

@@ -3,17 +3,18 @@ package hotline.node.service.traffic;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.query.AlertApi;
+import hotline.api.query.TodoApi;
 import hotline.api.request.AlertRequest;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.traffic.AdviceEffect;
-import hotline.api.view.traffic.AlertAlarm;
 import hotline.api.view.traffic.AlertCause;
 import hotline.api.view.traffic.AlertHeights;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.AlertViews;
 import hotline.api.view.traffic.TrafficViews;
-import hotline.node.alert.AlertTracker;
-import hotline.node.alert.TrackedAlert;
+import hotline.node.alert.DangerItems;
+import hotline.node.alert.DangerRecorder;
+import hotline.node.base.Micros;
 import hotline.node.config.AlertConfig;
 import hotline.node.details.DetailExchange;
 import hotline.node.feed.LiveTraffic;
@@ -23,6 +24,12 @@ import hotline.node.service.common.ViewContext;
 import hotline.node.service.message.MessageService;
 import hotline.node.service.message.MessageViews;
 import hotline.node.service.message.WatchService;
+import hotline.safetynet.advice.AlertAdvisor;
+import hotline.safetynet.danger.Danger;
+import hotline.safetynet.danger.DangerEvent;
+import hotline.safetynet.danger.DangerEvent.Type;
+import hotline.safetynet.danger.Dangers;
+import hotline.safetynet.picture.TrafficPicture;
 import hotline.text.Sentence;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
@@ -32,16 +39,17 @@ import hotline.traffic.watch.Approach;
 import hotline.traffic.watch.Scene;
 import hotline.traffic.watch.Situation;
 import hotline.traffic.watch.Surroundings;
-import java.time.Instant;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,20 +59,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AlertService implements AlertApi {
   private static final int ALERTS_PER_REQUEST_MAX = 10_000;
+  private static final Duration ATTENTION_INTERVAL = Duration.ofMillis(500);
 
   /** The largest difference of velocities at which two aircraft may be joining a formation. */
   private static final int JOINING_SPEED_MAX_KNOTS = 150;
 
   private final ViewContext context;
   private final LiveTraffic traffic;
-  private final TrafficService trafficService;
-  private final AlertTracker alertTracker;
+  private final DangerRecorder recorder;
+  private final Dangers dangers;
   private final MessageService messageService;
   private final MessageViews messageViews;
   private final WatchService watchService;
   private final ManoeuvreNoticeFinder manoeuvreNoticeFinder;
   private final Surroundings surroundings;
-  private final CoordinatedAdvice coordinatedAdvice;
   private final AlertConfig alertConfig;
   private final AlertWarnings warnings;
 
@@ -72,94 +80,73 @@ public final class AlertService implements AlertApi {
       ViewContext context,
       DetailExchange detailExchange,
       LiveTraffic traffic,
-      TrafficService trafficService,
-      AlertTracker alertTracker,
+      DangerRecorder recorder,
       MessageService messageService,
       MessageViews messageViews,
       WatchService watchService) {
     this.context = context;
     this.traffic = traffic;
-    this.trafficService = trafficService;
-    this.alertTracker = alertTracker;
+    this.recorder = recorder;
+    dangers = traffic.net().alerts();
     this.messageService = messageService;
     this.messageViews = messageViews;
     this.watchService = watchService;
     manoeuvreNoticeFinder = new ManoeuvreNoticeFinder(context, detailExchange);
     alertConfig = context.config().traffic().alerts();
     surroundings = new NodeSurroundings(context, traffic, manoeuvreNoticeFinder);
-    coordinatedAdvice = new CoordinatedAdvice(traffic, alertTracker, surroundings);
-    warnings =
-        new AlertWarnings(context.clock(), traffic, alertTracker, messageService, this::alert);
-    boolean warnsAutomatically =
-        alertConfig.warn() == AlertConfig.WarningSender.AUTOMATIC && context.isParty();
-    alertTracker.setOpenAlertsListener(openAlerts -> {
-      if (warnsAutomatically) {
-        warnings.sendAutomaticWarnings(openAlerts);
-      }
-      coordinatedAdvice.review(openAlerts);
-    });
+    traffic.net().advisor().setSurroundings(surroundings);
+    warnings = new AlertWarnings(context.clock(), traffic, messageService, this::alert);
+  }
+
+  /**
+   * Sends the automatic warnings that are due, and reviews the advice that has been shown, even if
+   * no screen is asking for it. Returns the delay until the next call.
+   */
+  public Duration attendToOpenAlerts() {
+    if (alertConfig.warn() == AlertConfig.WarningSender.AUTOMATIC && context.isParty()) {
+      warnings.sendAutomaticWarnings(dangers.list().stream().filter(Danger::isOpen).toList());
+    }
+    TrafficPicture picture = traffic.picture();
+    AlertAdvisor advisor = traffic.net().advisor();
+    advisor.review(advisor::hasAdvised, picture.scene(), picture.nowUs());
+    return ATTENTION_INTERVAL;
   }
 
   @Override
   public List<TrafficViews.Alert> alerts(boolean includeEnded) {
-    Map<String, Track> tracks = tracksById();
-    return traffic.latestSnapshot().situations().stream()
+    List<Danger> all = dangers.list();
+    Map<String, Track> tracks = traffic.picture().find(all.stream().flatMap(Danger::trackIds));
+    return all.stream()
         .filter(each ->
-            includeEnded || each.state() != Situation.State.PAST || hasEndedUnacknowledged(each))
-        .sorted(
-            Comparator.comparing(each ->
-                trafficService.isOwnAircraft(each.first(), tracks)
-                    == trafficService.isOwnAircraft(each.second(), tracks)))
-        .map(each -> toView(trackedAlertFor(each), tracks))
+            includeEnded || each.isOpen() || recorder.items().acknowledgementOf(each).isEmpty())
+        .map(each -> toView(each, tracks))
+        .sorted(Comparator.comparing(each -> each.first().own() == each.second().own()))
         .toList();
   }
 
-  private boolean hasEndedUnacknowledged(Situation situation) {
-    return trackedAlertFor(situation).alarm() != AlertAlarm.ACCEPTED;
-  }
-
-  /**
-   * Returns the tracked alert for a current, predicted or past loss of separation. If the alert
-   * tracker has not seen that situation yet, returns a new, unacknowledged alert.
-   */
-  private TrackedAlert trackedAlertFor(Situation situation) {
-    return alertTracker
-        .alert(alertTracker.alertNumberOf(situation))
-        .map(each -> each.withSituation(situation))
-        .orElseGet(() ->
-            new TrackedAlert(
-                alertTracker.alertNumberOf(situation),
-                situation,
-                situation.state() == Situation.State.CURRENT,
-                null,
-                null,
-                null));
-  }
-
-  private Map<String, Track> tracksById() {
-    Map<String, Track> all = new HashMap<>();
-    traffic.latestSnapshot().tracks().forEach(each -> all.put(each.id(), each));
-    return all;
-  }
-
-  private TrafficViews.Alert toView(TrackedAlert trackedAlert, Map<String, Track> tracks) {
-    Situation situation = trackedAlert.situation();
+  private TrafficViews.Alert toView(Danger alert, Map<String, Track> tracks) {
+    Situation situation = alert.situation();
+    Function<String, TrafficViews.Aircraft> aircraft =
+        id ->
+            DangerViews.toView(
+                alert.aircraft(id), tracks.get(id), traffic.picture().formations().idOf(id));
     return new TrafficViews.Alert(
-        trackedAlert.number(),
+        alert.number(),
         AlertState.valueOf(situation.state().name()),
-        trafficService.aircraftView(situation.first(), tracks),
-        trafficService.aircraftView(situation.second(), tracks),
+        aircraft.apply(situation.first()),
+        aircraft.apply(situation.second()),
         AlertCause.valueOf(situation.cause().name()),
-        AircraftText.toInstant(situation.firstUs()),
+        AircraftText.toInstant(alert.raisedUs()),
         AircraftText.toInstant(situation.lastUs()),
         AircraftText.toInstant(situation.beginsUs()),
         situation.closestMm(),
         situation.closestFt(),
-        officerActionsView(trackedAlert),
+        officerActionsView(alert),
         AlertHeights.valueOf(situation.heights().name()),
-        AlertEndings.closestApproach(situation),
-        AlertEndings.toView(situation.lostContact(), tracks),
-        findJoinable(situation, tracks));
+        DangerViews.closestApproach(situation),
+        DangerViews.lossOf(alert),
+        findJoinable(situation, tracks),
+        DangerItems.occurrenceOf(alert));
   }
 
   /**
@@ -174,13 +161,13 @@ public final class AlertService implements AlertApi {
         || second == null
         || first.state() != Track.State.LIVE
         || second.state() != Track.State.LIVE
-        || !(traffic.isOwnAircraft(first) || traffic.isOwnAircraft(second))
-        || traffic.ownFormations().stream()
+        || !(traffic.picture().isOwn(first.id()) || traffic.picture().isOwn(second.id()))
+        || traffic.picture().flights().formationTrackIds().stream()
             .anyMatch(each -> each.contains(first.mainId()) && each.contains(second.mainId()))
         || relativeSpeedKnots(first, second) > JOINING_SPEED_MAX_KNOTS) {
       return null;
     }
-    return traffic.isOwnAircraft(first) ? second.id() : first.id();
+    return traffic.picture().isOwn(first.id()) ? second.id() : first.id();
   }
 
   /** Returns the difference of the reported velocities, or 0 if one is not reported. */
@@ -196,56 +183,55 @@ public final class AlertService implements AlertApi {
     return Math.hypot(oneSpeed - otherSpeed * Math.cos(angle), otherSpeed * Math.sin(angle)) / 1e3;
   }
 
-  private TrafficViews.Life officerActionsView(TrackedAlert trackedAlert) {
-    TrackedAlert.OfficerAction accepted = trackedAlert.accepted();
-    TrackedAlert.OfficerAction nuisance = trackedAlert.nuisance();
-    TrackedAlert.SentWarning warned = trackedAlert.warned();
+  private TrafficViews.Life officerActionsView(Danger alert) {
+    TodoApi.Acknowledgement accepted = recorder.items().acknowledgementOf(alert).orElse(null);
+    DangerEvent nuisance = alert.nuisance().orElse(null);
+    DangerEvent warned = alert.latest(Type.WARNED).orElse(null);
     Optional<MessagingViews.Delivery> delivery =
         Optional.ofNullable(warned)
-            .flatMap(each -> messageViews.message(each.message()))
+            .flatMap(each -> messageViews.message(each.detail()))
             .map(MessagingViews.Message::delivery);
     return new TrafficViews.Life(
-        trackedAlert.alarm(),
+        DangerItems.alarmOf(alert, accepted != null),
         accepted == null ? null : accepted.at(),
-        accepted == null ? null : accepted.by(),
-        nuisance == null ? null : nuisance.at(),
-        nuisance == null ? null : nuisance.by(),
-        warned == null ? null : warned.at(),
-        warned == null ? null : warned.by(),
-        warned == null ? null : warned.message(),
+        accepted == null
+            ? null
+            : Objects.requireNonNullElse(accepted.officer(), context.config().officer()),
+        nuisance == null ? null : Micros.toInstant(nuisance.atUs()),
+        nuisance == null ? null : nuisance.name(),
+        warned == null ? null : Micros.toInstant(warned.atUs()),
+        warned == null ? null : warned.name(),
+        warned == null ? null : warned.detail(),
         delivery.map(MessagingViews.Delivery::accepted).orElse(null),
         delivery.map(MessagingViews.Delivery::acceptedBy).orElse(null));
   }
 
   @Override
   public Optional<AlertViews.Detail> alert(long alertNumber) {
-    LiveTraffic.TrafficSnapshot snapshot = traffic.latestSnapshot();
-    Optional<TrackedAlert> known =
-        snapshot.situations().stream()
-            .filter(each -> alertTracker.alertNumberOf(each) == alertNumber)
-            .findFirst()
-            .map(this::trackedAlertFor);
+    Optional<Danger> known = dangers.find(alertNumber);
     if (known.isEmpty()) {
       return Optional.empty();
     }
-    Map<String, Track> tracks = tracksById();
+    TrafficPicture snapshot = traffic.picture();
+    Map<String, Track> tracks = snapshot.find(known.get().trackIds());
     Situation situation = known.get().situation();
     TrafficViews.Alert alert = toView(known.get(), tracks);
     Track first = tracks.get(situation.first());
     Track second = tracks.get(situation.second());
-    Scene scene = traffic.scene();
+    Scene scene = snapshot.scene();
     boolean ended = situation.state() == Situation.State.PAST;
     Optional<Approach> approach = scene.approach(situation.first(), situation.second());
-    List<AircraftAdvice> coordinated = ended ? List.of() : coordinatedAdvice.adviceFor(situation);
+    List<AircraftAdvice> coordinated =
+        ended ? List.of() : traffic.net().advisor().adviceFor(known.get(), scene, snapshot.nowUs());
     List<AircraftAdvice> forOwnAircraft =
         coordinated.stream()
-            .filter(each -> trafficService.isOwnAircraft(each.aircraft(), tracks))
+            .filter(each -> snapshot.isOwn(each.aircraft()))
             .filter(each -> !scene.isDoubtful(each.aircraft()))
             .toList();
     return Optional.of(
         new AlertViews.Detail(
             alert,
-            AircraftText.toInstant(snapshot.nowUs()),
+            AircraftText.toInstant(scene.nowUs()),
             approach.map(AlertService::toView).orElse(null),
             first == null ? null : TrafficService.toTrackView(first, snapshot.nowUs()),
             describePosition(first),
@@ -270,7 +256,7 @@ public final class AlertService implements AlertApi {
                     alertConfig)
                 .orElse(null),
             AlertText.radioFrequencies(context.terms()),
-            buildTimeline(alert, known.get()),
+            AlertTimeline.of(alert, known.get()),
             coordinated.stream().map(each -> toView(each, scene)).toList(),
             AlertText.minimaBetween(first, second, context.terms(), context.config().traffic())));
   }
@@ -283,7 +269,8 @@ public final class AlertService implements AlertApi {
         words == null || outcome == null ? null : toAdviceView(outcome, words, scene),
         AircraftText.toInstant(advice.sinceUs()),
         AdviceText.describeWithdrawn(advice),
-        AdviceText.describeCaution(advice));
+        AdviceText.describeCaution(advice),
+        AdviceText.describeChange(advice));
   }
 
   private static AlertViews.Approach toView(Approach approach) {
@@ -314,64 +301,9 @@ public final class AlertService implements AlertApi {
         found.possible());
   }
 
-  private static List<AlertViews.Event> buildTimeline(
-      TrafficViews.Alert alert, TrackedAlert trackedAlert) {
-    List<AlertViews.Event> all = new ArrayList<>();
-    addEventIfPresent(
-        all,
-        alert.raised(),
-        Sentence.of(
-            "alert.event.raised",
-            Sentence.displayNameOf("alert.cause", trackedAlert.situation().cause())));
-    if (trackedAlert.wasCurrent()) {
-      addEventIfPresent(all, alert.begins(), Sentence.of("alert.event.lost"));
-    }
-    TrafficViews.Life actions = alert.life();
-    addEventIfPresent(
-        all, actions.accepted(), Sentence.of("alert.event.accepted", actions.acceptedBy()));
-    addEventIfPresent(
-        all,
-        actions.warned(),
-        AlertWarnings.AUTOMATIC_SENDER_NAME.equals(actions.warnedBy())
-            ? Sentence.of("alert.event.warned-itself")
-            : Sentence.of("alert.event.warned", actions.warnedBy()));
-    addEventIfPresent(
-        all,
-        actions.warningAccepted(),
-        Sentence.of("alert.event.warning-accepted", actions.warningAcceptedBy()));
-    addEventIfPresent(
-        all, actions.nuisance(), Sentence.of("alert.event.nuisance", actions.nuisanceBy()));
-    if (trackedAlert.situation().state() == Situation.State.PAST) {
-      addEventIfPresent(
-          all,
-          alert.last(),
-          Sentence.of(
-              alert.contactLost() == null ? "alert.event.past" : "alert.event.contact-lost"));
-    }
-    all.sort(Comparator.comparing(AlertViews.Event::at));
-    return all;
-  }
-
-  private static void addEventIfPresent(
-      List<AlertViews.Event> events, @Nullable Instant at, Sentence description) {
-    if (at != null) {
-      events.add(new AlertViews.Event(at, description));
-    }
-  }
-
   @Override
   public AlertViews.Counts alertCounts() {
-    AlertTracker.AlertStatistics counts = alertTracker.readStatistics();
-    return new AlertViews.Counts(
-        counts.since(),
-        counts.raised(),
-        counts.lost(),
-        counts.nuisance(),
-        counts.lastHour(),
-        counts.lastTenMinutes(),
-        alertTracker.alertsByNumber().stream()
-            .filter(each -> each.alarm() != AlertAlarm.ACCEPTED)
-            .count());
+    return recorder.countAlerts();
   }
 
   public Reply submit(AlertRequest request, ConformanceService conformance) {
@@ -394,7 +326,8 @@ public final class AlertService implements AlertApi {
           RefusalCodes.NOT_UNDERSTOOD,
           Sentence.of("alert.reply.name-them", ALERTS_PER_REQUEST_MAX));
     }
-    int acknowledgedCount = alertTracker.acknowledge(alertNumbers, officer);
+    Set<Long> numbers = new HashSet<>(alertNumbers);
+    int acknowledgedCount = acknowledge(each -> numbers.contains(each.number()), officer);
     return acknowledgedCount == 0
         ? unknownAlertRefusal()
         : Reply.ok(
@@ -403,39 +336,46 @@ public final class AlertService implements AlertApi {
                 : Sentence.of("alert.reply.all-accepted", acknowledgedCount));
   }
 
+  private int acknowledge(Predicate<Danger> isMeant, String officer) {
+    List<Danger> meant = dangers.list().stream().filter(isMeant).toList();
+    recorder.items().acknowledge(meant, officer);
+    recorder.wake();
+    return meant.size();
+  }
+
   private Reply join(long alertNumber, String officer, ConformanceService conformance) {
-    List<Situation> open =
-        traffic.latestSnapshot().situations().stream()
-            .filter(each -> each.state() != Situation.State.PAST)
-            .toList();
-    Map<String, Track> tracks = tracksById();
-    UnaryOperator<String> mainId = id -> tracks.containsKey(id) ? tracks.get(id).mainId() : id;
-    BiConsumer<String, Set<String>> acknowledge =
-        (member, others) -> {
-          List<Long> numbers = new ArrayList<>();
-          for (Situation each : open) {
-            List<String> pair = List.of(mainId.apply(each.first()), mainId.apply(each.second()));
-            if (pair.contains(member) && others.contains(pair.get(1 - pair.indexOf(member)))) {
-              numbers.add(alertTracker.alertNumberOf(each));
-            }
-          }
-          int _ = alertTracker.acknowledge(numbers, officer);
-        };
-    return open.stream()
-        .filter(each -> alertTracker.alertNumberOf(each) == alertNumber)
-        .findFirst()
-        .map(each ->
-            conformance.join(mainId.apply(each.first()), mainId.apply(each.second()), acknowledge))
+    Function<Danger, List<String>> pairOf =
+        alert -> alert.trackIds().map(traffic.picture().scene()::mainId).toList();
+    BiConsumer<String, Set<String>> onJoined =
+        (member, others) ->
+            acknowledge(
+                each -> {
+                  List<String> pair = pairOf.apply(each);
+                  return each.isOpen()
+                      && pair.contains(member)
+                      && others.contains(pair.get(1 - pair.indexOf(member)));
+                },
+                officer);
+    return dangers
+        .find(alertNumber)
+        .filter(Danger::isOpen)
+        .map(pairOf)
+        .map(pair -> conformance.join(pair.getFirst(), pair.getLast(), onJoined))
         .orElseGet(AlertService::unknownAlertRefusal);
   }
 
+  /** The mark only acknowledges the alert as it is now, and is counted. */
   private Reply markNuisance(long alertNumber, boolean isNuisance, String officer) {
-    return alertTracker.markNuisance(alertNumber, officer, isNuisance)
-        ? Reply.ok(
-            isNuisance
-                ? Sentence.of("alert.reply.nuisance")
-                : Sentence.of("alert.reply.no-nuisance"))
-        : unknownAlertRefusal();
+    Danger alert = dangers.find(alertNumber).orElse(null);
+    if (alert == null) {
+      return unknownAlertRefusal();
+    }
+    Type type = isNuisance ? Type.NUISANCE : Type.NO_NUISANCE;
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    dangers.record(
+        Map.of(alertNumber, new DangerEvent(type, nowUs, alert.revision(), officer, "")));
+    acknowledge(each -> each.number() == alertNumber, officer);
+    return Reply.ok(Sentence.of(isNuisance ? "alert.reply.nuisance" : "alert.reply.no-nuisance"));
   }
 
   static Reply unknownAlertRefusal() {

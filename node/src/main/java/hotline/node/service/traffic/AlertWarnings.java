@@ -5,10 +5,12 @@ import hotline.api.Reply;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
 import hotline.api.view.traffic.AlertViews;
-import hotline.node.alert.AlertTracker;
-import hotline.node.alert.TrackedAlert;
+import hotline.node.base.Micros;
 import hotline.node.feed.LiveTraffic;
 import hotline.node.service.message.MessageService;
+import hotline.safetynet.danger.Danger;
+import hotline.safetynet.danger.DangerEvent;
+import hotline.safetynet.danger.DangerFacts;
 import hotline.text.Sentence;
 import hotline.traffic.watch.Situation;
 import java.time.Duration;
@@ -51,7 +53,7 @@ final class AlertWarnings {
 
   private final InstantSource clock;
   private final LiveTraffic traffic;
-  private final AlertTracker alertTracker;
+
   private final MessageService messageService;
   private final LongFunction<Optional<AlertViews.Detail>> details;
 
@@ -67,32 +69,29 @@ final class AlertWarnings {
   AlertWarnings(
       InstantSource clock,
       LiveTraffic traffic,
-      AlertTracker alertTracker,
       MessageService messageService,
       LongFunction<Optional<AlertViews.Detail>> details) {
     this.clock = clock;
     this.traffic = traffic;
-    this.alertTracker = alertTracker;
+
     this.messageService = messageService;
     this.details = details;
   }
 
   /**
    * Sends a WARNING message for each open alert for which none has been sent yet, unless both
-   * aircraft belong to this party or a position is doubtful. The alerts between two formations
-   * share one WARNING.
+   * aircraft belong to this party or the alert rests on a state that is merely possible. The alerts
+   * between two formations share one WARNING.
    */
-  void sendAutomaticWarnings(List<TrackedAlert> openAlerts) {
-    Set<String> doubtful = traffic.doubtfulTrackIds();
+  void sendAutomaticWarnings(List<Danger> openAlerts) {
     Set<Set<String>> warned = new HashSet<>();
     openAlerts.stream()
-        .filter(each -> each.warned() != null)
+        .filter(each -> each.latest(DangerEvent.Type.WARNED).isPresent())
         .forEach(each -> warned.add(formationsOf(each.situation())));
-    for (TrackedAlert each : openAlerts) {
+    for (Danger each : openAlerts) {
       if (!warned.contains(formationsOf(each.situation()))
-          && !doubtful.contains(each.situation().first())
-          && !doubtful.contains(each.situation().second())
-          && !traffic.involvesOnlyOwnAircraft(each.situation())
+          && each.facts().isTrusted()
+          && !each.facts().aircraft().stream().allMatch(DangerFacts.Involved::own)
           && sendWarning(each.number(), AUTOMATIC_SENDER_NAME, true).done()) {
         warned.add(formationsOf(each.situation()));
       }
@@ -101,20 +100,20 @@ final class AlertWarnings {
 
   private Set<String> formationsOf(Situation situation) {
     return Stream.of(situation.first(), situation.second())
-        .map(id -> traffic.formations().groupOf(id).getFirst())
+        .map(id -> traffic.picture().formations().groupOf(id).getFirst())
         .collect(Collectors.toSet());
   }
 
   synchronized Reply sendWarning(long alertNumber, String senderName, boolean isAutomatic) {
-    TrackedAlert trackedAlert = alertTracker.alert(alertNumber).orElse(null);
-    if (trackedAlert == null) {
+    Danger alert = traffic.net().alerts().find(alertNumber).orElse(null);
+    if (alert == null) {
       return AlertService.unknownAlertRefusal();
     }
-    if (trackedAlert.warned() != null) {
+    if (alert.latest(DangerEvent.Type.WARNED).isPresent()) {
       return Reply.refused(RefusalCodes.ALERT_WARNED, Sentence.of("alert.reply.warned"));
     }
     Instant now = clock.instant();
-    Optional<Reply> rateLimitRefusal = rateLimitRefusal(trackedAlert.situation(), now, isAutomatic);
+    Optional<Reply> rateLimitRefusal = rateLimitRefusal(alert.situation(), now, isAutomatic);
     if (rateLimitRefusal.isPresent()) {
       return rateLimitRefusal.get();
     }
@@ -143,9 +142,11 @@ final class AlertWarnings {
     String id = reply.id();
     if (reply.done() && id != null) {
       (isAutomatic ? automaticWarningTimes : manualWarningTimes).addLast(now);
-      lastWarningTimeByAircraftPair.put(aircraftPairKey(trackedAlert.situation()), now);
-      alertTracker.recordSentWarning(
-          alertNumber, new TrackedAlert.SentWarning(now, senderName, id, isAutomatic));
+      lastWarningTimeByAircraftPair.put(aircraftPairKey(alert.situation()), now);
+      var event =
+          new DangerEvent(
+              DangerEvent.Type.WARNED, Micros.fromInstant(now), alert.revision(), senderName, id);
+      traffic.net().alerts().record(Map.of(alertNumber, event));
     }
     return reply;
   }

@@ -9,6 +9,7 @@ import hotline.api.query.ConformanceApi;
 import hotline.api.request.TrafficRequest;
 import hotline.api.view.ConformanceState;
 import hotline.api.view.ConformanceViews;
+import hotline.api.view.MatchedBy;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.line.base.EntityId;
@@ -16,17 +17,19 @@ import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Micros;
-import hotline.node.conformance.ConformanceMonitor;
-import hotline.node.conformance.ConformanceStatus;
-import hotline.node.conformance.FormationStatus;
 import hotline.node.details.AircraftIdentifierStore;
-import hotline.node.details.AircraftIdentifiers;
 import hotline.node.details.DetailExchange;
-import hotline.node.details.MemberNames;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.StatementService;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.notice.NoticeService;
+import hotline.safetynet.SafetyNet;
+import hotline.safetynet.flight.AircraftIdentifiers;
+import hotline.safetynet.flight.ConformanceStatus;
+import hotline.safetynet.flight.FormationStatus;
+import hotline.safetynet.flight.MatchedFlights;
+import hotline.safetynet.flight.MemberNames;
+import hotline.safetynet.flight.PlanAdherence;
 import hotline.text.Sentence;
 import hotline.traffic.track.Track;
 import java.io.IOException;
@@ -39,8 +42,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,28 +55,28 @@ public final class ConformanceService implements ConformanceApi {
   private final ChangeCounter changeCounter;
   private final DetailExchange detailExchange;
   private final NoticeService noticeService;
-  private final ConformanceMonitor conformanceMonitor;
+  private final SafetyNet net;
 
   public ConformanceService(
       ViewContext context,
       ChangeCounter changeCounter,
       DetailExchange detailExchange,
       NoticeService noticeService,
-      ConformanceMonitor conformanceMonitor) {
+      SafetyNet net) {
     this.context = context;
     this.changeCounter = changeCounter;
     this.detailExchange = detailExchange;
     this.noticeService = noticeService;
-    this.conformanceMonitor = conformanceMonitor;
+    this.net = net;
   }
 
   @Override
   public List<ConformanceViews.Flight> conformance() {
-    return conformanceMonitor.statuses().stream()
+    return flights().statuses().stream()
         .sorted(
             Comparator.comparing((ConformanceStatus each) -> each.proposal() == null)
-                .thenComparing(each -> each.state() != ConformanceState.OUTSIDE)
-                .thenComparing(each -> each.state() != ConformanceState.LEAVING)
+                .thenComparing(each -> each.state() != PlanAdherence.OUTSIDE)
+                .thenComparing(each -> each.state() != PlanAdherence.LEAVING)
                 .thenComparing(each -> each.notice().entity()))
         .map(this::toView)
         .toList();
@@ -97,11 +98,15 @@ public final class ConformanceService implements ConformanceApi {
 
   @Override
   public List<ConformanceViews.Formation> formations() {
-    return conformanceMonitor.formations().stream()
+    return flights().formations().values().stream()
         .map(each ->
             FormationViews.toView(
                 each, detailExchange.store().label(each.notice().entity()).orElse(null)))
         .toList();
+  }
+
+  private MatchedFlights flights() {
+    return net.picture().flights();
   }
 
   private AircraftIdentifierStore store() {
@@ -138,8 +143,8 @@ public final class ConformanceService implements ConformanceApi {
                 track.pressureFt(),
                 true,
                 TrafficService.doubtOf(track)),
-        track == null ? null : status.by(),
-        status.state(),
+        track == null || status.by() == null ? null : MatchedBy.valueOf(status.by().name()),
+        ConformanceState.valueOf(status.state().name()),
         Micros.toInstant(status.sinceUs()).truncatedTo(ChronoUnit.MILLIS),
         deviation == null ? null : deviation.horizontalMm(),
         deviation == null ? null : deviation.verticalFeet(),
@@ -147,7 +152,7 @@ public final class ConformanceService implements ConformanceApi {
         status.datumsDiffer(),
         status.leavesInS(),
         status.proposal() == null ? null : NoticeStatus.valueOf(status.proposal().name()),
-        describeConformance(status, conformanceMonitor.formationOf(notice.entity()).orElse(null)));
+        describeConformance(status, flights().formations().get(notice.entity())));
   }
 
   private static Sentence describeConformance(
@@ -223,9 +228,9 @@ public final class ConformanceService implements ConformanceApi {
    */
   Reply join(String oneId, String otherId, BiConsumer<String, Set<String>> onJoined) {
     Map.Entry<EntityId, Set<String>> flight =
-        conformanceMonitor.statuses().stream()
+        flights().statuses().stream()
             .sorted(Comparator.comparing(each -> each.track() == null))
-            .map(each -> Map.entry(each.notice().entity(), trackIdsOf(each)))
+            .map(each -> Map.entry(each.notice().entity(), flights().tracksOf(each).keySet()))
             .filter(each -> each.getValue().contains(oneId) || each.getValue().contains(otherId))
             .max(Comparator.comparingInt(each -> each.getValue().size()))
             .orElse(null);
@@ -244,7 +249,7 @@ public final class ConformanceService implements ConformanceApi {
       return Reply.refused(
           RefusalCodes.DISK, Sentence.of("conformance.reply.not-kept", Sentence.from(e)));
     }
-    conformanceMonitor.onMemberIdentified(member);
+    net.flightWatch().onMemberIdentified(member);
     onJoined.accept(member, flight.getValue());
     changeCounter.increment();
     String name =
@@ -253,16 +258,6 @@ public final class ConformanceService implements ConformanceApi {
             .label(flight.getKey())
             .orElseGet(() -> NoticeText.shortReference(flight.getKey()));
     return Reply.ok(Sentence.of("formation.reply.joined", name));
-  }
-
-  private Set<String> trackIdsOf(ConformanceStatus flight) {
-    return Stream.concat(
-            Stream.ofNullable(flight.track()),
-            conformanceMonitor.formationOf(flight.notice().entity()).stream()
-                .flatMap(formation -> formation.members().stream())
-                .flatMap(member -> Stream.ofNullable(member.track())))
-        .map(Track::id)
-        .collect(Collectors.toSet());
   }
 
   public Reply setAircraftIdentifiers(TrafficRequest.FlownBy request) {

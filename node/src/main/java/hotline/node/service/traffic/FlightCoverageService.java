@@ -17,13 +17,13 @@ import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
 import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
-import hotline.node.conformance.ConformanceMonitor;
-import hotline.node.conformance.ConformanceStatus;
 import hotline.node.details.PrivateStore;
 import hotline.node.feed.LiveTraffic;
-import hotline.node.feed.TermsMinima;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
+import hotline.safetynet.flight.ConformanceStatus;
+import hotline.safetynet.picture.TermsMinima;
+import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.AircraftState;
 import java.util.ArrayList;
@@ -59,22 +59,18 @@ public final class FlightCoverageService {
   private final ViewContext context;
   private final PrivateStore store;
   private final LiveTraffic traffic;
-  private final ConformanceMonitor conformance;
+
   private final PositionApi positions;
   private final Map<Cells, Cells> cachedSurroundings =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_SURROUNDINGS_MAX));
 
   public FlightCoverageService(
-      ViewContext context,
-      PrivateStore store,
-      LiveTraffic traffic,
-      ConformanceMonitor conformance,
-      PositionApi positions) {
+      ViewContext context, PrivateStore store, LiveTraffic traffic, PositionApi positions) {
+
     this.positions = positions;
     this.context = context;
     this.store = store;
     this.traffic = traffic;
-    this.conformance = conformance;
   }
 
   /** Returns the coverage at the present time. */
@@ -94,9 +90,10 @@ public final class FlightCoverageService {
             .filter(this::isOwn)
             .flatMap(each -> presentExtents(each, nowUs).stream())
             .toList();
-    List<AircraftState> checked = traffic.reliablyCheckedAircraft();
-    Set<EntityId> seen = findOwnFlightsSeen(checked);
-    List<AircraftState> unidentified = withoutOwnAircraft(checked);
+    TrafficPicture picture = traffic.picture();
+    Set<EntityId> seen = findOwnFlightsSeen(picture);
+    List<AircraftState> unidentified = new ArrayList<>(picture.trustedStates());
+    unidentified.removeIf(each -> picture.isOwn(each.id()));
     List<ExpectedFlight> flights = new ArrayList<>();
     Set<String> reported =
         positions.sharedTraffic().tracks().stream()
@@ -179,27 +176,16 @@ public final class FlightCoverageService {
         _ -> CellSets.widened(cells, NEAR_MM, SURROUNDING_CELL_LEVEL, SURROUNDING_CELLS_MAX));
   }
 
-  private Set<EntityId> findOwnFlightsSeen(List<AircraftState> checked) {
-    Set<String> checkedIds = checked.stream().map(AircraftState::id).collect(Collectors.toSet());
+  private static Set<EntityId> findOwnFlightsSeen(TrafficPicture picture) {
     Set<EntityId> seen = new HashSet<>();
-    for (ConformanceStatus status : conformance.statuses()) {
+    for (ConformanceStatus status : picture.flights().statuses()) {
       Track track = status.track();
       if (track != null
-          && (checkedIds.contains(track.id())
-              || (track.onGround() && track.state() == Track.State.LIVE))) {
+          && (picture.sees(status) || (track.onGround() && track.state() == Track.State.LIVE))) {
         seen.add(status.notice().entity());
       }
     }
     return seen;
-  }
-
-  private List<AircraftState> withoutOwnAircraft(List<AircraftState> checked) {
-    Set<String> ownIds =
-        traffic.latestSnapshot().tracks().stream()
-            .filter(traffic::isOwnAircraft)
-            .map(Track::id)
-            .collect(Collectors.toSet());
-    return new ArrayList<>(checked.stream().filter(each -> !ownIds.contains(each.id())).toList());
   }
 
   /**

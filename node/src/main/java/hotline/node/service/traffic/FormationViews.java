@@ -2,8 +2,9 @@ package hotline.node.service.traffic;
 
 import hotline.api.view.ConformanceViews;
 import hotline.api.view.traffic.MemberState;
-import hotline.node.conformance.FormationStatus;
 import hotline.node.service.common.NoticeText;
+import hotline.safetynet.flight.FormationStatus;
+import hotline.safetynet.flight.MemberPlace;
 import hotline.text.Sentence;
 import hotline.traffic.track.Track;
 import java.util.List;
@@ -22,7 +23,8 @@ final class FormationViews {
         idOf(status.leader()),
         status.members().stream()
             .map(each ->
-                new ConformanceViews.FormationMember(each.name(), idOf(each.track()), each.state()))
+                new ConformanceViews.FormationMember(
+                    each.name(), idOf(each.track()), MemberState.valueOf(each.state().name())))
             .toList(),
         status.hasSplitUp(),
         describe(status));
@@ -35,13 +37,13 @@ final class FormationViews {
   /** Lists the members by their states, beginning with those that have split off. */
   static Sentence describe(FormationStatus status) {
     Sentence text = null;
-    for (MemberState state :
+    for (MemberPlace state :
         List.of(
-            MemberState.SPLIT_OFF,
-            MemberState.TOGETHER,
-            MemberState.OWN_FLIGHT,
-            MemberState.ON_GROUND,
-            MemberState.NOT_SEEN)) {
+            MemberPlace.SPLIT_OFF,
+            MemberPlace.TOGETHER,
+            MemberPlace.OWN_FLIGHT,
+            MemberPlace.ON_GROUND,
+            MemberPlace.NOT_SEEN)) {
       List<String> names =
           status.members().stream()
               .filter(each -> each.state() == state)
@@ -55,7 +57,7 @@ final class FormationViews {
     return Objects.requireNonNullElse(text, Sentence.EMPTY);
   }
 
-  private static Sentence describe(MemberState state, String names) {
+  private static Sentence describe(MemberPlace state, String names) {
     return switch (state) {
       case TOGETHER -> Sentence.of("formation.together", names);
       case SPLIT_OFF -> Sentence.of("formation.split-off", names);

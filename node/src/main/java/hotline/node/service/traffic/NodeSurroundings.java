@@ -47,11 +47,19 @@ public final class NodeSurroundings implements Surroundings {
 
   @Override
   public boolean entersProtectedAirspace(Advice manoeuvre) {
-    ManoeuvreNoticeFinder.EnteredNotices found =
-        noticeFinder.findEnteredNotices(
-            manoeuvre, traffic.scene().isGeometricOnly(manoeuvre.aircraft()));
+    ManoeuvreNoticeFinder.EnteredNotices found = findEntered(manoeuvre);
     return !found.keepOuts().isEmpty()
         || Stream.concat(found.notices().stream(), found.possible().stream())
             .anyMatch(name -> !name.startsWith(context.party() + " "));
+  }
+
+  @Override
+  public boolean entersKeepOut(Advice manoeuvre) {
+    return !findEntered(manoeuvre).keepOuts().isEmpty();
+  }
+
+  private ManoeuvreNoticeFinder.EnteredNotices findEntered(Advice manoeuvre) {
+    return noticeFinder.findEnteredNotices(
+        manoeuvre, traffic.picture().scene().isGeometricOnly(manoeuvre.aircraft()));
   }
 }

@@ -3,18 +3,17 @@ package hotline.node.service.traffic;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.query.ProximityApi;
+import hotline.api.query.TodoApi;
 import hotline.api.request.ProximityRequest;
-import hotline.api.view.traffic.AlertAlarm;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.ProximityViews;
-import hotline.api.view.traffic.TrafficViews;
 import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
+import hotline.node.alert.DangerItems;
 import hotline.node.base.ChangeCounter;
 import hotline.node.details.PrivateStore;
 import hotline.node.feed.LiveTraffic;
-import hotline.node.proximity.DeclaredArea;
 import hotline.node.proximity.ProximityExclusionStore;
 import hotline.node.proximity.ProximityExclusionStore.Exclusion;
 import hotline.node.proximity.ProximityExclusionStore.Scope;
@@ -26,14 +25,15 @@ import hotline.node.service.common.StatementService;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.message.WatchService;
 import hotline.node.service.notice.NoticeService;
+import hotline.safetynet.danger.AreaTitle;
+import hotline.safetynet.danger.Danger;
+import hotline.safetynet.danger.DangerFacts;
 import hotline.text.Sentence;
 import hotline.traffic.area.AreaWarning;
 import hotline.traffic.area.Intrusion;
 import hotline.traffic.track.Track;
-import hotline.traffic.watch.Situation;
 import java.io.IOException;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +53,7 @@ public final class ProximityService implements ProximityApi {
   private final PrivateStore privateStore;
   private final ProximityMonitor proximityMonitor;
   private final LiveTraffic traffic;
+  private final DangerItems items;
   private final NoticeService noticeService;
   private final WatchService watchService;
 
@@ -62,6 +63,7 @@ public final class ProximityService implements ProximityApi {
       PrivateStore privateStore,
       ProximityMonitor proximityMonitor,
       LiveTraffic traffic,
+      DangerItems items,
       NoticeService noticeService,
       WatchService watchService) {
     this.context = context;
@@ -69,72 +71,65 @@ public final class ProximityService implements ProximityApi {
     this.privateStore = privateStore;
     this.proximityMonitor = proximityMonitor;
     this.traffic = traffic;
+    this.items = items;
     this.noticeService = noticeService;
     this.watchService = watchService;
   }
 
   @Override
   public List<ProximityViews.Warning> proximityWarnings(boolean includeEnded) {
-    List<ProximityMonitor.RaisedWarning> shown =
+    List<Danger> shown =
         proximityMonitor.warnings().stream()
             .filter(each ->
                 includeEnded
-                    || each.warning().state() != Situation.State.PAST
-                    || (!each.quiet()
-                        && proximityMonitor.acknowledgement(each.warning()).isEmpty()))
+                    || each.isOpen()
+                    || ((!each.facts().isQuiet() || !each.hasEnded())
+                        && items.acknowledgementOf(each).isEmpty()))
             .toList();
-    Map<String, Track> tracks = new HashMap<>();
-    if (!shown.isEmpty()) {
-      traffic.latestSnapshot().tracks().forEach(each -> tracks.put(each.id(), each));
-    }
+    Map<String, Track> tracks = traffic.picture().find(shown.stream().flatMap(Danger::trackIds));
     return shown.stream().map(each -> toView(each, tracks)).toList();
   }
 
-  private ProximityViews.Warning toView(
-      ProximityMonitor.RaisedWarning raised, Map<String, Track> tracks) {
-    AreaWarning warning = raised.warning();
-    DeclaredArea declaredArea = raised.declared();
-    Notice notice = declaredArea.notice();
-    boolean hasEnded = warning.state() == Situation.State.PAST;
-    ProximityMonitor.Acknowledgement acknowledgement =
-        proximityMonitor.acknowledgement(warning).orElse(null);
-    AlertAlarm unacknowledgedAlarm =
-        hasEnded && warning.lostContact() == null ? AlertAlarm.RETURNED : AlertAlarm.UNACCEPTED;
+  private ProximityViews.Warning toView(Danger danger, Map<String, Track> tracks) {
+    AreaWarning warning = danger.warning();
+    AreaTitle area = danger.title();
+    boolean isKeepOut = area.category() == null;
+    TodoApi.Acknowledgement acknowledgement = items.acknowledgementOf(danger).orElse(null);
     return new ProximityViews.Warning(
-        warning.number(),
-        warning.revision(),
+        danger.number(),
+        danger.revision(),
         AlertState.valueOf(warning.state().name()),
-        notice == null ? declaredArea.area().id() : notice.entity().hex(),
-        notice == null ? "KEEP OUT" : NoticeText.shortReference(notice.entity()),
-        declaredArea.party(),
-        declaredArea.party().equals(context.party()),
-        notice == null ? "" : notice.category(),
-        declaredArea.label(),
-        declaredArea.firstVolume() == 0 ? null : declaredArea.firstVolume(),
-        AircraftText.toInstant(warning.raisedUs()),
+        area.entity(),
+        isKeepOut ? "KEEP OUT" : NoticeText.shortReference(area.flight()),
+        area.party(),
+        area.party().equals(context.party()),
+        Objects.requireNonNullElse(area.category(), ""),
+        area.label(),
+        area.firstVolume() == 0 ? null : area.firstVolume(),
+        AircraftText.toInstant(danger.raisedUs()),
         AircraftText.toInstant(warning.intrusions().getFirst().entryUs()),
         warning.intrusions().size(),
         warning.intrusions().stream()
             .limit(AIRCRAFT_LISTED_PER_WARNING_MAX)
-            .map(each -> toView(each, tracks.get(each.track()), hasEnded))
+            .map(each -> toView(each, tracks.get(each.track()), danger))
             .toList(),
-        acknowledgement == null ? unacknowledgedAlarm : AlertAlarm.ACCEPTED,
+        DangerItems.alarmOf(danger, acknowledgement != null),
         acknowledgement == null ? null : acknowledgement.at(),
-        acknowledgement == null ? null : acknowledgement.officer(),
-        raised.quiet(),
-        AlertEndings.toView(warning.lostContact(), tracks),
-        notice == null);
+        acknowledgement == null
+            ? null
+            : Objects.requireNonNullElse(acknowledgement.officer(), context.config().officer()),
+        danger.facts().isQuiet(),
+        DangerViews.lossOf(danger),
+        isKeepOut,
+        DangerItems.occurrenceOf(danger));
   }
 
   private ProximityViews.Intruder toView(
-      Intrusion intrusion, @Nullable Track track, boolean hasEnded) {
-    var aircraft =
-        new TrafficViews.Aircraft(
-            intrusion.track(),
-            track == null ? null : track.callsign(),
-            track == null ? null : track.pressureFt(),
-            track != null && traffic.isOwnAircraft(track));
-    String name = Objects.requireNonNullElse(aircraft.callsign(), aircraft.id());
+      Intrusion intrusion, @Nullable Track track, Danger danger) {
+    boolean hasEnded = !danger.isOpen();
+    DangerFacts.Involved involved = danger.aircraft(intrusion.track());
+    var aircraft = DangerViews.toView(involved, track, null);
+    String name = involved.name();
     Integer pressureFt = aircraft.pressureFt();
     if (!hasEnded && pressureFt != null) {
       name += " (" + AircraftText.formatLevel(pressureFt) + ")";
@@ -147,6 +142,16 @@ public final class ProximityService implements ProximityApi {
       text = Sentence.of("proximity.entered", name, entry);
     } else {
       text = Sentence.of(hasEnded ? "proximity.was-to-enter" : "proximity.enters", name, entry);
+    }
+    if (!hasEnded && involved.isLost()) {
+      text = text.followedBy(Sentence.of("proximity.lost"));
+    } else if (!hasEnded
+        && track != null
+        && (track.isDoubtful()
+            || !track.hasHeight()
+            || track.assessment().delayUs() > 0
+            || track.assessment().address() != null)) {
+      text = text.followedBy(Sentence.of("proximity.possible"));
     }
     if (!intrusion.exact()) {
       text = text.followedBy(Sentence.of("proximity.coarse"));
@@ -201,9 +206,8 @@ public final class ProximityService implements ProximityApi {
   }
 
   private Reply acknowledgeWarning(ProximityRequest.Acknowledge request) {
-    Optional<AreaWarning> warning =
+    Optional<Danger> warning =
         proximityMonitor.warnings().stream()
-            .map(ProximityMonitor.RaisedWarning::warning)
             .filter(each -> each.number() == request.number())
             .findFirst();
     if (warning.isEmpty()) {
@@ -212,8 +216,9 @@ public final class ProximityService implements ProximityApi {
     if (request.revision() != null && request.revision() != warning.get().revision()) {
       return Reply.refused(RefusalCodes.VERSION_OUTDATED, Sentence.of("proximity.reply.changed"));
     }
-    proximityMonitor.acknowledge(
-        warning.get(), watchService.resolveOfficer(request.post(), request.officer()));
+    items.acknowledge(
+        List.of(warning.get()), watchService.resolveOfficer(request.post(), request.officer()));
+    changeCounter.increment();
     return Reply.ok(Sentence.of("proximity.reply.acknowledged"));
   }
 

@@ -9,8 +9,9 @@ import hotline.api.view.traffic.TrafficViews;
 import hotline.api.view.traffic.UnreliableTraffic;
 import hotline.line.terms.Terms;
 import hotline.node.feed.LiveTraffic;
-import hotline.node.feed.UnreliableTracks;
 import hotline.node.service.common.AircraftText;
+import hotline.safetynet.picture.TrafficPicture;
+import hotline.safetynet.picture.UnreliableTracks;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Doubt;
 import hotline.traffic.track.Track;
@@ -49,24 +50,24 @@ public final class TrafficService implements TrafficApi {
 
   @Override
   public TrafficViews.Sky trafficSummary() {
-    LiveTraffic.TrafficSnapshot snapshot = traffic.latestSnapshot();
+    TrafficPicture snapshot = traffic.picture();
     Map<Track.State, Long> states =
         snapshot.tracks().stream()
             .collect(Collectors.groupingBy(Track::state, Collectors.counting()));
     return new TrafficViews.Sky(
-        snapshot.nowUs() == 0 ? null : AircraftText.toInstant(snapshot.nowUs()),
+        snapshot.nowUs() == 0 ? null : AircraftText.toInstant(snapshot.utcUs()),
         states.getOrDefault(Track.State.LIVE, 0L),
         states.getOrDefault(Track.State.COASTING, 0L),
         states.getOrDefault(Track.State.LOST, 0L),
-        snapshot.monitoredCount(),
-        snapshot.evictedCount(),
-        snapshot.droppedReportCount(),
-        snapshot.isComplete());
+        snapshot.totals().watched(),
+        snapshot.totals().evicted(),
+        snapshot.totals().dropped(),
+        snapshot.totals().isComplete());
   }
 
   @Override
   public UnreliableTraffic unreliableTraffic() {
-    UnreliableTracks.Result result = traffic.unreliableTracks().latest();
+    UnreliableTracks.Result result = traffic.net().unreliable();
     return result.doubtful().isEmpty() && result.affected().isEmpty()
         ? UnreliableTraffic.NONE
         : UnreliableTrafficViews.of(result, terms.get());
@@ -74,7 +75,7 @@ public final class TrafficService implements TrafficApi {
 
   @Override
   public List<TrafficViews.Track> tracks(int limit) {
-    LiveTraffic.TrafficSnapshot snapshot = traffic.latestSnapshot();
+    TrafficPicture snapshot = traffic.picture();
     Set<String> alerted = new HashSet<>();
     snapshot.situations().forEach(each -> alerted.addAll(List.of(each.first(), each.second())));
     Comparator<Track> order = Comparator.comparing(Track::state).thenComparing(Track::id);
@@ -117,22 +118,6 @@ public final class TrafficService implements TrafficApi {
   public static @Nullable TrackDoubt doubtOf(@Nullable Track track) {
     Doubt doubt = track == null ? null : track.doubt();
     return doubt == null ? null : TrackDoubt.valueOf(doubt.name());
-  }
-
-  boolean isOwnAircraft(String trackId, Map<String, Track> tracksById) {
-    Track track = tracksById.get(trackId);
-    return track != null && traffic.isOwnAircraft(track);
-  }
-
-  TrafficViews.Aircraft aircraftView(String trackId, Map<String, Track> tracksById) {
-    Track track = tracksById.get(trackId);
-    return new TrafficViews.Aircraft(
-        trackId,
-        track == null ? null : track.callsign(),
-        track == null ? null : track.pressureFt(),
-        isOwnAircraft(trackId, tracksById),
-        doubtOf(track),
-        traffic.formations().idOf(trackId));
   }
 
   private static @Nullable Integer roundThousandthsToWhole(@Nullable Integer value) {

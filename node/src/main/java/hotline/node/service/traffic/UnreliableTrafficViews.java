@@ -6,9 +6,9 @@ import hotline.api.view.traffic.UnreliableTraffic;
 import hotline.api.view.traffic.UnreliableTraffic.AffectedAircraft;
 import hotline.api.view.traffic.UnreliableTraffic.DoubtfulArea;
 import hotline.line.terms.Terms;
-import hotline.node.feed.UnreliableTracks;
 import hotline.node.service.common.AircraftText;
 import hotline.node.service.common.PlaceText;
+import hotline.safetynet.picture.UnreliableTracks;
 import hotline.text.Sentence;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
@@ -17,7 +17,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Builds the view of the aircraft that are not reliably checked. */
@@ -65,20 +64,16 @@ final class UnreliableTrafficViews {
   }
 
   private static AffectedAircraft toView(UnreliableTracks.Affected affected) {
-    Track track = affected.track();
-    TrackDoubt doubt = TrafficService.doubtOf(affected.cause());
+    Track cause = affected.doubtful();
+    TrackDoubt doubt = TrafficService.doubtOf(cause);
     Sentence reason;
-    if (doubt == null) {
-      reason = Sentence.of("traffic.unreliable.no-position");
-    } else if (affected.cause().id().equals(track.id())) {
+    if (cause == null || doubt == null) {
+      reason = Sentence.displayNameOf("traffic.unreliable", affected.reason());
+    } else if (cause.id().equals(affected.id())) {
       reason = doubt.describe();
     } else {
-      reason = Sentence.of("traffic.unreliable.other", nameOf(affected.cause()));
+      reason = Sentence.of("traffic.unreliable.other", UnreliableTracks.nameOf(cause));
     }
-    return new AffectedAircraft(track.id(), nameOf(track), affected.own(), reason);
-  }
-
-  private static String nameOf(Track track) {
-    return Objects.requireNonNullElse(track.callsign(), track.id());
+    return new AffectedAircraft(affected.id(), affected.name(), affected.own(), reason);
   }
 }

@@ -97,11 +97,14 @@ public enum ItemKind {
       UNACCEPTED,
       ACKNOWLEDGEMENT),
 
-  /** Positions that the terms provide for are missing, incomplete or switched off. */
+  /**
+   * Positions that the terms provide for are missing, incomplete or switched off. This sounds if
+   * another party's are lacking while one of this party's flights is active.
+   */
   POSITIONS_MISSING(
       PositionViews.SharingLink.class, PagingTopic.OTHER, STANDING, MAJOR, QUIET, CAUSE_GONE),
   PROXIMITY(Warning.class, PagingTopic.PROXIMITY, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),
-  PAST_PROXIMITY(Warning.class, PagingTopic.PROXIMITY, PAST, MINOR, UNSEEN, CAUSE_GONE),
+  PAST_PROXIMITY(Warning.class, PagingTopic.PROXIMITY, PAST, MINOR, UNSEEN, ACKNOWLEDGEMENT),
   PROXIMITY_CONTACT_LOST(
       Warning.class, PagingTopic.PROXIMITY, DUE, MAJOR, UNACCEPTED, ACKNOWLEDGEMENT),
   /** A conflict that is imminent, or that this party has been asked to resolve. */

@@ -39,8 +39,7 @@ public interface TodoApi {
 
   /**
    * Records in the list itself that these occurrences have been acknowledged at their present
-   * severity. Unlike {@link #acknowledge}, it signs no receipt and does not silence a traffic
-   * alert.
+   * severity. Unlike {@link #acknowledge}, it signs no receipt .
    */
   void acknowledgeItems(List<TodoItem> items, Acknowledgement acknowledgement);
 

@@ -280,7 +280,7 @@ public record TodoItem(
     return "traffic-" + alert.number();
   }
 
-  /** Returns the id of a proximity warning's item. Its number alone is reused after a restart. */
+  /** Returns the id of a proximity warning's item. Its number alone may be reused. */
   public static String idOf(ProximityViews.Warning warning) {
     return "proximity-" + warning.raised().getEpochSecond() + "-" + warning.number();
   }
@@ -296,7 +296,14 @@ public record TodoItem(
   }
 
   private String opaqueId(String name) {
-    return idPrefixOf(kind.topic) + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+    return occurrenceIdOf(kind.topic, name);
+  }
+
+  /**
+   * Returns the {@link #occurrenceId} of the item with the given key, whose kind has this topic.
+   */
+  public static String occurrenceIdOf(PagingTopic topic, String name) {
+    return idPrefixOf(topic) + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
   }
 
   public Sentence title() {
@@ -394,6 +401,11 @@ public record TodoItem(
   public boolean isKeepOut() {
     return kind == ItemKind.KEEP_OUT
         || (subject instanceof Message message && message.understood().keepOut() != null);
+  }
+
+  /** Returns whether this is a danger that a check of live traffic has found. */
+  public boolean isDanger() {
+    return kind.topic == PagingTopic.TRAFFIC || kind.topic == PagingTopic.PROXIMITY;
   }
 
   public boolean isConflict() {

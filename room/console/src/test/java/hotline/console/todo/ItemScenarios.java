@@ -29,7 +29,6 @@ import hotline.api.view.SequencerState;
 import hotline.api.view.TermsViews;
 import hotline.api.view.UnrecordedState;
 import hotline.api.view.Views;
-import hotline.api.view.traffic.AlertAlarm;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
@@ -67,8 +66,6 @@ final class ItemScenarios {
   private static final Instant NOW = Samples.NOW;
   static final TrafficViews.ContactLoss LOSS =
       new TrafficViews.ContactLoss(List.of("SOUTH1"), "mast", NOW);
-  private static final TrafficViews.Life ACKNOWLEDGED =
-      sample(TrafficViews.Life.class, "alarm", AlertAlarm.ACCEPTED);
 
   private ItemScenarios() {}
 
@@ -192,7 +189,20 @@ final class ItemScenarios {
       case RULE_FAILED ->
           answering("offPlanFlights", new IllegalStateException("a deliberate bug"));
       case NO_FEED_CONFIGURED -> listing("feeds");
-      case KEEP_OUT, KEEP_OUTS_UNCHECKED, ACTIVE_CALL, POSITIONS_MISSING -> ALWAYS_QUIET;
+      case KEEP_OUT, KEEP_OUTS_UNCHECKED, ACTIVE_CALL -> ALWAYS_QUIET;
+      case POSITIONS_MISSING ->
+          answering(
+              "sharedTraffic",
+              sample(
+                  PositionViews.SharedTraffic.class,
+                  "links",
+                  List.of(
+                      sample(
+                          PositionViews.SharingLink.class,
+                          "state",
+                          PositionViews.SharingState.WITHHELD,
+                          "missedSince",
+                          NOW))));
       case DISTANT_CONFLICT, UNSEEN_FLIGHTS, FORMATION_SPLIT, WAITING_OFFER, CASEWORK ->
           ALWAYS_QUIET;
       case CHECK_PENDING, RULE_PENDING, NO_TERMS, NO_WATCH, NO_OWN_STATUS -> ALWAYS_QUIET;
@@ -243,13 +253,11 @@ final class ItemScenarios {
 
   private static Scenario alert(Object... components) {
     TrafficViews.Alert alert = sample(TrafficViews.Alert.class, components);
-    return listing("alerts", alert)
-        .silencedBySource(listing("alerts", with(alert, "life", ACKNOWLEDGED)));
+    return listing("alerts", alert);
   }
 
   private static Scenario proximity(Object... components) {
-    return listing("proximityWarnings", sample(ProximityViews.Warning.class, components))
-        .silencedBySource(listing("proximityWarnings"));
+    return listing("proximityWarnings", sample(ProximityViews.Warning.class, components));
   }
 
   private static Scenario south(Object... components) {

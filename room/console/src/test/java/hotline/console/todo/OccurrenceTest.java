@@ -19,7 +19,6 @@ import hotline.api.request.MessageRequest;
 import hotline.api.request.TodoRequest;
 import hotline.api.view.Certainty;
 import hotline.api.view.Views;
-import hotline.api.view.traffic.AlertAlarm;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
@@ -135,7 +134,10 @@ class OccurrenceTest {
         case RESTART -> {
           todo = start();
           // A restarted node waits for the record anew, so a stall is a new occurrence too.
-          acknowledged &= !kind.endsWithProcess() && kind != ItemKind.RECORD_STALLED;
+          acknowledged &=
+              !kind.endsWithProcess()
+                  && !TodoItem.of(kind, "a:", null, Sentence.EMPTY).isDanger()
+                  && kind != ItemKind.RECORD_STALLED;
         }
         case FAIL -> readWhile(new IllegalStateException("a deliberate bug"));
         case CLOSE_RECORD -> {
@@ -342,7 +344,7 @@ class OccurrenceTest {
   @Test
   void alertsAreOrderedByOwnershipAndClosestApproachAboveConflicts() {
     var ours = sample(TrafficViews.Aircraft.class, "own", true);
-    var seen = sample(TrafficViews.Life.class, "alarm", AlertAlarm.ACCEPTED);
+
     var alert = sample(TrafficViews.Alert.class);
     Instant now = Samples.NOW;
     show(
@@ -353,19 +355,11 @@ class OccurrenceTest {
     node.answers.put(
         "alerts",
         List.of(
-            with(alert, "number", 4L, "first", ours, "state", AlertState.CURRENT, "life", seen),
+            with(alert, "number", 4L, "first", ours, "state", AlertState.CURRENT),
             with(alert, "number", 3L, "state", AlertState.CURRENT, "closestApproach", now),
             with(alert, "number", 2L, "first", ours, "closestApproach", now.plusSeconds(90)),
-            with(
-                alert,
-                "number",
-                1L,
-                "first",
-                ours,
-                "closestApproach",
-                now.plusSeconds(40),
-                "life",
-                seen)));
+            with(alert, "number", 1L, "first", ours, "closestApproach", now.plusSeconds(40))));
+    Stream.of("traffic:1", "traffic:4").forEach(this::acknowledge);
     assertThat(read().subList(0, 6))
         .extracting(item -> item.isConflict() ? "conflict" : item.key())
         .containsExactly(

@@ -50,15 +50,25 @@ public final class AlertViews {
    * @param aircraft the track of the aircraft
    * @param advice the manoeuvre; null if none is both helpful and safe
    * @param since when this advice was first given, by the clock of the traffic data
-   * @param withdrawn the wording of earlier advice that became unsafe; null if there was none
+   * @param withdrawn the wording of earlier advice that must be cancelled; null if there was none
    * @param caution what the officer must do besides passing on the advice; null if nothing
+   * @param reason why that earlier advice must be cancelled; null if there was none
    */
   public record Coordinated(
       String aircraft,
       @Nullable Advice advice,
       Instant since,
       @Nullable Sentence withdrawn,
-      @Nullable Sentence caution) {}
+      @Nullable Sentence caution,
+      @Nullable Sentence reason) {
+    /** Supplies the reason that a node of an earlier release omits. */
+    public Coordinated {
+      reason =
+          withdrawn != null && reason == null
+              ? Sentence.of("traffic.advice.change.unsafe")
+              : reason;
+    }
+  }
 
   /** The closest point of approach, predicted from the current velocities. */
   public record Approach(Instant at, long horizontalMm, int verticalFt) {}

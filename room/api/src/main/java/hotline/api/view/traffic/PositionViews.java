@@ -44,7 +44,7 @@ public final class PositionViews {
     WITHHELD,
     /** Batches are due, but do not reach the receiver. */
     INTERRUPTED,
-    /** Some aircraft are omitted or not checked, because a limit was reached. */
+    /** Some aircraft are omitted or not checked, because of a doubt, an outage or a limit. */
     INCOMPLETE
   }
 
@@ -55,6 +55,7 @@ public final class PositionViews {
    * @param flights the flights whose positions are being sent; empty for the incoming direction
    * @param lastBatch when a batch was last sent or accepted
    * @param skipped the number of the other party's reports that were stale, too frequent or invalid
+   * @param missedSince when the lack of the other party's positions began to sound; otherwise null
    */
   public record SharingLink(
       String party,
@@ -63,7 +64,8 @@ public final class PositionViews {
       Sentence agreement,
       List<SentFlight> flights,
       @Nullable Instant lastBatch,
-      long skipped) {}
+      long skipped,
+      @Nullable Instant missedSince) {}
 
   /**
    * One of this party's flights whose position is being sent.
@@ -93,6 +95,7 @@ public final class PositionViews {
    * @param closestApproach when the aircraft are predicted to be closest; null unless they converge
    * @param contactLost null unless the alert is {@code PAST} because sight of an aircraft was lost
    * @param formation the same id for all reported aircraft that fly together; otherwise null
+   * @param occurrence how the to-do list knows it; null from a node of an earlier release
    */
   public record ReportedAlert(
       String id,
@@ -108,37 +111,6 @@ public final class PositionViews {
       @Nullable Sentence advice,
       @Nullable Instant closestApproach,
       TrafficViews.@Nullable ContactLoss contactLost,
-      @Nullable String formation) {
-    /** Creates an alert about a reported aircraft that flies alone. */
-    public ReportedAlert(
-        String id,
-        AlertState state,
-        String party,
-        String entity,
-        String reference,
-        TrafficViews.@Nullable Aircraft aircraft,
-        @Nullable String airspace,
-        Instant raised,
-        Instant begins,
-        @Nullable Sentence details,
-        @Nullable Sentence advice,
-        @Nullable Instant closestApproach,
-        TrafficViews.@Nullable ContactLoss contactLost) {
-      this(
-          id,
-          state,
-          party,
-          entity,
-          reference,
-          aircraft,
-          airspace,
-          raised,
-          begins,
-          details,
-          advice,
-          closestApproach,
-          contactLost,
-          null);
-    }
-  }
+      @Nullable String formation,
+      @Nullable DangerOccurrence occurrence) {}
 }

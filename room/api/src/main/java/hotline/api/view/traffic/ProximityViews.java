@@ -32,6 +32,7 @@ public final class ProximityViews {
    * @param contactLost null unless the warning is {@code PAST} because sight of an intruder was
    *     lost
    * @param keepOut whether the volume is a keep-out; {@code entity} is then the id of its message
+   * @param occurrence how the to-do list knows it; null from a node of an earlier release
    */
   public record Warning(
       long number,
@@ -53,7 +54,8 @@ public final class ProximityViews {
       @Nullable String acceptedBy,
       Boolean quiet,
       @Nullable ContactLoss contactLost,
-      Boolean keepOut) {
+      Boolean keepOut,
+      @Nullable DangerOccurrence occurrence) {
     /** Treats missing flags as false, because nodes of earlier releases omit them. */
     public Warning {
       keepOut = Boolean.TRUE.equals(keepOut);

@@ -130,6 +130,7 @@ public final class TrafficViews {
    * @param contactLost null unless the alert is {@code PAST} because sight of an aircraft was lost
    * @param joinable the id of the aircraft that an officer may want to make a member of the other's
    *     flight, because that one is this party's and they move alike; otherwise null
+   * @param occurrence how the to-do list knows it; null from a node of an earlier release
    */
   public record Alert(
       long number,
@@ -146,60 +147,8 @@ public final class TrafficViews {
       @Nullable AlertHeights heights,
       @Nullable Instant closestApproach,
       @Nullable ContactLoss contactLost,
-      @Nullable String joinable) {
-    /** Creates an alert whose aircraft cannot join one flight. */
-    public Alert(
-        long number,
-        AlertState state,
-        Aircraft first,
-        Aircraft second,
-        AlertCause cause,
-        Instant raised,
-        Instant last,
-        Instant begins,
-        long closestMm,
-        int closestFt,
-        Life life,
-        @Nullable AlertHeights heights,
-        @Nullable Instant closestApproach,
-        @Nullable ContactLoss contactLost) {
-      this(
-          number,
-          state,
-          first,
-          second,
-          cause,
-          raised,
-          last,
-          begins,
-          closestMm,
-          closestFt,
-          life,
-          heights,
-          closestApproach,
-          contactLost,
-          null);
-    }
-
-    /** Creates an alert that has neither a closest approach nor a lost contact. */
-    public Alert(
-        long number,
-        AlertState state,
-        Aircraft first,
-        Aircraft second,
-        AlertCause cause,
-        Instant raised,
-        Instant last,
-        Instant begins,
-        long closestMm,
-        int closestFt,
-        Life life,
-        @Nullable AlertHeights heights) {
-      this(
-          number, state, first, second, cause, raised, last, begins, closestMm, closestFt, life,
-          heights, null, null);
-    }
-  }
+      @Nullable String joinable,
+      @Nullable DangerOccurrence occurrence) {}
 
   /**
    * The end of an alert whose aircraft were not seen to part or land. The danger may still exist.

@@ -1,0 +1,22 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>hotline</groupId>
+    <artifactId>hotline</artifactId>
+    <version>0.6.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>hotline-safetynet</artifactId>
+  <description>The checks of live traffic, and the life of the dangers that they find.</description>
+
+  <dependencies>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-airspace</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-record</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-traffic</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-line</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-positions</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,220 @@
+package hotline.safetynet;
+
+import hotline.line.terms.Terms;
+import hotline.safetynet.advice.AdviceMemory;
+import hotline.safetynet.advice.AlertAdvisor;
+import hotline.safetynet.area.AreaCheck;
+import hotline.safetynet.danger.CheckFindings;
+import hotline.safetynet.danger.Danger;
+import hotline.safetynet.danger.DangerKind;
+import hotline.safetynet.danger.DangerRegister;
+import hotline.safetynet.danger.Dangers;
+import hotline.safetynet.flight.DeclaredPlans;
+import hotline.safetynet.flight.FlightWatch;
+import hotline.safetynet.flight.MatchedFlights;
+import hotline.safetynet.picture.CheckedAircraft;
+import hotline.safetynet.picture.TrafficPicture;
+import hotline.safetynet.picture.UnreliableTracks;
+import hotline.safetynet.picture.WatchSettings;
+import hotline.traffic.track.Contacts;
+import hotline.traffic.track.DoubtEvidence;
+import hotline.traffic.track.FeedOutages;
+import hotline.traffic.track.Track;
+import hotline.traffic.track.Tracks;
+import hotline.traffic.watch.LiveWatch;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The tracks, the checks and the dangers of one node, for as long as it runs.
+ *
+ * <p>One thread feeds {@link #tracks} and calls {@link #update}, which is the fast check. Other
+ * threads run the {@link #areaCheck} and each {@link #reportsOf check of reports} on the latest
+ * picture. Any thread may read the results.
+ */
+public final class SafetyNet {
+  /** The number of doubts that are carried over a restart. */
+  private static final int CARRIED_DOUBTS_MAX = 10_000;
+
+  /** What must survive a restart, besides the dangers. */
+  public record Carried(List<DoubtEvidence> doubts, List<CheckedAircraft.Sighted> checked) {
+    public static final Carried NOTHING = new Carried(List.of(), List.of());
+  }
+
+  private final Tracks tracks = new Tracks();
+  private final FlightWatch flightWatch = new FlightWatch();
+  private final LiveWatch pairWatch =
+      new LiveWatch(WatchSettings.DEFAULT_MINIMA, WatchSettings.DEFAULT.lookAheadS());
+  private final CheckedAircraft checkedAircraft = new CheckedAircraft();
+  private final UnreliableTracks unreliableTracks = new UnreliableTracks(checkedAircraft);
+  private final AdviceMemory adviceMemory = new AdviceMemory();
+  private final Map<String, ReportCheck> reportsByParty = new HashMap<>();
+  private final DangerRegister dangers;
+  private final AlertAdvisor advisor;
+  private final AreaCheck areaCheck;
+  private List<Object> applied = List.of();
+
+  private volatile TrafficPicture picture = TrafficPicture.EMPTY;
+  private volatile UnreliableTracks.Result unreliable = UnreliableTracks.Result.NONE;
+  private volatile Carried carried = Carried.NOTHING;
+
+  /** Creates empty checks. The listener runs whenever a danger changes, and must not block. */
+  public SafetyNet(Runnable onChange) {
+    dangers = new DangerRegister(onChange);
+    advisor = new AlertAdvisor(dangers.of(DangerKind.ALERT, ""), adviceMemory);
+    areaCheck = new AreaCheck(dangers.of(DangerKind.AREA, ""));
+  }
+
+  /** Continues from what an earlier run has stored. This must precede the first report. */
+  public void restore(Carried stored, long nowUs) {
+    stored.doubts().stream()
+        .filter(each -> nowUs - each.seenUs() < Contacts.LOST_RETENTION_US)
+        .forEach(tracks::restore);
+    checkedAircraft.restore(stored.checked(), nowUs);
+    carried = stored;
+  }
+
+  /**
+   * Updates the picture, and checks this party's flights and all pairs of aircraft.
+   *
+   * @param nowUs the time on the clock of the reports, which must never step
+   * @param clockOffsetUs what must be added to a time on that clock to obtain UTC
+   * @param onFailure receives a failure of the conformance check, whose last result then stands
+   */
+  public void update(
+      long nowUs,
+      long clockOffsetUs,
+      WatchSettings settings,
+      DeclaredPlans plans,
+      FeedOutages outages,
+      Consumer<RuntimeException> onFailure) {
+    List<Object> current = List.of(settings, plans.terms().map(Terms::hash));
+    if (!current.equals(applied)) {
+      settings.applyTo(pairWatch, plans.terms());
+      tracks.setLimits(settings.limitsByFeed());
+      applied = current;
+    }
+    List<Track> all = tracks.at(nowUs);
+    MatchedFlights flights = picture.flights();
+    try {
+      flights = flightWatch.update(plans, all, settings.conformance(), nowUs, clockOffsetUs);
+    } catch (RuntimeException e) {
+      onFailure.accept(e);
+    }
+    Set<String> ownIds = flights.trackIds();
+    pairWatch.setClockOffsetUs(clockOffsetUs);
+    pairWatch.declarations(flights.declarations());
+    pairWatch.setOutages(outages);
+    pairWatch.setOwnFlights(flights.formationTrackIds());
+    pairWatch.update(nowUs, all, track -> ownIds.contains(track.id()));
+    adviceMemory.followMergers(all);
+    var totals =
+        new TrafficPicture.Totals(
+            pairWatch.watched(), tracks.forgotten(), tracks.refused(), pairWatch.isWhole());
+    picture =
+        new TrafficPicture(
+            nowUs,
+            clockOffsetUs,
+            all,
+            pairWatch.scene(),
+            pairWatch.situations(),
+            pairWatch.formations(),
+            flights,
+            outages,
+            totals);
+    var findings = new CheckFindings(nowUs, picture.scene(), all, ownIds);
+    alerts()
+        .update(
+            findings.ofPairs(picture.situations(), pairWatch.trustedSituations()),
+            totals.isComplete());
+    reviewDoubts();
+  }
+
+  private void reviewDoubts() {
+    // The alerts of a flood are left out, because they would sound through this item instead.
+    unreliable =
+        unreliableTracks.update(
+            picture,
+            openAlerts().filter(each -> each.cause() == null).map(Danger::situation).toList());
+    Set<String> addresses =
+        unreliable.doubtful().stream()
+            .flatMap(each -> Stream.ofNullable(each.address()))
+            .collect(Collectors.toSet());
+    carried =
+        new Carried(
+            tracks.evidenceAgainst(addresses, picture.clockOffsetUs()).stream()
+                .limit(CARRIED_DOUBTS_MAX)
+                .toList(),
+            checkedAircraft.expected());
+  }
+
+  private Stream<Danger> openAlerts() {
+    return dangers.stream().filter(each -> each.isOpen() && each.facts().pair() != null);
+  }
+
+  /**
+   * Returns the aircraft that are in an alert of another source than a party's reports, with their
+   * formations. Those reports yield no advice for them, because two advisors could disagree.
+   */
+  public Set<String> alertedApartFrom(String party) {
+    return openAlerts()
+        .filter(each -> !each.party().equals(party))
+        .flatMap(Danger::trackIds)
+        .flatMap(id -> picture.scene().formations().groupOf(id).stream())
+        .collect(Collectors.toSet());
+  }
+
+  public synchronized ReportCheck reportsOf(String party) {
+    return reportsByParty.computeIfAbsent(
+        party, _ -> new ReportCheck(party, dangers, adviceMemory));
+  }
+
+  /** Forgets a party's reports, and ends the dangers that rest on them. */
+  public synchronized void ignoreReportsOf(String party, long utcUs) {
+    reportsByParty.remove(party);
+    dangers.of(DangerKind.REPORTED_ALERT, party).clear(utcUs);
+    dangers.of(DangerKind.REPORTED_AREA, party).clear(utcUs);
+  }
+
+  /** Returns the alerts between the aircraft of this node's feeds. */
+  public Dangers alerts() {
+    return dangers.of(DangerKind.ALERT, "");
+  }
+
+  public Tracks tracks() {
+    return tracks;
+  }
+
+  public FlightWatch flightWatch() {
+    return flightWatch;
+  }
+
+  public DangerRegister dangers() {
+    return dangers;
+  }
+
+  public AlertAdvisor advisor() {
+    return advisor;
+  }
+
+  public AreaCheck areaCheck() {
+    return areaCheck;
+  }
+
+  public TrafficPicture picture() {
+    return picture;
+  }
+
+  public UnreliableTracks.Result unreliable() {
+    return unreliable;
+  }
+
+  public Carried carried() {
+    return carried;
+  }
+}

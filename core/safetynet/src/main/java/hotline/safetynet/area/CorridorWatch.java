@@ -1,0 +1,126 @@
+package hotline.safetynet.area;
+
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.line.notice.Notice;
+import hotline.safetynet.flight.IdentifiedFlight;
+import hotline.safetynet.picture.TrafficPicture;
+import hotline.traffic.area.AreaWarning;
+import hotline.traffic.area.AreaWatch;
+import hotline.traffic.area.Intrusion;
+import hotline.traffic.watch.AircraftState;
+import hotline.traffic.watch.Scene;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Compares the tracked aircraft with declared paths, to decide which conflicts and area proximity
+ * warnings need not sound. It relies only on this party's own feeds. An own flight's aircraft is
+ * known by its identifiers; another party's is whichever foreign aircraft follows the path.
+ *
+ * <p>This class is not thread-safe.
+ */
+final class CorridorWatch {
+  /** How early or late a foreign aircraft on a path is still taken for that flight's aircraft. */
+  private static final long RECOGNITION_US = 300_000_000;
+
+  /** How long an aircraft must be off its path, so that one bad report does not sound. */
+  private static final long OFF_PATH_CONFIRMATION_US = 12_000_000;
+
+  /** Separation is predicted until well after the last entry of which a warning can tell. */
+  private static final int SEPARATED_FOR_S = 2 * AreaWatch.LOOK_AHEAD_S;
+
+  private final Map<EntityId, Long> offPathSinceUs = new HashMap<>();
+  private Scene scene = Scene.EMPTY;
+
+  private List<AircraftState> foreignAircraft = List.of();
+  private final Map<EntityId, List<AircraftState>> aircraftByOwnFlight = new HashMap<>();
+
+  /**
+   * Takes in the newest traffic, and returns the flights in conflicts of margins that are off their
+   * paths.
+   */
+  Set<EntityId> update(
+      TrafficPicture picture, List<IdentifiedFlight> flights, CorridorSource source) {
+    scene = picture.scene();
+    Map<String, AircraftState> byId = new HashMap<>();
+    // A doubtful position must not silence a conflict or a warning.
+    List<AircraftState> all = picture.trustedStates();
+    all.forEach(each -> byId.put(each.id(), each));
+    foreignAircraft = all.stream().filter(each -> !picture.isOwn(each.id())).toList();
+    aircraftByOwnFlight.clear();
+
+    for (IdentifiedFlight flight : flights) {
+      aircraftByOwnFlight.put(
+          flight.notice().entity(),
+          flight.tracks().stream().filter(byId::containsKey).map(byId::get).toList());
+    }
+    Set<EntityId> offPath = findFlightsOffTheirPaths(source);
+    var _ = offPathSinceUs.keySet().retainAll(offPath);
+    offPath.forEach(each -> offPathSinceUs.putIfAbsent(each, picture.nowUs()));
+    offPath.removeIf(
+        each -> picture.nowUs() - offPathSinceUs.getOrDefault(each, 0L) < OFF_PATH_CONFIRMATION_US);
+    return offPath;
+  }
+
+  private Set<EntityId> findFlightsOffTheirPaths(CorridorSource source) {
+    Set<EntityId> offPath = new HashSet<>();
+    source
+        .flightsInMarginConflicts()
+        .forEach((flight, isOwn) -> {
+          DeclaredCorridor corridor = source.corridorOf(flight, isOwn);
+          if (corridor.isFlownAt(scene.nowUs())
+              && (isOwn ? hasStrayingAircraft(flight, corridor) : isFlownAtAnotherTime(corridor))) {
+            offPath.add(flight.entity());
+          }
+        });
+    return offPath;
+  }
+
+  private boolean hasStrayingAircraft(NoticeRef ownFlight, DeclaredCorridor corridor) {
+    return aircraftByOwnFlight.getOrDefault(ownFlight.entity(), List.of()).stream()
+        .anyMatch(each -> !corridor.isFollowedBy(each, scene.nowUs(), 0));
+  }
+
+  private boolean isFlownAtAnotherTime(DeclaredCorridor corridor) {
+    return followersOf(corridor, foreignAircraft, 0).isEmpty()
+        && !followersOf(corridor, foreignAircraft, RECOGNITION_US).isEmpty();
+  }
+
+  /**
+   * Returns whether the aircraft of a warning's corridor is seen on its path, and is predicted to
+   * stay separated from every intruder. The result is false for a block.
+   */
+  boolean isSeparatedFromIntruders(DeclaredArea area, AreaWarning warning, CorridorSource source) {
+    Notice notice = area.notice();
+    if (notice == null || notice.state().isDeviating()) {
+      return false;
+    }
+    boolean isOwn = area.area().own();
+    List<AircraftState> candidates =
+        isOwn ? aircraftByOwnFlight.getOrDefault(notice.entity(), List.of()) : foreignAircraft;
+    DeclaredCorridor corridor = source.corridorOf(notice.versionRef(), isOwn);
+    List<AircraftState> followers = followersOf(corridor, candidates, 0);
+    if (followers.isEmpty() || (isOwn && hasStrayingAircraft(notice.versionRef(), corridor))) {
+      return false;
+    }
+    List<AircraftState> flying = isOwn ? candidates : followers;
+    for (Intrusion intrusion : warning.intrusions()) {
+      if (flying.stream()
+          .anyMatch(each -> !scene.staySeparated(each.id(), intrusion.track(), SEPARATED_FOR_S))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private List<AircraftState> followersOf(
+      DeclaredCorridor corridor, List<AircraftState> candidates, long extraTimeUs) {
+    return candidates.stream()
+        .filter(each -> corridor.isFollowedBy(each, scene.nowUs(), extraTimeUs))
+        .toList();
+  }
+}

@@ -1,0 +1,89 @@
+package hotline.safetynet.danger;
+
+import hotline.traffic.area.AreaWarning;
+import hotline.traffic.report.Place;
+import hotline.traffic.watch.Situation;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One danger, from its first sound to its end.
+ *
+ * @param party the party on whose reports it rests; empty if it rests on this node's feeds
+ * @param number counts the dangers of one kind and party, and is not reused after a restart
+ * @param revision starts at 1, and increases whenever the danger must sound again. An
+ *     acknowledgement covers one revision.
+ * @param cause the same for all dangers whose latest revisions share one sound; otherwise null
+ * @param place where a pair was closest, or where an area's first intruder was
+ * @param events its history, beginning with its first sound
+ */
+public record Danger(
+    DangerKind kind,
+    String party,
+    long number,
+    int revision,
+    @Nullable String cause,
+    DangerFacts facts,
+    @Nullable Place place,
+    List<DangerEvent> events) {
+  /** Returns the conflict of a danger that concerns a pair. */
+  public Situation situation() {
+    return Objects.requireNonNull(facts.pair());
+  }
+
+  /** Returns the warning of a danger that concerns an area. */
+  public AreaWarning warning() {
+    return Objects.requireNonNull(facts.area());
+  }
+
+  /** Returns what names the area of a danger of the kind {@link DangerKind#AREA}. */
+  public AreaTitle title() {
+    return Objects.requireNonNull(facts.title());
+  }
+
+  /** Returns the aircraft that has the given track. */
+  public DangerFacts.Involved aircraft(String id) {
+    return facts.aircraft().stream()
+        .filter(each -> each.id().equals(id))
+        .findFirst()
+        .orElseGet(() -> new DangerFacts.Involved(id, null, false, false));
+  }
+
+  public Stream<String> trackIds() {
+    return facts.aircraft().stream().map(DangerFacts.Involved::id);
+  }
+
+  public long raisedUs() {
+    return events.getFirst().atUs();
+  }
+
+  public boolean isOpen() {
+    return facts.state() != Situation.State.PAST;
+  }
+
+  /** Returns whether the danger is known to be over, which a lost contact is not. */
+  public boolean hasEnded() {
+    return !isOpen() && facts.lostContact() == null;
+  }
+
+  /** Returns the latest event that has one of the given types. */
+  public Optional<DangerEvent> latest(DangerEvent.Type... types) {
+    return events.reversed().stream()
+        .filter(each -> List.of(types).contains(each.type()))
+        .findFirst();
+  }
+
+  /** Returns the event by which the danger is marked as a nuisance, if it is. */
+  public Optional<DangerEvent> nuisance() {
+    return latest(DangerEvent.Type.NUISANCE, DangerEvent.Type.NO_NUISANCE)
+        .filter(each -> each.type() == DangerEvent.Type.NUISANCE);
+  }
+
+  /** Returns whether the history has an event of the given type for a revision. */
+  public boolean has(DangerEvent.Type type, int ofRevision) {
+    return events.stream().anyMatch(each -> each.type() == type && each.revision() == ofRevision);
+  }
+}

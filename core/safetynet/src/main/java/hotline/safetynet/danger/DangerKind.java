@@ -1,0 +1,13 @@
+package hotline.safetynet.danger;
+
+/** The check that finds a danger. The constants' names are stored, so they must not change. */
+public enum DangerKind {
+  /** Two aircraft of this node's feeds are, or will be, too close. */
+  ALERT,
+  /** An aircraft of this node's feeds is, or will be, in protected airspace. */
+  AREA,
+  /** An aircraft that another party reports is too close to one of the feeds. */
+  REPORTED_ALERT,
+  /** An aircraft that another party reports is in this party's airspace. */
+  REPORTED_AREA
+}

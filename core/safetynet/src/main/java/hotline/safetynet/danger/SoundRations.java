@@ -1,0 +1,30 @@
+package hotline.safetynet.danger;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Limits the dangers that share a ration to one sound a minute. Whatever arises in between is
+ * listed at once, and sounds at the next turn. This class is thread-safe.
+ */
+final class SoundRations {
+  private static final long PERIOD_US = 60_000_000;
+
+  /**
+   * How long a turn lasts. It spans one update of every check, because they run on different
+   * threads.
+   */
+  private static final long TURN_US = 900_000;
+
+  /** The cause that names the latest sound of a ration, and whether a danger may still join it. */
+  record Turn(String cause, boolean isOpen) {}
+
+  private final Map<String, Long> turnStartsUs = new HashMap<>();
+
+  /** Begins a turn if one is due, and returns the latest. */
+  synchronized Turn take(String ration, long nowUs) {
+    turnStartsUs.values().removeIf(each -> nowUs - each >= PERIOD_US);
+    long startUs = turnStartsUs.computeIfAbsent(ration, _ -> nowUs);
+    return new Turn(ration + "-" + startUs, nowUs - startUs <= TURN_US);
+  }
+}

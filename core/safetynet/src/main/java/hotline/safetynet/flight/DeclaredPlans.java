@@ -1,0 +1,18 @@
+package hotline.safetynet.flight;
+
+import hotline.line.terms.Terms;
+import hotline.traffic.watch.DeclaredWay;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the parties have declared, as far as the fast checks need it.
+ *
+ * @param flights this party's live flights
+ * @param disclosedPaths the paths that other parties' flights are following now
+ */
+public record DeclaredPlans(
+    List<OwnNotice> flights, List<DeclaredWay> disclosedPaths, Optional<Terms> terms) {
+  public static final DeclaredPlans NONE =
+      new DeclaredPlans(List.of(), List.of(), Optional.empty());
+}

@@ -1,0 +1,60 @@
+package hotline.safetynet.flight;
+
+import hotline.airspace.Volume;
+import hotline.line.body.NoticeState;
+import hotline.line.notice.Notice;
+import hotline.traffic.watch.DeclaredWay;
+import java.util.List;
+
+/**
+ * One of this party's live notices, with the private data needed to check conformance.
+ *
+ * @param flownBy the aircraft's identifiers as entered by an officer; the call sign defaults to the
+ *     one in the notice's label
+ * @param volumes the exact volumes, or empty if this node does not have them
+ * @param ways the declared flight paths, if the volumes were built around a path
+ * @param members the names of the further aircraft of a formation
+ */
+public record OwnNotice(
+    Notice notice,
+    AircraftIdentifiers flownBy,
+    List<Volume> volumes,
+    List<DeclaredWay> ways,
+    List<String> members) {
+  /**
+   * How long before the start of a notice a surveillance track may be matched to it, in
+   * microseconds.
+   */
+  private static final long MATCH_LEAD_TIME_US = 3_600_000_000L;
+
+  public OwnNotice {
+    volumes = List.copyOf(volumes);
+    ways = List.copyOf(ways);
+  }
+
+  /** Creates a flight of one aircraft. */
+  OwnNotice(
+      Notice notice, AircraftIdentifiers flownBy, List<Volume> volumes, List<DeclaredWay> ways) {
+    this(notice, flownBy, volumes, ways, List.of());
+  }
+
+  boolean isFlying() {
+    return notice.state() != NoticeState.ACCEPTED;
+  }
+
+  /**
+   * Returns whether an aircraft may be flying this notice, which is the case if the notice has been
+   * activated or starts within an hour.
+   */
+  boolean isFlyingOrImminent(long nowUs) {
+    return isFlying() || nowUs >= notice.startUs() - MATCH_LEAD_TIME_US;
+  }
+
+  /**
+   * Returns how many microseconds the given time lies before the start of this notice or after its
+   * end, or 0 if it lies within the notice's time span.
+   */
+  long timeOutsideSpanUs(long nowUs) {
+    return Math.max(0, Math.max(notice.startUs() - nowUs, nowUs - notice.endUs()));
+  }
+}

@@ -1,0 +1,238 @@
+package hotline.safetynet.flight;
+
+import static hotline.airspace.Datum.TENTHS_OF_MM_PER_FOOT;
+import static hotline.airspace.typed.TypedDistance.NAUTICAL_MILE_MM;
+
+import hotline.airspace.Datum;
+import hotline.airspace.Position;
+import hotline.airspace.conformance.Conformance;
+import hotline.airspace.conformance.Fit;
+import hotline.airspace.conformance.Sighting;
+import hotline.line.body.NoticeState;
+import hotline.safetynet.flight.TrackMatcher.Match;
+import hotline.traffic.report.Place;
+import hotline.traffic.track.Track;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the conformance of one of this party's notices over time. Used only by the traffic thread.
+ */
+final class WatchedNotice {
+  private static final long MICROS_PER_SECOND = 1_000_000;
+
+  private Conformance conformanceChecker = new Conformance();
+  private long noticeVersion;
+  private String trackId = "";
+  private long lastPositionTimeUs = Long.MIN_VALUE;
+  private Conformance.@Nullable Verdict lastVerdict;
+  private PlanAdherence state = PlanAdherence.NO_TRACK;
+  private long stateSinceUs;
+
+  // The start of the state as last reported, which a step of the clock must not make a new one.
+  private long reportedSinceUs;
+  private long reportedSinceUtcUs;
+
+  WatchedNotice(long nowUs) {
+    stateSinceUs = nowUs;
+  }
+
+  /** The result of comparing an aircraft's latest position with the volumes of its notice. */
+  private record Observation(
+      PlanAdherence state,
+      @Nullable Long sinceUs,
+      Fit.@Nullable Outside fit,
+      @Nullable Integer leavesInS) {
+    static Observation ofState(PlanAdherence state) {
+      return new Observation(state, null, null, null);
+    }
+  }
+
+  /**
+   * Compares the matched track with the notice's volumes, and returns whether and how the aircraft
+   * conforms. The time must increase from call to call.
+   */
+  ConformanceStatus updateConformance(OwnNotice notice, Match match, FlightCheckContext check) {
+    long nowUs = check.nowUs();
+    if (noticeVersion != notice.notice().version()
+        || !isSameAircraft(match.track())
+        || state == PlanAdherence.DOUBTFUL) {
+      noticeVersion = notice.notice().version();
+      trackId = match.track() == null ? trackId : match.track().id();
+      conformanceChecker = new Conformance();
+      lastPositionTimeUs = Long.MIN_VALUE;
+      lastVerdict = null;
+    }
+    Observation observation = compareTrackWithVolumes(notice, match, check);
+    boolean active = notice.isFlying();
+    boolean evaluated =
+        observation.state == PlanAdherence.INSIDE
+            || observation.state == PlanAdherence.LEAVING
+            || observation.state == PlanAdherence.OUTSIDE;
+    PlanAdherence latestVerdict =
+        evaluated && !active ? PlanAdherence.NOT_ACTIVE : observation.state;
+    if (latestVerdict != state) {
+      // An aircraft in the state LEAVING is still inside its volumes, so a change between INSIDE
+      // and LEAVING does not reset the time spent inside.
+      if (!(isInside(latestVerdict) && isInside(state))) {
+        stateSinceUs = nowUs;
+      }
+      state = latestVerdict;
+    }
+    long sinceUs = observation.sinceUs == null ? stateSinceUs : observation.sinceUs;
+    if (sinceUs != reportedSinceUs) {
+      reportedSinceUs = sinceUs;
+      reportedSinceUtcUs = sinceUs + check.clockOffsetUs();
+    }
+    return new ConformanceStatus(
+        notice.notice(),
+        notice.flownBy(),
+        match.track(),
+        match.by(),
+        match.ambiguousCandidateCount(),
+        latestVerdict,
+        reportedSinceUtcUs,
+        observation.fit,
+        observation.leavesInS,
+        proposeState(notice.notice().state(), observation, match, check.limits(), nowUs),
+        (evaluated || latestVerdict == PlanAdherence.NO_HEIGHT)
+            && hasHeightDatumMismatch(notice, match.track()));
+  }
+
+  private static boolean hasHeightDatumMismatch(OwnNotice notice, @Nullable Track track) {
+    if (track == null || (track.pressureFt() == null) == (track.geometricFt() == null)) {
+      return false;
+    }
+    Datum reported = track.pressureFt() == null ? Datum.W84 : Datum.STANDARD_PRESSURE;
+    return notice.volumes().stream().anyMatch(each -> each.heights().datum() != reported);
+  }
+
+  private static boolean isInside(PlanAdherence state) {
+    return state == PlanAdherence.INSIDE || state == PlanAdherence.LEAVING;
+  }
+
+  /**
+   * Returns whether the track is the same aircraft as before. A missing track does not count as a
+   * change of aircraft.
+   */
+  private boolean isSameAircraft(@Nullable Track track) {
+    return track == null || track.id().equals(trackId);
+  }
+
+  private Observation compareTrackWithVolumes(
+      OwnNotice notice, Match match, FlightCheckContext check) {
+    long nowUs = check.nowUs();
+    Track matchedTrack = match.track();
+    if (notice.volumes().isEmpty()) {
+      return Observation.ofState(PlanAdherence.NO_VOLUMES);
+    }
+    if (matchedTrack == null) {
+      return Observation.ofState(
+          match.ambiguousCandidateCount() > 0
+              ? PlanAdherence.SEVERAL_TRACKS
+              : PlanAdherence.NO_TRACK);
+    }
+    if (matchedTrack.state() != Track.State.LIVE || matchedTrack.place() == null) {
+      return new Observation(
+          PlanAdherence.SILENT,
+          matchedTrack.place() == null ? matchedTrack.lastUs() : matchedTrack.placeUs(),
+          null,
+          null);
+    }
+    if (matchedTrack.onGround()) {
+      return Observation.ofState(PlanAdherence.ON_GROUND);
+    }
+    if (matchedTrack.isDoubtful()) {
+      return Observation.ofState(PlanAdherence.DOUBTFUL);
+    }
+    Conformance.Verdict latestVerdict = lastVerdict;
+    if (latestVerdict == null || matchedTrack.placeUs() > lastPositionTimeUs) {
+      lastPositionTimeUs = matchedTrack.placeUs();
+      latestVerdict =
+          conformanceChecker.hear(
+              toSighting(matchedTrack, matchedTrack.place()),
+              check.onTrackClock(notice.volumes()),
+              check.toleranceFor(matchedTrack),
+              check.datumMarginFt());
+      lastVerdict = latestVerdict;
+    }
+    // A deviation remains known between the reports of a slow feed, but conformance does not.
+    if (matchedTrack.isTooOldToPredict(nowUs)
+        && !(latestVerdict instanceof Conformance.Verdict.Outside)) {
+      return new Observation(PlanAdherence.SILENT, matchedTrack.placeUs(), null, null);
+    }
+    return switch (latestVerdict) {
+      case Conformance.Verdict.Inside(Fit fit) ->
+          new Observation(
+              PlanAdherence.INSIDE, null, fit instanceof Fit.Outside out ? out : null, null);
+      case Conformance.Verdict.Leaving(Fit fit, int inS) ->
+          new Observation(
+              PlanAdherence.LEAVING,
+              null,
+              fit instanceof Fit.Outside out ? out : null,
+              (int) Math.max(0, inS - (nowUs - lastPositionTimeUs) / MICROS_PER_SECOND));
+      case Conformance.Verdict.Outside(Fit.Outside fit, long since) ->
+          new Observation(PlanAdherence.OUTSIDE, since, fit, null);
+      case Conformance.Verdict.NoHeight _ -> Observation.ofState(PlanAdherence.NO_HEIGHT);
+    };
+  }
+
+  private static Sighting toSighting(Track track, Place place) {
+    Integer speed = track.speedMilliknots();
+    Integer heading = track.trackMillidegrees();
+    Integer climb = track.climbFpm();
+    Integer geometric = track.geometricFt();
+    boolean hasValidMotion =
+        speed != null
+            && heading != null
+            && speed >= 0
+            && speed * NAUTICAL_MILE_MM / 3_600_000 <= Sighting.Motion.SPEED_MAX
+            && (climb == null || Math.abs(climb) <= Sighting.Motion.CLIMB_MAX);
+    return new Sighting(
+        track.placeUs(),
+        new Position(place.latNanodegrees(), place.lngNanodegrees()),
+        track.pressureFt() == null ? null : (long) track.pressureFt(),
+        geometric == null ? null : geometric * TENTHS_OF_MM_PER_FOOT / 10,
+        hasValidMotion && speed != null && heading != null
+            ? new Sighting.Motion(
+                speed * NAUTICAL_MILE_MM / 3_600_000, heading, climb == null ? 0 : climb)
+            : null);
+  }
+
+  /**
+   * Returns the new notice state to propose to the officer, or null if no change is needed. The
+   * proposal is CONTINGENT if the track is lost or the aircraft stays outside its volumes,
+   * NONCONFORMING if it has been outside for the configured time, and ACTIVATED if it is inside.
+   */
+  private @Nullable NoticeState proposeState(
+      NoticeState noticeState,
+      Observation observation,
+      Match match,
+      ConformanceLimits config,
+      long nowUs) {
+    boolean flying =
+        noticeState == NoticeState.ACTIVATED || noticeState == NoticeState.NONCONFORMING;
+    Track matchedTrack = match.track();
+    if (observation.state == PlanAdherence.SILENT) {
+      return flying && matchedTrack != null && matchedTrack.state() == Track.State.LOST
+          ? NoticeState.CONTINGENT
+          : null;
+    }
+    if (observation.state == PlanAdherence.OUTSIDE && observation.sinceUs != null) {
+      long outsideUs = nowUs - observation.sinceUs;
+      if (noticeState == NoticeState.ACTIVATED
+          && outsideUs >= config.afterS() * MICROS_PER_SECOND) {
+        return NoticeState.NONCONFORMING;
+      }
+      return noticeState == NoticeState.NONCONFORMING
+              && outsideUs >= config.contingentS() * MICROS_PER_SECOND
+          ? NoticeState.CONTINGENT
+          : null;
+    }
+    boolean shouldActivate =
+        isInside(observation.state)
+            && (noticeState == NoticeState.ACCEPTED
+                || (noticeState == NoticeState.NONCONFORMING
+                    && nowUs - stateSinceUs >= config.afterS() * MICROS_PER_SECOND));
+    return shouldActivate ? NoticeState.ACTIVATED : null;
+  }
+}

@@ -1,0 +1,163 @@
+package hotline.safetynet.picture;
+
+import hotline.traffic.track.Track;
+import hotline.traffic.track.Tracks;
+import hotline.traffic.watch.Situation;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the doubtful tracks, and the aircraft of which an officer must be told because of them:
+ * this party's own, and those in an open alert. An own aircraft that still reports its height but
+ * no position, as under jamming, is not checked at all, and is therefore included.
+ *
+ * <p>This class is not thread-safe.
+ */
+public final class UnreliableTracks {
+  /** How long an aircraft must have been unaffected before it counts as newly affected. */
+  private static final long REMEMBERED_US = 60_000_000;
+
+  /** With more affected aircraft than this, further ones count as new at most once a minute. */
+  private static final int SINGLY_REPORTED_MAX = 4;
+
+  /** Why an aircraft is not reliably checked. */
+  public enum Shortfall {
+    DOUBT,
+    NO_POSITION,
+    NO_HEIGHT_OR_MOTION,
+    GROUND_FLAG,
+    NOT_IDENTIFIED,
+    NOT_SEEN
+  }
+
+  /**
+   * An aircraft that is not reliably checked.
+   *
+   * @param doubtful for a doubt, its own track or the other one in its alert; otherwise null
+   */
+  public record Affected(
+      String id, String name, boolean own, Shortfall reason, @Nullable Track doubtful) {}
+
+  /**
+   * The result of one update.
+   *
+   * @param doubtful the doubtful tracks that are airborne and not lost
+   * @param affected the affected aircraft, this party's first
+   * @param lastAffectedUs when an aircraft was last newly affected, in µs since 1970 UTC
+   * @param unknownIds this party's aircraft that are flying, but whose state is unknown
+   */
+  public record Result(
+      List<Track> doubtful, List<Affected> affected, long lastAffectedUs, Set<String> unknownIds) {
+    public static final Result NONE = new Result(List.of(), List.of(), 0, Set.of());
+  }
+
+  private final CheckedAircraft checkedAircraft;
+  private final Map<String, Long> lastAffectedUsById = new HashMap<>();
+  private Map<String, Long> unlocatedSinceUsById = Map.of();
+  private long lastNewUs;
+  private long lastNewUtcUs;
+  private boolean hasNew;
+
+  public UnreliableTracks(CheckedAircraft checkedAircraft) {
+    this.checkedAircraft = checkedAircraft;
+  }
+
+  /** Examines a picture, given the open alerts whose doubtful aircraft are to be named. */
+  public Result update(TrafficPicture picture, List<Situation> alerts) {
+    long nowUs = picture.nowUs();
+    Map<String, Track> doubtful = new LinkedHashMap<>();
+    Map<String, Affected> affected = new LinkedHashMap<>();
+    Map<String, Long> unlocated = new HashMap<>();
+    for (Track track : picture.tracks()) {
+      String id = track.id();
+      if (track.isDoubtful() && !track.onGround() && track.state() != Track.State.LOST) {
+        doubtful.put(id, track);
+        // The false position of an aircraft that another source shows does not affect its check.
+        if (id.equals(track.mainId()) && picture.isOwn(id)) {
+          affected.put(id, new Affected(id, nameOf(track), true, Shortfall.DOUBT, track));
+        }
+      } else if (isHeardWithoutPosition(track, nowUs) && mayBeFlying(track)) {
+        // A new track may need several messages for its first position.
+        long sinceUs = unlocatedSinceUsById.getOrDefault(id, nowUs);
+        unlocated.put(id, sinceUs);
+        if ((track.place() != null || nowUs - sinceUs > Tracks.HELD_US) && picture.isOwn(id)) {
+          affected.put(id, new Affected(id, nameOf(track), true, Shortfall.NO_POSITION, null));
+        }
+      }
+    }
+    unlocatedSinceUsById = unlocated;
+    checkedAircraft.update(picture).forEach(each -> affected.putIfAbsent(each.id(), each));
+    Set<String> unknownIds = new HashSet<>(affected.keySet());
+    unknownIds.addAll(checkedAircraft.lostWithFeed(picture.outages()));
+    addAlerted(picture, alerts, doubtful, affected);
+    noteAffected(affected.keySet(), picture);
+    var ordered = affected.values().stream().sorted(Comparator.comparing(each -> !each.own()));
+    return new Result(List.copyOf(doubtful.values()), ordered.toList(), lastNewUtcUs, unknownIds);
+  }
+
+  /** Returns a track's call sign, or else its ID. */
+  public static String nameOf(Track track) {
+    return Objects.requireNonNullElse(track.callsign(), track.id());
+  }
+
+  /** A feed that reports rarely is not meant, because its positions and heights age together. */
+  private static boolean isHeardWithoutPosition(Track track, long nowUs) {
+    return nowUs - track.lastUs() <= Tracks.HELD_US
+        && (track.place() == null || track.lastUs() - track.placeUs() > Tracks.HELD_US)
+        && (track.pressureFt() != null || track.geometricFt() != null)
+        && track.id().equals(track.mainId());
+  }
+
+  /**
+   * Returns whether an aircraft without a position may be airborne. If it has flown without one,
+   * nothing can confirm a ground flag, so the flag is not believed while heights still arrive.
+   */
+  private boolean mayBeFlying(Track track) {
+    return !track.onGround() || unlocatedSinceUsById.containsKey(track.id());
+  }
+
+  /** Adds each doubtful aircraft that is in an open alert, and the other one if it is our own. */
+  private static void addAlerted(
+      TrafficPicture picture,
+      List<Situation> alerts,
+      Map<String, Track> doubtful,
+      Map<String, Affected> affected) {
+    Map<String, Track> causesById = new HashMap<>();
+    for (Situation alert : alerts) {
+      for (String id : List.of(alert.first(), alert.second())) {
+        Track track = doubtful.get(id);
+        if (track != null) {
+          affected.putIfAbsent(
+              id, new Affected(id, nameOf(track), picture.isOwn(id), Shortfall.DOUBT, track));
+          causesById.put(id.equals(alert.first()) ? alert.second() : alert.first(), track);
+        }
+      }
+    }
+    for (Track own : picture.find(causesById.keySet().stream().filter(picture::isOwn)).values()) {
+      Track cause = causesById.get(own.id());
+      affected.putIfAbsent(
+          own.id(), new Affected(own.id(), nameOf(own), true, Shortfall.DOUBT, cause));
+    }
+  }
+
+  /** Notes when an aircraft was last newly affected. */
+  private void noteAffected(Set<String> trackIds, TrafficPicture picture) {
+    long nowUs = picture.nowUs();
+    lastAffectedUsById.values().removeIf(each -> nowUs - each > REMEMBERED_US);
+    for (String id : trackIds) {
+      hasNew |= lastAffectedUsById.put(id, nowUs) == null;
+    }
+    if (hasNew && (trackIds.size() <= SINGLY_REPORTED_MAX || nowUs - lastNewUs >= REMEMBERED_US)) {
+      hasNew = false;
+      lastNewUs = nowUs;
+      lastNewUtcUs = picture.utcUs();
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package hotline.traffic.watch;
+
+import hotline.traffic.track.Track;
+import hotline.traffic.track.TrackAssessment;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Every state that the aircraft of a {@link Scene} may have. This class is thread-safe. */
+final class SceneStates {
+  /** One state of an aircraft, with the ID of that aircraft's main track. */
+  record Possibility(String id, AircraftSnapshot state, boolean isTrusted) {}
+
+  /** The tracks that have a state to show, and those states in the same order. */
+  final List<String> trackIds;
+
+  final List<AircraftSnapshot> shown;
+
+  /** The assessments of the tracks that are doubtful or are aliases, by ID. */
+  private final Map<String, TrackAssessment> assessments = new HashMap<>();
+
+  /** The states that no main track shows, by the ID of the main track. */
+  private final Map<String, List<AircraftSnapshot>> others = new LinkedHashMap<>();
+
+  /** The index of each track ID. It is built lazily, because most scenes are never queried. */
+  private final Map<String, Integer> indexById = new HashMap<>();
+
+  /** Creates the states of aircraft that are all trusted. */
+  SceneStates(List<String> trackIds, List<AircraftSnapshot> shown) {
+    this.trackIds = trackIds;
+    this.shown = shown;
+  }
+
+  SceneStates(List<Reading> readings) {
+    this(new ArrayList<>(readings.size()), new ArrayList<>(readings.size()));
+    for (Reading each : readings) {
+      Track track = each.track();
+      if (each.kind() == Reading.Kind.SHOWN) {
+        trackIds.add(track.id());
+        shown.add(each.state());
+      }
+      if (!each.isMain()) {
+        others.computeIfAbsent(track.mainId(), _ -> new ArrayList<>()).add(each.state());
+      }
+      if (track.isDoubtful() || !each.isMain()) {
+        assessments.put(track.id(), track.assessment());
+      }
+    }
+  }
+
+  boolean isDoubtful(String id) {
+    return assessments.getOrDefault(id, TrackAssessment.TRUSTED).doubt() != null;
+  }
+
+  String mainId(String id) {
+    return Objects.requireNonNullElse(
+        assessments.getOrDefault(id, TrackAssessment.TRUSTED).aliasOf(), id);
+  }
+
+  synchronized @Nullable AircraftSnapshot findShown(String id) {
+    if (indexById.isEmpty()) {
+      for (int i = 0; i < trackIds.size(); i++) {
+        indexById.put(trackIds.get(i), i);
+      }
+    }
+    Integer at = indexById.get(id);
+    return at == null ? null : shown.get(at);
+  }
+
+  /** Returns all states of the aircraft that a track shows. */
+  List<AircraftSnapshot> statesOf(String id) {
+    return Stream.concat(
+            Stream.ofNullable(findShown(mainId(id))),
+            others.getOrDefault(mainId(id), List.of()).stream())
+        .toList();
+  }
+
+  /** Returns the states of all aircraft that a filter accepts, beginning with the shown ones. */
+  List<Possibility> select(Predicate<AircraftSnapshot> filter) {
+    List<Possibility> all = new ArrayList<>();
+    for (int i = 0; i < shown.size(); i++) {
+      String id = trackIds.get(i);
+      if (filter.test(shown.get(i)) && mainId(id).equals(id)) {
+        all.add(new Possibility(id, shown.get(i), !isDoubtful(id)));
+      }
+    }
+    others.forEach((id, states) ->
+        states.stream().filter(filter).forEach(each -> all.add(new Possibility(id, each, false))));
+    return all;
+  }
+}

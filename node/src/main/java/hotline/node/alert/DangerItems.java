@@ -1,0 +1,119 @@
+package hotline.node.alert;
+
+import hotline.api.alarm.PagingTopic;
+import hotline.api.query.TodoApi;
+import hotline.api.query.TodoApi.Acknowledgement;
+import hotline.api.query.TodoItem;
+import hotline.api.request.TodoRequest;
+import hotline.api.view.traffic.AlertAlarm;
+import hotline.api.view.traffic.DangerOccurrence;
+import hotline.node.base.Micros;
+import hotline.safetynet.danger.Danger;
+import hotline.safetynet.danger.DangerEvent;
+import hotline.safetynet.danger.DangerEvent.Type;
+import hotline.safetynet.danger.DangerKind;
+import hotline.safetynet.danger.Dangers;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Relates dangers to their items in the to-do list, which alone holds their acknowledgements. Each
+ * revision of a danger has a key of its own. This class is thread-safe.
+ */
+public final class DangerItems {
+  private final TodoApi todo;
+
+  DangerItems(TodoApi todo) {
+    this.todo = todo;
+  }
+
+  /** Returns how the list knows the latest revision of a danger. */
+  public static DangerOccurrence occurrenceOf(Danger danger) {
+    return new DangerOccurrence(keyOf(danger, danger.revision()), danger.cause());
+  }
+
+  /** Returns the id of a danger that rests on a report. It changes with the revision. */
+  public static String reportedIdOf(Danger danger, int revision) {
+    String area = danger.kind() == DangerKind.REPORTED_AREA ? "-area-" : "-";
+    return danger.party() + "-" + danger.raisedUs() + area + danger.number() + "." + revision;
+  }
+
+  /** Each prefix has its own rows in the list, so that one source cannot crowd out another. */
+  private static String keyOf(Danger danger, int revision) {
+    return switch (danger.kind()) {
+      case ALERT ->
+          (danger.has(Type.CONTACT_LOST, revision) ? "contact-lost:" : "traffic:")
+              + danger.number()
+              + (revision == 1 ? "" : "." + revision);
+      case AREA -> "proximity:" + danger.number() + "." + revision;
+      case REPORTED_ALERT, REPORTED_AREA ->
+          "reported-" + danger.party() + ":" + reportedIdOf(danger, revision);
+    };
+  }
+
+  /** Returns the acknowledgement of a danger's latest revision. */
+  public Optional<Acknowledgement> acknowledgementOf(Danger danger) {
+    return find(danger, danger.revision());
+  }
+
+  private Optional<Acknowledgement> find(Danger danger, int revision) {
+    PagingTopic topic =
+        danger.kind() == DangerKind.AREA ? PagingTopic.PROXIMITY : PagingTopic.TRAFFIC;
+    return todo.findAcknowledgement(TodoItem.occurrenceIdOf(topic, keyOf(danger, revision)));
+  }
+
+  public static AlertAlarm alarmOf(Danger danger, boolean isAcknowledged) {
+    if (isAcknowledged) {
+      return AlertAlarm.ACCEPTED;
+    }
+    return danger.hasEnded() ? AlertAlarm.RETURNED : AlertAlarm.UNACCEPTED;
+  }
+
+  /** Acknowledges these revisions in the list, unless an officer has done so already. */
+  public void acknowledge(List<Danger> dangers, String officer) {
+    List<String> keys =
+        dangers.stream()
+            .filter(each -> acknowledgementOf(each).isEmpty())
+            .map(each -> occurrenceOf(each).key())
+            .toList();
+    if (!keys.isEmpty()) {
+      // The list acknowledges only what it contains, and may not have been read for a while.
+      List<String> listed =
+          todo.readList(TodoApi.Patience.BRIEF).items().stream()
+              .flatMap(each -> each.parts().stream())
+              .map(TodoItem::key)
+              .toList();
+      if (!listed.containsAll(keys)) {
+        var _ = todo.readList(TodoApi.Patience.LONG);
+      }
+      var _ = todo.acknowledge(new TodoRequest.AcknowledgeItems(keys, "", officer));
+    }
+  }
+
+  /** Copies new acknowledgements into the histories. A revision may have been replaced since. */
+  void recordAcknowledgements(Dangers dangers) {
+    Map<Long, DangerEvent> events = new HashMap<>();
+    for (Danger each : dangers.list()) {
+      for (int revision : new int[] {each.revision() - 1, each.revision()}) {
+        if (revision > 0 && !each.has(Type.ACKNOWLEDGED, revision)) {
+          find(each, revision)
+              .ifPresent(by ->
+                  events.put(
+                      each.number(),
+                      new DangerEvent(
+                          Type.ACKNOWLEDGED,
+                          Micros.fromInstant(by.at()),
+                          revision,
+                          Objects.requireNonNullElse(by.officer(), ""),
+                          "")));
+        }
+      }
+    }
+    if (!events.isEmpty()) {
+      dangers.record(events);
+    }
+  }
+}

@@ -1,0 +1,160 @@
+package hotline.node.alert;
+
+import hotline.api.view.traffic.AlertViews;
+import hotline.node.base.Micros;
+import hotline.node.store.NodeDatabase;
+import hotline.safetynet.SafetyNet;
+import hotline.safetynet.danger.Danger;
+import hotline.safetynet.danger.DangerEvent;
+import hotline.safetynet.danger.DangerEvent.Type;
+import hotline.safetynet.danger.DangerKind;
+import hotline.safetynet.danger.DangerRegister;
+import hotline.traffic.watch.Situation;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Stores the dangers and the doubts in {@code alerts.db}. The table {@code alert}, which earlier
+ * releases use too, has the numbers and the statistics of the alerts. This class is thread-safe.
+ */
+final class DangerStore implements Closeable {
+  /** The number of alerts that the statistics count. It normally covers years. */
+  private static final int STORED_MAX = 100_000;
+
+  private static final long FILE_BYTES_MAX = 512L << 20;
+
+  private static final List<String> SCHEMA =
+      List.of(
+          "CREATE TABLE IF NOT EXISTS alert (id INTEGER PRIMARY KEY, first TEXT NOT NULL,"
+              + " second TEXT NOT NULL, raised_us INTEGER NOT NULL, at_us INTEGER NOT NULL,"
+              + " cause TEXT NOT NULL, lost INTEGER NOT NULL, accepted_us INTEGER,"
+              + " accepted_by TEXT, nuisance_us INTEGER, nuisance_by TEXT, warned_us INTEGER,"
+              + " warned_by TEXT, warning TEXT) STRICT",
+          "CREATE INDEX IF NOT EXISTS alert_by_time ON alert (at_us)",
+          "CREATE TABLE IF NOT EXISTS danger (kind TEXT, party TEXT, number INTEGER, at_us INTEGER,"
+              + " unsettled INTEGER, json TEXT, PRIMARY KEY (kind, party, number)) STRICT",
+          "CREATE INDEX IF NOT EXISTS danger_by_time ON danger (unsettled, at_us)",
+          "CREATE TABLE IF NOT EXISTS carried (id INTEGER PRIMARY KEY, json TEXT) STRICT");
+
+  private record LastNumber(DangerKind kind, String party, long number) {}
+
+  private final NodeDatabase database;
+
+  DangerStore(Path file, NodeDatabase.Opener opener) throws IOException {
+    database = NodeDatabase.openOrSetAside(file, opener, SCHEMA);
+  }
+
+  private void restoreNumbers(DangerRegister dangers) throws IOException {
+    database
+        .read(
+            "SELECT kind, party, MAX(number) FROM danger GROUP BY kind, party"
+                + " UNION SELECT 'ALERT', '', MAX(id) FROM alert",
+            row ->
+                new LastNumber(
+                    DangerKind.valueOf(row.getString(1)), row.getString(2), row.getLong(3)))
+        .forEach(each -> dangers.of(each.kind(), each.party()).continueAfter(each.number()));
+  }
+
+  /** Gives the checks the doubts, and the dangers that were open or lost and unacknowledged. */
+  void restore(SafetyNet net, long nowUs) throws IOException {
+    restoreNumbers(net.dangers());
+    for (Danger each : read("SELECT json FROM danger WHERE unsettled = 1", Danger.class)) {
+      net.dangers().of(each.kind(), each.party()).restore(each, nowUs);
+    }
+    read("SELECT json FROM carried", SafetyNet.Carried.class)
+        .forEach(each -> net.restore(each, nowUs));
+  }
+
+  private <T> List<T> read(String sql, Class<T> type) throws IOException {
+    return database.read(sql, row -> JsonMapper.shared().readValue(row.getString(1), type));
+  }
+
+  void save(SafetyNet.Carried carried) throws IOException {
+    database.executeUpdate(
+        "REPLACE INTO carried VALUES (1, ?)", JsonMapper.shared().writeValueAsString(carried));
+  }
+
+  /** Stores dangers in one transaction, given the time on the node's clock. */
+  void save(List<Danger> dangers, long nowUs) throws IOException {
+    database.inTransaction(() -> {
+      for (Danger each : dangers) {
+        boolean isSettled =
+            each.hasEnded() || (!each.isOpen() && each.has(Type.ACKNOWLEDGED, each.revision()));
+        database.executeUpdate(
+            "REPLACE INTO danger VALUES (?, ?, ?, ?, ?, ?)",
+            each.kind().name(),
+            each.party(),
+            each.number(),
+            nowUs,
+            isSettled ? 0 : 1,
+            JsonMapper.shared().writeValueAsString(each));
+        if (each.kind() == DangerKind.ALERT) {
+          saveStatistics(each, nowUs);
+        }
+      }
+    });
+  }
+
+  private void saveStatistics(Danger alert, long nowUs) throws IOException {
+    Situation pair = alert.situation();
+    database.executeUpdate(
+        "INSERT INTO alert (id, first, second, raised_us, at_us, cause, lost, nuisance_us)"
+            + " VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id)"
+            + " DO UPDATE SET lost = excluded.lost, nuisance_us = excluded.nuisance_us",
+        alert.number(),
+        pair.first(),
+        pair.second(),
+        alert.raisedUs(),
+        nowUs,
+        pair.cause().words(),
+        alert.latest(Type.INFRINGED).isPresent() ? 1 : 0,
+        alert.nuisance().map(DangerEvent::atUs).orElse(null));
+  }
+
+  /**
+   * Deletes the settled dangers that have expired. A full file loses the oldest of its most
+   * frequent kind and party, so that a flood displaces nothing else.
+   */
+  void deleteBefore(long expiryUs) throws IOException {
+    database.executeUpdate(
+        "DELETE FROM alert WHERE id <= (SELECT MAX(id) FROM alert) - ?", STORED_MAX);
+    database.executeUpdate("DELETE FROM danger WHERE unsettled = 0 AND at_us < ?", expiryUs);
+    if (database.usedBytes() > FILE_BYTES_MAX) {
+      database.executeUpdate(
+          """
+          DELETE FROM danger WHERE rowid IN (SELECT rowid FROM danger WHERE (kind, party) =
+            (SELECT kind, party FROM danger GROUP BY 1, 2 ORDER BY COUNT(*) DESC LIMIT 1)
+            ORDER BY number LIMIT 10000)
+          """);
+    }
+  }
+
+  AlertViews.Counts count(Instant now, long unacknowledged) throws IOException {
+    return database
+        .read(
+            "SELECT COUNT(*), COUNT(nuisance_us), COALESCE(SUM(at_us > ?), 0),"
+                + " COALESCE(SUM(at_us > ?), 0), MIN(at_us), COALESCE(SUM(lost), 0) FROM alert",
+            row ->
+                new AlertViews.Counts(
+                    row.getLong(1) == 0 ? null : Micros.toInstant(row.getLong(5)),
+                    row.getLong(1),
+                    row.getLong(6),
+                    row.getLong(2),
+                    row.getLong(3),
+                    row.getLong(4),
+                    unacknowledged),
+            Micros.fromInstant(now.minus(Duration.ofHours(1))),
+            Micros.fromInstant(now.minus(Duration.ofMinutes(10))))
+        .getFirst();
+  }
+
+  @Override
+  public void close() throws IOException {
+    database.close();
+  }
+}
