@@ -56,7 +56,7 @@ class ArchitectureTest {
     "casebook, text airspace api line node console simulator",
     "cli, voice text atlas record airspace traffic terrain api line node console",
     "interop, text record airspace api line node cli",
-    "demo, text record airspace traffic api line node console simulator casebook cli"
+    "demo, text record airspace traffic safetynet api line node console simulator casebook cli"
   })
   void moduleDependsOnlyOnTheListedModules(String module, String dependencies) {
     String[] allowed =

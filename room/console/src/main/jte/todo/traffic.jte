@@ -20,7 +20,7 @@
     @if(advice == AdviceMode.INCLUDED)${hotline.console.todo.ItemCard.advice(page, alerts)}@endif
   </span>
   @if(nearest != null)
-    ${page.text("todo.traffic.nearest", Format.isolateValue(Distances.formatSeparation(nearest.closestMm())), nearest.closestFt())}
+    ${page.text("todo.traffic.nearest", Format.isolateValue(Distances.formatSeparation(nearest.closestMm())), TrafficText.feetOrUnknown(nearest, nearest.closestFt()))}
   @endif
   ${TrafficText.describeHeightComparison(page, alert)}
   @if(warned != null)${page.text("todo.traffic.warned", warned)}@endif

@@ -20,12 +20,12 @@
     <p>@template.traffic.coordinated(page, detail)</p>
     <dl class="facts">
       <dt>${page.text("traffic.begins")}</dt><dd>${Format.timeToTheSecond(alert.begins(), page.now())}</dd>
-      <dt>${page.text("traffic.closest")}</dt><dd>${TrafficText.formatSeparation(alert.closestMm(), alert.closestFt())}</dd>
+      <dt>${page.text("traffic.closest")}</dt><dd>${TrafficText.formatSeparation(alert, alert.closestMm(), alert.closestFt())}</dd>
       <dt>${page.text("traffic.ahead")}</dt>
       @if(near == null)
         <dd>${page.text("traffic.ahead.unknown")}</dd>
       @else
-        <dd>${TrafficText.formatSeparation(near.horizontalMm(), near.verticalFt())} · ${page.time(near.at())}</dd>
+        <dd>${TrafficText.formatSeparation(alert, near.horizontalMm(), near.verticalFt())} · ${page.time(near.at())}</dd>
       @endif
       !{var minima = detail.minima();}
       @if(minima != null)<dt>${page.text("minima.title")}</dt><dd>${page.localise(minima.text())}</dd>@endif

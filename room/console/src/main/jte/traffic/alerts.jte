@@ -19,7 +19,7 @@
           <div class="soft">${TrafficText.describeHeightComparison(page, alert)}</div>
         </td>
         <td>${Format.timeToTheSecond(alert.begins(), page.now())}</td>
-        <td>${TrafficText.formatSeparation(alert.closestMm(), alert.closestFt())}</td>
+        <td>${TrafficText.formatSeparation(alert, alert.closestMm(), alert.closestFt())}</td>
         <td>${Format.timeToTheSecond(alert.raised(), page.now())}</td>
         <td class="full">
           @if(life.alarm() == AlertAlarm.ACCEPTED)

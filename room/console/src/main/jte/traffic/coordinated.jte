@@ -17,7 +17,7 @@
   @if(!aircraft.own() && (alert.first().own() || alert.second().own()))
     <span class="expected">
       @if(advice == null)
-        ${page.text("traffic.expected.nothing", name)}
+        ${each.caution() == null ? page.text("traffic.expected.nothing", name) : page.localise(each.caution())}
       @else
         ${page.text("traffic.expected", name, advice.words())}
       @endif
@@ -26,7 +26,7 @@
     <span class="advice">
       @if(each.withdrawn() != null)<strong>${page.text("traffic.advice.changed", each.since(), each.withdrawn(), each.reason())}</strong>@endif
       @if(advice == null)
-        <b>${page.text("traffic.advice.nothing-safe", name)}</b>
+        <b>${each.caution() == null ? page.text("traffic.advice.nothing-safe", name) : page.localise(each.caution())}</b>
       @else
         <b>${page.text(aircraft.own() ? "traffic.advice.own" : "traffic.advice.not-own", name, advice.words())}</b>
         @if(aircraft.formation() != null && !alert.first().formationOrId().equals(alert.second().formationOrId()))

@@ -11,6 +11,7 @@
     ${page.word("traffic.track-state", track.state())}
     @if(track.tooOldToPredict())<p><b>${page.text("traffic.track.too-old")}</b></p>@endif
     @if(track.doubt() != null)<p><b>${page.localise(track.doubt().describe())}</b></p>@endif
+    @if(track.emergency() != null)<p><b>${page.localise(track.emergency().describe())}</b></p>@endif
   </td>
   <td>
     ${TrafficText.formatAge(track.placeAgeMs())}

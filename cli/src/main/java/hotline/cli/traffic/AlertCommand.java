@@ -14,6 +14,7 @@ import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -141,7 +142,8 @@ public final class AlertCommand {
       boolean isOwn = (each.aircraft().equals(first.id()) ? first : detail.alert().second()).own();
       Sentence text =
           advice == null
-              ? Sentence.of("traffic.advice.nothing-safe", each.aircraft())
+              ? Objects.requireNonNullElse(
+                  each.caution(), Sentence.of("traffic.advice.nothing-safe", each.aircraft()))
               : Sentence.of(
                   isOwn ? "traffic.advice.own" : "traffic.advice.not-own",
                   each.aircraft(),
@@ -150,7 +152,7 @@ public final class AlertCommand {
           advice == null || sideEffects(advice).isEmpty()
               ? text.toString()
               : text + " Side effects: " + sideEffects(advice) + ".");
-      if (each.caution() != null) {
+      if (advice != null && each.caution() != null) {
         output.printLine(each.caution().toString());
       }
     }
@@ -179,7 +181,7 @@ public final class AlertCommand {
           "Closest approach on current headings: %s / %s at %s"
               .formatted(
                   QuantityText.formatNauticalMiles(approach.horizontalMm()),
-                  QuantityText.formatFeet((long) approach.verticalFt()),
+                  formatVertical(heights, approach.verticalFt()),
                   QuantityText.formatTime(approach.at())));
     }
     printCoordinatedAdvice(output, detail);
@@ -229,7 +231,7 @@ public final class AlertCommand {
             each ->
                 QuantityText.formatNauticalMiles(each.closestMm())
                     + " / "
-                    + QuantityText.formatFeet((long) each.closestFt()))
+                    + formatVertical(each.heights(), each.closestFt()))
         .column("CAUSE", each -> each.cause().toString())
         .column("SEEN", each -> QuantityText.toLowerCaseWords(each.life().alarm()))
         .column(
@@ -244,5 +246,9 @@ public final class AlertCommand {
         + (target.pressureFt() == null
             ? ""
             : " " + QuantityText.formatFeet((long) target.pressureFt()));
+  }
+
+  private static String formatVertical(@Nullable AlertHeights heights, long feet) {
+    return heights == AlertHeights.UNKNOWN ? "height unknown" : QuantityText.formatFeet(feet);
   }
 }

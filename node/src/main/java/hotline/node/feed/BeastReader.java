@@ -26,8 +26,12 @@ final class BeastReader implements FeedStreamDecoder {
         case ModeS.Rejected(ModeS.Reject reason) -> queue.countRejected(reason);
       }
     }
-    queue.countRejected(
-        FeedQueue.DiscardReason.SKIPPED_BYTES, stream.skipped() - countedSkippedBytes);
+    long skipped = stream.skipped() - countedSkippedBytes;
+    ReceiverOutput.BEAST_FRAMES
+        .findOtherIn(bytes, skipped == length ? length : 0)
+        .ifPresentOrElse(
+            other -> queue.countRejected(other, skipped),
+            () -> queue.countRejected(FeedQueue.DiscardReason.SKIPPED_BYTES, skipped));
     queue.countRejected(
         FeedQueue.DiscardReason.RECEIVER_STATUS, stream.statusFrames() - countedStatusFrames);
     countedSkippedBytes = stream.skipped();

@@ -10,6 +10,8 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -30,12 +32,14 @@ public final class RecordingFile implements Closeable {
   private static final byte[] GZIP_MAGIC = {0x1f, (byte) 0x8b, 8};
 
   private final Path path;
+  private final SeekableByteChannel channel;
   private InputStream in;
 
   /** Opens the file. */
   public RecordingFile(Path path) throws IOException {
     this.path = path;
-    in = new BufferedInputStream(Files.newInputStream(path), CHUNK_BYTES);
+    channel = Files.newByteChannel(path);
+    in = new BufferedInputStream(Channels.newInputStream(channel), CHUNK_BYTES);
     try {
       if (Arrays.equals(peek(GZIP_MAGIC.length), GZIP_MAGIC)) {
         in = new BufferedInputStream(new GZIPInputStream(in, CHUNK_BYTES), CHUNK_BYTES);
@@ -46,7 +50,17 @@ public final class RecordingFile implements Closeable {
     }
   }
 
-  private byte[] peek(int count) throws IOException {
+  /** Returns the share of the file that has been read, or 0 if it is a pipe. */
+  public double progress() {
+    try {
+      return channel.position() / Math.max(1.0, (double) channel.size());
+    } catch (IOException _) {
+      return 0;
+    }
+  }
+
+  /** Returns the next bytes without consuming them. */
+  public byte[] peek(int count) throws IOException {
     in.mark(count);
     byte[] first = in.readNBytes(count);
     in.reset();
@@ -72,7 +86,12 @@ public final class RecordingFile implements Closeable {
    * is truncated.
    */
   public Iterator<String> lines() {
-    return new LineIterator();
+    return lines(CsvColumns.LINE_LIMIT);
+  }
+
+  /** Returns the file's lines, of which those above the given length may be truncated. */
+  public Iterator<String> lines(int lengthMax) {
+    return new LineIterator(lengthMax);
   }
 
   @Override
@@ -85,13 +104,18 @@ public final class RecordingFile implements Closeable {
     private final Deque<String> completeLines = new ArrayDeque<>();
     private String partialLine = "";
     private boolean isAtEnd;
+    private final int lengthMax;
+
+    LineIterator(int lengthMax) {
+      this.lengthMax = lengthMax;
+    }
 
     @Override
     public boolean hasNext() {
       while (completeLines.isEmpty() && !isAtEnd) {
         Collections.addAll(completeLines, (partialLine + readNextText()).split("\n", -1));
         String last = completeLines.removeLast();
-        partialLine = last.substring(0, Math.min(last.length(), CsvColumns.LINE_LIMIT + 1));
+        partialLine = last.substring(0, Math.min(last.length(), lengthMax + 1));
         if (isAtEnd && !partialLine.isEmpty()) {
           completeLines.addLast(partialLine);
         }

@@ -15,6 +15,7 @@ enum Rule {
   CONFLICTS(PagingTopic.CONFLICT),
   OFF_PLAN(PagingTopic.OFF_PLAN),
   OWN_AIRCRAFT(PagingTopic.OFF_PLAN),
+  EMERGENCIES(PagingTopic.OFF_PLAN),
   OUT_OF_TIME(PagingTopic.OFF_PLAN),
   OWN_CONFLICTS(PagingTopic.CONFLICT),
   PILOTS(PagingTopic.OTHER),
@@ -51,6 +52,7 @@ enum Rule {
       case CONFLICTS -> ConflictItems.of(context);
       case OFF_PLAN -> UncheckedFlightItems.offPlanItems(context);
       case OWN_AIRCRAFT -> UncheckedFlightItems.ownAircraftItems(context);
+      case EMERGENCIES -> FlightItems.emergencyItems(context);
       case OUT_OF_TIME -> UncheckedFlightItems.outOfTimeItems(context);
       case OWN_CONFLICTS -> UncheckedFlightItems.ownConflictItems(context);
       case PILOTS -> PilotItems.of(context);

@@ -82,6 +82,7 @@ class AirPictureBrowserTest extends BrowserTest {
                 0,
                 0,
                 null,
+                null,
                 null))
         .toList();
   }

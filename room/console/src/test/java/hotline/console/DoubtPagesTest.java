@@ -84,7 +84,8 @@ class DoubtPagesTest {
                 0,
                 0,
                 TrackDoubt.LATE,
-                90_000L));
+                90_000L,
+                null));
     line.unreliableTraffic =
         new UnreliableTraffic(
             1,

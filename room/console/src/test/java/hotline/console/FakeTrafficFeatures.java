@@ -173,6 +173,7 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   final List<ProgressApi.RunningTask> runningTasks = new CopyOnWriteArrayList<>();
   public volatile FlightCoverage flightCoverage = FlightCoverage.NONE;
   public volatile UnreliableTraffic unreliableTraffic = UnreliableTraffic.NONE;
+  public volatile List<TrafficViews.Track> ownEmergencies = List.of();
   volatile List<TrafficViews.Track> tracks = SampleTraffic.tracks();
   final List<TrafficViews.Alert> alerts = new CopyOnWriteArrayList<>(SampleTraffic.alerts());
 
@@ -335,5 +336,10 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   @Override
   public TermsViews.Rules rules() {
     return rules;
+  }
+
+  @Override
+  public List<TrafficViews.Track> ownEmergencies() {
+    return ownEmergencies;
   }
 }

@@ -43,6 +43,7 @@ final class SampleTraffic {
             0,
             0,
             null,
+            null,
             null),
         new TrafficViews.Track(
             "3c6445",
@@ -64,6 +65,7 @@ final class SampleTraffic {
             0,
             0,
             null,
+            null,
             null),
         new TrafficViews.Track(
             "3c6444",
@@ -84,6 +86,7 @@ final class SampleTraffic {
             false,
             2,
             14,
+            null,
             null,
             null));
   }

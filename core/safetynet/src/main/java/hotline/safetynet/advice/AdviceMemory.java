@@ -36,7 +36,7 @@ public final class AdviceMemory {
   synchronized AircraftAdvice tell(AircraftAdvice advice, Object source, Scene scene, long nowUs) {
     byId.values().removeIf(each -> nowUs - each.shownUs() > RETAINED_US);
     String id = scene.mainId(advice.aircraft());
-    if (scene.isDoubtful(advice.aircraft())) {
+    if (!scene.mayBeAdvised(advice.aircraft())) {
       byId.computeIfPresent(id, (_, told) -> new Told(told.advice(), told.source(), nowUs));
       return dated(advice, scene.nowUs(), null, 0, null);
     }

@@ -70,7 +70,7 @@ public final class AlertAdvisor {
       Map<String, Long> recorded = earlier == null ? new HashMap<>() : earlier.recorded();
       byNumber.put(alert.number(), new Reviewed(nowUs, advice, recorded));
       advice.stream()
-          .filter(each -> !scene.isDoubtful(each.aircraft()))
+          .filter(each -> scene.mayBeAdvised(each.aircraft()))
           .forEach(each -> record(alert, each, recorded, earlier != null));
     }
     return Objects.requireNonNull(byNumber.get(alert.number())).advice();

@@ -1,6 +1,7 @@
 package hotline.safetynet.flight;
 
 import hotline.line.base.EntityId;
+import hotline.traffic.report.AircraftStatus.Emergency;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.Declarations;
 import java.util.Comparator;
@@ -25,6 +26,9 @@ public final class FlightWatch {
   /** The members that were identified by a track's number, and whose track has been lost since. */
   private final Set<String> lostTrackNumbers = new HashSet<>();
 
+  /** The last squawk of each of this party's tracks that declared no emergency. */
+  private final Map<String, String> ordinarySquawks = new HashMap<>();
+
   /** Checks the tracks at a time on their clock, which is UTC once the offset is added. */
   public synchronized MatchedFlights update(
       DeclaredPlans plans,
@@ -34,9 +38,7 @@ public final class FlightWatch {
       long clockOffsetUs) {
     long utcUs = nowUs + clockOffsetUs;
     List<OwnNotice> all = plans.flights();
-    TrackMatcher matcher =
-        new TrackMatcher(
-            all, all.isEmpty() ? List.of() : tracks, Set.copyOf(lostTrackNumbers), utcUs);
+    TrackMatcher matcher = match(all, all.isEmpty() ? List.of() : tracks, utcUs);
     List<OwnNotice> due =
         all.stream()
             .filter(each -> each.isFlyingOrImminent(utcUs))
@@ -72,6 +74,29 @@ public final class FlightWatch {
         new Declarations(matcher.declaredPaths(all), plans.disclosedPaths()),
         () -> all.stream().map(each -> identify(each, matcher)).toList(),
         due.size() <= CHECKED_MAX);
+  }
+
+  /** An aircraft that was matched by its squawk stays ours while it squawks an emergency code. */
+  private TrackMatcher match(List<OwnNotice> flights, List<Track> tracks, long utcUs) {
+    Map<String, String> former = new HashMap<>();
+    for (Track each : tracks) {
+      if (Emergency.ofSquawk(each.squawk()) != Emergency.NONE
+          && ordinarySquawks.get(each.id()) instanceof String squawk) {
+        former.put(each.id(), squawk);
+      }
+    }
+    TrackMatcher matcher =
+        new TrackMatcher(flights, tracks, Set.copyOf(lostTrackNumbers), former, utcUs);
+    Set<String> ownIds = matcher.ownTrackIds();
+    ordinarySquawks.keySet().retainAll(ownIds);
+    for (Track each : tracks) {
+      if (each.squawk() != null
+          && ownIds.contains(each.id())
+          && Emergency.ofSquawk(each.squawk()) == Emergency.NONE) {
+        ordinarySquawks.put(each.id(), each.squawk());
+      }
+    }
+    return matcher;
   }
 
   private static IdentifiedFlight identify(OwnNotice notice, TrackMatcher matcher) {

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  *       nearest in time, then an active notice over one that is only accepted. An accepted notice
  *       is not matched more than an hour before it starts.
  *   <li>An aircraft always counts as this party's own if its address, call sign or manual
- *       assignment matches. A squawk match counts only while the aircraft can be flying the notice,
- *       because squawks are reused.
+ *       assignment matches, unless its address differs. A squawk match counts only while the
+ *       aircraft can be flying the notice, because squawks are reused.
  *   <li>The members of a formation are matched like its leader, but can belong to several flights.
  *       If no track matches the leader, the first member that has one takes its place.
  * </ul>
@@ -66,7 +66,7 @@ final class TrackMatcher {
 
   /** Computes the matches for all given notices and tracks. */
   TrackMatcher(Collection<OwnNotice> notices, List<Track> observedTracks, long nowUs) {
-    this(notices, observedTracks, Set.of(), nowUs);
+    this(notices, observedTracks, Set.of(), Map.of(), nowUs);
   }
 
   /**
@@ -74,11 +74,13 @@ final class TrackMatcher {
    *
    * @param lostTrackNumbers the IDs of members' tracks that were lost. A new track with such an ID
    *     may be another aircraft, and is not matched by it.
+   * @param formerSquawks the squawk that each track had before it declared an emergency
    */
   TrackMatcher(
       Collection<OwnNotice> notices,
       List<Track> observedTracks,
       Set<String> lostTrackNumbers,
+      Map<String, String> formerSquawks,
       long nowUs) {
     this.lostTrackNumbers = lostTrackNumbers;
     for (IdentifierKind identifierKind : IdentifierKind.values()) {
@@ -88,7 +90,18 @@ final class TrackMatcher {
       prepareIndexFor(each.flownBy());
       each.members().forEach(name -> prepareIndexFor(MemberNames.toIdentifiers(name)));
     }
-    observedTracks.forEach(this::addToIndex);
+    for (Track each : observedTracks) {
+      addToIndex(each);
+      addToIndex(each, IdentifierKind.SQUAWK, formerSquawks.get(each.id()));
+    }
+    for (OwnNotice each : notices) {
+      Stream.concat(
+              Stream.of(each.flownBy()), each.members().stream().map(MemberNames::toIdentifiers))
+          .forEach(by ->
+              ownTrackIds.addAll(
+                  identifiedTrackIds(
+                      by, IdentifierKind.HAND, IdentifierKind.ADDRESS, IdentifierKind.CALLSIGN)));
+    }
     assignTracks(notices, nowUs);
   }
 
@@ -143,9 +156,6 @@ final class TrackMatcher {
     if (candidates != null
         && (track.state() == Track.State.LOST || !lostTrackNumbers.contains(identifier))) {
       candidates.add(track);
-      if (identifierKind != IdentifierKind.SQUAWK) {
-        ownTrackIds.add(track.id());
-      }
     }
   }
 
@@ -267,8 +277,13 @@ final class TrackMatcher {
    * tracks that have been matched to another notice.
    */
   Set<String> identifiedTrackIds(AircraftIdentifiers aircraftIdentifiers) {
+    return identifiedTrackIds(aircraftIdentifiers, IdentifierKind.values());
+  }
+
+  private Set<String> identifiedTrackIds(
+      AircraftIdentifiers aircraftIdentifiers, IdentifierKind... kinds) {
     Set<String> trackIds = new HashSet<>();
-    for (IdentifierKind identifierKind : IdentifierKind.values()) {
+    for (IdentifierKind identifierKind : kinds) {
       String identifier = identifierOf(aircraftIdentifiers, identifierKind);
       for (Track track :
           identifier == null

@@ -2,6 +2,7 @@ package hotline.safetynet.picture;
 
 import hotline.safetynet.flight.ConformanceStatus;
 import hotline.safetynet.flight.MatchedFlights;
+import hotline.traffic.report.AircraftStatus.Emergency;
 import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.AircraftState;
@@ -85,5 +86,14 @@ public record TrafficPicture(
   /** Returns whether the leader of a flight is checked at a trusted position. */
   public boolean sees(ConformanceStatus flight) {
     return flight.track() != null && scene.isReliablyChecked(flight.track().id());
+  }
+
+  /**
+   * Returns this party's aircraft that report an emergency, or did so when they were last heard.
+   */
+  public List<Track> ownEmergencies() {
+    return tracks.stream()
+        .filter(each -> each.assessment().emergency() != Emergency.NONE && isOwn(each.id()))
+        .toList();
   }
 }

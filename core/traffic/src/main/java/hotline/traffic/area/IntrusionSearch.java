@@ -38,6 +38,10 @@ final class IntrusionSearch {
       return;
     }
     Trajectory trajectory = new Trajectory(aircraft);
+    if (!own && trajectory.hasNoHeight()) {
+      // Every primary radar track under a volume would otherwise raise its warning.
+      return;
+    }
     List<Interval> declared = null;
     for (AreaIndex.AreaPart part : index.partsNear(trajectory, own)) {
       shapeTestCount++;
@@ -63,7 +67,7 @@ final class IntrusionSearch {
                 entryS == 0,
                 nowUs + Math.round(entryS * 1e6),
                 part.exact(),
-                !trajectory.reportsHeightIn(part.heights().datum())));
+                !trajectory.hasNoHeight() && !trajectory.reportsHeightIn(part.heights().datum())));
       }
     }
   }

@@ -52,6 +52,9 @@ final class Trajectory {
    * band is extended by the margin; a negative margin shrinks it.
    */
   Optional<Interval> intervalInHeightBand(HeightBand band, long datumMarginFt) {
+    if (hasNoHeight()) {
+      return datumMarginFt < 0 ? Optional.empty() : Interval.of(0, AreaWatch.LOOK_AHEAD_S);
+    }
     double feetPerUnit = band.datum().isInFeet() ? 1 : 10.0 / Datum.TENTHS_OF_MM_PER_FOOT;
     double middleFt = feetPerUnit * (band.floor() + band.ceiling()) / 2;
     double halfFt = feetPerUnit * (band.ceiling() - band.floor()) / 2 + BAND_EDGE_MARGIN_FT;
@@ -62,6 +65,10 @@ final class Trajectory {
     return halfFt + datumMarginFt <= 0
         ? Optional.empty()
         : Interval.whereWithin(otherFt - middleFt, state.climbFps(), halfFt + datumMarginFt);
+  }
+
+  boolean hasNoHeight() {
+    return Double.isNaN(state.pressureFt()) && Double.isNaN(state.geometricFt());
   }
 
   boolean reportsHeightIn(Datum datum) {

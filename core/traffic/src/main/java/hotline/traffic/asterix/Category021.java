@@ -8,6 +8,8 @@ import static hotline.traffic.asterix.Category.repeatedItem;
 import static hotline.traffic.asterix.Category.spareItem;
 
 import hotline.traffic.asterix.Layout.Compound;
+import hotline.traffic.report.AircraftStatus;
+import hotline.traffic.report.AircraftStatus.Emergency;
 import hotline.traffic.report.Place;
 import hotline.traffic.report.Quality;
 import hotline.traffic.report.SixBit;
@@ -33,6 +35,7 @@ record Category021() implements Category {
   private static final int VERSION_ITEM = 17;
   private static final int SQUAWK_ITEM = 18;
   private static final int FLIGHT_LEVEL_ITEM = 20;
+  private static final int TARGET_STATUS_ITEM = 22;
   private static final int BAROMETRIC_VERTICAL_RATE_ITEM = 23;
   private static final int GEOMETRIC_VERTICAL_RATE_ITEM = 24;
   private static final int GROUND_VECTOR_ITEM = 25;
@@ -40,11 +43,27 @@ record Category021() implements Category {
   private static final int CALLSIGN_ITEM = 28;
   private static final int SELECTED_ALTITUDE_ITEM = 31;
   private static final int FINAL_SELECTED_ALTITUDE_ITEM = 32;
+  private static final int OPERATIONAL_STATUS_ITEM = 35;
+  private static final int ADVISORY_ITEM = 39;
+  private static final int DATA_AGES_ITEM = 41;
+
+  // The subfields of the data ages (I021/295), which count tenths of a second.
+  private static final int GEOMETRIC_HEIGHT_AGE = 6;
+  private static final int FLIGHT_LEVEL_AGE = 7;
+  private static final int ADVISORY_AGE = 21;
+  private static final long HEIGHT_AGE_MAX_US = 15_000_000;
+  private static final Compound DATA_AGES_LAYOUT = compoundOfSingleBytes(23);
 
   // Bit masks for the first and second bytes, respectively, of the target report descriptor
   // (I021/040).
   private static final int FIXED_MONITOR_MASK = 0x02;
   private static final int SIMULATED_OR_TEST_MASK = 0x30;
+
+  /** The failed checks in the descriptor's third byte: LLC, IPC, NOGO, CPR, LDPJ and RCF. */
+  private static final int ERROR_CONDITIONS_MASK = 0x7e;
+
+  private static final int SUSPECT_CONFIDENCE_LEVEL = 1;
+  private static final int DUPLICATE_ADDRESS_TYPE = 1;
 
   /** Address types from this one on are not ICAO addresses. */
   private static final int SURFACE_VEHICLE_ADDRESS_TYPE = 2;
@@ -105,7 +124,7 @@ record Category021() implements Category {
           repeatedItem(8),
           fixedItem(7),
           fixedItem(1),
-          compoundOfSingleBytes(23), // This row covers items I021/008 to I021/295.
+          DATA_AGES_LAYOUT, // This row covers items I021/008 to I021/295.
           spareItem(),
           spareItem(),
           spareItem(),
@@ -200,7 +219,19 @@ record Category021() implements Category {
       report.onGround(true);
     }
     readHeights(bytes, offsets, report);
-    report.quality(readQuality(bytes, offsets));
+    boolean isSuspect =
+        addressType == DUPLICATE_ADDRESS_TYPE
+            || (DataItem.partOf(bytes, offsets[DESCRIPTOR_ITEM], 1) >> 1 & 3)
+                == SUSPECT_CONFIDENCE_LEVEL
+            || DataItem.isBitSet(bytes, offsets[DESCRIPTOR_ITEM], 2, ERROR_CONDITIONS_MASK);
+    int version =
+        DataItem.isBitSet(bytes, offsets[DESCRIPTOR_ITEM], 1, 0x40)
+            ? 0
+            : DataItem.partOf(bytes, offsets[VERSION_ITEM], 0) >> 3 & 7;
+    report.quality(
+        readQuality(bytes, offsets)
+            .withVersion(version)
+            .withFlags(isSuspect, readStatus(bytes, offsets)));
     if (offsets[GROUND_VECTOR_ITEM] > 0) {
       long speed = DataItem.readUnsigned(bytes, offsets[GROUND_VECTOR_ITEM], 2);
       boolean rangeExceeded = (speed & 0x8000) != 0;
@@ -228,12 +259,14 @@ record Category021() implements Category {
   }
 
   private static void readHeights(byte[] bytes, int[] offsets, TargetReport.Builder report) {
-    if (offsets[FLIGHT_LEVEL_ITEM] > 0) {
+    if (offsets[FLIGHT_LEVEL_ITEM] > 0
+        && ageUs(bytes, offsets, FLIGHT_LEVEL_AGE) <= HEIGHT_AGE_MAX_US) {
       report.pressureFt(
           FLIGHT_LEVEL_RESOLUTION_FT
               * (int) DataItem.readSigned(bytes, offsets[FLIGHT_LEVEL_ITEM], 2));
     }
-    if (offsets[GEOMETRIC_HEIGHT_ITEM] > 0) {
+    if (offsets[GEOMETRIC_HEIGHT_ITEM] > 0
+        && ageUs(bytes, offsets, GEOMETRIC_HEIGHT_AGE) <= HEIGHT_AGE_MAX_US) {
       long count = DataItem.readSigned(bytes, offsets[GEOMETRIC_HEIGHT_ITEM], 2);
       report.geometricFt(
           count == HEIGHT_OUT_OF_RANGE_CODE
@@ -260,5 +293,23 @@ record Category021() implements Category {
       long item = DataItem.readUnsigned(bytes, selected, 2);
       report.clearedFt(FLIGHT_LEVEL_RESOLUTION_FT * (int) DataItem.signExtend(item, 13));
     }
+  }
+
+  private static long ageUs(byte[] bytes, int[] offsets, int subfield) {
+    return 100_000L * DataItem.ageOf(DATA_AGES_LAYOUT, bytes, offsets[DATA_AGES_ITEM], subfield);
+  }
+
+  private static AircraftStatus readStatus(byte[] bytes, int[] offsets) {
+    Emergency emergency =
+        offsets[TARGET_STATUS_ITEM] == 0
+            ? null
+            : Emergency.ofCode(bytes[offsets[TARGET_STATUS_ITEM]] >> 2 & 7);
+    if (offsets[ADVISORY_ITEM] > 0) {
+      long register = DataItem.readUnsigned(bytes, offsets[ADVISORY_ITEM], 7);
+      return new AircraftStatus(
+          emergency, AircraftStatus.advisoryAgeOf(register, ageUs(bytes, offsets, ADVISORY_AGE)));
+    }
+    return new AircraftStatus(
+        emergency, DataItem.isBitSet(bytes, offsets[OPERATIONAL_STATUS_ITEM], 0, 0x80) ? 0L : null);
   }
 }

@@ -9,6 +9,8 @@ import static hotline.traffic.asterix.Category.spareItem;
 
 import hotline.traffic.asterix.Layout.Compound;
 import hotline.traffic.report.AircraftLimits;
+import hotline.traffic.report.AircraftStatus;
+import hotline.traffic.report.AircraftStatus.Emergency;
 import hotline.traffic.report.Place;
 import hotline.traffic.report.Quality;
 import hotline.traffic.report.Sensor;
@@ -29,6 +31,7 @@ record Category062() implements Category {
   private static final int AIRCRAFT_DERIVED_DATA_ITEM = 10;
   private static final int TRACK_NUMBER_ITEM = 11;
   private static final int TRACK_STATUS_ITEM = 12;
+  private static final int DATA_AGES_ITEM = 15;
   private static final int FLIGHT_LEVEL_ITEM = 16;
   private static final int GEOMETRIC_ALTITUDE_ITEM = 17;
   private static final int BAROMETRIC_ALTITUDE_ITEM = 18;
@@ -41,6 +44,13 @@ record Category062() implements Category {
   private static final int SELECTED_ALTITUDE_SUBFIELD = 5;
   private static final int FLIGHT_STATUS_SUBFIELD = 9;
   private static final int ADS_B_STATUS_SUBFIELD = 10;
+  private static final int ADVISORY_SUBFIELD = 11;
+
+  // The subfields of the data ages (I062/295), which count quarters of a second.
+  private static final int FLIGHT_LEVEL_AGE = 0;
+  private static final int ADVISORY_AGE = 14;
+  private static final int FLIGHT_LEVEL_AGE_MAX = 4 * 30;
+  private static final Compound DATA_AGES_LAYOUT = compoundOfSingleBytes(31);
 
   /**
    * Flight status values from this one upwards do not indicate whether the aircraft is airborne.
@@ -57,6 +67,9 @@ record Category062() implements Category {
   private static final int COASTED_TRACK_MASK = 0x80;
   private static final int FLIGHT_PLAN_TRACK_MASK = 0x02;
   private static final int SURFACE_TARGET_MASK = 0x10;
+  private static final int INCONSISTENT_ADS_B_MASK = 0x08;
+  private static final int MILITARY_EMERGENCY_MASK = 0x10;
+  private static final int POTENTIAL_FALSE_TRACK_MASK = 0x04;
 
   private static final int QNH_CORRECTION_MASK = 0x8000;
   private static final Quality QNH_ALTITUDE =
@@ -175,7 +188,7 @@ record Category062() implements Category {
           extendedItem(1),
           TRACK_AGES_LAYOUT, // This row covers items I062/210 to I062/290.
           fixedItem(1),
-          compoundOfSingleBytes(31),
+          DATA_AGES_LAYOUT,
           fixedItem(2),
           fixedItem(2),
           fixedItem(2),
@@ -274,7 +287,13 @@ record Category062() implements Category {
         subfieldOffsets(AIRCRAFT_DERIVED_DATA_LAYOUT, bytes, offsets[AIRCRAFT_DERIVED_DATA_ITEM]);
     readIdentity(bytes, offsets, plan, derived, report);
     readGroundStatus(bytes, offsets, derived, report);
-    readHeights(bytes, offsets, report);
+    int status = offsets[TRACK_STATUS_ITEM];
+    boolean isSuspect =
+        DataItem.isBitSet(bytes, status, 1, INCONSISTENT_ADS_B_MASK)
+            || DataItem.isBitSet(bytes, status, 4, POTENTIAL_FALSE_TRACK_MASK);
+    report.quality(
+        readHeights(bytes, offsets, report)
+            .withFlags(isSuspect, readStatus(bytes, offsets, derived)));
     if (offsets[VERTICAL_RATE_ITEM] > 0) {
       report.climbFpm(
           (int)
@@ -294,30 +313,58 @@ record Category062() implements Category {
   }
 
   /**
-   * Reads the heights. An altitude that is corrected for QNH is not a pressure altitude, so it
-   * stands in for the geometric height if the record has no other height.
+   * Reads the measured heights, and returns their quality. An altitude that is corrected for QNH is
+   * not a pressure altitude, so it stands in for the geometric height if the record has no other
+   * height.
    */
-  private static void readHeights(byte[] bytes, int[] offsets, TargetReport.Builder report) {
-    if (offsets[FLIGHT_LEVEL_ITEM] > 0) {
+  private static Quality readHeights(byte[] bytes, int[] offsets, TargetReport.Builder report) {
+    // The sources 4 to 6 guess the height from the coverage or the speed, or give a default.
+    int source = DataItem.partOf(bytes, offsets[TRACK_STATUS_ITEM], 0) >> 2 & 7;
+    boolean hasGeometric = offsets[GEOMETRIC_ALTITUDE_ITEM] > 0 && (source < 4 || source > 6);
+    boolean isRecent =
+        DataItem.ageOf(DATA_AGES_LAYOUT, bytes, offsets[DATA_AGES_ITEM], FLIGHT_LEVEL_AGE)
+            <= FLIGHT_LEVEL_AGE_MAX;
+    if (isRecent && offsets[FLIGHT_LEVEL_ITEM] > 0) {
       report.pressureFt(
           FLIGHT_LEVEL_RESOLUTION_FT
               * (int) DataItem.readSigned(bytes, offsets[FLIGHT_LEVEL_ITEM], 2));
-    } else if (offsets[BAROMETRIC_ALTITUDE_ITEM] > 0) {
+    } else if (isRecent && offsets[BAROMETRIC_ALTITUDE_ITEM] > 0) {
       long item = DataItem.readUnsigned(bytes, offsets[BAROMETRIC_ALTITUDE_ITEM], 2);
       int feet = FLIGHT_LEVEL_RESOLUTION_FT * (int) DataItem.signExtend(item, 15);
       if ((item & QNH_CORRECTION_MASK) == 0) {
         report.pressureFt(feet);
-      } else if (offsets[GEOMETRIC_ALTITUDE_ITEM] == 0) {
-        report.geometricFt(feet).quality(QNH_ALTITUDE);
+      } else if (!hasGeometric) {
+        report.geometricFt(feet);
+        return QNH_ALTITUDE;
       }
     }
-    if (offsets[GEOMETRIC_ALTITUDE_ITEM] > 0) {
+    if (hasGeometric) {
       report.geometricFt(
           (int)
               Math.round(
                   HEIGHT_AND_RATE_RESOLUTION
                       * DataItem.readSigned(bytes, offsets[GEOMETRIC_ALTITUDE_ITEM], 2)));
     }
+    return Quality.UNKNOWN;
+  }
+
+  private static AircraftStatus readStatus(byte[] bytes, int[] offsets, int[] derived) {
+    int code = DataItem.partOf(bytes, offsets[TRACK_STATUS_ITEM], 4) >> 3 & 7;
+    if (code == 0 && derived[ADS_B_STATUS_SUBFIELD] > 0) {
+      code = bytes[derived[ADS_B_STATUS_SUBFIELD] + 1] & 7;
+    }
+    boolean isMilitary =
+        DataItem.isBitSet(bytes, offsets[TRACK_STATUS_ITEM], 2, MILITARY_EMERGENCY_MASK);
+    int advisory = derived[ADVISORY_SUBFIELD];
+    return new AircraftStatus(
+        isMilitary ? Emergency.GENERAL : code == 0 ? null : Emergency.ofCode(code),
+        advisory == 0
+            ? null
+            : AircraftStatus.advisoryAgeOf(
+                DataItem.readUnsigned(bytes, advisory, 7),
+                250_000L
+                    * DataItem.ageOf(
+                        DATA_AGES_LAYOUT, bytes, offsets[DATA_AGES_ITEM], ADVISORY_AGE)));
   }
 
   /** Returns the offsets of an item's subfields, which are all 0 if the record lacks the item. */

@@ -23,11 +23,26 @@ final class DataItem {
    * item. Returns false if the item is absent or shorter.
    */
   static boolean isBitSet(byte[] bytes, int offset, int part, int bit) {
+    return (partOf(bytes, offset, part) & bit) != 0;
+  }
+
+  /** Returns byte {@code part} (zero-based) of an extended item, or 0 if it is absent. */
+  static int partOf(byte[] bytes, int offset, int part) {
     int last = offset;
     while (offset > 0 && last < offset + part && (bytes[last] & 1) != 0) {
       last++;
     }
-    return offset > 0 && last == offset + part && (bytes[last] & bit) != 0;
+    return offset > 0 && last == offset + part ? bytes[last] & 0xff : 0;
+  }
+
+  /** Returns one subfield of an item of data ages in its own unit, or 0 if it is absent. */
+  static int ageOf(Layout.Compound ages, byte[] bytes, int offset, int subfield) {
+    if (offset == 0) {
+      return 0;
+    }
+    int[] offsets = new int[ages.parts().size()];
+    ages.locateParts(bytes, offset, bytes.length, offsets);
+    return partOf(bytes, offsets[subfield], 0);
   }
 
   /** Interprets the lowest {@code bits} bits of the value as a two's complement number. */

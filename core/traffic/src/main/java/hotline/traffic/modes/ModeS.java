@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     turn report (5,0); null unless it is clearly one of these
  * @param status the three bits after the format: capability, control field or flight status
  * @param nacp the navigation accuracy category of a status message; null for other frames
+ * @param statusField the 56 bits of a status message or of the report of a resolution advisory; 0
+ *     for other frames
  */
 public record ModeS(
     int format,
@@ -26,7 +28,8 @@ public record ModeS(
     Content content,
     @Nullable Content answer,
     int status,
-    @Nullable Integer nacp) {
+    @Nullable Integer nacp,
+    long statusField) {
   private static final int SHORT_FRAME_BYTES = 7;
   private static final int LONG_FRAME_BYTES = 14;
   private static final int EXTENDED_SQUITTER_FORMAT = 17;
@@ -36,6 +39,18 @@ public record ModeS(
 
   /** The lowest navigation integrity category that each of the type codes 9 to 22 can mean. */
   private static final int[] NIC_BY_TYPE_CODE = {11, 10, 8, 7, 6, 5, 4, 2, 1, 0, 0, 11, 10, 0};
+
+  /** Creates a frame without a status message. */
+  public ModeS(
+      int format,
+      int aircraft,
+      int typeCode,
+      Content content,
+      @Nullable Content answer,
+      int status,
+      @Nullable Integer nacp) {
+    this(format, aircraft, typeCode, content, answer, status, nacp, 0);
+  }
 
   /** Creates a frame without an accuracy category. */
   public ModeS(
@@ -188,12 +203,19 @@ public record ModeS(
             ? new Read(new ModeS(format, readUint24(frame, 1), -1, new Other(), null, status))
             : new Rejected(Reject.PARITY);
       }
-      case 0, 4, 16 -> new Read(new ModeS(format, overlay, -1, decodeHeight(frame), null, status));
+      case 0, 4 -> new Read(new ModeS(format, overlay, -1, decodeHeight(frame), null, status));
       case 5 -> new Read(new ModeS(format, overlay, -1, decodeSquawk(frame), null, status));
-      case 20 ->
-          new Read(new ModeS(format, overlay, -1, decodeHeight(frame), decodeCommB(frame), status));
-      case 21 ->
-          new Read(new ModeS(format, overlay, -1, decodeSquawk(frame), decodeCommB(frame), status));
+      case 16, 20, 21 ->
+          new Read(
+              new ModeS(
+                  format,
+                  overlay,
+                  -1,
+                  format == 21 ? decodeSquawk(frame) : decodeHeight(frame),
+                  format == 16 ? null : decodeCommB(frame),
+                  status,
+                  null,
+                  StatusMessages.isAdvisoryReport(messageField(frame)) ? messageField(frame) : 0));
       case 24 -> new Read(new ModeS(format, overlay, -1, new Other(), null, status));
       default -> new Rejected(Reject.FORMAT);
     };
@@ -256,7 +278,16 @@ public record ModeS(
             || (control != 0 && hasNonIcaoAddressFlag(content, messageField));
     int aircraft = readUint24(frame, 1) | (notIcao ? TargetReport.NOT_ICAO : 0);
     Integer nacp = control <= 1 ? decodeNacp(typeCode, messageField) : null;
-    return new Read(new ModeS(format, aircraft, typeCode, content, null, status, nacp));
+    return new Read(
+        new ModeS(
+            format,
+            aircraft,
+            typeCode,
+            content,
+            null,
+            status,
+            nacp,
+            typeCode >= 28 && control != 4 && control != 7 ? messageField : 0));
   }
 
   /**

@@ -1,5 +1,6 @@
 package hotline.traffic.modes;
 
+import hotline.traffic.report.AircraftStatus;
 import hotline.traffic.report.Place;
 import hotline.traffic.report.Quality;
 import hotline.traffic.report.Sensor;
@@ -33,6 +34,7 @@ public final class ModeSReports {
     private final PositionStreams positionDecoder = new PositionStreams();
     private @Nullable Integer nacp;
     private long nacpTimeUs;
+    private int version;
     private long lastExplicitAddressTimeUs;
 
     /**
@@ -78,8 +80,14 @@ public final class ModeSReports {
       state.lastExplicitAddressTimeUs = timeUs;
     }
     TargetReport.Builder report = new TargetReport.Builder(timeUs).aircraft(address);
-    report.quality(
-        multilaterated ? Quality.of(Sensor.INDEPENDENT) : quality(message, state, timeUs));
+    AircraftStatus status = StatusMessages.statusOf(message.statusField());
+    Quality quality =
+        multilaterated ? Quality.of(Sensor.INDEPENDENT) : quality(message, state, timeUs);
+    report.quality(quality.withFlags(false, status));
+    int squawk = StatusMessages.squawkOf(message.statusField());
+    if (squawk != 0) {
+      report.squawk(squawk);
+    }
     Boolean onGround = message.onGround();
     if (onGround != null) {
       state.groundUntilUs = onGround ? timeUs + GROUND_STATUS_VALIDITY_US : Long.MIN_VALUE;
@@ -91,7 +99,9 @@ public final class ModeSReports {
     }
     ModeS.Content answer = message.answer();
     boolean hasCommBData = answer != null && addContentToReport(report, answer, state, timeUs);
-    return addContentToReport(report, message.content(), state, timeUs) || hasCommBData
+    return addContentToReport(report, message.content(), state, timeUs)
+            || hasCommBData
+            || !status.equals(AircraftStatus.UNKNOWN)
         ? Optional.of(report.build())
         : Optional.empty();
   }
@@ -105,11 +115,13 @@ public final class ModeSReports {
     if (message.isFromGroundStation()) {
       return Quality.of(Sensor.REBROADCAST);
     }
+    state.version = StatusMessages.versionOf(message.statusField(), state.version);
     if (message.nic() == null) {
       return Quality.UNKNOWN;
     }
     boolean isNacpValid = Math.abs(timeUs - state.nacpTimeUs) <= NACP_VALIDITY_US;
-    return Quality.ofAdsB(message.nic(), isNacpValid ? state.nacp : null);
+    return Quality.ofAdsB(message.nic(), isNacpValid ? state.nacp : null)
+        .withVersion(state.version);
   }
 
   /**

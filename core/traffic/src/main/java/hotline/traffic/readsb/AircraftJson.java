@@ -6,8 +6,9 @@ import hotline.traffic.report.TargetReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -21,7 +22,8 @@ import tools.jackson.core.json.JsonFactory;
  * (https://github.com/wiedehopf/readsb/blob/dev/README-json.md).
  *
  * <p>The file gives ages ({@code seen}, {@code seen_pos}) relative to when it was written. A
- * report's time is that of its position or, if it has none, that of the last message.
+ * report's time is that of its position or, if it has none, that of the last message. An aircraft
+ * whose position is much older than its last message yields both reports.
  *
  * @param reports in the order of the file
  * @param rejects the number of unused records, by reason
@@ -89,7 +91,10 @@ public record AircraftJson(List<TargetReport> reports, Map<Reject, Long> rejects
     Rejects<Reject> rejects = new Rejects<>(Reject.class);
     List<TargetReport> reports = new ArrayList<>();
     try (JsonParser json = JSON_FACTORY.createParser(ObjectReadContext.empty(), body)) {
-      if (readAircraftList(json, receivedUs, reports, rejects)) {
+      double writtenS =
+          writtenUs(body).stream().asDoubleStream().findAny().orElse(Double.NaN) / 1e6;
+      if (readAircraftList(
+          json, entry -> reports.addAll(entry.toTargetReports(receivedUs, writtenS)), rejects)) {
         return new AircraftJson(reports, rejects.counts());
       }
     } catch (JacksonException malformed) {
@@ -121,7 +126,7 @@ public record AircraftJson(List<TargetReport> reports, Map<Reject, Long> rejects
   }
 
   private static boolean readAircraftList(
-      JsonParser json, long receivedUs, List<TargetReport> reports, Rejects<Reject> rejects) {
+      JsonParser json, Consumer<JsonAircraft> entries, Rejects<Reject> rejects) {
     if (json.nextToken() != JsonToken.START_OBJECT) {
       return false;
     }
@@ -144,22 +149,10 @@ public record AircraftJson(List<TargetReport> reports, Map<Reject, Long> rejects
           json.skipChildren();
           continue;
         }
-        addReportOrReject(JsonAircraft.read(json), receivedUs, reports, rejects);
+        Optional.ofNullable(JsonAircraft.read(json))
+            .ifPresentOrElse(entries, () -> rejects.add(Reject.BAD_AIRCRAFT));
       }
     }
     return hasAircraftList && json.nextToken() == null;
-  }
-
-  private static void addReportOrReject(
-      @Nullable JsonAircraft entry,
-      long receivedUs,
-      List<TargetReport> reports,
-      Rejects<Reject> rejects) {
-    if (entry == null) {
-      rejects.add(Reject.BAD_AIRCRAFT);
-
-    } else {
-      reports.add(entry.toTargetReport(receivedUs));
-    }
   }
 }

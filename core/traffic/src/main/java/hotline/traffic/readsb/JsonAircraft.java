@@ -2,6 +2,7 @@ package hotline.traffic.readsb;
 
 import hotline.traffic.report.Place;
 import hotline.traffic.report.TargetReport;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,8 @@ final class JsonAircraft {
 
   /** The maximum age of a message or position: one day. */
   private static final double AGE_MAX_S = 86_400;
+
+  private static final double POSITION_LAG_MAX_S = 5;
 
   private @Nullable String hexAddress;
   private String callsign = "";
@@ -125,9 +128,23 @@ final class JsonAircraft {
     return Math.clamp(readNumber(value, json, Double.MAX_VALUE), -1e6, 1e6);
   }
 
-  TargetReport toTargetReport(long receivedUs) {
+  /**
+   * Returns the reports of this entry. A receiver repeats the last position of an aircraft that
+   * still sends its height, so the later values then follow in a report of their own.
+   *
+   * @param writtenS the file's own timestamp, or NaN
+   */
+  List<TargetReport> toTargetReports(long receivedUs, double writtenS) {
     boolean hasPosition = !Double.isNaN(latDegrees);
     double agoS = hasPosition && !Double.isNaN(positionAgeS) ? positionAgeS : messageAgeS;
+    TargetReport first = toTargetReport(receivedUs, writtenS, agoS, hasPosition);
+    return agoS - messageAgeS > POSITION_LAG_MAX_S
+        ? List.of(first, toTargetReport(receivedUs, writtenS, messageAgeS, false))
+        : List.of(first);
+  }
+
+  private TargetReport toTargetReport(
+      long receivedUs, double writtenS, double agoS, boolean hasPosition) {
     TargetReport.Builder report =
         new TargetReport.Builder(receivedUs - Math.round(Math.max(0, agoS) * 1e6))
             .aircraft(Objects.requireNonNull(hexAddress))
@@ -151,7 +168,7 @@ final class JsonAircraft {
       report.clearedFt((int) Math.round(selectedAltitudeFt));
     }
     return report
-        .quality(quality.toQuality())
+        .quality(quality.toQuality(!onGround).withFlags(false, quality.toStatus(writtenS - agoS)))
         .pressureFt(roundOrNull(pressureFt))
         .geometricFt(roundOrNull(geometricFt))
         .climbFpm(

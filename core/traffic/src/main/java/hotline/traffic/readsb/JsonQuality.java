@@ -1,14 +1,21 @@
 package hotline.traffic.readsb;
 
+import hotline.traffic.report.AircraftStatus;
+import hotline.traffic.report.AircraftStatus.Emergency;
 import hotline.traffic.report.Quality;
 import hotline.traffic.report.Sensor;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
  * Collects the fields of one aircraft in {@code aircraft.json} that describe the reliability of its
- * position. An invalid value counts as not reported, so that it does not hide the aircraft.
+ * position, and its status. An invalid value counts as not reported, so that it does not hide the
+ * aircraft.
  */
 final class JsonQuality {
   private static final int CATEGORY_MAX = 11;
@@ -18,12 +25,20 @@ final class JsonQuality {
     37_040, 14_816, 7_408, 3_704, 1_852, 1_112, 371, 186, 75, 25, 8
   };
 
+  /** The names of the emergencies, in the order of their codes. */
+  private static final List<String> EMERGENCIES =
+      List.of("none", "general", "lifeguard", "minfuel", "nordo", "unlawful", "downed");
+
   private Sensor sensorByType = Sensor.UNKNOWN;
   private @Nullable Sensor sensorOfPosition;
   private @Nullable Integer nic;
   private @Nullable Integer nicByRadius;
   private @Nullable Integer nacp;
   private boolean integrityLost;
+  private int version;
+  private @Nullable Emergency emergency;
+  private @Nullable Boolean hasAdvisory;
+  private double advisoryTimeS = Double.NaN;
 
   void readField(String name, JsonToken value, JsonParser json) {
     switch (name) {
@@ -34,8 +49,37 @@ final class JsonQuality {
       case "type" -> sensorByType = sensorOfType(json.getString());
       case "mlat" -> readListOfFields(value, json, Sensor.INDEPENDENT);
       case "tisb" -> readListOfFields(value, json, Sensor.REBROADCAST);
+      case "version" -> version = Objects.requireNonNullElse(readCategory(value, json), 0);
+      case "emergency" -> emergency = Emergency.ofCode(EMERGENCIES.indexOf(json.getString()));
+      case "acas_ra" -> readAdvisory(value, json);
       default -> {}
     }
+  }
+
+  private void readAdvisory(JsonToken value, JsonParser json) {
+    Map<String, String> fields = new HashMap<>();
+    while (value == JsonToken.START_OBJECT && json.nextToken() == JsonToken.PROPERTY_NAME) {
+      String name = json.currentName();
+      if (json.nextToken().isNumeric() && name.equals("unix_timestamp")) {
+        advisoryTimeS = json.getDoubleValue();
+      }
+      fields.put(name, json.getString());
+      json.skipChildren();
+    }
+    hasAdvisory =
+        !fields.isEmpty()
+            && !"1".equals(fields.get("RAT"))
+            && (fields.getOrDefault("ARA", "1").contains("1") || "1".equals(fields.get("MTE")));
+  }
+
+  /** Returns the status for a report whose time on the receiver's clock is given, or is NaN. */
+  AircraftStatus toStatus(double timeS) {
+    long ageUs = Math.round(Math.clamp(timeS - advisoryTimeS, -10, 60) * 1e6);
+    return new AircraftStatus(
+        emergency,
+        hasAdvisory == null
+            ? null
+            : Long.valueOf(hasAdvisory ? ageUs : AircraftStatus.ADVISORY_VALID_US));
   }
 
   private static @Nullable Integer readCategory(JsonToken value, JsonParser json) {
@@ -70,7 +114,7 @@ final class JsonQuality {
   }
 
   /** Returns the quality. The categories apply only to a position from satellite navigation. */
-  Quality toQuality() {
+  Quality toQuality(boolean isAirborne) {
     Sensor sensor = sensorOfPosition == null ? sensorByType : sensorOfPosition;
     if (sensor != Sensor.UNKNOWN) {
       return Quality.of(sensor);
@@ -78,6 +122,7 @@ final class JsonQuality {
     Integer category = nic == null ? nicByRadius : nic;
     return category == null && nacp == null && !integrityLost
         ? Quality.UNKNOWN
-        : new Quality(Sensor.ADS_B, category, nacp, integrityLost, false, 0);
+        : new Quality(Sensor.ADS_B, category, nacp, integrityLost, false, 0)
+            .withVersion(isAirborne ? version : 0);
   }
 }

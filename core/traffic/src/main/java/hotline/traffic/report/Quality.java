@@ -10,13 +10,15 @@ import org.jspecify.annotations.Nullable;
  *     reported
  * @param nacp the navigation accuracy category of the position, from 0 (unknown) to 11; null if not
  *     reported
- * @param integrityLost whether the receiver says that the aircraft's satellite navigation was
- *     working earlier and has failed
+ * @param integrityLost whether the receiver says that the aircraft's satellite navigation has
+ *     failed, or a transponder of version 1 or later reports NIC 0
  * @param qnhAltitude whether {@link TargetReport#geometricFt} is an altitude corrected for QNH,
  *     which only approximates the geometric height
  * @param delayUs by how much the source's timestamp precedes {@link TargetReport#timeUs}, if the
  *     time of arrival has replaced it. Either the report is late by this much, or the source's
  *     clock is wrong
+ * @param suspect whether the sensor itself says that the position or the address may be false
+ * @param status what the aircraft says about its condition
  */
 public record Quality(
     Sensor sensor,
@@ -24,9 +26,22 @@ public record Quality(
     @Nullable Integer nacp,
     boolean integrityLost,
     boolean qnhAltitude,
-    long delayUs) {
+    long delayUs,
+    boolean suspect,
+    AircraftStatus status) {
   /** The quality of a timely report that says nothing about its reliability. */
   public static final Quality UNKNOWN = new Quality(Sensor.UNKNOWN, null, null, false, false, 0);
+
+  /** Creates a quality that is not suspect, and has no status. */
+  public Quality(
+      Sensor sensor,
+      @Nullable Integer nic,
+      @Nullable Integer nacp,
+      boolean integrityLost,
+      boolean qnhAltitude,
+      long delayUs) {
+    this(sensor, nic, nacp, integrityLost, qnhAltitude, delayUs, false, AircraftStatus.UNKNOWN);
+  }
 
   /** Returns the quality of a report that gives only its sensor. */
   public static Quality of(Sensor sensor) {
@@ -40,11 +55,27 @@ public record Quality(
 
   /** Returns a copy with another sensor. */
   public Quality withSensor(Sensor newSensor) {
-    return new Quality(newSensor, nic, nacp, integrityLost, qnhAltitude, delayUs);
+    return new Quality(newSensor, nic, nacp, integrityLost, qnhAltitude, delayUs, suspect, status);
   }
 
   /** Returns a copy with another delay. */
   public Quality withDelayUs(long newDelayUs) {
-    return new Quality(sensor, nic, nacp, integrityLost, qnhAltitude, newDelayUs);
+    return new Quality(sensor, nic, nacp, integrityLost, qnhAltitude, newDelayUs, suspect, status);
+  }
+
+  /**
+   * Returns a copy for an airborne position from a transponder of the given ADS-B version. Only
+   * version 0 may have no better value to send than NIC 0.
+   */
+  public Quality withVersion(int version) {
+    return version > 0 && nic != null && nic == 0
+        ? new Quality(sensor, nic, nacp, true, qnhAltitude, delayUs, suspect, status)
+        : this;
+  }
+
+  /** Returns a copy with the sensor's verdict and the aircraft's status. */
+  public Quality withFlags(boolean isSuspect, AircraftStatus newStatus) {
+    return new Quality(
+        sensor, nic, nacp, integrityLost, qnhAltitude, delayUs, isSuspect, newStatus);
   }
 }

@@ -1,6 +1,7 @@
 package hotline.traffic.track;
 
 import hotline.traffic.report.AircraftLimits;
+import hotline.traffic.report.AircraftStatus.Emergency;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.SourceTrack.Rank;
 import java.util.ArrayList;
@@ -150,12 +151,19 @@ final class Cluster {
     long lastUs = Long.MIN_VALUE;
     long leftOut = discardedPositions;
     long repeated = 0;
+    Emergency emergency = Emergency.NONE;
+    boolean hasAdvisory = false;
     for (SourceTrack each : members) {
       named = each.values.callsignUs > named.values.callsignUs ? each : named;
       squawking = each.values.squawkUs > squawking.values.squawkUs ? each : squawking;
       lastUs = Math.max(lastUs, each.values.lastReportUs);
       leftOut += each.values.discardedHeights;
       repeated += each.repeatedPositions();
+      hasAdvisory |= each.values.status.hasAdvisory(nowUs);
+      if (emergency == Emergency.NONE
+          && each.values.lastReportUs >= primary.values.lastReportUs - Tracks.HELD_US) {
+        emergency = each.values.status.emergency();
+      }
     }
     boolean onGround = isOnGround(primary);
     Place place = primary.place();
@@ -187,7 +195,14 @@ final class Cluster {
     if (atLastHeight != null && atLastHeight.hasVelocity() && primary.isFresh(nowUs)) {
       alternatives = Stream.concat(alternatives.stream(), Stream.of(atLastHeight)).toList();
     }
-    boolean isPlain = doubt == null && delayUs == 0 && address == null && aliasOf == null && !isQnh;
+    boolean isPlain =
+        doubt == null
+            && delayUs == 0
+            && address == null
+            && aliasOf == null
+            && !isQnh
+            && emergency == Emergency.NONE
+            && !hasAdvisory;
     return new Track(
         id,
         named.values.callsign,
@@ -209,7 +224,15 @@ final class Cluster {
         isPlain && mergedIds.isEmpty() && alternatives.isEmpty()
             ? TrackAssessment.TRUSTED
             : new TrackAssessment(
-                doubt, delayUs, address, aliasOf, mergedIds, alternatives, isQnh));
+                doubt,
+                delayUs,
+                address,
+                aliasOf,
+                mergedIds,
+                alternatives,
+                isQnh,
+                emergency,
+                hasAdvisory));
   }
 
   /** Returns a height of a late track, extrapolated to the present if the result is possible. */

@@ -104,7 +104,21 @@ public final class Contacts {
   }
 
   private static boolean isOnlyDoubtful(Track track) {
-    return (track.isDoubtful() || !track.hasHeight()) && track.assessment().aliasOf() == null;
+    return (mayBeElsewhere(track) || !track.hasHeight()) && track.assessment().aliasOf() == null;
+  }
+
+  /** A lack of integrity alone is common under jamming, and such positions are nearly right. */
+  private static boolean mayBeElsewhere(Track track) {
+    return track.isDoubtful() && track.doubt() != Doubt.INTEGRITY_LOST;
+  }
+
+  /** Returns what is known of an aircraft in a danger that does not depend on its height. */
+  public Status horizontalStatusOf(String id, long lastAppliedUs) {
+    Track track = present.get(id);
+    if (track == null || !doubtful.contains(id) || mayBeElsewhere(track)) {
+      return statusOf(id, lastAppliedUs);
+    }
+    return track.placeUs() > lastAppliedUs ? Status.SEEN : Status.OVERDUE;
   }
 
   /** Returns whether a track has taken the place of a live one that has just been removed. */

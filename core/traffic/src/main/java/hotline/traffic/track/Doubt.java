@@ -2,7 +2,7 @@ package hotline.traffic.track;
 
 /** The reason why the position of a track may be false. */
 public enum Doubt {
-  /** The aircraft's satellite navigation reported integrity earlier, and no longer does. */
+  /** The aircraft's satellite navigation reports no integrity, although it is able to. */
   INTEGRITY_LOST,
   /** The position has jumped by more than the ordinary scatter of its source. */
   JUMP,
@@ -13,5 +13,7 @@ public enum Doubt {
   /** Three or more aircraft have jumped to one point, which is typical of spoofing. */
   COMMON_POINT,
   /** The only source is a feed that another feed has shown to be late. */
-  LATE
+  LATE,
+  /** The sensor itself says that the position or the address may be false. */
+  SUSPECT
 }

@@ -40,8 +40,13 @@ final class DoubtMonitor {
   /** The largest error of a position that is still taken for a return from a false one. */
   private static final double RETURN_TOLERANCE_M = 3 * 1852;
 
+  // Unseen, an aircraft may have flown this much faster than it does before and afterwards.
+  private static final double SPEED_FACTOR_MAX = 1.25;
+  private static final double MEAN_ACCELERATION_MPS2 = 0.5;
+
   private static final long NEVER = Long.MIN_VALUE / 2;
 
+  private boolean hadAnyIntegrity;
   private boolean hadGoodNic;
   private boolean hadGoodNacp;
   private int failedPositions;
@@ -52,6 +57,14 @@ final class DoubtMonitor {
   private long falseVelocityUs = NEVER;
   private long jumpUs = NEVER;
   private long contradictedUs = NEVER;
+  private long suspectUs = NEVER;
+
+  /** Whether the navigation has failed, so that the first sound position must be judged. */
+  private boolean isJammed;
+
+  /** Whether the last jump led away from a trusted path, which no claim of integrity excuses. */
+  private boolean hasLeftTrustedPath;
+
   private @Nullable Kinematics lastTrusted;
   private long lastTrustedUs;
 
@@ -63,7 +76,17 @@ final class DoubtMonitor {
   void update(
       Kinematics state, long timeUs, Quality quality, double knots, boolean isVelocityFalse) {
     positionUs = timeUs;
+    boolean wasFailing = failedPositions > 0 || hasLostIntegrity();
+    suspectUs = quality.suspect() ? timeUs : suspectUs;
     updateIntegrity(quality);
+    if (isJammed && failedPositions == 0) {
+      isJammed = false;
+      if (!canHaveFlownTo(state)) {
+        jumpUs = timeUs;
+      } else if (!hasLeftTrustedPath && wasFailing) {
+        jumpUs = NEVER;
+      }
+    }
     if (state.pressureFt() > HIGH_FT) {
       wasFastAndHigh |= knots > FAST_KNOTS;
       if (wasFastAndHigh && knots < SLOW_KNOTS && Math.abs(state.climbFps()) * 60 < STEEP_FPM) {
@@ -82,8 +105,26 @@ final class DoubtMonitor {
     }
   }
 
-  /** A transponder that has never reported a good category is merely old. */
+  /** Notes that the aircraft has been heard without a position, as it is under jamming. */
+  void onPositionsResumed() {
+    isJammed = true;
+  }
+
+  private boolean canHaveFlownTo(Kinematics state) {
+    if (lastTrusted == null) {
+      return true;
+    }
+    double seconds = (positionUs - lastTrustedUs) / 1e6;
+    double speedMps =
+        SPEED_FACTOR_MAX * Math.max(lastTrusted.speedMps(), state.speedMps())
+            + MEAN_ACCELERATION_MPS2 * seconds;
+    return state.distanceM(lastTrusted)
+        <= RETURN_TOLERANCE_M + Math.min(speedMps, AircraftLimits.FASTEST_MPS) * seconds;
+  }
+
+  /** A transponder that has stated neither a good category nor its version may merely be old. */
   private void updateIntegrity(Quality quality) {
+    hadAnyIntegrity |= !Objects.equals(quality.nic(), 0);
     hadGoodNic |= isGood(quality.nic());
     hadGoodNacp |= isGood(quality.nacp());
     boolean hasFailed =
@@ -93,6 +134,12 @@ final class DoubtMonitor {
     failedPositions = hasFailed ? Math.min(failedPositions + 1, FAILED_POSITIONS_NEEDED) : 0;
     if (failedPositions == FAILED_POSITIONS_NEEDED) {
       integrityLostUs = positionUs;
+      isJammed = true;
+      if (!hadAnyIntegrity) {
+        // The earlier positions were trusted only because the version was not known yet.
+        lastTrusted = null;
+        hasLeftTrustedPath = false;
+      }
     }
   }
 
@@ -120,6 +167,14 @@ final class DoubtMonitor {
       isRecovery &=
           to.distanceM(lastTrusted) <= RETURN_TOLERANCE_M + AircraftLimits.FASTEST_MPS * seconds;
     }
+    Kinematics onPath = deadReckoned(timeUs);
+    hasLeftTrustedPath =
+        !isRecovery
+            && onPath != null
+            && (!hasLostIntegrity()
+                || hasLeftTrustedPath
+                || to.distanceM(onPath) > from.distanceM(onPath) + RETURN_TOLERANCE_M);
+    isJammed |= hasLostIntegrity();
     jumpUs = isRecovery ? NEVER : timeUs;
     return !isRecovery;
   }
@@ -140,6 +195,9 @@ final class DoubtMonitor {
     }
     if (isHeld(tooSlowUs, HOLD_US) || isHeld(falseVelocityUs, 0)) {
       return Doubt.IMPOSSIBLE_MOTION;
+    }
+    if (isHeld(suspectUs, HOLD_US)) {
+      return Doubt.SUSPECT;
     }
     return hasLostIntegrity() ? Doubt.INTEGRITY_LOST : null;
   }
@@ -191,6 +249,9 @@ final class DoubtMonitor {
     wasFastAndHigh = evidence.wasFastAndHigh();
     lastTrusted = evidence.lastTrusted();
     lastTrustedUs = evidence.lastTrustedUs();
+    hadAnyIntegrity = lastTrusted != null;
+    hasLeftTrustedPath = lastTrusted != null && jumpUs != NEVER;
+    isJammed = evidence.hasLostIntegrity();
     if (evidence.hasLostIntegrity()) {
       hadGoodNic = true;
       hadGoodNacp = true;

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class ReportedValues {
   private static final int MAX_VERTICAL_RATE_FPS = 300;
   private static final int HEIGHT_TOLERANCE_FT = 300;
+  private static final int REPLY_STEP_MAX_FT = 1_000;
 
   /** The number of consecutive reports after which a jump in height is accepted. */
   private static final int JUMP_CONFIRMATIONS_NEEDED = 3;
@@ -26,6 +27,7 @@ final class ReportedValues {
   final TimedValue speedMilliknots = new TimedValue();
   final TimedValue trackMillidegrees = new TimedValue();
   final TimedValue climbFpm = new TimedValue();
+  final ReportedStatus status = new ReportedStatus();
   @Nullable String callsign;
   @Nullable String squawk;
   long callsignUs = Long.MIN_VALUE;
@@ -40,6 +42,7 @@ final class ReportedValues {
   private double positionFt = Double.NaN;
   private long positionUs;
 
+  private double lastReportedFt = Double.NaN;
   private int pressureJumps;
   private int geometricJumps;
   private double eastShare;
@@ -61,7 +64,12 @@ final class ReportedValues {
       squawk = report.squawk();
       squawkUs = timeUs;
     }
-    pressureJumps = updateHeight(pressureFt, pressureJumps, report.pressureFt(), timeUs);
+    status.update(report);
+    if (isUnconfirmedReply(report)) {
+      discardedHeights++;
+    } else {
+      pressureJumps = updateHeight(pressureFt, pressureJumps, report.pressureFt(), timeUs);
+    }
     geometricJumps = updateHeight(geometricFt, geometricJumps, report.geometricFt(), timeUs);
     if (report.geometricFt() != null) {
       isQnhAltitude = report.quality().qnhAltitude();
@@ -80,6 +88,23 @@ final class ReportedValues {
     if (report.climbFpm() != null && AircraftLimits.isRate(report.climbFpm())) {
       climbFpm.update(report.climbFpm(), timeUs);
     }
+  }
+
+  /**
+   * Returns whether a height without a position is far from the last one, and fits no current one.
+   * It may come from a garbled Mode S reply, whose parity cannot be checked, so it counts only once
+   * the next agrees.
+   */
+  private boolean isUnconfirmedReply(TargetReport report) {
+    Integer feet = report.pressureFt();
+    if (feet == null) {
+      return false;
+    }
+    boolean isFar =
+        Math.abs(feet - lastReportedFt) > REPLY_STEP_MAX_FT
+            && !(Math.abs(feet - pressureFt.orNaN(report.timeUs())) <= REPLY_STEP_MAX_FT);
+    lastReportedFt = feet;
+    return isFar && report.place() == null;
   }
 
   /** Updates a height, and returns the new number of consecutive jumps. */

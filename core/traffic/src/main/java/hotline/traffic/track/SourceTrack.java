@@ -101,7 +101,7 @@ final class SourceTrack {
   SourceTrack(String feed, SilenceLimits limits, TargetReport first) {
     this.feed = feed;
     this.limits = limits;
-    tracker = first.tracker();
+    tracker = trackerOf(first);
     sensor = sensorOf(first);
   }
 
@@ -110,8 +110,17 @@ final class SourceTrack {
     return report.quality().sensor() == Sensor.ADS_B ? Sensor.UNKNOWN : report.quality().sensor();
   }
 
+  /** A ground station can relay one aircraft both under its address and as an anonymous track. */
+  private static int trackerOf(TargetReport report) {
+    return report.quality().sensor() == Sensor.REBROADCAST
+            && report.aircraft() != null
+            && report.aircraft().startsWith("~")
+        ? -1
+        : report.tracker();
+  }
+
   boolean isSourceOf(String reportFeed, TargetReport report) {
-    return tracker == report.tracker() && sensor == sensorOf(report) && feed.equals(reportFeed);
+    return tracker == trackerOf(report) && sensor == sensorOf(report) && feed.equals(reportFeed);
   }
 
   boolean hasSameSource(SourceTrack other) {
@@ -152,6 +161,7 @@ final class SourceTrack {
     Place place = report.place();
     long timeUs = report.timeUs();
     double residualM = trail == null || place == null ? 0 : trail.residualM(place, timeUs, values);
+    boolean wasHeardWithoutPosition = values.lastReportUs - lastSeenUs() > Tracks.HELD_US;
     updateValues(report);
     if (place == null || (trail != null && timeUs <= trail.timeUs())) {
       return;
@@ -166,6 +176,9 @@ final class SourceTrack {
     } else {
       if (timeUs - trail.timeUs() > limits.lostUs()) {
         appear(timeUs);
+      }
+      if (wasHeardWithoutPosition) {
+        doubts.onPositionsResumed();
       }
       velocityCheck.update(trail, place, timeUs, values);
       trail.add(place, timeUs, residualM);

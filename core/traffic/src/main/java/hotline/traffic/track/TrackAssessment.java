@@ -1,5 +1,6 @@
 package hotline.traffic.track;
 
+import hotline.traffic.report.AircraftStatus.Emergency;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  *     a source which differs, that at the last known height, and that which follows from the last
  *     trusted position
  * @param qnhAltitude whether {@link Track#geometricFt} is an altitude corrected for QNH
+ * @param emergency the emergency that a source has reported twice
+ * @param resolutionAdvisory whether the aircraft reports an active resolution advisory
  */
 public record TrackAssessment(
     @Nullable Doubt doubt,
@@ -26,7 +29,9 @@ public record TrackAssessment(
     @Nullable String aliasOf,
     List<String> mergedIds,
     List<Kinematics> alternatives,
-    boolean qnhAltitude) {
+    boolean qnhAltitude,
+    Emergency emergency,
+    boolean resolutionAdvisory) {
   /** The assessment of a trusted and timely track about which nothing else is known. */
   public static final TrackAssessment TRUSTED = of(null);
 
@@ -36,6 +41,27 @@ public record TrackAssessment(
     alternatives = List.copyOf(alternatives);
   }
 
+  /** Creates the assessment of an aircraft that reports neither an emergency nor an advisory. */
+  public TrackAssessment(
+      @Nullable Doubt doubt,
+      long delayUs,
+      @Nullable String address,
+      @Nullable String aliasOf,
+      List<String> mergedIds,
+      List<Kinematics> alternatives,
+      boolean qnhAltitude) {
+    this(
+        doubt,
+        delayUs,
+        address,
+        aliasOf,
+        mergedIds,
+        alternatives,
+        qnhAltitude,
+        Emergency.NONE,
+        false);
+  }
+
   /** Returns an assessment that consists only of the given doubt. */
   public static TrackAssessment of(@Nullable Doubt doubt) {
     return new TrackAssessment(doubt, 0, null, null, List.of(), List.of(), false);
@@ -43,6 +69,14 @@ public record TrackAssessment(
 
   TrackAssessment withDoubt(Doubt reason) {
     return new TrackAssessment(
-        reason, delayUs, address, aliasOf, mergedIds, alternatives, qnhAltitude);
+        reason,
+        delayUs,
+        address,
+        aliasOf,
+        mergedIds,
+        alternatives,
+        qnhAltitude,
+        emergency,
+        resolutionAdvisory);
   }
 }

@@ -446,12 +446,18 @@ final class ActionSelector {
     SampledPath remaining = self.remainingPath(action, ageS);
     SampledPath abandoned = self.abandonedPath(action);
     double closest = geometry.closestToOther(remaining);
-    return (closest < PairGeometry.SAFE_DISTANCE
+    return isBlindChangeOfLevel(action)
+        || (closest < PairGeometry.SAFE_DISTANCE
             && closest + REVERSAL_GAIN < geometry.closestToOther(abandoned))
         || shownForOther.stream().anyMatch(each -> geometry.leadToSameLevel(action, each))
         || holdsForAnyMember(
             thirdAircraft, action, (check, flown) -> check.requiresAbandoning(flown, ageS))
         || approachesTerrain(remaining, abandoned);
+  }
+
+  boolean isBlindChangeOfLevel(AvoidingAction action) {
+    return !action.isTurn()
+        && (self.state.hasNoHeight() || scene.hasUnpredictableLevel(geometry.other.id));
   }
 
   /** Returns whether an action leads towards a place at which a third aircraft may be. */

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param declaredPath its future path according to its declaration; null if it follows none
  * @param geometricOnly whether the aircraft reports no pressure altitude
  * @param geometricOffsetFt the geometric height minus {@code heightFt}; NaN if it reports none. If
- *     {@code geometricOnly} is set too, the height is an altitude corrected for QNH
+ *     {@code geometricOnly} is set too, the height is an altitude corrected for QNH. It is infinite
+ *     if the aircraft reports no height at all, in which case {@code heightFt} has no meaning
  */
 record AircraftSnapshot(
     double latDegrees,
@@ -119,6 +120,14 @@ record AircraftSnapshot(
         offsetFt);
   }
 
+  AircraftSnapshot withoutHeight() {
+    return withHeight(heightFt, true, Double.POSITIVE_INFINITY);
+  }
+
+  boolean hasNoHeight() {
+    return Double.isInfinite(geometricOffsetFt);
+  }
+
   private boolean hasOnlyQnhAltitude() {
     return geometricOnly && Double.isNaN(geometricOffsetFt);
   }
@@ -128,6 +137,9 @@ record AircraftSnapshot(
     if (!geometricOnly && !other.geometricOnly) {
       return HeightBasis.PRESSURE;
     }
+    if (hasNoHeight() || other.hasNoHeight()) {
+      return HeightBasis.UNKNOWN;
+    }
     return Double.isNaN(geometricOffsetFt + other.geometricOffsetFt)
             && !(hasOnlyQnhAltitude() && other.hasOnlyQnhAltitude())
         ? HeightBasis.MIXED
@@ -136,6 +148,9 @@ record AircraftSnapshot(
 
   /** Returns what must be added to this height to compare it with that of the other aircraft. */
   double heightOffsetToFt(AircraftSnapshot other) {
+    if (hasNoHeight() || other.hasNoHeight()) {
+      return other.heightFt - heightFt;
+    }
     return heightBasisWith(other) == HeightBasis.GEOMETRIC && !hasOnlyQnhAltitude()
         ? geometricOffsetFt - other.geometricOffsetFt
         : 0;
@@ -146,17 +161,21 @@ record AircraftSnapshot(
    * both. Their difference is then the geometric one, and the other's flight levels stay valid.
    */
   AircraftSnapshot withHeightAlignedTo(AircraftSnapshot other) {
-    double shiftFt = geometricOnly ? heightOffsetToFt(other) : 0;
+    if (hasNoHeight()) {
+      return withHeight(other.heightFt, true, geometricOffsetFt);
+    }
+    double shiftFt = geometricOnly && !other.hasNoHeight() ? heightOffsetToFt(other) : 0;
     return shiftFt == 0 ? this : withHeight(heightFt + shiftFt, true, -shiftFt);
   }
 
   AircraftState toAircraftState(String id) {
+    double geometricFt = hasOnlyQnhAltitude() ? heightFt : heightFt + geometricOffsetFt;
     return new AircraftState(
         id,
         Math.clamp(latDegrees, -90, 90),
         lngDegrees,
         geometricOnly ? Double.NaN : heightFt,
-        hasOnlyQnhAltitude() ? heightFt : heightFt + geometricOffsetFt,
+        hasNoHeight() ? Double.NaN : geometricFt,
         eastMps(),
         northMps(),
         filteredClimbFps);

@@ -3,7 +3,8 @@ package hotline.traffic.watch;
 import hotline.traffic.track.Kinematics;
 
 /**
- * The estimated position and motion of an airborne aircraft. At least one height is known.
+ * The estimated position and motion of an airborne aircraft. Only a {@linkplain
+ * Scene#possibleStates possible state} can lack both heights.
  *
  * @param id the identifier of its track
  * @param pressureFt the height on 1013.25 hPa; NaN if unknown

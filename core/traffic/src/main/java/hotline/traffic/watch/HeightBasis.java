@@ -12,9 +12,14 @@ public enum HeightBasis {
    * One aircraft reports only a pressure height, and the other only a geometric height. The margin
    * between datums is added to the vertical minimum.
    */
-  MIXED;
+  MIXED,
+  /** An aircraft reports no height, and may be at any level. Only a pass within 1 NM counts. */
+  UNKNOWN;
 
   Minima applyTo(Minima minima, long datumMarginFt) {
+    if (this == UNKNOWN) {
+      return new Minima(1_852_000, 100_000);
+    }
     return this == MIXED ? minima.widened(0, (double) datumMarginFt) : minima;
   }
 }

@@ -32,13 +32,13 @@ import org.jspecify.annotations.Nullable;
  * Monitors live tracks for conflicts. It uses the same prediction as {@link Replay}, and maintains
  * one situation for each pair from its first alert to its end.
  *
- * <p>It watches airborne tracks that have a pressure altitude or a geometric height ({@link
- * HeightBasis}). It uses their reported motion, or else derives it ({@link DerivedMotion}). Each
- * position is extrapolated to the time of the update, by at most {@link
- * Tracker#EXTRAPOLATION_MAX_US}. At most {@link #SITUATIONS_MAX} situations are open at once, with
- * priority for this party's aircraft, then for trusted positions, and then for those that begin
- * soonest. The same number of ended situations is retained for {@link #KEPT_US}, or for {@link
- * Contacts#LOST_RETENTION_US} if contact was lost.
+ * <p>It watches the airborne tracks ({@link HeightBasis}), of which those without a height are
+ * compared only with this party's aircraft. It uses their reported motion, or else derives it
+ * ({@link DerivedMotion}). Each position is extrapolated to the time of the update, by at most
+ * {@link Tracker#EXTRAPOLATION_MAX_US}. At most {@link #SITUATIONS_MAX} situations are open at
+ * once, with priority for this party's aircraft, then for trusted positions, and then for those
+ * that begin soonest. The same number of ended situations is retained for {@link #KEPT_US}, or for
+ * {@link Contacts#LOST_RETENTION_US} if contact was lost.
  *
  * <p>Every state that an aircraft may have is checked ({@link Reading}), and all states of two
  * aircraft share one situation. Doubt about a position therefore only adds alerts.
@@ -295,21 +295,26 @@ public final class LiveWatch {
       } else if (track.state() == Track.State.LIVE && !track.onGround() && track.place() != null) {
         AircraftSnapshot shown = snapshotOf(track, track.place(), nowUs);
         if (shown != null) {
-          readings.add(new Reading(track, Reading.Kind.SHOWN, shown, shown));
           ids.add(track.id());
+        }
+        if (shown != null && !shown.hasNoHeight()) {
+          readings.add(new Reading(track, Reading.Kind.SHOWN, shown, shown));
         }
         Reading.addOthers(track, shown, otherReadings);
       }
     }
     watchedTracks.endUpdate(nowUs);
     watchedTrackCount = readings.size();
-    readings.addAll(otherReadings);
+    otherReadings.stream().filter(each -> !each.state().hasNoHeight()).forEach(readings::add);
+    List<AircraftSnapshot> withHeight = readings.stream().map(Reading::state).toList();
+    otherReadings.stream().filter(each -> each.state().hasNoHeight()).forEach(readings::add);
     lastUpdateComplete = true;
     followMergedTracks(tracks);
     reviewSituations(tracks, ids, silent, nowUs);
     expireSituations(nowUs);
     CandidatePairFinder.CandidatePairs pairs =
-        candidateFinder.findPairs(readings.stream().map(Reading::state).toList(), datumMarginFt);
+        HeightlessPairs.addTo(
+            candidateFinder.findPairs(withHeight, datumMarginFt), readings, withHeight.size(), own);
     lastUpdateComplete &= pairs.isComplete();
     Formations formations = findFormations(readings, pairs, own, nowUs);
     checkPairs(readings, pairs, own, nowUs);
@@ -459,11 +464,14 @@ public final class LiveWatch {
     RelativeMotion motion = one.relativeTo(other);
     double inS = motion.nearest(0, lookAheadS);
     Optional<Prediction> predicted =
-        predictorFor(
-                basis.applyTo(
-                    minimaAt(one.extrapolatedBy(inS), other.extrapolatedBy(inS)), datumMarginFt))
-            .predict(one, other, sameParty, wasRaised)
-            .or(() -> predictLossAtOtherLevels(one, other, motion, basis));
+        basis == HeightBasis.UNKNOWN
+            ? HeightlessPairs.predict(motion, lookAheadS, wasRaised)
+            : predictorFor(
+                    basis.applyTo(
+                        minimaAt(one.extrapolatedBy(inS), other.extrapolatedBy(inS)),
+                        datumMarginFt))
+                .predict(one, other, sameParty, wasRaised)
+                .or(() -> predictLossAtOtherLevels(one, other, motion, basis));
     double metres = motion.horizontalM(0);
     double feet = motion.vertical(0);
     boolean lost = basis.applyTo(minimaAt(one, other), datumMarginFt).areLost(metres * 1000, feet);
@@ -494,7 +502,11 @@ public final class LiveWatch {
     if (!wasRaised && known.alertState.isRaised()) {
       known.alertNumber = ++raisedAlertCount;
     }
-    known.recordDistance(metres, feet, basis);
+    known.restsOnHeights |= basis != HeightBasis.UNKNOWN;
+    known.recordDistance(
+        metres,
+        feet,
+        first.shown().hasNoHeight() || second.shown().hasNoHeight() ? HeightBasis.UNKNOWN : basis);
     known.recordApproach(motion, lookAheadS, nowUs);
   }
 

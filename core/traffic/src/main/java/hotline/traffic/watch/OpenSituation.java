@@ -32,6 +32,9 @@ final class OpenSituation {
 
   boolean involvesOwn;
 
+  /** Whether heights have ever been compared, so that an aircraft without one is not seen. */
+  boolean restsOnHeights;
+
   /** The tracks for which the situation last applied. Either can be an alias of its aircraft. */
   TrackIdPair tracks;
 
@@ -68,7 +71,12 @@ final class OpenSituation {
    * @param isSilent whether the position of either aircraft is too old for a prediction
    */
   void review(List<String> ids, Contacts contacts, boolean isSilent, long nowUs) {
-    if (lostContact != null && contacts.isRegained(lostContact)) {
+    if (lostContact != null
+        && (contacts.isRegained(lostContact)
+            || (!restsOnHeights
+                && lostContact.tracks().stream()
+                    .allMatch(
+                        id -> contacts.horizontalStatusOf(id, lastAppliedUs) == Status.SEEN)))) {
       lostContact = null;
     }
     // A prediction that is not renewed must not rank as the soonest one for ever.
@@ -77,7 +85,13 @@ final class OpenSituation {
     }
     boolean hasLapsed = nowUs - alertState.lastPredictedUs() > PREDICTION_LAPSE_US;
     if (alertState.isRaised() && !isPast()) {
-      List<Status> statuses = ids.stream().map(id -> contacts.statusOf(id, lastAppliedUs)).toList();
+      List<Status> statuses =
+          ids.stream()
+              .map(id ->
+                  restsOnHeights
+                      ? contacts.statusOf(id, lastAppliedUs)
+                      : contacts.horizontalStatusOf(id, lastAppliedUs))
+              .toList();
       if (!statuses.contains(Status.ACCOUNTED_FOR)) {
         if (statuses.contains(Status.LOST)) {
           lostContact = contacts.describeLoss(ids);

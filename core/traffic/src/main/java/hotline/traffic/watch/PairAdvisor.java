@@ -37,8 +37,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>A {@linkplain Surroundings#isBlindDescent descent over unknown ground} is a last resort.
  *   <li>An aircraft has one action for all of its alerts, and aircraft that {@linkplain Formations
  *       fly together} have the same one. It is kept until it becomes unsafe.
- *   <li>An aircraft whose position is doubtful gets no action. Its earlier action resumes when the
- *       doubt ends.
+ *   <li>An aircraft whose position is doubtful, or which reports a resolution advisory, gets no
+ *       action. Its earlier action resumes afterwards.
+ *   <li>Against an aircraft that has no height or reports such an advisory, only turns are advised.
  *   <li>Keep-outs, and places at which a third aircraft may be, are avoided if another action will
  *       do. They never leave an aircraft without advice.
  * </ul>
@@ -136,7 +137,7 @@ public final class PairAdvisor {
   public boolean isInEffect(Scene scene, AircraftAdvice advice) {
     return Objects.equals(
         advice.action(),
-        scene.isDoubtful(advice.aircraft()) ? null : actionOf(scene, advice.aircraft()));
+        !scene.mayBeAdvised(advice.aircraft()) ? null : actionOf(scene, advice.aircraft()));
   }
 
   /**
@@ -200,7 +201,7 @@ public final class PairAdvisor {
       List<String> other,
       boolean isNewAlert,
       boolean isAdviceForOtherNew) {
-    if (scene.isDoubtful(own.getFirst())) {
+    if (!scene.mayBeAdvised(own.getFirst())) {
       return Given.nothing(scene);
     }
     ActionPaths self = pathsOf(scene, own, own.getFirst());
@@ -332,7 +333,11 @@ public final class PairAdvisor {
     for (ActionSelector selector : selectors) {
       List<ActionSelector> others = new ArrayList<>(selectors);
       others.remove(selector);
-      Choice next = selector.select(others, isAvoided);
+      Choice next =
+          selector.select(
+              others,
+              isAvoided.or(action ->
+                  selectors.stream().anyMatch(each -> each.isBlindChangeOfLevel(action))));
       if (next != null
           && (best == null
               || distanceSum(selectors, next)

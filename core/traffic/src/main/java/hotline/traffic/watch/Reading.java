@@ -28,7 +28,9 @@ record Reading(Track track, Kind kind, AircraftSnapshot state, AircraftSnapshot 
     /** One of {@link hotline.traffic.track.TrackAssessment#alternatives}. */
     ALTERNATIVE,
     /** Where the aircraft is now if the old timestamps of its feed are true. */
-    IF_LATE
+    IF_LATE,
+    /** The reported position of an aircraft that has no height. */
+    ANY_LEVEL
   }
 
   /** Adds the readings of a track other than the one that it shows. */
@@ -38,6 +40,9 @@ record Reading(Track track, Kind kind, AircraftSnapshot state, AircraftSnapshot 
       if (state != null) {
         into.add(new Reading(track, Kind.ALTERNATIVE, state, shown == null ? state : shown));
       }
+    }
+    if (shown != null && shown.hasNoHeight()) {
+      into.add(new Reading(track, Kind.ANY_LEVEL, shown, shown));
     }
     if (shown != null && mayBeLate(track)) {
       AircraftSnapshot now = shown.extrapolatedBy(track.assessment().delayUs() / 1e6);

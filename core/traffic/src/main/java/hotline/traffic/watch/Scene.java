@@ -146,15 +146,30 @@ public final class Scene {
                 motion.vxM(),
                 motion.vyM(),
                 motion.above() - Math.clamp(motion.above(), -marginFt, marginFt),
-                motion.climb()));
+                one.hasNoHeight() || other.hasNoHeight() ? 0 : motion.climb()));
       }
     }
     return all;
   }
 
-  /** Returns whether an aircraft is watched at a position that is not doubtful. */
+  /** Returns whether an aircraft is watched with a height, at a position that is not doubtful. */
   public boolean isReliablyChecked(String id) {
-    return findAircraft(id) != null && !isDoubtful(id);
+    return findAircraft(id) != null && !isDoubtful(id) && !states.hasNoHeight(id);
+  }
+
+  /** Returns whether an aircraft, or another of its formation, reports a resolution advisory. */
+  public boolean hasResolutionAdvisory(String id) {
+    return formations.groupOf(id).stream().anyMatch(states::hasAdvisory);
+  }
+
+  /** Returns whether an aircraft may be given a manoeuvre, or be told to cancel one. */
+  public boolean mayBeAdvised(String id) {
+    return !isDoubtful(id) && !hasResolutionAdvisory(id);
+  }
+
+  /** Returns whether an aircraft may be or move at any level, so that only a turn avoids it. */
+  boolean hasUnpredictableLevel(String id) {
+    return states.hasNoHeight(id) || hasResolutionAdvisory(id);
   }
 
   /** Returns whether the heights in this aircraft's advice are geometric heights. */
@@ -221,7 +236,8 @@ public final class Scene {
   /**
    * Returns the manoeuvres of both aircraft, best first: sorted by their effect on the loss, and
    * then by the number of other aircraft that they conflict with. The list is empty if either
-   * aircraft is no longer watched. An aircraft with a doubtful position has no manoeuvres.
+   * aircraft is no longer watched. An aircraft that {@linkplain #mayBeAdvised may not be advised}
+   * has no manoeuvres.
    *
    * <p>Each manoeuvre assumes that the other aircraft does nothing, so two of them may cancel each
    * other. {@link PairAdvisor} gives advice that both aircraft can follow.
@@ -244,13 +260,14 @@ public final class Scene {
 
   private void evaluateManoeuvres(
       String id, AircraftSnapshot self, String otherId, AircraftSnapshot other, List<Advice> into) {
-    if (isDoubtful(id)) {
+    if (!mayBeAdvised(id)) {
       return;
     }
     List<NearbyAircraft> near = findNearbyAircraft(id, self, otherId);
     NearbyAircraft counterpart = toNearbyAircraft(otherId, other, self);
     for (Manoeuvre manoeuvre : Manoeuvre.values()) {
-      if (!isManoeuvrePossible(self, manoeuvre)) {
+      boolean isTurn = manoeuvre == Manoeuvre.TURN_LEFT || manoeuvre == Manoeuvre.TURN_RIGHT;
+      if (!isManoeuvrePossible(self, manoeuvre) || (!isTurn && hasUnpredictableLevel(otherId))) {
         continue;
       }
       PathGenerator.SampledPath path = possiblePaths.manoeuvrePath(self, 0, 0, manoeuvre);

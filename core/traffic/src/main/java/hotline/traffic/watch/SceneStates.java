@@ -22,11 +22,13 @@ final class SceneStates {
 
   final List<AircraftSnapshot> shown;
 
-  /** The assessments of the tracks that are doubtful or are aliases, by ID. */
+  /** The assessments of the tracks about which anything is known, by ID. */
   private final Map<String, TrackAssessment> assessments = new HashMap<>();
 
   /** The states that no main track shows, by the ID of the main track. */
   private final Map<String, List<AircraftSnapshot>> others = new LinkedHashMap<>();
+
+  private final Map<String, AircraftSnapshot> heightless = new HashMap<>();
 
   /** The index of each track ID. It is built lazily, because most scenes are never queried. */
   private final Map<String, Integer> indexById = new HashMap<>();
@@ -48,10 +50,21 @@ final class SceneStates {
       if (!each.isMain()) {
         others.computeIfAbsent(track.mainId(), _ -> new ArrayList<>()).add(each.state());
       }
-      if (track.isDoubtful() || !each.isMain()) {
+      if (each.kind() == Reading.Kind.ANY_LEVEL) {
+        heightless.put(track.id(), each.state());
+      }
+      if (!track.assessment().equals(TrackAssessment.TRUSTED)) {
         assessments.put(track.id(), track.assessment());
       }
     }
+  }
+
+  boolean hasAdvisory(String id) {
+    return assessments.getOrDefault(id, TrackAssessment.TRUSTED).resolutionAdvisory();
+  }
+
+  boolean hasNoHeight(String id) {
+    return heightless.containsKey(id);
   }
 
   boolean isDoubtful(String id) {
@@ -70,7 +83,7 @@ final class SceneStates {
       }
     }
     Integer at = indexById.get(id);
-    return at == null ? null : shown.get(at);
+    return at == null ? heightless.get(id) : shown.get(at);
   }
 
   /** Returns all states of the aircraft that a track shows. */

@@ -4,6 +4,7 @@ import hotline.airspace.Ellipsoid;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Doubt;
 import hotline.traffic.track.Track;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,10 @@ final class WatchedTrack {
   private static final double STEP_MAX_M = 500;
 
   private static final double STEP_MAX_FT = 300;
+
+  /** Stands in for an unknown height. It is too low to enter the statistics of cruising levels. */
+  private static final int NOMINAL_HEIGHT_FT = 15_000;
+
   private static final double TURN_MAX_DEGREES_PER_S = 10;
 
   final String id;
@@ -37,6 +42,9 @@ final class WatchedTrack {
    * altitude.
    */
   private @Nullable Tracker geometricTracker;
+
+  /** The tracker that filters the motion of an aircraft without any height, and otherwise null. */
+  private @Nullable Tracker heightlessTracker;
 
   private long positionTimeUs = Long.MIN_VALUE;
 
@@ -74,6 +82,7 @@ final class WatchedTrack {
         || (isDisputed && hasSwerved(track))) {
       pressureTracker = new Tracker(levelStatistics);
       geometricTracker = null;
+      heightlessTracker = null;
       positionTimeUs = Long.MIN_VALUE;
     }
     source = track.source();
@@ -122,6 +131,15 @@ final class WatchedTrack {
   }
 
   private @Nullable AircraftSnapshot updateTrackers(Track track, Place place) {
+    if (!track.hasHeight()) {
+
+      heightlessTracker =
+          Objects.requireNonNullElseGet(heightlessTracker, () -> new Tracker(levelStatistics));
+      AircraftSnapshot found =
+          heightlessTracker.update(toObservation(track, place, NOMINAL_HEIGHT_FT, null));
+      return found == null ? null : found.withoutHeight();
+    }
+    heightlessTracker = null;
     Integer pressureFt = track.pressureFt();
     Integer geometricFt = track.geometricFt();
     AircraftSnapshot byPressure =

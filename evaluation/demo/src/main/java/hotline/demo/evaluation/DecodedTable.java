@@ -1,5 +1,7 @@
 package hotline.demo.evaluation;
 
+import hotline.demo.replay.AsterixDatagrams;
+import hotline.node.feed.ReceiverOutput;
 import hotline.node.feed.RecordingFile;
 import hotline.traffic.asterix.Asterix;
 import hotline.traffic.modes.BeastClock;
@@ -8,12 +10,10 @@ import hotline.traffic.modes.ModeS;
 import hotline.traffic.modes.ModeSReports;
 import hotline.traffic.modes.TurnReport;
 import hotline.traffic.pcap.Capture;
-import hotline.traffic.pcap.CaptureReader;
 import hotline.traffic.report.Place;
 import hotline.traffic.report.TargetReport;
 import hotline.traffic.sbs.SbsLine;
 import java.math.BigDecimal;
-import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +33,6 @@ final class DecodedTable {
       "type,mlat_12mhz,signal,frame_hex,df,icao24,typecode,altitude_ft,callsign,ground_speed_kt,"
           + "track_deg,vertical_rate_fpm,crc_ok,lat_deg,lon_deg,squawk";
 
-  private static final int BLOCK_HEADER_BYTES = 3;
   private static final int CHUNK_BYTES = 1 << 20;
 
   private final RecordingFile file;
@@ -70,13 +69,8 @@ final class DecodedTable {
    */
   void decodeAsterix(boolean capture, int category, Consumer<String> rowConsumer) {
     rowConsumer.accept(REPORT_HEADER);
-    CaptureReader packets =
-        capture
-            ? new CaptureReader(file::readBytes, reason -> countRejects(reason.name(), 1))
-            : null;
-    for (Capture.Datagram each = nextDatagram(packets);
-        each != null;
-        each = nextDatagram(packets)) {
+    var datagrams = new AsterixDatagrams(file, capture, reason -> countRejects(reason, 1));
+    for (Capture.Datagram each = datagrams.next(); each != null; each = datagrams.next()) {
       Asterix decoded = Asterix.decode(each.payload(), each.timeUs(), category);
       decoded.reports().stream()
           .filter(report -> !report.endsTrack())
@@ -84,25 +78,6 @@ final class DecodedTable {
               report -> emitRow(formatRow(report, formatScaled(report.timeUs(), 6)), rowConsumer));
       decoded.rejects().forEach((reason, count) -> countRejects(reason.name(), count));
     }
-  }
-
-  /**
-   * Returns the next datagram, or the next raw block if {@code packets} is null. Returns null at
-   * the end of the file.
-   */
-  private Capture.@Nullable Datagram nextDatagram(@Nullable CaptureReader packets) {
-    if (packets != null) {
-      return packets.next();
-    }
-    byte[] header = file.readBytes(BLOCK_HEADER_BYTES);
-    int length = header.length < BLOCK_HEADER_BYTES ? 0 : ByteBuffer.wrap(header).getChar(1);
-    if (length <= BLOCK_HEADER_BYTES) {
-      countRejects(Asterix.Reject.BAD_LENGTH.name(), header.length == 0 ? 0 : 1);
-      return null;
-    }
-    byte[] rest = file.readBytes(length - BLOCK_HEADER_BYTES);
-    return new Capture.Datagram(
-        0, 0, ByteBuffer.allocate(BLOCK_HEADER_BYTES + rest.length).put(header).put(rest).array());
   }
 
   /**
@@ -131,6 +106,7 @@ final class DecodedTable {
     ModeSReports reports = new ModeSReports();
     byte[] chunk = file.readBytes(CHUNK_BYTES);
     BeastClock clock = new BeastClock(new BeastStream().add(chunk));
+    Optional<ReceiverOutput> other = ReceiverOutput.BEAST_FRAMES.findOtherIn(chunk, chunk.length);
     for (; chunk.length > 0; chunk = file.readBytes(CHUNK_BYTES)) {
       for (BeastStream.Frame frame : stream.add(chunk)) {
         switch (ModeS.read(frame.bytes())) {
@@ -142,7 +118,7 @@ final class DecodedTable {
         }
       }
     }
-    countRejects("SKIPPED_BYTES", stream.skipped());
+    countRejects(other.map(Enum::name).orElse("SKIPPED_BYTES"), stream.skipped());
     countRejects("RECEIVER_STATUS", stream.statusFrames());
   }
 

@@ -5,9 +5,14 @@ import static hotline.airspace.typed.TypedDistance.NAUTICAL_MILE_MM;
 import hotline.airspace.Minima;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
+import hotline.api.view.traffic.FeedKind;
 import hotline.cli.client.FileException;
 import hotline.cli.print.Output;
 import hotline.cli.print.Table;
+import hotline.demo.replay.FeedReplay;
+import hotline.demo.replay.RecordedFeed;
+import hotline.demo.replay.RecordedJsonFolder;
+import hotline.node.feed.RecordingFile;
 import hotline.traffic.csv.CsvColumns;
 import hotline.traffic.csv.RecordingReader;
 import hotline.traffic.watch.Alert;
@@ -19,16 +24,21 @@ import hotline.traffic.watch.Recording;
 import hotline.traffic.watch.Replay;
 import hotline.traffic.watch.ReplayCoverage;
 import hotline.traffic.watch.Score;
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -44,11 +54,14 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
     name = "replay",
     description = {
-      "Runs conflict detection over recorded traffic, and reports losses of separation, alerts and"
-          + " their accuracy.",
-      "FILE has the columns time_s, icao24, callsign, … that docs/reference/feeds.md describes."
+      "Runs the traffic checks over a recording.",
+      "A recorded feed (Beast, BaseStation, ASTERIX or aircraft.json) is played as a node would receive it. The result is what would have sounded, the doubts, and what could not be checked.",
+      "A table with the columns time_s, icao24, callsign, … (docs/reference/feeds.md) is scored instead. The result is its losses of separation, the alerts and their accuracy."
     },
-    footer = "hotline replay day.csv.gz --minima 5nm,800ft --lookahead 120s")
+    footer = {
+      "hotline replay receiver.beast.gz --ours FIN7TV,4601f6",
+      "hotline replay day.csv.gz --minima 5nm,800ft --lookahead 120s"
+    })
 public final class ReplayCommand implements Callable<Integer> {
   private static final JsonMapper JSON_MAPPER =
       JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
@@ -64,17 +77,38 @@ public final class ReplayCommand implements Callable<Integer> {
   /** The maximum number of rows, which is about 14 GB of text. */
   private static final int ROWS_MAX = 200_000_000;
 
+  private static final Set<String> FEED_OPTIONS =
+      Set.of("--format", "--ours", "--minima", "--lookahead", "--json");
+
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "FILE", description = "The recording. It may be compressed (.gz).")
+  @Parameters(
+      paramLabel = "FILE",
+      description =
+          "The recording, which may be compressed (.gz), or a folder with copies of aircraft.json.")
   private Path file = Path.of("");
+
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      description =
+          "The format of a feed, if it is not recognised: beast, sbs, cat062, cat021 or aircraft-json.")
+  private @Nullable FeedKind format;
+
+  @Option(
+      names = "--ours",
+      paramLabel = "AIRCRAFT",
+      split = ",",
+      description = "Our aircraft in a feed, by call sign, address or squawk.")
+  private List<String> ours = new ArrayList<>();
 
   @Option(
       names = "--minima",
       paramLabel = "NM,FT",
       defaultValue = "5nm,1000ft",
       converter = WatchArguments.MinimaConverter.class,
-      description = "The horizontal and vertical separation minima (default: ${DEFAULT-VALUE}).")
+      description =
+          "The horizontal and vertical separation minima (default: ${DEFAULT-VALUE} for a table, and 5nm,800ft for a feed, as in a node).")
   private Minima minima = new Minima(9_260_000, 1_000);
 
   @Option(
@@ -149,7 +183,11 @@ public final class ReplayCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try {
-      return runReplay();
+      return Files.isDirectory(file)
+          ? replayFeed(RecordedJsonFolder.open(file))
+          : TrafficFiles.read(file, this::replayFile);
+    } catch (IOException e) {
+      throw new FileException(file, e);
     } catch (OutOfMemoryError e) {
       // Catching this is safe: the data that was read is now unreachable, and no other thread is
       // running.
@@ -160,8 +198,37 @@ public final class ReplayCommand implements Callable<Integer> {
     }
   }
 
-  private int runReplay() {
-    Recording recording = readRecording();
+  private int replayFile(RecordingFile open) throws IOException {
+    Optional<RecordedFeed> feed =
+        format == null ? RecordedFeed.recognise(open) : Optional.of(RecordedFeed.of(open, format));
+    return feed.isPresent() ? replayFeed(feed.get()) : replayTable(readRecording(open));
+  }
+
+  private int replayFeed(RecordedFeed feed) throws IOException {
+    CommandLine command = spec.commandLine();
+    for (var each : command.getParseResult().matchedOptions()) {
+      if (!each.inherited() && !FEED_OPTIONS.contains(each.longestName())) {
+        throw new CommandLine.ParameterException(
+            command,
+            each.longestName()
+                + " applies only to tables, and this recording is a feed. Leave it out.");
+      }
+    }
+    boolean hasMinima = command.getParseResult().hasMatchedOption("--minima");
+    FeedReplay.run(
+        feed,
+        new FeedReplay.Options(hasMinima ? minima : null, lookAheadS, ours, json),
+        command.getOut(),
+        command.getErr());
+    return 0;
+  }
+
+  private int replayTable(Recording recording) {
+    if (!ours.isEmpty()) {
+      throw new CommandLine.ParameterException(
+          spec.commandLine(),
+          "--ours applies only to feeds, and this recording is a table. Leave it out.");
+    }
     ReplayCoverage coverage = requireSufficientCoverage(recording);
     Replay replay =
         Replay.of(recording, new Replay.Settings(minima, lookAheadS, aboveFt, useDeclarations));
@@ -183,7 +250,7 @@ public final class ReplayCommand implements Callable<Integer> {
    * Reads the recording and reports the first malformed rows. Rejects the file if at least half of
    * its rows are malformed.
    */
-  private Recording readRecording() {
+  private Recording readRecording(RecordingFile open) {
     List<String> problems = new ArrayList<>();
     Consumer<RecordingReader.Problem> collector =
         problem -> {
@@ -191,8 +258,7 @@ public final class ReplayCommand implements Callable<Integer> {
             problems.add(problem.in(file.toString()).toString());
           }
         };
-    Recording recording =
-        TrafficFiles.read(file, open -> Recording.read(open.lines(), fold, ROWS_MAX, collector));
+    Recording recording = Recording.read(open.lines(), fold, ROWS_MAX, collector);
     Map<Recording.Reject, Long> rejects = recording.rejects();
     if (rejects.containsKey(Recording.Reject.TOO_MANY)) {
       throw new FileException(

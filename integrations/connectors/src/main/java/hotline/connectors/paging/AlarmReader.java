@@ -284,14 +284,16 @@ final class AlarmReader {
         "/todo",
         1,
         details,
-        item.topic() == PagingTopic.FAULT ? summaryOf(item) : null);
+        summaryOf(item));
   }
 
-  /** Returns a fault's title without call signs, which only the details of a page may contain. */
-  private static Sentence summaryOf(TodoItem item) {
-    return item.kind() == ItemKind.UNRELIABLE_TRAFFIC
-        ? Sentence.of("todo.unreliable.paged")
-        : item.title();
+  /** Returns a title without call signs, which only the details of a page may contain. */
+  private static @Nullable Sentence summaryOf(TodoItem item) {
+    return switch (item.kind()) {
+      case UNRELIABLE_TRAFFIC -> Sentence.of("todo.unreliable.paged");
+      case OWN_AIRCRAFT_EMERGENCY -> Sentence.of("todo.emergency.paged");
+      default -> item.topic() == PagingTopic.FAULT ? item.title() : null;
+    };
   }
 
   private static String callsignOrId(TrafficViews.Aircraft aircraft) {

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -108,11 +109,9 @@ final class ReportViews {
                 "todo.traffic.nearest",
                 Distances.formatSeparation(situation.closestMm()),
                 situation.closestFt());
-    if (situation.heights() == HeightBasis.MIXED) {
-      details =
-          details == null
-              ? Sentence.of("alert.heights.mixed")
-              : details.followedBy(Sentence.of("alert.heights.mixed"));
+    if (situation.heights() == HeightBasis.MIXED || situation.heights() == HeightBasis.UNKNOWN) {
+      Sentence heights = Sentence.displayNameOf("alert.heights", situation.heights());
+      details = details == null ? heights : details.followedBy(heights);
     }
     return new ReportedAlert(
         DangerItems.reportedIdOf(alert, alert.revision()),
@@ -134,6 +133,9 @@ final class ReportViews {
 
   /** Gives no manoeuvre to an aircraft that another watch advises, since the two could conflict. */
   private @Nullable Sentence adviceFor(Danger alert, TrafficViews.Aircraft aircraft, String name) {
+    if (alert.isOpen() && scene.hasResolutionAdvisory(aircraft.id())) {
+      return Sentence.of("traffic.advice.advisory", name);
+    }
     if (aircraft.doubt() != null) {
       return aircraft.doubt().adviceFor(name);
     }
@@ -151,9 +153,10 @@ final class ReportViews {
   private Sentence describe(AircraftAdvice advice, String name, boolean isInFormation) {
     Sentence words = AdviceText.describe(advice, surroundings);
     Advice outcome = advice.outcome();
+    Sentence caution = AdviceText.describeCaution(advice, scene, seenById.get(advice.aircraft()));
     Sentence text =
         words == null
-            ? Sentence.of("traffic.advice.nothing-safe", name)
+            ? Objects.requireNonNullElse(caution, Sentence.of("traffic.advice.nothing-safe", name))
             : Sentence.of("traffic.advice.own", name, words);
     Sentence withdrawn = AdviceText.describeWithdrawn(advice);
     if (withdrawn != null) {
@@ -171,7 +174,7 @@ final class ReportViews {
     if (isInFormation) {
       text = text.followedBy(Sentence.of("formation.advice"));
     }
-    Sentence caution = AdviceText.describeCaution(advice);
+
     if (caution != null) {
       text = text.followedBy(caution);
     }

@@ -1,11 +1,15 @@
 package hotline.node.service.traffic;
 
 import hotline.node.service.common.AircraftText;
+import hotline.safetynet.picture.UnreliableTracks;
 import hotline.text.Sentence;
+import hotline.traffic.report.AircraftStatus.Emergency;
+import hotline.traffic.track.Track;
 import hotline.traffic.watch.Advice;
 import hotline.traffic.watch.AircraftAdvice;
 import hotline.traffic.watch.AvoidingAction;
 import hotline.traffic.watch.Manoeuvre;
+import hotline.traffic.watch.Scene;
 import hotline.traffic.watch.Surroundings;
 import org.jspecify.annotations.Nullable;
 
@@ -65,9 +69,26 @@ public final class AdviceText {
         : Sentence.displayNameOf("traffic.advice.change", advice.change());
   }
 
-  /** Returns what the officer must do besides passing on the action, or null if nothing. */
-  public static @Nullable Sentence describeCaution(AircraftAdvice advice) {
-    return advice.mayBeCancelled() ? Sentence.of("traffic.advice.call") : null;
+  /**
+   * Returns what the officer must know besides the action, or null if nothing. If there is no
+   * action, the result takes the place of the usual words for that.
+   */
+  public static @Nullable Sentence describeCaution(
+      AircraftAdvice advice, Scene scene, @Nullable Track track) {
+    String name = track == null ? advice.aircraft() : UnreliableTracks.nameOf(track);
+    if (scene.hasResolutionAdvisory(advice.aircraft())) {
+      return Sentence.of("traffic.advice.advisory", name);
+    }
+    Sentence text = advice.mayBeCancelled() ? Sentence.of("traffic.advice.call") : null;
+    Emergency emergency = track == null ? Emergency.NONE : track.assessment().emergency();
+    if (emergency != Emergency.RADIO_FAILURE && emergency != Emergency.LOST_LINK) {
+      return text;
+    }
+    if (advice.action() == null && scene.mayBeAdvised(advice.aircraft())) {
+      text = Sentence.of("traffic.advice.nothing-safe", name);
+    }
+    Sentence unreachable = Sentence.of("traffic.advice.unreachable", name);
+    return text == null ? unreachable : text.followedBy(unreachable);
   }
 
   private static Sentence markIfBlind(Sentence words, Advice advice, Surroundings surroundings) {

@@ -226,7 +226,7 @@ public final class AlertService implements AlertApi {
     List<AircraftAdvice> forOwnAircraft =
         coordinated.stream()
             .filter(each -> snapshot.isOwn(each.aircraft()))
-            .filter(each -> !scene.isDoubtful(each.aircraft()))
+            .filter(each -> scene.mayBeAdvised(each.aircraft()))
             .toList();
     return Optional.of(
         new AlertViews.Detail(
@@ -257,11 +257,13 @@ public final class AlertService implements AlertApi {
                 .orElse(null),
             AlertText.radioFrequencies(context.terms()),
             AlertTimeline.of(alert, known.get()),
-            coordinated.stream().map(each -> toView(each, scene)).toList(),
+            coordinated.stream()
+                .map(each -> toView(each, scene, tracks.get(each.aircraft())))
+                .toList(),
             AlertText.minimaBetween(first, second, context.terms(), context.config().traffic())));
   }
 
-  private AlertViews.Coordinated toView(AircraftAdvice advice, Scene scene) {
+  private AlertViews.Coordinated toView(AircraftAdvice advice, Scene scene, @Nullable Track track) {
     Sentence words = AdviceText.describe(advice, surroundings);
     Advice outcome = advice.outcome();
     return new AlertViews.Coordinated(
@@ -269,7 +271,7 @@ public final class AlertService implements AlertApi {
         words == null || outcome == null ? null : toAdviceView(outcome, words, scene),
         AircraftText.toInstant(advice.sinceUs()),
         AdviceText.describeWithdrawn(advice),
-        AdviceText.describeCaution(advice),
+        AdviceText.describeCaution(advice, scene, track),
         AdviceText.describeChange(advice));
   }
 

@@ -24,6 +24,7 @@ import hotline.traffic.track.Track;
 import hotline.traffic.watch.AircraftAdvice;
 import hotline.traffic.watch.Approach;
 import hotline.traffic.watch.AvoidingAction;
+import hotline.traffic.watch.HeightBasis;
 import hotline.traffic.watch.Situation;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -137,6 +138,7 @@ final class AlertText {
                 + formatTime(situation.beginsUs());
     String closestApproachText =
         approach
+            .filter(_ -> situation.heights() != HeightBasis.UNKNOWN)
             .map(near ->
                 ". Going straight on they are nearest at "
                     + formatTime(near.atUs())
@@ -156,7 +158,7 @@ final class AlertText {
             false);
     String heights =
         switch (situation.heights()) {
-          case PRESSURE -> "";
+          case PRESSURE, UNKNOWN -> "";
           case GEOMETRIC -> ". Their geometric heights were compared";
           case MIXED ->
               ". One reports only a geometric height, so a margin of " + marginFt + " ft applies";

@@ -4,6 +4,7 @@ import hotline.api.Reply;
 import hotline.api.query.TrafficApi;
 import hotline.api.request.TrafficRequest;
 import hotline.api.view.traffic.TrackDoubt;
+import hotline.api.view.traffic.TrackEmergency;
 import hotline.api.view.traffic.TrackState;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.api.view.traffic.UnreliableTraffic;
@@ -12,6 +13,7 @@ import hotline.node.feed.LiveTraffic;
 import hotline.node.service.common.AircraftText;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.safetynet.picture.UnreliableTracks;
+import hotline.traffic.report.AircraftStatus.Emergency;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Doubt;
 import hotline.traffic.track.Track;
@@ -88,9 +90,18 @@ public final class TrafficService implements TrafficApi {
         .toList();
   }
 
+  @Override
+  public List<TrafficViews.Track> ownEmergencies() {
+    TrafficPicture picture = traffic.picture();
+    return picture.ownEmergencies().stream()
+        .map(each -> toTrackView(each, picture.nowUs()))
+        .toList();
+  }
+
   /** Returns the view of a track, with its ages as of the given time. */
   public static TrafficViews.Track toTrackView(Track track, long nowUs) {
     Place place = track.place();
+    Emergency emergency = track.assessment().emergency();
     return new TrafficViews.Track(
         track.id(),
         track.callsign(),
@@ -111,7 +122,8 @@ public final class TrafficService implements TrafficApi {
         track.leftOut(),
         track.repeated(),
         doubtOf(track),
-        track.assessment().delayUs() == 0 ? null : track.assessment().delayUs() / 1_000);
+        track.assessment().delayUs() == 0 ? null : track.assessment().delayUs() / 1_000,
+        emergency == Emergency.NONE ? null : TrackEmergency.valueOf(emergency.name()));
   }
 
   /** Returns why a track is doubtful, or null if it is trusted or unknown. */

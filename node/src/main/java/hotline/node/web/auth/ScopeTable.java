@@ -34,7 +34,8 @@ final class ScopeTable {
       /keep-outs /todo /alarms /open-messages /open-items /floods/*
       /record/entries /record/entries/* /record/prove/* /unrecorded /unrecorded/*/statement
       /stick /stick/waiting /stick/brought /keys /keys/requests
-      /feeds /traffic /unreliable-traffic /tracks /conformance /proximity /proximity/exclusions
+      /feeds /traffic /unreliable-traffic /emergencies /tracks
+      /conformance /proximity /proximity/exclusions
       /alerts /alerts/counts /alerts/* /alerts/*/incident /formations
       /incidents /incidents/* /incidents/*/bundle /unattached /items/* /evidence/*/bytes
       /sealed-files/* /breaches /statistics /cases /cases/* /handed-off /waiting-items

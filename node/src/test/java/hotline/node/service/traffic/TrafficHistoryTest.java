@@ -63,6 +63,7 @@ class TrafficHistoryTest {
         0,
         0,
         null,
+        null,
         null);
   }
 

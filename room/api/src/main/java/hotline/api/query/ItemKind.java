@@ -39,6 +39,7 @@ import hotline.api.view.Views.Trouble;
 import hotline.api.view.traffic.FlightCoverage;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews.Warning;
+import hotline.api.view.traffic.TrafficViews;
 import hotline.api.view.traffic.TrafficViews.Alert;
 import hotline.api.view.traffic.UnreliableTraffic;
 
@@ -119,6 +120,9 @@ public enum ItemKind {
   /** This party's aircraft that is outside its flight, and has not been reported so yet. */
   OWN_AIRCRAFT_OFF_PLAN(
       Flight.class, PagingTopic.OFF_PLAN, STANDING, MAJOR, UNACCEPTED, CAUSE_GONE),
+  /** This party's aircraft that reports an emergency. */
+  OWN_AIRCRAFT_EMERGENCY(
+      TrafficViews.Track.class, PagingTopic.OFF_PLAN, IMMEDIATE, MAJOR, UNACCEPTED, CAUSE_GONE),
   /** This party's flight from which a member has split off. */
   FORMATION_SPLIT(Formation.class, PagingTopic.OTHER, STANDING, MINOR, QUIET, CAUSE_GONE),
   /** A flight that is activated outside its time. It sounds if other traffic is there soon. */

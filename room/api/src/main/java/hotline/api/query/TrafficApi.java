@@ -34,4 +34,8 @@ public interface TrafficApi {
               max = 10_000,
               defaultValue = 1_000)
           int limit);
+
+  /** Returns this party's aircraft that report an emergency. */
+  @Query(value = "/emergencies", summary = "Our aircraft that report an emergency")
+  List<TrafficViews.Track> ownEmergencies();
 }

@@ -135,8 +135,12 @@ public record TrackData(
         traffic.tracks().stream()
             .filter(track -> !track.onGround())
             .filter(track -> track.latNanodegrees() != null && track.lngNanodegrees() != null)
-            .map(
-                track -> toAircraftMarker(track, nameOf(track.callsign(), track.id()), feeds, null))
+            .map(track ->
+                toAircraftMarker(
+                    track,
+                    nameOf(track.callsign(), track.id()) + emergencyCodeOf(track),
+                    feeds,
+                    null))
             .toList(),
         traffic.alerts().stream().map(TrackData::toAlertMarker).toList());
   }
@@ -164,6 +168,18 @@ public record TrackData(
         track.delayMs(),
         track.state() == TrackState.LOST ? Math.max(0, ageMs - lostAfterMs(track, feeds)) : 0,
         report);
+  }
+
+  /** Returns what a controller's display adds to the label of an aircraft in an emergency. */
+  private static String emergencyCodeOf(TrafficViews.Track track) {
+    return switch (track.emergency()) {
+      case null -> "";
+      case LOST_LINK -> " 7400";
+      case INTERFERENCE -> " 7500";
+      case RADIO_FAILURE -> " 7600";
+      case GENERAL -> " 7700";
+      case MEDICAL, MINIMUM_FUEL, DOWNED -> " EMRG";
+    };
   }
 
   private static long lostAfterMs(TrafficViews.Track track, List<TrafficViews.Feed> feeds) {

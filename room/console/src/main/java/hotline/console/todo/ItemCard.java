@@ -191,6 +191,7 @@ public final class ItemCard {
                       ? "positions.to.why"
                       : "positions.from.why"),
               "/traffic#ps");
+      case OWN_AIRCRAFT_EMERGENCY -> link(page, page.text("todo.emergency.why"), "/traffic");
       case UNSEEN_FLIGHTS -> ofSubject(page, item, "todo/coverage", "coverage");
       case UNRELIABLE_TRAFFIC -> ofSubject(page, item, "todo/unreliable", "traffic");
       case UNDECLARED_FLIGHT -> ofSubject(page, item, "todo/undeclared", "flight");

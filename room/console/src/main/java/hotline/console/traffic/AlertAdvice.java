@@ -100,7 +100,8 @@ public final class AlertAdvice {
   /** Returns the coordinated advice for the trusted aircraft, with this party's first. */
   public static List<Coordinated> coordinated(Detail detail) {
     return detail.coordinated().stream()
-        .filter(each -> aircraftOf(detail.alert(), each.aircraft()).doubt() == null)
+        .filter(each ->
+            aircraftOf(detail.alert(), each.aircraft()).doubt() == null || each.caution() != null)
         .sorted(Comparator.comparing(each -> !aircraftOf(detail.alert(), each.aircraft()).own()))
         .toList();
   }

@@ -89,9 +89,19 @@ public final class TrafficText {
     return Texts.localise(ms == null ? UNKNOWN_VALUE_TEXT : Duration.ofMillis(ms));
   }
 
-  public static Html formatSeparation(long horizontalMm, int verticalFt) {
+  /**
+   * Formats the distances between the aircraft of an alert, of which the vertical may be unknown.
+   */
+  public static Html formatSeparation(TrafficViews.Alert alert, long horizontalMm, int verticalFt) {
     return Format.isolateValue(
-        Distances.formatSeparation(horizontalMm) + " / " + verticalFt + " ft");
+        Distances.formatSeparation(horizontalMm)
+            + " / "
+            + feetOrUnknown(alert, verticalFt)
+            + " ft");
+  }
+
+  public static Object feetOrUnknown(TrafficViews.Alert alert, int verticalFt) {
+    return alert.heights() == AlertHeights.UNKNOWN ? "?" : verticalFt;
   }
 
   /** Explains how the heights were compared, unless both are pressure heights. */

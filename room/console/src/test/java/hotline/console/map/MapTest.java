@@ -131,6 +131,7 @@ class MapTest {
         0,
         0,
         null,
+        null,
         null);
   }
 

@@ -32,6 +32,7 @@ import hotline.api.view.Views;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
+import hotline.api.view.traffic.TrackEmergency;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.api.view.traffic.UnreliableTraffic;
 import hotline.console.Samples;
@@ -135,6 +136,10 @@ final class ItemScenarios {
               List.of(sample(ProximityViews.Intruder.class, "exact", true)));
       // The page computes a batch from the conflicts, and acknowledges them one by one.
       case CONFLICT, CONFLICT_BATCH -> listing("conflicts", conflict());
+      case OWN_AIRCRAFT_EMERGENCY ->
+          listing(
+              "ownEmergencies",
+              sample(TrafficViews.Track.class, "emergency", TrackEmergency.GENERAL));
       case UNRELIABLE_TRAFFIC ->
           answering(
               "unreliableTraffic",

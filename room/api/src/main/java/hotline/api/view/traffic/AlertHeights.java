@@ -12,5 +12,7 @@ public enum AlertHeights {
    * One aircraft reports only a pressure altitude and the other only a geometric height, so the
    * datum margin from the terms was applied.
    */
-  MIXED
+  MIXED,
+  /** An aircraft reports no height, so it may be at any level. */
+  UNKNOWN
 }

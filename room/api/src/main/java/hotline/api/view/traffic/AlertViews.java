@@ -51,7 +51,8 @@ public final class AlertViews {
    * @param advice the manoeuvre; null if none is both helpful and safe
    * @param since when this advice was first given, by the clock of the traffic data
    * @param withdrawn the wording of earlier advice that must be cancelled; null if there was none
-   * @param caution what the officer must do besides passing on the advice; null if nothing
+   * @param caution what the officer must do besides passing on the advice or, without advice,
+   *     instead of it; null if nothing
    * @param reason why that earlier advice must be cancelled; null if there was none
    */
   public record Coordinated(

@@ -4,7 +4,7 @@ import hotline.text.Sentence;
 
 /** Why the position of a track may be false. No reason says who or what has caused it. */
 public enum TrackDoubt {
-  /** The aircraft's satellite navigation reported integrity earlier, and no longer does. */
+  /** The aircraft's satellite navigation reports no integrity, although it is able to. */
   INTEGRITY_LOST,
   /** The position has jumped by more than the ordinary scatter of its source. */
   JUMP,
@@ -15,7 +15,9 @@ public enum TrackDoubt {
   /** Three or more aircraft have jumped to one point. */
   COMMON_POINT,
   /** The only source is a feed that another feed has shown to be late. */
-  LATE;
+  LATE,
+  /** The sensor itself says that the position or the address may be false. */
+  SUSPECT;
 
   /** Returns the words that state the doubt and its reason. */
   public Sentence describe() {

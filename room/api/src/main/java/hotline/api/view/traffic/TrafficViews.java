@@ -81,6 +81,7 @@ public final class TrafficViews {
    * @param doubt why the position is doubtful; null if it is trusted
    * @param delayMs how much older than {@code placeAgeMs} the position is, unless the clock of its
    *     feed is wrong; null if the feed is timely
+   * @param emergency the emergency that the aircraft reports; otherwise null
    */
   public record Track(
       String id,
@@ -102,7 +103,8 @@ public final class TrafficViews {
       int leftOut,
       int repeated,
       @Nullable TrackDoubt doubt,
-      @Nullable Long delayMs) {
+      @Nullable Long delayMs,
+      @Nullable TrackEmergency emergency) {
     /** The age of a position above which the node no longer predicts from it. */
     public static final long PREDICTION_AGE_MAX_MS = 15_000;
 

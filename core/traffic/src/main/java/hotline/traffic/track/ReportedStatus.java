@@ -1,0 +1,59 @@
+package hotline.traffic.track;
+
+import hotline.traffic.report.AircraftStatus;
+import hotline.traffic.report.AircraftStatus.Emergency;
+import hotline.traffic.report.TargetReport;
+
+/** The emergency and the resolution advisory that one source reports. It is not thread-safe. */
+final class ReportedStatus {
+  /** How long an emergency status lasts, because some sources send none once it is over. */
+  private static final long STATUS_VALID_US = 30_000_000;
+
+  /** A value that changes with its second report, so that one garbled message has no effect. */
+  private static final class Confirmed {
+    private Emergency value = Emergency.NONE;
+    private Emergency last = Emergency.NONE;
+    private long lastUs = Long.MIN_VALUE / 2;
+
+    void update(Emergency next, long timeUs) {
+      if (timeUs > lastUs) {
+        value = next == last ? next : value;
+        last = next;
+        lastUs = timeUs;
+      }
+    }
+  }
+
+  private final Confirmed bySquawk = new Confirmed();
+  private Confirmed byStatus = new Confirmed();
+  private long advisoryUntilUs = Long.MIN_VALUE;
+  private long advisoryReportUs = Long.MIN_VALUE;
+
+  void update(TargetReport report) {
+    long timeUs = report.timeUs();
+    AircraftStatus status = report.quality().status();
+    if (report.squawk() != null) {
+      bySquawk.update(Emergency.ofSquawk(report.squawk()), timeUs);
+    }
+    // Only another report lets the status lapse. An aircraft that vanishes keeps its emergency.
+    if (timeUs - byStatus.lastUs > STATUS_VALID_US
+        && (byStatus.last != Emergency.NONE || byStatus.value != Emergency.NONE)) {
+      byStatus = new Confirmed();
+    }
+    if (status.emergency() != null) {
+      byStatus.update(status.emergency(), timeUs);
+    }
+    if (status.advisoryAgeUs() != null && timeUs >= advisoryReportUs) {
+      advisoryReportUs = timeUs;
+      advisoryUntilUs = timeUs - status.advisoryAgeUs() + AircraftStatus.ADVISORY_VALID_US;
+    }
+  }
+
+  Emergency emergency() {
+    return bySquawk.value == Emergency.NONE ? byStatus.value : bySquawk.value;
+  }
+
+  boolean hasAdvisory(long nowUs) {
+    return nowUs < advisoryUntilUs;
+  }
+}

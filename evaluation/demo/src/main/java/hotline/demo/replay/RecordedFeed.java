@@ -1,0 +1,154 @@
+package hotline.demo.replay;
+
+import hotline.api.RefusalCodes;
+import hotline.api.RefusedException;
+import hotline.api.view.traffic.FeedKind;
+import hotline.node.feed.ReceiverOutput;
+import hotline.node.feed.RecordingFile;
+import hotline.text.Sentence;
+import hotline.traffic.modes.BeastClock;
+import hotline.traffic.modes.BeastStream;
+import hotline.traffic.report.TargetReport;
+import hotline.traffic.sbs.SbsLine;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.DoubleSupplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Divides a recording into the pieces that its receiver sent, without altering their bytes. */
+public abstract class RecordedFeed {
+  private static final int HEAD_BYTES = 1 << 17;
+  private static final Pattern TABLE = Pattern.compile("(?i)\\btime_s\\b|\\bicao24\\b");
+  private static final Pattern JSON = Pattern.compile("\"aircraft\"\\s*:\\s*\\[");
+
+  private final DoubleSupplier progress;
+
+  RecordedFeed(DoubleSupplier progress) {
+    this.progress = progress;
+  }
+
+  /** Returns the feed that a file contains, or empty if it does not look like one. */
+  public static Optional<RecordedFeed> recognise(RecordingFile file) throws IOException {
+    byte[] head = file.peek(HEAD_BYTES);
+    // Without its zero bytes, UTF-16 can be recognised like any other text.
+    String text = new String(head, StandardCharsets.ISO_8859_1).replace("\0", "");
+    if (file.isPacketCapture()) {
+      return Optional.of(new RecordedAsterix(file, 0));
+    }
+    if (JSON.matcher(text).find()) {
+      return Optional.of(of(file, FeedKind.AIRCRAFT_JSON));
+    }
+    if (TABLE.matcher(text).find()) {
+      return Optional.empty();
+    }
+    byte[] narrowed = text.getBytes(StandardCharsets.ISO_8859_1);
+    Optional<ReceiverOutput> output =
+        ReceiverOutput.recognise(head, head.length)
+            .or(() -> ReceiverOutput.BEAST_FRAMES.findOtherIn(narrowed, narrowed.length));
+    if (RecordedAsterix.looksRaw(head)) {
+      return Optional.of(new RecordedAsterix(file, 0));
+    }
+    if (output.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        of(file, output.get() == ReceiverOutput.SBS_TEXT ? FeedKind.SBS : FeedKind.BEAST));
+  }
+
+  /** Reads a file as a feed of the given kind. */
+  public static RecordedFeed of(RecordingFile file, FeedKind kind) throws IOException {
+    byte[] head = file.peek(HEAD_BYTES);
+    if (ReceiverOutput.recognise(head, head.length).orElse(null) == ReceiverOutput.AVR_TEXT) {
+      throw refusal("The recording is " + Sentence.of("feed.reason.avr-text") + ".");
+    }
+    return switch (kind) {
+      case BEAST -> new BeastFrames(file, new BeastClock(new BeastStream().add(head)));
+      case SBS -> new SbsLines(file);
+      case CAT062 -> new RecordedAsterix(file, 62);
+      case CAT021 -> new RecordedAsterix(file, 21);
+      case PCAP -> new RecordedAsterix(file, 0);
+      case AIRCRAFT_JSON -> new RecordedJsonLines(file);
+      case CSV, TAK ->
+          throw refusal(
+              "Give --format as beast, sbs, cat062, cat021 or aircraft-json, or leave it out.");
+    };
+  }
+
+  static RefusedException refusal(String message) {
+    return new RefusedException(RefusalCodes.MALFORMED, message);
+  }
+
+  /** Returns the next piece, or null at the end. */
+  abstract @Nullable RecordedInput next();
+
+  /** Returns what was skipped before it could reach a decoder, by reason. */
+  Map<String, Long> skipped() {
+    return Map.of();
+  }
+
+  /** Returns the share of the recording that has been read. */
+  double progress() {
+    return progress.getAsDouble();
+  }
+
+  private static final class SbsLines extends RecordedFeed {
+    private final Iterator<String> lines;
+
+    SbsLines(RecordingFile file) {
+      super(file::progress);
+      lines = file.lines();
+    }
+
+    @Override
+    @Nullable RecordedInput next() {
+      if (!lines.hasNext()) {
+        return null;
+      }
+      String line = lines.next();
+      long timeUs =
+          SbsLine.parse(line) instanceof SbsLine.Message(TargetReport report) ? report.timeUs() : 0;
+      return new RecordedInput(
+          FeedKind.SBS, timeUs, (line + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  private static final class BeastFrames extends RecordedFeed {
+    /** The length of the shortest frame, so that one read never completes two. */
+    private static final int READ_BYTES = 11;
+
+    private static final int UNFRAMED_BYTES_MAX = 4_096;
+
+    private final RecordingFile file;
+    private final BeastClock clock;
+    private final BeastStream stream = new BeastStream();
+
+    BeastFrames(RecordingFile file, BeastClock clock) {
+      super(file::progress);
+      this.file = file;
+      this.clock = clock;
+    }
+
+    @Override
+    @Nullable RecordedInput next() {
+      var piece = new ByteArrayOutputStream();
+      List<BeastStream.Frame> frames;
+      byte[] read;
+      do {
+        read = file.readBytes(READ_BYTES);
+        piece.writeBytes(read);
+        frames = stream.add(read);
+      } while (frames.isEmpty() && read.length > 0 && piece.size() < UNFRAMED_BYTES_MAX);
+      long counterUs = frames.isEmpty() ? 0 : clock.timeUs(frames.getFirst());
+      long timeUs = counterUs == 0 ? 0 : RecordedInput.UNDATED_ORIGIN_US + counterUs;
+      return piece.size() == 0
+          ? null
+          : new RecordedInput(FeedKind.BEAST, timeUs, piece.toByteArray());
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package hotline.demo.replay;
+
+import hotline.api.view.traffic.FeedKind;
+import hotline.node.feed.RecordingFile;
+import hotline.traffic.readsb.AircraftJson;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Successive versions of {@code aircraft.json} in one file, each on one line or on several. */
+final class RecordedJsonLines extends RecordedFeed {
+  private static final Pattern FIRST_LINE = Pattern.compile("\\{\\s*\"(?:now|aircraft)\"");
+
+  private final Iterator<String> lines;
+  private final Deque<RecordedInput> complete = new ArrayDeque<>();
+  private final StringBuilder partial = new StringBuilder();
+  private int depth;
+
+  RecordedJsonLines(RecordingFile file) {
+    super(file::progress);
+    lines = file.lines(AircraftJson.BYTES_MAX);
+  }
+
+  static RecordedInput toInput(byte[] json) {
+    return new RecordedInput(FeedKind.AIRCRAFT_JSON, AircraftJson.writtenUs(json).orElse(0), json);
+  }
+
+  @Override
+  @Nullable RecordedInput next() {
+    while (complete.isEmpty() && lines.hasNext()) {
+      append(lines.next());
+    }
+    if (complete.isEmpty()) {
+      finishVersion();
+    }
+    return complete.poll();
+  }
+
+  private void append(String line) {
+    // A download that was cut off must not swallow the ones after it.
+    if (FIRST_LINE.matcher(line).lookingAt() || partial.length() > AircraftJson.BYTES_MAX) {
+      finishVersion();
+    }
+    boolean isInString = false;
+    boolean isEscaped = false;
+    for (int i = 0; i < line.length(); i++) {
+      char next = line.charAt(i);
+      if (depth > 0 || next == '{') {
+        partial.append(next);
+      }
+      isInString ^= next == '"' && !isEscaped;
+      isEscaped = next == '\\' && !isEscaped;
+      if (!isInString && next == '{') {
+        depth++;
+      } else if (!isInString && next == '}' && --depth <= 0) {
+        finishVersion();
+      }
+    }
+  }
+
+  private void finishVersion() {
+    if (!partial.isEmpty()) {
+      complete.add(toInput(partial.toString().getBytes(StandardCharsets.UTF_8)));
+    }
+    partial.setLength(0);
+    depth = 0;
+  }
+}

@@ -1,0 +1,132 @@
+package hotline.demo.replay;
+
+import hotline.node.base.Loop;
+import hotline.node.base.Micros;
+import hotline.node.base.Threads;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The simulated time of a replay, which runs the traffic loop on the caller's thread. */
+final class ReplayClock implements InstantSource, Threads {
+  /** Only this much of a gap is played, because every track has been lost by then. */
+  private static final long GAP_PLAYED_US = 900_000_000;
+
+  private static final long HOUR_US = 3_600_000_000L;
+  private static final int STEPS_BACK_PER_HOUR_MAX = 10;
+
+  private final List<ManualLoop> loops = new ArrayList<>();
+  private long recordedUs;
+  private long elapsedUs;
+  private int stepsBack;
+  private int gaps;
+
+  ReplayClock(long startUs) {
+    recordedUs = startUs;
+  }
+
+  /** Lets time pass up to a time of the recording, or sets the clock back to it. */
+  void moveTo(long timeUs) {
+    long untilUs = elapsedUs + Math.clamp(timeUs - recordedUs, 0, GAP_PLAYED_US);
+    for (ManualLoop loop : loops) {
+      while (loop.dueUs < untilUs) {
+        elapseUntil(loop.dueUs);
+        loop.run();
+      }
+    }
+    elapseUntil(untilUs);
+    if (timeUs == recordedUs) {
+      return;
+    }
+    if (timeUs > recordedUs) {
+      gaps++;
+    } else if (++stepsBack > STEPS_BACK_PER_HOUR_MAX * (1 + elapsedUs / HOUR_US)) {
+      throw RecordedFeed.refusal(
+          "The times in the recording keep going backwards. Sort it by time, or record each receiver separately.");
+    }
+    recordedUs = timeUs;
+    loops.forEach(ManualLoop::run);
+  }
+
+  private void elapseUntil(long untilUs) {
+    recordedUs += untilUs - elapsedUs;
+    elapsedUs = untilUs;
+  }
+
+  long recordedUs() {
+    return recordedUs;
+  }
+
+  long elapsedUs() {
+    return elapsedUs;
+  }
+
+  /** Returns how often the recording's time went back, or skipped more than is played. */
+  int jumps() {
+    return stepsBack + gaps;
+  }
+
+  @Override
+  public Instant instant() {
+    return Micros.toInstant(recordedUs);
+  }
+
+  @Override
+  public long nanoTime() {
+    return elapsedUs * 1_000;
+  }
+
+  @Override
+  public Loop newLoop(String name, Duration batchDelay, Loop.IterationTask task) {
+    return new ManualLoop(task);
+  }
+
+  @Override
+  public Loop newDiskWriterLoop(String name, Duration batchDelay, Loop.IterationTask task) {
+    return new ManualLoop(task);
+  }
+
+  @Override
+  public Duration allowedBlockingTime(Duration requestedTimeout) {
+    return Duration.ZERO;
+  }
+
+  private final class ManualLoop implements Loop {
+    private final Loop.IterationTask task;
+    private long dueUs;
+
+    ManualLoop(Loop.IterationTask task) {
+      this.task = task;
+    }
+
+    void run() {
+      dueUs = elapsedUs + task.run().toNanos() / 1_000;
+    }
+
+    @Override
+    public void start() {
+      if (!loops.isEmpty()) {
+        throw new IllegalStateException("a replay runs only one loop");
+      }
+      loops.add(this);
+      wake();
+    }
+
+    @Override
+    public void wake() {
+      dueUs = elapsedUs;
+    }
+
+    @Override
+    public boolean isClosed() {
+      return !loops.contains(this);
+    }
+
+    @Override
+    public void close() {
+      loops.remove(this);
+    }
+  }
+}

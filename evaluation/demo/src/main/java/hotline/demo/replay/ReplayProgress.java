@@ -1,0 +1,38 @@
+package hotline.demo.replay;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+
+/**
+ * Shows how much of a recording has been played: in place on a terminal, and otherwise in
+ * occasional lines.
+ */
+final class ReplayProgress implements AutoCloseable {
+  private final boolean isTerminal =
+      System.console() instanceof java.io.Console console && console.isTerminal();
+  private final long intervalNs = Duration.ofMillis(isTerminal ? 500 : 5_000).toNanos();
+  private final RecordedFeed feed;
+  private final PrintWriter err;
+  private long shownNs = System.nanoTime();
+  private String shown = "";
+
+  ReplayProgress(RecordedFeed feed, PrintWriter err) {
+    this.feed = feed;
+    this.err = err;
+  }
+
+  void show() {
+    if (System.nanoTime() - shownNs >= intervalNs) {
+      shownNs = System.nanoTime();
+      shown = "Replaying: " + (int) (100 * feed.progress()) + " %";
+      err.append(shown).append(isTerminal ? "\r" : System.lineSeparator()).flush();
+    }
+  }
+
+  @Override
+  public void close() {
+    if (isTerminal) {
+      err.append(" ".repeat(shown.length())).append('\r').flush();
+    }
+  }
+}
