@@ -2,16 +2,11 @@ package hotline.demo.replay;
 
 import hotline.airspace.Minima;
 import hotline.api.RefusedException;
+import hotline.api.view.Views;
 import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.TrafficViews;
-import hotline.node.base.Heartbeats;
-import hotline.node.base.Warnings;
-import hotline.node.config.ConformanceConfig;
-import hotline.node.config.FeedConfig;
-import hotline.node.config.TrafficConfig;
-import hotline.node.feed.FeedDriver;
-import hotline.node.feed.Feeds;
-import hotline.node.feed.LiveTraffic;
+import hotline.safetynet.SafetyNet;
+import hotline.simulator.Simulator;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -19,15 +14,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One replay of a recorded feed through the {@link LiveTraffic} of a node that has no line, disk or
- * network.
- */
+/** One replay of a recorded feed through a {@link ReplayedNode}. */
 public final class FeedReplay {
   /** How long the checks continue after the last input, so that they see it. */
   private static final long RUN_OUT_US = 700_000;
@@ -40,13 +33,15 @@ public final class FeedReplay {
    */
   public record Options(@Nullable Minima minima, int lookAheadS, List<String> ours, boolean json) {}
 
-  private final Map<String, FeedDriver.Session> sessions = new TreeMap<>();
-  private final List<FeedConfig> configs = new ArrayList<>();
+  private final Set<String> formats = new TreeSet<>();
+  private final Map<String, Long> rejects = new TreeMap<>();
   private final Options options;
   private final ReplayClock clock;
   private final AssumedFlights ours;
-  private final LiveTraffic traffic;
+  private final Runnable onUpdate;
   private final ReplayObserver observer;
+  private ReplayedNode node;
+  private long reports;
   private boolean wasCrowded;
 
   private FeedReplay(RecordedInput first, Options options, ReplayReport report, Runnable onUpdate) {
@@ -54,29 +49,8 @@ public final class FeedReplay {
     clock = new ReplayClock(first.timeUs());
     ours = new AssumedFlights(options.ours());
     observer = new ReplayObserver(report, () -> formatTime(first.kind()));
-    var warnings = new Warnings(clock, () -> {}, new Heartbeats(clock::nanoTime));
-    FeedDriver driver =
-        session -> {
-          sessions.put(session.feedName(), session);
-          session.onOpened();
-        };
-    var feeds =
-        new Feeds(
-            clock,
-            clock,
-            driver,
-            name -> {
-              throw new IllegalStateException("a replay has no connector " + name);
-            });
-    traffic = new LiveTraffic(feeds, clock, clock, warnings, () -> {});
-    traffic.attach(
-        _ -> ours.plans(),
-        () -> {
-          observer.observe(traffic.net(), warnings.activeWarnings(), clock.elapsedUs() / 1e6);
-          ours.noteMatches(traffic.picture().flights());
-          wasCrowded |= !traffic.picture().totals().isComplete();
-          onUpdate.run();
-        });
+    this.onUpdate = onUpdate;
+    node = new ReplayedNode(clock, options, ours.plans(), this::observe);
   }
 
   /** Plays a recording, shows its progress on {@code err}, and prints the result on {@code out}. */
@@ -94,10 +68,14 @@ public final class FeedReplay {
       ReplayReport.Played played;
       try (var progress = new ReplayProgress(feed, err)) {
         var replay = new FeedReplay(first, options, report, progress::show);
-        for (RecordedInput each = first; each != null; each = timeline.next()) {
-          replay.play(each);
-        }
-        played = replay.finish(feed.skipped(), timeline.isCutOff());
+        // The node's warnings are part of the result, and its log would date them today.
+        played =
+            Simulator.withLoggingDisabled(() -> {
+              for (RecordedInput each = first; each != null; each = timeline.next()) {
+                replay.play(each);
+              }
+              return replay.finish(feed.skipped(), timeline.isCutOff());
+            });
       }
       if (options.json()) {
         report.printJson(played, out);
@@ -108,35 +86,36 @@ public final class FeedReplay {
   }
 
   private void play(RecordedInput input) {
-    clock.moveTo(input.timeUs());
-    String name = input.kind().toString();
-    if (!sessions.containsKey(name)) {
-      // The settings need an address, which this driver never opens.
-      String address =
-          input.kind() == FeedKind.AIRCRAFT_JSON
-              ? "http://recording.invalid/"
-              : "recording.invalid:0";
-      configs.add(new FeedConfig(name, input.kind(), address, null, 1, true));
-      traffic.configure(
-          new TrafficConfig(
-              configs,
-              options.minima(),
-              TrafficConfig.DEFAULT_JITTER_FT,
-              options.lookAheadS(),
-              ConformanceConfig.DEFAULT));
+    if (!clock.moveTo(input.timeUs())) {
+      // An unknown time has passed where recordings were joined, so every aircraft would seem to
+      // jump.
+      stopNode();
+      node = new ReplayedNode(clock, options, ours.plans(), this::observe);
     }
-    Objects.requireNonNull(sessions.get(name)).onBytesReceived(input.bytes());
+    node.receive(input);
+  }
+
+  private void observe(SafetyNet net, List<Views.Trouble> warnings) {
+    observer.observe(net, warnings, clock.elapsedUs() / 1e6);
+    ours.noteMatches(net.picture().flights());
+    wasCrowded |= !net.picture().totals().isComplete();
+    onUpdate.run();
+  }
+
+  private void stopNode() {
+    for (TrafficViews.Feed feed : node.stop()) {
+      formats.add(feed.name());
+      reports += feed.reports();
+      wasCrowded |= feed.dropped() > 0;
+      feed.rejects().forEach(each -> rejects.merge(each.reason(), each.count(), Long::sum));
+    }
   }
 
   private ReplayReport.Played finish(Map<String, Long> skipped, boolean isCutOff) {
     double seconds = clock.elapsedUs() / 1e6;
-    clock.moveTo(clock.recordedUs() + RUN_OUT_US);
-    List<TrafficViews.Feed> feeds = traffic.feeds().feedStatusViews();
-    traffic.close();
-    Map<String, Long> rejects = new TreeMap<>(skipped);
-    feeds.forEach(feed ->
-        feed.rejects().forEach(each -> rejects.merge(each.reason(), each.count(), Long::sum)));
-    long reports = feeds.stream().mapToLong(TrafficViews.Feed::reports).sum();
+    boolean _ = clock.moveTo(clock.recordedUs() + RUN_OUT_US);
+    stopNode();
+    skipped.forEach((reason, count) -> rejects.merge(reason, count, Long::sum));
     if (reports == 0) {
       throw noReports(rejects);
     }
@@ -154,13 +133,13 @@ public final class FeedReplay {
       notes.add(
           "Jumps of the recording's time, backwards or by more than 15 minutes: "
               + clock.jumps()
-              + ".");
+              + ". The checks began afresh after each.");
     }
-    if (wasCrowded || feeds.stream().anyMatch(each -> each.dropped() > 0)) {
+    if (wasCrowded) {
       notes.add("At times there was more traffic than a node can check, so alerts may be missing.");
     }
     return new ReplayReport.Played(
-        List.copyOf(sessions.keySet()), seconds, reports, observer.finish(), rejects, notes);
+        List.copyOf(formats), seconds, reports, observer.finish(), rejects, notes);
   }
 
   private static RefusedException noReports(Map<String, Long> rejects) {

@@ -123,10 +123,14 @@ public abstract class RecordedFeed {
     private static final int READ_BYTES = 11;
 
     private static final int UNFRAMED_BYTES_MAX = 4_096;
+    private static final long DAY_US = 86_400_000_000L;
+    private static final long MIDNIGHT_GAP_MAX_US = 600_000_000;
 
     private final RecordingFile file;
     private final BeastClock clock;
     private final BeastStream stream = new BeastStream();
+    private long originUs = RecordedInput.UNDATED_ORIGIN_US;
+    private long lastCounterUs;
 
     BeastFrames(RecordingFile file, BeastClock clock) {
       super(file::progress);
@@ -145,10 +149,19 @@ public abstract class RecordedFeed {
         frames = stream.add(read);
       } while (frames.isEmpty() && read.length > 0 && piece.size() < UNFRAMED_BYTES_MAX);
       long counterUs = frames.isEmpty() ? 0 : clock.timeUs(frames.getFirst());
-      long timeUs = counterUs == 0 ? 0 : RecordedInput.UNDATED_ORIGIN_US + counterUs;
+      long timeUs = counterUs == 0 ? 0 : acrossMidnight(counterUs);
       return piece.size() == 0
           ? null
           : new RecordedInput(FeedKind.BEAST, timeUs, piece.toByteArray());
+    }
+
+    /** Continues a receiver's GPS time, which begins again every day. */
+    private long acrossMidnight(long counterUs) {
+      if (Math.abs(lastCounterUs - counterUs - DAY_US) < MIDNIGHT_GAP_MAX_US) {
+        originUs += DAY_US;
+      }
+      lastCounterUs = counterUs;
+      return originUs + counterUs;
     }
   }
 }

@@ -15,20 +15,22 @@ final class ReplayClock implements InstantSource, Threads {
   private static final long GAP_PLAYED_US = 900_000_000;
 
   private static final long HOUR_US = 3_600_000_000L;
-  private static final int STEPS_BACK_PER_HOUR_MAX = 10;
+  private static final int JUMPS_PER_HOUR_MAX = 20;
 
   private final List<ManualLoop> loops = new ArrayList<>();
   private long recordedUs;
   private long elapsedUs;
-  private int stepsBack;
-  private int gaps;
+  private int jumps;
 
   ReplayClock(long startUs) {
     recordedUs = startUs;
   }
 
-  /** Lets time pass up to a time of the recording, or sets the clock back to it. */
-  void moveTo(long timeUs) {
+  /**
+   * Lets time pass up to a time of the recording, and returns false if the clock had to jump there
+   * instead.
+   */
+  boolean moveTo(long timeUs) {
     long untilUs = elapsedUs + Math.clamp(timeUs - recordedUs, 0, GAP_PLAYED_US);
     for (ManualLoop loop : loops) {
       while (loop.dueUs < untilUs) {
@@ -38,16 +40,14 @@ final class ReplayClock implements InstantSource, Threads {
     }
     elapseUntil(untilUs);
     if (timeUs == recordedUs) {
-      return;
+      return true;
     }
-    if (timeUs > recordedUs) {
-      gaps++;
-    } else if (++stepsBack > STEPS_BACK_PER_HOUR_MAX * (1 + elapsedUs / HOUR_US)) {
+    if (++jumps > JUMPS_PER_HOUR_MAX * (1 + elapsedUs / HOUR_US)) {
       throw RecordedFeed.refusal(
           "The times in the recording keep going backwards. Sort it by time, or record each receiver separately.");
     }
     recordedUs = timeUs;
-    loops.forEach(ManualLoop::run);
+    return false;
   }
 
   private void elapseUntil(long untilUs) {
@@ -65,7 +65,7 @@ final class ReplayClock implements InstantSource, Threads {
 
   /** Returns how often the recording's time went back, or skipped more than is played. */
   int jumps() {
-    return stepsBack + gaps;
+    return jumps;
   }
 
   @Override

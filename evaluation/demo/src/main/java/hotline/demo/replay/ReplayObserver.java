@@ -108,15 +108,17 @@ final class ReplayObserver {
               .toString());
     } else {
       boolean isCurrent = pair.state() == Situation.State.CURRENT;
+      boolean isCollision = alert.has(DangerEvent.Type.COLLISION_COURSE, alert.revision());
       cause =
-          alert.has(DangerEvent.Type.COLLISION_COURSE, alert.revision())
-              ? "COLLISION_COURSE"
-              : isCurrent ? "LOSS_OF_SEPARATION" : "PREDICTED_LOSS";
+          isCollision ? "COLLISION_COURSE" : isCurrent ? "LOSS_OF_SEPARATION" : "PREDICTED_LOSS";
       words.add(
           (isCurrent
                   ? Sentence.of("todo.traffic.current", first, second)
                   : Sentence.of("todo.traffic.predicted", first, second))
               .toString());
+      if (isCollision) {
+        words.add("collision course");
+      }
       if (pair.heights() == HeightBasis.UNKNOWN) {
         words.add("height unknown");
       }
@@ -198,7 +200,11 @@ final class ReplayObserver {
     }
     trackIds = ids;
     closePeriods(openDoubts, current, 0, report.doubts());
-    closePeriods(openShortfalls, current, UNCHECKED_LISTED_AFTER_S, report.unchecked());
+    closePeriods(
+        openShortfalls,
+        current,
+        picture.tracks().isEmpty() ? 0 : UNCHECKED_LISTED_AFTER_S,
+        report.unchecked());
   }
 
   private void closePeriods(

@@ -49,7 +49,7 @@ enum FeedFormat {
       case AIRCRAFT_JSON ->
           out.text(
               plots.stream()
-                  .map(FeedFormat::jsonEntry)
+                  .map(each -> jsonEntry(each, stamp))
                   .collect(
                       Collectors.joining(
                           ",",
@@ -93,17 +93,22 @@ enum FeedFormat {
         plot.onGround() ? "0,0,0,-1\r\n" : "0,0,0,0\r\n");
   }
 
-  private static String jsonEntry(Plot plot) {
+  private static String jsonEntry(Plot plot, Instant stamp) {
     Fix fix = plot.fix();
-    StringBuilder json = new StringBuilder("{\"hex\":\"" + hex(plot) + "\",\"seen\":0.0");
+    Plot.Stale last = Objects.requireNonNullElse(plot.stale(), new Plot.Stale(fix, 0, 0));
+    boolean showsPosition = plot.hasPosition() || plot.stale() != null;
+    StringBuilder json =
+        new StringBuilder("{\"hex\":\"" + hex(plot) + "\",\"seen\":" + last.messageAgeS());
     boolean hasHeight = !Double.isNaN(fix.feet());
-    json.append(",\"alt_baro\":").append(hasHeight ? roundedFeet(plot) : "\"ground\"");
+    if (hasHeight || plot.onGround()) {
+      json.append(",\"alt_baro\":").append(hasHeight ? roundedFeet(plot) : "\"ground\"");
+    }
     json.append(
         switch (plot.sensor()) {
           case TIS_B -> ",\"type\":\"tisb_trackfile\",\"tisb\":[\"lat\",\"lon\"]";
           case MULTILATERATION ->
               ",\"type\":\"mlat\",\"mlat\":[\"lat\",\"lon\"],\"nic\":0,\"rc\":0";
-          default -> plot.hasPosition() ? ",\"type\":\"adsb_icao\"" : ",\"type\":\"mode_s\"";
+          default -> showsPosition ? ",\"type\":\"adsb_icao\"" : ",\"type\":\"mode_s\"";
         });
     if (plot.callsign() != null) {
       json.append(",\"flight\":\"").append(plot.callsign()).append('"');
@@ -111,20 +116,21 @@ enum FeedFormat {
     if (plot.squawk() != 0) {
       json.append(",\"squawk\":\"").append(Integer.toOctalString(plot.squawk())).append('"');
     }
-    if (plot.hasPosition()) {
-      json.append(",\"lat\":").append(degrees(fix.lat()));
-      json.append(",\"lon\":").append(degrees(fix.lng())).append(",\"seen_pos\":0.0");
+    if (showsPosition) {
+      json.append(",\"lat\":").append(degrees(last.fix().lat()));
+      json.append(",\"lon\":")
+          .append(degrees(last.fix().lng()))
+          .append(",\"seen_pos\":")
+          .append(last.positionAgeS());
     }
     if (plot.hasVelocity()) {
       json.append(",\"gs\":").append(Math.round(fix.knots()));
       json.append(",\"track\":").append(Math.round(fix.track() * 10) % 3_600 / 10.0);
       json.append(hasHeight ? ",\"baro_rate\":" + Math.round(fix.climbFpm()) : "");
     }
-    if (plot.hasPosition() && plot.integrity() != Integrity.UNREPORTED) {
+    if (plot.sensor() == Sensor.ADS_B) {
       json.append(
-          plot.integrity() == Integrity.GOOD
-              ? ",\"nic\":8,\"rc\":186,\"nac_p\":9"
-              : ",\"nic\":0,\"rc\":0,\"nac_p\":0");
+          jsonStatus(plot, showsPosition, stamp.getEpochSecond() - (long) last.positionAgeS()));
     }
     return json.append(plot.onGround() && hasHeight ? ",\"ground\":true}" : "}").toString();
   }
@@ -148,6 +154,18 @@ enum FeedFormat {
       writeFrame(plot, 19L << 51 | 1L << 48 | velocity, out);
     } else if (plot.callsign() != null) {
       writeFrame(plot, 4L << 51 | sixBitText(plot.callsign()), out);
+    }
+    if (isOdd && plot.integrity() != Integrity.UNREPORTED) {
+      // The operational status of version 2, with the NACp.
+      writeFrame(
+          plot,
+          31L << 51
+              | 2 << 13
+              | (plot.hasPosition() && plot.integrity() == Integrity.GOOD ? 9 << 8 : 0),
+          out);
+    }
+    if (plot.hasAdvisory()) {
+      writeFrame(plot, 28L << 51 | 2L << 48 | 0b1100001L << 41, out);
     }
   }
 
@@ -263,5 +281,23 @@ enum FeedFormat {
     void block(int category, Bytes record) {
       put(category, 1).put(record.size() + 3, 2).writeBytes(record.toByteArray());
     }
+  }
+
+  /** Returns the fields that readsb takes from the status messages of ADS-B. */
+  private static String jsonStatus(Plot plot, boolean showsPosition, long positionTimeS) {
+    boolean isGood = plot.integrity() == Integrity.GOOD;
+    String text = !showsPosition ? "" : isGood ? ",\"nic\":8,\"rc\":186" : ",\"nic\":0,\"rc\":0";
+    if (plot.integrity() == Integrity.UNREPORTED) {
+      return text + ",\"version\":0,\"nac_p\":0";
+    }
+    text +=
+        ",\"version\":2,\"emergency\":\"none\",\"nac_p\":" + (isGood && plot.hasPosition() ? 9 : 0);
+    text += plot.hasPosition() ? "" : ",\"gpsOkBefore\":" + positionTimeS;
+    return plot.hasAdvisory()
+        ? text
+            + ",\"acas_ra\":{\"unix_timestamp\":"
+            + positionTimeS
+            + ",\"ARA\":\"1100001\",\"RAT\":\"0\",\"MTE\":\"0\"}"
+        : text;
   }
 }

@@ -17,7 +17,15 @@ record Plot(
     Fix fix,
     boolean hasPosition,
     Integrity integrity,
-    boolean onGround) {
+    boolean onGround,
+    boolean hasAdvisory,
+    @Nullable Stale stale) {
+  /**
+   * The last position, which readsb repeats for a minute, with its age and that of the last
+   * message.
+   */
+  record Stale(Fix fix, double positionAgeS, double messageAgeS) {}
+
   /** What measures the position. */
   enum Sensor {
     /** The aircraft's own satellite navigation, which it broadcasts. */
@@ -41,5 +49,10 @@ record Plot(
 
   boolean hasVelocity() {
     return hasPosition && sensor != Sensor.MULTILATERATION;
+  }
+
+  Plot with(Stale last) {
+    return new Plot(
+        sensor, number, callsign, squawk, fix, hasPosition, integrity, onGround, hasAdvisory, last);
   }
 }

@@ -31,7 +31,7 @@ class SafetyNetCasesTest {
   private final SkyAircraft ours = aircraft(1, SkyFeed.WEB, MEETING, 90);
   private final SkyAircraft foe = aircraft(2, SkyFeed.WEB, MEETING, 270);
 
-  private static AlertViews.Coordinated adviceAt(int second, SimulatedSky sky) {
+  static AlertViews.Coordinated adviceAt(int second, SimulatedSky sky) {
     sky.playUntil(second);
     TrafficViews.Alert alert =
         sky.north().alerts().alerts(false).stream()
@@ -41,7 +41,7 @@ class SafetyNetCasesTest {
     return sky.north().alerts().alert(alert.number()).orElseThrow().coordinated().getFirst();
   }
 
-  private static String wordsOf(AlertViews.Coordinated advice) {
+  static String wordsOf(AlertViews.Coordinated advice) {
     return advice.advice() == null ? "" : advice.advice().words().toString();
   }
 

@@ -3,7 +3,9 @@ package hotline.simulator.sky;
 import hotline.simulator.sky.Plot.Integrity;
 import hotline.simulator.sky.Plot.Sensor;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -39,12 +41,16 @@ final class SkyAircraft {
   /** The state at the start of each straight leg after the first, by its time. */
   private final NavigableMap<Double, Fix> legs = new TreeMap<>();
 
+  private final Map<Source, Map.Entry<Double, Plot>> lastPositions = new HashMap<>();
+
   int squawk;
   boolean reportsIntegrity = true;
   double integrityLostS = NEVER;
   double jammedS = NEVER;
   double integrityRestoredS = NEVER;
   double groundFlagS = NEVER;
+  boolean reportsHeight = true;
+  boolean hasAdvisory;
 
   /** Whether the ground flag replaces the height, as it does in the files of readsb. */
   boolean flagHidesHeight;
@@ -92,8 +98,26 @@ final class SkyAircraft {
     return (source.sensor() == Sensor.TIS_B) == (sensor == Sensor.TIS_B);
   }
 
-  /** Returns what a source measures at the given time, or null if it reports nothing. */
+  /** Returns what a source's feed contains at the given time, or null if nothing. */
   @Nullable Plot plot(Source source, double timeS, RandomGenerator noise) {
+    Plot measured = measure(source, timeS, noise);
+    if (measured != null && measured.hasPosition()) {
+      lastPositions.put(source, Map.entry(timeS, measured));
+      return measured;
+    }
+    var last = lastPositions.get(source);
+    if (source.feed().format() != FeedFormat.AIRCRAFT_JSON
+        || last == null
+        || timeS - last.getKey() > 60) {
+      return measured;
+    }
+    double ageS = timeS - last.getKey();
+    return measured == null
+        ? last.getValue().with(new Plot.Stale(last.getValue().fix(), ageS, ageS))
+        : measured.with(new Plot.Stale(last.getValue().fix(), ageS, 0));
+  }
+
+  private @Nullable Plot measure(Source source, double timeS, RandomGenerator noise) {
     if (isFirst(source) && timeS >= dropoutS && timeS < dropoutEndS) {
       return null;
     }
@@ -113,7 +137,7 @@ final class SkyAircraft {
     if (misplacedNm != 0 && !isFirst(source)) {
       fix = fix.moved(fix.track() + 90, misplacedNm);
     }
-    if (flagHidesHeight && timeS >= groundFlagS) {
+    if (!reportsHeight || (flagHidesHeight && timeS >= groundFlagS)) {
       fix = fix.atHeight(Double.NaN);
     }
     Integrity claimed =
@@ -127,7 +151,9 @@ final class SkyAircraft {
         fix,
         !isBroadcast || timeS < jammedS,
         isBroadcast && reportsIntegrity ? claimed : Integrity.UNREPORTED,
-        isBroadcast && timeS >= groundFlagS);
+        isBroadcast && timeS >= groundFlagS,
+        hasAdvisory,
+        null);
   }
 
   private boolean isFirst(Source source) {

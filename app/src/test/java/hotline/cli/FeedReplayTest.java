@@ -1,0 +1,154 @@
+package hotline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.testkit.ProjectRoot;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+/** Tests {@code hotline replay} with recorded feeds. */
+class FeedReplayTest {
+  private static final Path SAMPLES =
+      ProjectRoot.resolve("core/traffic/src/test/resources/hotline/traffic");
+  private static final long START_S = 1_700_000_000;
+
+  @TempDir private Path temp;
+
+  /**
+   * Returns 150 files in which two aircraft fly head-on, a third is jammed at 30 s, and a fourth
+   * has no position.
+   */
+  private static List<String> sky() {
+    return IntStream.range(0, 150)
+        .mapToObj(t ->
+            String.format(
+                Locale.ROOT,
+                "{\"now\":%d,\"aircraft\":[%s,%s,%s,{\"hex\":\"000004\",\"alt_baro\":9000,\"seen\":0}]}",
+                START_S + t,
+                entry(1, 0, t - 140, 90, 8),
+                entry(2, 0, 140 - t, 270, 8),
+                entry(3, 1, t, 90, t < 30 ? 8 : 0)))
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private static String entry(int number, int lat, int secondsEast, int track, int nic) {
+    return String.format(
+        Locale.ROOT,
+        "{\"hex\":\"00000%d\",\"flight\":\"TEST%d\",\"lat\":%d,\"lon\":%.5f,\"alt_baro\":30000,\"gs\":360,\"track\":%d,\"version\":2,\"nic\":%d,\"seen\":0,\"seen_pos\":0}",
+        number,
+        number,
+        lat,
+        10 + secondsEast / 600.0,
+        track,
+        nic);
+  }
+
+  private static JsonNode replay(Path path) {
+    return Cli.runSuccessfully("replay", path, "--json --ours test3,ABSENT").outputAsJson();
+  }
+
+  private JsonNode replay(List<String> lines) throws IOException {
+    return replay(Files.write(temp.resolve("sky.jsonl"), lines));
+  }
+
+  private static List<String> causes(JsonNode result, String list) {
+    return result
+        .get(list)
+        .valueStream()
+        .map(each -> each.get("cause").asString() + " " + each.get("aircraft").get(0).asString())
+        .toList();
+  }
+
+  @Test
+  void reportsSoundsDoubtsAndUncheckedAircraft() throws IOException {
+    JsonNode result = replay(sky());
+    assertThat(causes(result, "sounds"))
+        .contains("NOT_RELIABLY_CHECKED 000003", "LOSS_OF_SEPARATION 000001");
+    assertThat(result.at("/sounds/1/words").asString())
+        .contains("TEST1 and TEST2 will be too close");
+    assertThat(causes(result, "doubts")).containsExactly("INTEGRITY_LOST 000003");
+    assertThat(result.at("/doubts/0/atS").asDouble()).isBetween(30.0, 32.0);
+    assertThat(causes(result, "unchecked")).containsExactly("NO_POSITION 000004");
+    assertThat(result.at("/recording/notes").toString()).contains("ABSENT").doesNotContain("test3");
+    assertThat(Cli.runSuccessfully("replay", temp.resolve("sky.jsonl")).out())
+        .contains("WOULD HAVE SOUNDED", "are too close now")
+        .doesNotContain("Not reliably checked");
+  }
+
+  @Test
+  void resultDoesNotDependOnHowTheFilesWereSaved() throws IOException {
+    List<String> files = sky();
+    JsonNode expected = replay(files);
+    Path folder = Files.createDirectory(temp.resolve("folder"));
+    for (int i = 0; i < files.size(); i++) {
+      Files.writeString(
+          folder.resolve("history_" + (i + 70) % files.size() + ".json"), files.get(i));
+    }
+    assertThat(replay(folder)).isEqualTo(expected);
+    assertThat(replay(files.stream().map(each -> each.replace("},", "},\r\n")).toList()))
+        .isEqualTo(expected);
+    assertThat(replay(List.of(String.join("", files)))).isEqualTo(expected);
+    assertThat(replay(Files.write(temp.resolve("wide"), files, StandardCharsets.UTF_16)))
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void damagedLineOrWrongTimestampCostsOnlyItself() throws IOException {
+    List<String> files = sky();
+    List<String> expected = causes(replay(files), "sounds");
+    files.set(50, files.get(50).substring(0, 100));
+    files.set(60, files.get(60).replace("\"now\":17", "\"now\":18"));
+    files.set(70, files.get(70).replace("\"now\":17", "\"now\":16"));
+    JsonNode result = replay(files);
+    assertThat(causes(result, "sounds")).isEqualTo(expected);
+    assertThat(result.at("/recording/seconds").asInt()).isEqualTo(149);
+    assertThat(result.at("/recording/rejects/MALFORMED").asInt()).isEqualTo(1);
+  }
+
+  @Test
+  void gapIsAnOutageButAJoinIsNoJump() throws IOException {
+    List<String> files = sky();
+    files.addAll(sky());
+    assertThat(causes(replay(files), "doubts")).containsOnly("INTEGRITY_LOST 000003");
+    files.subList(50, 140).clear();
+    assertThat(replay(files).get("sounds").toString()).contains("CONTACT_LOST", "FEED_FAULT");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "swiss_10min_cat062.pcap, cat062, 1244",
+    "swiss_10min_cat021.pcap, cat021, 1244",
+    "beast_sample.bin, beast, 135"
+  })
+  void cleanRecordingIsRecognisedAndSilent(String name, String format, int reports) {
+    JsonNode result = replay(SAMPLES.resolve(name));
+    assertThat(result.at("/recording/formats/0").asString()).isEqualTo(format);
+    assertThat(result.at("/recording/reports").asInt()).isEqualTo(reports);
+    assertThat(result.get("sounds")).isEmpty();
+    assertThat(result.get("doubts")).isEmpty();
+  }
+
+  @Test
+  void unusableInputIsRefusedWithItsReason() throws IOException {
+    Path avr = Files.writeString(temp.resolve("raw"), "*8D4840D6202CC371C32CE0576098;\n");
+    Path untimed = Files.writeString(temp.resolve("untimed"), "{\"aircraft\":[]}\n");
+    assertThat(Cli.run("replay", avr).err()).contains("AVR", "30005");
+    assertThat(Cli.run("decode --format beast", avr).out()).contains("AVR");
+    assertThat(Cli.run("replay --format aircraft-json", untimed).err()).contains("timestamps");
+    assertThat(Cli.run("replay --declared", untimed).err())
+        .contains("--declared applies only to tables");
+    assertThat(Cli.run("replay", temp).err()).contains("no copies of aircraft.json");
+  }
+}
