@@ -83,7 +83,8 @@ public final class UnreliableTracks {
         if (id.equals(track.mainId()) && picture.isOwn(id)) {
           affected.put(id, new Affected(id, nameOf(track), true, Shortfall.DOUBT, track));
         }
-      } else if (isHeardWithoutPosition(track, nowUs) && mayBeFlying(track)) {
+      } else if ((isHeardWithoutPosition(track, nowUs) && mayBeFlying(track))
+          || hasFallenSilentUnlocated(track)) {
         // A new track may need several messages for its first position.
         long sinceUs = unlocatedSinceUsById.getOrDefault(id, nowUs);
         unlocated.put(id, sinceUs);
@@ -105,6 +106,13 @@ public final class UnreliableTracks {
   /** Returns a track's call sign, or else its ID. */
   public static String nameOf(Track track) {
     return Objects.requireNonNullElse(track.callsign(), track.id());
+  }
+
+  /** Silence is no good news, so such an aircraft stays named until its track is lost. */
+  private boolean hasFallenSilentUnlocated(Track track) {
+    return unlocatedSinceUsById.containsKey(track.id())
+        && track.place() == null
+        && track.state() != Track.State.LOST;
   }
 
   /** A feed that reports rarely is not meant, because its positions and heights age together. */

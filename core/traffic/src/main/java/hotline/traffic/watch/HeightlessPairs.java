@@ -21,6 +21,9 @@ final class HeightlessPairs {
   /** An alert that has been raised lasts until the aircraft are predicted to miss by this much. */
   private static final double CLEAR_M = 1.5 * 1852;
 
+  /** It also lasts while they are this close, because they may be at one level. */
+  private static final double APART_M = 5 * 1852;
+
   private static final int PAIRS_MAX = 10_000;
 
   private HeightlessPairs() {}
@@ -42,7 +45,7 @@ final class HeightlessPairs {
       AircraftSnapshot one = readings.get(i).state();
       for (int j : own.test(readings.get(i).track()) ? all : ours) {
         AircraftSnapshot other = readings.get(j).state();
-        double reachM = CLEAR_M + LOOK_AHEAD_MAX_S * (one.speedMps() + other.speedMps());
+        double reachM = APART_M + LOOK_AHEAD_MAX_S * (one.speedMps() + other.speedMps());
         if (one.speedMps() >= MOVING_MPS
             && Math.abs(one.latDegrees() - other.latDegrees()) * 110_500 <= reachM
             && predict(one.relativeTo(other), LOOK_AHEAD_MAX_S, true).isPresent()) {
@@ -58,6 +61,7 @@ final class HeightlessPairs {
       RelativeMotion motion, int lookAheadS, boolean wasRaised) {
     double closestS = motion.nearest(0, Math.min(lookAheadS, LOOK_AHEAD_MAX_S));
     return motion.horizontalM(closestS) < (wasRaised ? CLEAR_M : 1852)
+            || (wasRaised && motion.horizontalM(0) < APART_M)
         ? Optional.of(new Predictor.Prediction(closestS, Cause.STRAIGHT))
         : Optional.empty();
   }
