@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
@@ -28,7 +29,12 @@ import org.xml.sax.SAXException;
 
 /**
  * A TAK server on loopback for one client at a time. It requires a client certificate, answers
- * pings and records all other events. One self-signed certificate serves both ends.
+ * pings and records all other events apart from self-reports. One self-signed certificate serves
+ * both ends.
+ *
+ * <p>It identifies clients as OpenTAKServer 1.7.14 does. The first event with a {@code contact}
+ * element is the identity of a connection, and its call sign belongs to that uid permanently.
+ * Events without a valid identity are discarded, although pings are still answered.
  */
 public final class FakeTakServer implements AutoCloseable {
   /** An event as it was received. */
@@ -60,10 +66,14 @@ public final class FakeTakServer implements AutoCloseable {
   private final SSLContext context;
   private final ServerSocket listener = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
   private final List<Event> received = new CopyOnWriteArrayList<>();
+  private final List<Event> identities = new CopyOnWriteArrayList<>();
+  private final Map<String, String> uidsByCallsign = new ConcurrentHashMap<>();
   private volatile @Nullable Socket plainClient;
   private volatile @Nullable SSLSocket client;
   private volatile boolean reading = true;
   private volatile boolean ignoresNextPing;
+  private volatile boolean echoesPings;
+  private volatile boolean subscribed;
   private volatile Predicate<Event> rejected = _ -> false;
 
   /** Starts the server, with its key in {@code folder}. */
@@ -109,6 +119,10 @@ public final class FakeTakServer implements AutoCloseable {
 
   private void readEvents(InputStream in) throws IOException {
     ByteArrayOutputStream piece = new ByteArrayOutputStream();
+    boolean hasPinged = false;
+    boolean isIdentified = false;
+    boolean isIdentityValid = false;
+    subscribed = false;
     for (int next = in.read(); next >= 0 && reading; next = in.read()) {
       piece.write(next);
       if (next == '>' && piece.toString(StandardCharsets.UTF_8).endsWith("</event>")) {
@@ -120,9 +134,22 @@ public final class FakeTakServer implements AutoCloseable {
         } else if (event.hasType("t-x-c-t") && ignoresNextPing) {
           ignoresNextPing = false;
         } else if (event.hasType("t-x-c-t")) {
-          send("<event uid='takPong' type='t-x-c-t-r'></event>");
+          hasPinged = true;
+          send(echoesPings ? event.xml() : "<event uid='takPong' type='t-x-c-t-r'></event>");
         } else {
-          received.add(event);
+          if (!isIdentified && event.xml().contains("<contact ")) {
+            String uid = event.get("@uid");
+            isIdentified = true;
+            isIdentityValid =
+                uidsByCallsign
+                    .computeIfAbsent(event.get("detail/contact/@callsign"), _ -> uid)
+                    .equals(uid);
+            subscribed = isIdentityValid && hasPinged;
+            identities.add(event);
+          }
+          if (isIdentityValid && !event.hasType("a-f-G")) {
+            received.add(event);
+          }
         }
       }
     }
@@ -136,6 +163,24 @@ public final class FakeTakServer implements AutoCloseable {
   /** Makes the server close the connection on every event that matches. */
   public void closeOn(Predicate<Event> newRejected) {
     rejected = newRejected;
+  }
+
+  /** Makes the server answer a ping by returning it unchanged, as OpenTAKServer does. */
+  public void echoPings() {
+    echoesPings = true;
+  }
+
+  /** Returns the event that identified each connection. */
+  public List<Event> identities() {
+    return List.copyOf(identities);
+  }
+
+  /**
+   * Returns whether OpenTAKServer would reliably send traffic to the client. It sometimes does not
+   * if the identity is the very first event of a connection.
+   */
+  public boolean isSubscribed() {
+    return subscribed;
   }
 
   /** Makes the server leave the next ping unanswered. */

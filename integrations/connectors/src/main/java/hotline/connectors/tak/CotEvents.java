@@ -36,6 +36,9 @@ final class CotEvents {
   /** The size limit of an event. GoATAK closes the connection on one of over 2,048 bytes. */
   static final int EVENT_BYTES_MAX = 2_000;
 
+  /** The position that a TAK client reports when it has no fix. */
+  private static final Position NO_POSITION = new Position(0, 0);
+
   private static final String TRUNCATION_MARK = "… (shortened; see Hotline)";
   private static final String UNKNOWN_NUMBER_PLACEHOLDER = "9999999";
   private static final String POLYGON_COT_TYPE = "u-d-f";
@@ -210,8 +213,23 @@ final class CotEvents {
         .finish();
   }
 
+  /**
+   * Encodes the self-report by which a server identifies this client. OpenTAKServer takes the first
+   * event with a {@code contact} element as the client's identity, and binds the call sign to that
+   * uid permanently, so both are fixed.
+   */
+  byte[] encodeIntroduction(LineMode mode, Instant now) {
+    return beginEvent(senderUid, SENDER_COT_TYPE, mode, NO_POSITION, now)
+        .empty("contact", "callsign", senderCallsign)
+        .finish();
+  }
+
+  String pingUid() {
+    return senderUid + "-ping";
+  }
+
   byte[] encodePing(LineMode mode, Instant now) {
-    return beginEvent(senderUid + "-ping", "t-x-c-t", mode, defaultPosition, now).finish();
+    return beginEvent(pingUid(), "t-x-c-t", mode, NO_POSITION, now).finish();
   }
 
   private static XmlWriter beginEvent(

@@ -28,6 +28,10 @@ final class CotParser {
   private static final Pattern SUB_NANOSECOND_DIGITS_PATTERN = Pattern.compile("(\\.\\d{9})\\d+");
   private static final int ATTRIBUTE_VALUE_LENGTH_MAX = 256;
 
+  /** The sources of a height that is an estimate, or the elevation of the terrain below. */
+  private static final Pattern GUESSED_HEIGHT_PATTERN =
+      Pattern.compile("(?i)(DTED|SRTM)\\d?|LIDAR|ESTIMATED");
+
   /**
    * The magnitude at or above which a number in a CoT event is treated as unknown. Senders write
    * 9999999 or 999999 for an unknown value.
@@ -39,7 +43,10 @@ final class CotParser {
    * {@code event} element is at depth 0.
    */
   private static final List<Set<String>> PARSED_ELEMENTS_BY_DEPTH =
-      List.of(Set.of("event"), Set.of("point"), Set.of("contact", "track", "__adsb"));
+      List.of(
+          Set.of("event"),
+          Set.of("point"),
+          Set.of("contact", "track", "__adsb", "precisionlocation"));
 
   /** The result of parsing an event: an air track, a skipped event or a control event. */
   sealed interface Result {}
@@ -52,6 +59,11 @@ final class CotParser {
   record Control(boolean answersPing) implements Result {}
 
   private final XMLInputFactory xmlInputFactory = newInputFactory();
+  private final String ownPingUid;
+
+  CotParser(String ownPingUid) {
+    this.ownPingUid = ownPingUid;
+  }
 
   /**
    * Returns an XML parser factory that is safe for untrusted input, because it resolves no DTDs or
@@ -108,11 +120,12 @@ final class CotParser {
     return values;
   }
 
-  private static Result toResult(Map<String, String> values, Instant now, LineMode mode) {
+  private Result toResult(Map<String, String> values, Instant now, LineMode mode) {
     String uid = values.getOrDefault("event.uid", "");
     String type = values.getOrDefault("event.type", "");
     if (type.startsWith("t-x-c-t") || type.startsWith("t-x-takp")) {
-      return new Control(type.equals("t-x-c-t-r"));
+      // OpenTAKServer answers a ping by returning it unchanged.
+      return new Control(type.equals("t-x-c-t-r") || uid.equals(ownPingUid));
     }
     if (uid.isEmpty() || type.isEmpty()) {
       return new Skipped(SkipReason.MALFORMED);
@@ -123,7 +136,10 @@ final class CotParser {
     if (!AIRCRAFT_TYPE_PATTERN.matcher(type).matches()) {
       return new Skipped(SkipReason.NOT_AIR_TRACK);
     }
-    if (mode == LineMode.LIVE && values.getOrDefault("event.opex", "").matches("(?is)[es].*")) {
+    boolean isSimulated =
+        values.getOrDefault("event.opex", "").matches("(?is)[es].*")
+            || values.getOrDefault("event.how", "").matches("m-s(-.*)?");
+    if (mode == LineMode.LIVE && isSimulated) {
       return new Skipped(SkipReason.NO_AIRCRAFT);
     }
     if (parseTime(values.getOrDefault("event.stale", "")).isBefore(now)) {
@@ -139,7 +155,11 @@ final class CotParser {
         || (lat == 0 && lng == 0)) {
       return new Skipped(SkipReason.NO_PLACE);
     }
-    Double hae = parseNumber(values.get("point.hae"));
+    String heightSource = values.getOrDefault("precisionlocation.altsrc", "");
+    Double hae =
+        GUESSED_HEIGHT_PATTERN.matcher(heightSource).matches()
+            ? null
+            : parseNumber(values.get("point.hae"));
     Double course = parseNumber(values.get("track.course"));
     return new Track(
         new AirTrack(

@@ -101,7 +101,7 @@ final class TakConnection {
   private final TrackRelay trackRelay;
   private final Listener listener;
   private final Socket tcpSocket = new Socket();
-  private final CotParser parser = new CotParser();
+  private final CotParser parser;
   private final CompletableFuture<Sentence> failureReasonFuture = new CompletableFuture<>();
   private final AtomicReference<@Nullable TestMessage> pendingTestMessage = new AtomicReference<>();
   private final BlockingQueue<CompletableFuture<Boolean>> unansweredPings =
@@ -134,6 +134,7 @@ final class TakConnection {
     this.clock = clock;
     this.nodeMode = nodeMode;
     this.eventEncoder = eventEncoder;
+    this.parser = new CotParser(eventEncoder.pingUid());
     this.outbox = outbox;
     this.trackRelay = trackRelay;
     this.listener = listener;
@@ -307,6 +308,9 @@ final class TakConnection {
 
   private void runWriteLoop(OutputStream out) throws IOException {
     long lastPingNs = pingUntilEstablished(out);
+    // The introduction precedes every item, but follows the first ping. OpenTAKServer sends no
+    // traffic to a client that introduces itself before the server has set up the connection.
+    out.write(eventEncoder.encodeIntroduction(nodeMode, clock.instant()));
     CompletableFuture<Boolean> awaitedPing = CompletableFuture.completedFuture(true);
     int extraPingsLeft = 0;
     while (!failureReasonFuture.isDone()) {

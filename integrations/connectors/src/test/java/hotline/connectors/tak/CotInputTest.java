@@ -31,7 +31,7 @@ class CotInputTest {
   }
 
   private static CotParser.Result parse(String event) {
-    return new CotParser().parse(event, NOW, LineMode.LIVE);
+    return new CotParser("hotline.north-ping").parse(event, NOW, LineMode.LIVE);
   }
 
   @Test
@@ -136,6 +136,7 @@ class CotInputTest {
         "a-f-A-M-H | b-a-o-tbl | NOT_AIR_TRACK",
         "uid='r4' | uid='hotline.south.7' | OWN_EVENT",
         "uid='r4' | uid='' | MALFORMED",
+        "how='m-g' | how='m-s' | NO_AIRCRAFT",
         "how='m-g' | opex='e-drill' | NO_AIRCRAFT",
         "stale='2027-03-04T10:10 | stale='2027-03-04T09:59 | EXPIRED",
         "time='2027 | time='soon | MALFORMED",
@@ -167,5 +168,20 @@ class CotInputTest {
           }
           assertThat(parse(new String(text))).isNotInstanceOf(CotParser.Control.class);
         });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"hotline.north-ping, true", "hotline.south-ping, false"})
+  void onlyTheEchoOfOurOwnPingAnswersIt(String uid, boolean answers) {
+    assertThat(parse("<event uid='" + uid + "' type='t-x-c-t'></event>"))
+        .isEqualTo(new CotParser.Control(answers));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DTED0, false", "SRTM1, false", "Estimated, false", "GPS, true", "???, true"})
+  void estimatedOrTerrainHeightIsUnknown(String source, boolean isKnown) {
+    String event =
+        TRACK_XML.replace("<detail>", "<detail><precisionlocation altsrc='" + source + "'/>");
+    assertThat(((CotParser.Track) parse(event)).track().haeM()).isEqualTo(isKnown ? 1830.0 : null);
   }
 }

@@ -83,6 +83,27 @@ class TakConnectionTest {
   }
 
   @Test
+  void connectionIntroducesItselfWithoutAPositionAndAcceptsAnEchoedPing() throws Exception {
+    try (FakeTakServer server = new FakeTakServer(folder)) {
+      server.echoPings();
+      server.closeOn(event -> !event.hasType("b-t-f") && !event.get("point/@lat").equals("0"));
+      TakConnection connection = newConnection(settings(server, Map.of()), Duration.ofHours(1));
+      CompletableFuture<Boolean> confirmed = connection.sendTestMessage("a test");
+      Thread.ofPlatform().daemon().start(new FutureTask<>(connection::run));
+      try {
+        assertThat(confirmed.get(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(server.isSubscribed()).isTrue();
+        assertThat(server.identities())
+            .singleElement()
+            .asString()
+            .contains("uid=\"hotline.north\"", "callsign=\"HOTLINE north\"");
+      } finally {
+        connection.close();
+      }
+    }
+  }
+
+  @Test
   void eachConnectionOrSettingsFailureHasASpecificMessage() throws Exception {
     Duration ample = Duration.ofSeconds(30);
     Path otherFolder = Files.createDirectory(folder.resolve("other"));

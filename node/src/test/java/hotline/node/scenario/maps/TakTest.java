@@ -131,6 +131,34 @@ class TakTest {
   }
 
   @Test
+  @LongTest
+  void stopsReachOpenTakServerAfterAReconnectionAndARestart() throws Exception {
+    try (FakeTakServer server = new FakeTakServer(folder);
+        TwoNodes line = start(server)) {
+      server.echoPings();
+      line.waitUntil(server::isSubscribed, "the idle node introduces itself");
+      sendAndLiftStop(line, server);
+      server.disconnect();
+      sendAndLiftStop(line, server);
+      line.stop(NORTH);
+      line.start(NORTH);
+      sendAndLiftStop(line, server);
+      assertThat(server.identities())
+          .map(each -> each.get("@uid"))
+          .hasSizeGreaterThanOrEqualTo(3)
+          .containsOnly("hotline.north");
+    }
+  }
+
+  private static void sendAndLiftStop(TwoNodes line, FakeTakServer server) {
+    var stop = MessageRequest.Send.toAll(MessageKind.STOP, null, null);
+    String id = assertSucceeded(line.north().submit(stop)).id();
+    var _ = server.await("b-a-o-tbl", id);
+    assertSucceeded(line.north().submit(new MessageRequest.Lift(id)));
+    var _ = server.await("b-a-o-can", id);
+  }
+
+  @Test
   void keepOutIsDrawnUntilItIsReplacedOrLifted() throws Exception {
     try (FakeTakServer server = new FakeTakServer(folder);
         TwoNodes line = start(server)) {
