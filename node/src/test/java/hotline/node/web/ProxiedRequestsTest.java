@@ -127,6 +127,36 @@ class ProxiedRequestsTest {
   }
 
   @Test
+  void http10RequestWithoutHostReachesOnlyTheHealthChecks() throws IOException {
+    try (WebFixture web = new WebFixture(folder, 1)) {
+      for (String check : List.of("GET /healthz", "HEAD /healthz", "OPTIONS /healthz")) {
+        for (String headers : List.of("", "X-Host: a\r\nHostname: b\r\n", "hOsT: a\r\n")) {
+          assertThat(web.sendRawAndReadUntilClosed(check + " HTTP/1.0\r\n" + headers + "\r\n"))
+              .as("%s %s", check, headers)
+              .startsWith("HTTP/1.1 200");
+        }
+      }
+      for (String other :
+          List.of(
+              "GET /",
+              "GET /sign-in",
+              "GET /line/v1/events",
+              "GET /healthz/sign-in",
+              "POST /healthz",
+              "OPTIONS /metrics")) {
+        assertThat(web.sendRawAndReadUntilClosed(other + " HTTP/1.0\r\n\r\n"))
+            .as(other)
+            .startsWith("HTTP/1.1 421");
+      }
+      assertThat(web.sendRawAndReadUntilClosed("GET /metrics HTTP/1.0\r\n\r\n"))
+          .startsWith("HTTP/1.1 401");
+      assertThat(
+              web.sendRawAndReadUntilClosed("GET /healthz HTTP/1.1\r\nConnection: close\r\n\r\n"))
+          .startsWith("HTTP/1.1 400");
+    }
+  }
+
+  @Test
   void eventStreamAsksProxiesNotToBufferIt() throws Exception {
     try (WebFixture web = new WebFixture(folder, 1)) {
       HttpClient client = HttpClient.newHttpClient();

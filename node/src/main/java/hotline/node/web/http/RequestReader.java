@@ -13,6 +13,8 @@ import io.helidon.webserver.ServerConnectionException;
 import io.helidon.webserver.http.ServerRequest;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
@@ -72,6 +74,14 @@ public final class RequestReader {
   private static final int RESPONSE_BYTES_PER_SECOND_MIN = 16_384;
 
   private static final String HTTP_1_PREFIX = " HTTP/1.";
+  private static final String HOST_PREFIX = "host:";
+
+  /**
+   * The header that is added to an HTTP/1.0 request without one, because the server requires it.
+   * The name is reserved (RFC 2606), so every route that checks the host refuses the request.
+   */
+  private static final byte[] PLACEHOLDER_HOST_HEADER =
+      "Host: unnamed.invalid\r\n".getBytes(StandardCharsets.US_ASCII);
 
   /** How long the client of a WebSocket may be silent, and how long it may take to close. */
   private static final Duration WEB_SOCKET_IDLE_TIMEOUT = Duration.ofSeconds(30);
@@ -101,13 +111,16 @@ public final class RequestReader {
   private int reservedMemoryKib;
   private int memoryBytesPerBodyByte;
   private int headerLineCount;
-  private boolean currentLineIsEmpty;
   private boolean headersEnded;
 
   /** The number of characters of {@link #HTTP_1_PREFIX} with which the request line ends so far. */
   private int versionPrefixLength;
 
   private boolean http10;
+  private boolean hasHostHeader;
+
+  /** The first characters of the current header line, up to the length of {@link #HOST_PREFIX}. */
+  private String lineStart = "";
 
   private enum ReadPhase {
     WAITING,
@@ -182,13 +195,14 @@ public final class RequestReader {
     if (phase == ReadPhase.WAITING) {
       beginPhase(ReadPhase.HEAD, HEADER_BYTES_MAX);
       headerLineCount = 0;
-      currentLineIsEmpty = false;
+      lineStart = "";
+      hasHostHeader = false;
       headersEnded = false;
       versionPrefixLength = 0;
     }
     bufferedBytes += chunk.length + CHUNK_OVERHEAD_BYTES;
     if (phase == ReadPhase.HEAD) {
-      countHeaderLines(chunk);
+      chunk = scanHeaders(chunk);
       if (bufferedBytes > bufferedBytesMax || headerLineCount > HEADER_LINES_MAX) {
         throw RequestException.builder()
             .type(EventType.BAD_REQUEST)
@@ -228,20 +242,36 @@ public final class RequestReader {
     return chunk;
   }
 
-  /** Counts the header lines, up to the empty line that ends them. */
-  private void countHeaderLines(byte[] chunk) {
+  /**
+   * Counts the header lines, up to the empty line that ends them. Returns the chunk with the
+   * changes that the server needs to accept HTTP/1.0.
+   */
+  private byte[] scanHeaders(byte[] chunk) {
+    byte[] result = chunk;
     for (int i = 0; i < chunk.length && !headersEnded; i++) {
       if (headerLineCount == 0) {
         chunk[i] = upgradeHttp10(chunk[i]);
       }
+      boolean isLineEnd = chunk[i] == '\r' || chunk[i] == '\n';
+      if (http10 && !hasHostHeader && isLineEnd && lineStart.isEmpty()) {
+        hasHostHeader = true;
+        result =
+            ByteBuffer.allocate(chunk.length + PLACEHOLDER_HOST_HEADER.length)
+                .put(chunk, 0, i)
+                .put(PLACEHOLDER_HOST_HEADER)
+                .put(chunk, i, chunk.length - i)
+                .array();
+      }
       if (chunk[i] == '\n') {
-        headersEnded = currentLineIsEmpty;
-        currentLineIsEmpty = true;
+        headersEnded = headerLineCount > 0 && lineStart.isEmpty();
+        hasHostHeader |= lineStart.equalsIgnoreCase(HOST_PREFIX);
+        lineStart = "";
         headerLineCount++;
-      } else if (chunk[i] != '\r') {
-        currentLineIsEmpty = false;
+      } else if (!isLineEnd && lineStart.length() < HOST_PREFIX.length()) {
+        lineStart += (char) chunk[i];
       }
     }
+    return result;
   }
 
   /**

@@ -63,13 +63,15 @@ public final class MonitoringRoutes {
    * address.
    */
   public Optional<WebResponse> handle(WebRequest request) {
-    if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
+    boolean isRead = request.method().equals("GET") || request.method().equals("HEAD");
+    // HAProxy's health check uses OPTIONS unless it is given a method.
+    if (!isRead && !request.method().equals("OPTIONS")) {
       return Optional.empty();
     }
     return switch (request.path()) {
       case "/healthz" -> Optional.of(WebResponse.text(200, "ok\n"));
       case "/readyz" -> Optional.of(readinessResponse());
-      case "/metrics" -> Optional.of(metricsResponse(request));
+      case "/metrics" -> isRead ? Optional.of(metricsResponse(request)) : Optional.empty();
       default -> Optional.empty();
     };
   }
