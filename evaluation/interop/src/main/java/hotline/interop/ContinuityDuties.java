@@ -8,6 +8,8 @@ import hotline.line.disclosure.PartyFile;
 import hotline.line.rule.Refusals;
 import hotline.record.signature.KeyId;
 import hotline.record.signature.SigningKey;
+import hotline.record.statement.Lane;
+import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,12 +25,10 @@ final class ContinuityDuties {
 
   private final PeerSession session;
   private final TemporaryLine line;
-  private final MessageDuties messages;
 
-  ContinuityDuties(PeerSession session, MessageDuties messages) {
+  ContinuityDuties(PeerSession session) {
     this.session = session;
     this.line = session.line;
-    this.messages = messages;
   }
 
   private Statement signStop(SigningKey key) {
@@ -47,19 +47,53 @@ final class ContinuityDuties {
     session.deliver(line.signUrgent(line.rootKey, enrolment));
     session.deliverWithReceipt(stop);
     session.nodeKey = next;
+    session.deliverWithReceipt(
+        line.signUrgent(
+            line.nodeKey, PeerSession.message(Kind.LINE_CHECK, "Signed with the earlier key.")));
+    session.expectRefusal(
+        line.signAs(next, line.host.party(), PartyFile.ROOT_NODE, Lane.URGENT, enrolment).bytes(),
+        RefusalCodes.SIGNATURE,
+        "an enrolled key that signs as the root");
+
+    SigningKey third = SigningKey.generate(TemporaryLine.RANDOM);
+    enrol(third, Mode.EXERCISE);
+    session.deliverWithReceipt(
+        line.signUrgent(
+            third, PeerSession.message(Kind.LINE_CHECK, "Key enrolled in another mode.")));
   }
 
-  void checkRevocation() {
+  private void enrol(SigningKey key, Mode mode) {
+    session.deliver(
+        line.signUrgent(
+            line.rootKey, mode, new KeyBody.Enrol(TemporaryLine.NODE, key.publicKey())));
+  }
+
+  void checkRevocation() throws IOException {
     SigningKey old = line.nodeKey;
     DutyFailure.require(
         !session.nodeKey.publicKey().equals(old.publicKey()),
         "A key cannot be revoked, because the peer did not accept its successor.");
-    session.deliver(line.signUrgent(line.rootKey, new KeyBody.Revoke(old.publicKey(), "Test")));
+    KeyBody revocation = new KeyBody.Revoke(old.publicKey(), "Test");
     session.expectRefusal(
-        signStop(old).bytes(), Refusals.KEY_REVOKED.code(), "a STOP with a revoked key");
-    session.deliver(
-        line.signUrgent(line.rootKey, new KeyBody.Enrol(TemporaryLine.NODE, old.publicKey())));
+        session.sign(revocation).bytes(),
+        Refusals.KEYS_BY_ROOT.code(),
+        "a KEY-REVOKE that is signed with a node key");
+    Statement accepted = session.deliverWithReceipt(signStop(old));
+    session.deliver(line.signUrgent(line.rootKey, revocation));
+    expectOldKeyRefused("a STOP with a revoked key");
+    enrol(old, Mode.TEST);
     expectOldKeyRefused("a STOP with a revoked key that was enrolled again");
+    session.expectStillInEffect(accepted, "the revocation of its key");
+
+    SigningKey unknown = SigningKey.generate(TemporaryLine.RANDOM);
+    session.deliver(
+        line.signUrgent(
+            line.rootKey, Mode.EXERCISE, new KeyBody.Revoke(unknown.publicKey(), "Test")));
+    enrol(unknown, Mode.TEST);
+    session.expectRefusal(
+        signStop(unknown).bytes(),
+        Refusals.KEY_REVOKED.code(),
+        "a STOP with a key that was revoked in another mode before its enrolment");
   }
 
   private void expectOldKeyRefused(String description) {
@@ -125,13 +159,16 @@ final class ContinuityDuties {
 
   void checkRestart() throws IOException {
     Statement sent = session.request(Kind.DISTRESS);
+    Statement lifted = session.deliver(session.signMessage(Kind.STOP));
+    session.deliver(session.sign(LiftingDuties.liftingOf(lifted)));
     Statement received = session.deliver(session.signMessage(Kind.STOP));
     // Status 503 keeps the peer from waiting longer and longer before it resends.
     session.inbox.setDiskFull(true);
     int mark;
     try {
       session.operator.restart();
-      messages.expectInEffect(received, true);
+      session.expectInEffect(received, true);
+      session.expectInEffect(lifted, false);
       mark = session.mark();
     } finally {
       session.inbox.setDiskFull(false);

@@ -9,36 +9,35 @@ import hotline.airspace.Position;
 import hotline.api.RefusalCodes;
 import hotline.interop.TesterInbox.PeerArrival;
 import hotline.line.body.Address;
+import hotline.line.body.Body;
 import hotline.line.body.KeyBody;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.line.body.Word;
-import hotline.line.message.KeepOutText;
-import hotline.line.message.LiftText;
-import hotline.line.message.MessageMeaning;
+import hotline.line.disclosure.PartyFile;
 import hotline.line.rule.Refusals;
-import hotline.node.base.Micros;
 import hotline.record.cbor.CborMap;
 import hotline.record.signature.SigningKey;
 import hotline.record.statement.Header;
+import hotline.record.statement.Lane;
 import hotline.record.statement.LineId;
 import hotline.record.statement.Mode;
 import hotline.record.statement.Officer;
 import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;
 import java.io.IOException;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The checks of the profile's sections on receiving, sending and lifting. */
+/** The checks of the profile's sections on receiving and sending. */
 final class MessageDuties {
   private static final List<Kind> KINDS =
       List.of(Kind.STOP, Kind.DISTRESS, Kind.WARNING, Kind.LINE_CHECK);
-  private static final long HOUR_US = 3_600_000_000L;
+  private static final long MINUTE_US = 60_000_000L;
+  private static final long HOUR_US = 60 * MINUTE_US;
+  private static final int UNASSIGNED_KIND = 200;
 
   private final PeerSession session;
   private final TemporaryLine line;
@@ -50,6 +49,20 @@ final class MessageDuties {
 
   void checkReceipts() {
     KINDS.forEach(kind -> session.deliverWithReceipt(session.signMessage(kind)));
+    Statement toUnknownPost =
+        session.deliverWithReceipt(
+            session.sign(
+                new MessageBody.Message(
+                    Kind.WARNING,
+                    List.of(new Address(line.peer.party(), Optional.of("no-such-post"))),
+                    Optional.empty(),
+                    Optional.of("To an unknown post."),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of())));
+    session.expectNoReceipt(
+        List.of(session.deliver(session.sign(new MessageBody.Delivered(toUnknownPost.id())))));
   }
 
   void checkAlarms() throws IOException {
@@ -68,6 +81,21 @@ final class MessageDuties {
         "An alarm was raised for %s, which is an hour old, and its text is shown as far as END."
             .formatted(describe(longest)),
         screen -> screen.countAlarms(longest) > 0 && screen.shows(longest, text));
+
+    session.deliverWithAlarm(signDated(Kind.DISTRESS, -48 * HOUR_US), "is two days old");
+    session.deliverWithAlarm(signDated(Kind.WARNING, -5 * MINUTE_US), "is five minutes old");
+    session.deliverWithAlarm(signDated(Kind.STOP, MINUTE_US), "is dated a minute ahead");
+    session.deliverWithAlarm(signDated(Kind.DISTRESS, 48 * HOUR_US), "is dated two days ahead");
+    session.deliverWithAlarm(
+        session.sign(MessageBody.Message.withoutContent(Kind.STOP)), "has no text");
+    Statement keepOut = session.sign(PeerSession.message(Kind.STOP, LiftingDuties.keepOutText()));
+    session.deliverWithAlarm(keepOut, "is a keep-out");
+    session.deliverWithAlarm(session.sign(LiftingDuties.liftingOf(keepOut)), "is a lifting");
+  }
+
+  private Statement signDated(Kind kind, long offsetUs) {
+    return signContent(
+        line.id(), kind.code(), offsetUs, PeerSession.message(kind, session.nextText()).content());
   }
 
   private Statement signOldStopWithEveryField(String text) {
@@ -92,17 +120,15 @@ final class MessageDuties {
             TemporaryLine.randomBytes(Officer.NONCE_BYTES),
             timeUs,
             new Officer.Act(Kind.STOP.code(), Mode.TEST, content));
+    Header header =
+        line.nextHeader(line.id(), TemporaryLine.NODE, Mode.TEST, Kind.STOP.code(), timeUs);
+    return Statements.sign(session.nodeKey, header, content, officer);
+  }
+
+  private Statement signContent(LineId id, int kind, long offsetUs, CborMap content) {
+    long timeUs = TemporaryLine.nowUs() + offsetUs;
     return Statements.sign(
-        session.nodeKey, stopHeader(line.id(), Mode.TEST, timeUs), content, officer);
-  }
-
-  private Header stopHeader(LineId id, Mode mode, long timeUs) {
-    return line.nextHeader(id, TemporaryLine.NODE, mode, Kind.STOP.code(), timeUs);
-  }
-
-  private Statement signStop(LineId id, Mode mode) {
-    CborMap content = PeerSession.message(Kind.STOP, session.nextText()).content();
-    return Statements.sign(session.nodeKey, stopHeader(id, mode, TemporaryLine.nowUs()), content);
+        session.nodeKey, line.nextHeader(id, TemporaryLine.NODE, Mode.TEST, kind, timeUs), content);
   }
 
   void checkDuplicates() throws IOException {
@@ -114,28 +140,53 @@ final class MessageDuties {
     session.expectOnScreen(
         "There was exactly one alarm for " + describe(stop) + ", which was sent twice.",
         screen -> screen.countAlarms(stop) == 1);
+    session.deliverWithAlarm(
+        session.sign(Body.of(stop).orElseThrow()),
+        "has now been sent as a new message with the same text");
   }
 
   void checkVerification() throws IOException {
-    Statement forged = session.signMessage(Kind.STOP);
-    byte[] damaged = forged.bytes();
-    damaged[damaged.length - forged.signature().length] ^= 1;
-    session.expectRefusal(damaged, RefusalCodes.SIGNATURE, "a STOP with a wrong signature");
-    Statement foreign = signStop(LineId.of(TemporaryLine.randomBytes(LineId.BYTES)), Mode.TEST);
+    Body stop = PeerSession.message(Kind.STOP, session.nextText());
+    Statement forged = session.sign(stop);
+    session.expectRefusal(
+        TemporaryLine.damageSignature(forged.bytes()),
+        RefusalCodes.SIGNATURE,
+        "a STOP with a wrong signature");
+    LineId otherLine = LineId.of(TemporaryLine.randomBytes(LineId.BYTES));
+    Statement foreign = signContent(otherLine, Kind.STOP.code(), 0, stop.content());
     session.expectRefusal(foreign.bytes(), Refusals.WRONG_LINE.code(), "a STOP of another line");
+    SigningKey key = session.nodeKey;
+    Statement routine = line.signAs(key, line.host.party(), TemporaryLine.NODE, Lane.ROUTINE, stop);
+    session.expectRefusal(routine.bytes(), RefusalCodes.MALFORMED, "a STOP in lane 1");
+    Statement asPeer = line.signAs(key, line.peer.party(), TemporaryLine.NODE, Lane.URGENT, stop);
+    session.expectRefusal(asPeer.bytes(), RefusalCodes.WRONG_PARTY, "a STOP of another party");
+    Statement asRoot = line.signAs(key, line.host.party(), PartyFile.ROOT_NODE, Lane.URGENT, stop);
+    session.expectRefusal(
+        asRoot.bytes(), RefusalCodes.SIGNATURE, "a STOP with the key of another node");
     session.expectRefusal(new byte[] {1}, RefusalCodes.MALFORMED, "a body that is no statement");
-    session.expectNoReceipt(List.of(forged, foreign));
+    List<Statement> refused = List.of(forged, foreign, routine, asPeer, asRoot);
+    session.expectNoReceipt(refused);
     session.expectOnScreen(
-        "There was no alarm for %s or %s.".formatted(describe(forged), describe(foreign)),
-        screen -> screen.countAlarms(forged) == 0 && screen.countAlarms(foreign) == 0);
+        "There was no alarm for " + describe(forged) + ".",
+        screen -> refused.stream().allMatch(each -> screen.countAlarms(each) == 0));
     // A forgery has the id of the genuine statement, and must not block it.
     session.deliverWithReceipt(forged);
+    session.expectRefusal(
+        TemporaryLine.damageSignature(forged.bytes()),
+        RefusalCodes.SIGNATURE,
+        "a forged copy of a stored STOP");
   }
 
+  /**
+   * Tests messages in another mode. Replies, liftings and keys are tested with their own duties.
+   */
   void checkOtherMode() throws IOException {
-    Statement exercise = session.deliver(signStop(line.id(), Mode.EXERCISE));
-    session.expectNoReceipt(List.of(exercise));
-    expectInEffect(exercise, false);
+    List<Statement> stops =
+        session.deliverInOtherModes(PeerSession.message(Kind.STOP, session.nextText()));
+    session.expectNoReceipt(stops);
+    session.expectOnScreen(
+        "The screen does not show " + describe(stops.getFirst()) + " as in effect.",
+        screen -> stops.stream().noneMatch(each -> screen.shows(each, "in-effect")));
   }
 
   void checkUnknownContent() throws IOException {
@@ -143,13 +194,16 @@ final class MessageDuties {
     session.deliver(
         line.signUrgent(line.rootKey, new KeyBody.EnrolOfficer("Test", officerKey.publicKey())));
     CborMap content = CborMap.builder().put(3, 0).put(99, "unknown").build();
-    Statement stop =
-        Statements.sign(
-            session.nodeKey, stopHeader(line.id(), Mode.TEST, TemporaryLine.nowUs()), content);
-    session.deliver(stop);
-    session.expectOnScreen(
-        "A new STOP without a readable text has raised an alarm.",
-        screen -> screen.countAlarms(stop) > 0);
+    session.expectNoReceipt(
+        List.of(session.deliver(signContent(line.id(), UNASSIGNED_KIND, 0, content))));
+    for (Kind kind : List.of(Kind.STOP, Kind.DISTRESS)) {
+      Statement message =
+          session.deliverWithReceipt(signContent(line.id(), kind.code(), 0, content));
+      session.expectOnScreen(
+          "A new %s without a readable text has raised an alarm, and is in effect."
+              .formatted(kind.displayName()),
+          screen -> screen.countAlarms(message) > 0 && screen.shows(message, "in-effect"));
+    }
   }
 
   void checkAnswers() throws IOException {
@@ -175,7 +229,7 @@ final class MessageDuties {
         each.body() instanceof MessageBody.Answer answer && answer.message().equals(message.id());
   }
 
-  private void requestAnswer(Statement message, Word word) throws IOException {
+  void requestAnswer(Statement message, Word word) throws IOException {
     session.perform(
         "answer " + message.id() + " " + word,
         "Answer " + describe(message) + " with " + word + ".");
@@ -209,9 +263,11 @@ final class MessageDuties {
         "The peer did not resend a DELIVERED after status 503.");
     Predicate<PeerArrival> isStop = each -> each.statement().equals(stop) && each.status() == 204;
     session.awaitArrival(0, isStop, "The peer did not resend the same STOP after status 503.");
-    session.await(
-        () -> session.inbox.arrivals().stream().filter(isStop).count() > 1,
-        "The peer did not resend a STOP that got status 204 but no receipt.");
+    session.deliverInOtherModes(new MessageBody.Delivered(stop.id()));
+    session.awaitArrival(
+        session.mark(),
+        isStop,
+        "The peer did not resend a STOP that got status 204, but no receipt in the line's mode.");
     session.confirm(stop);
   }
 
@@ -220,6 +276,14 @@ final class MessageDuties {
     session.expectOnScreen(
         "The screen does not yet show " + describe(stop) + " as delivered.",
         screen -> !screen.shows(stop, "delivered"));
+    session.deliverInOtherModes(new MessageBody.Delivered(stop.id()));
+    session.expectNoReceipt(
+        session.deliverInOtherModes(
+            new MessageBody.Answer(stop.id(), Word.WILCO, Optional.empty(), Optional.empty())));
+    session.expectOnScreen(
+        "After replies in another mode (duty 12), %s counts as neither delivered nor answered."
+            .formatted(describe(stop)),
+        screen -> !screen.shows(stop, "delivered") && !screen.shows(stop, "WILCO"));
     session.confirm(stop);
     session.expectOnScreen(
         "The screen now shows " + describe(stop) + " as delivered.",
@@ -233,78 +297,5 @@ final class MessageDuties {
     session.expectOnScreen(
         "The screen shows the answer UNABLE, “Low fuel”, to " + describe(stop) + ".",
         screen -> screen.shows(stop, "UNABLE") && screen.shows(stop, "Low fuel"));
-  }
-
-  private static String keepOutText() {
-    return KeepOutText.PREFIX
-        + "20 NM around 47.05N 8.3E, GND to FL250, from %s until lifted."
-            .formatted(Instant.now().truncatedTo(ChronoUnit.SECONDS));
-  }
-
-  void checkStayingInEffect() throws IOException {
-    Statement keepOut =
-        session.deliver(session.sign(PeerSession.message(Kind.STOP, keepOutText())));
-    requestAnswer(keepOut, Word.WILCO);
-    expectInEffect(keepOut, true);
-    session.deliverWithReceipt(signLifting(Kind.STOP, keepOut));
-    expectInEffect(keepOut, false);
-
-    Statement overtaken = session.signMessage(Kind.DISTRESS);
-    session.deliver(signLifting(Kind.DISTRESS, overtaken));
-    session.deliver(overtaken);
-    expectInEffect(overtaken, false);
-  }
-
-  private Statement signLifting(Kind kind, Statement message) {
-    Instant signedAt = Micros.toInstant(message.header().timeUs());
-    return session.sign(
-        PeerSession.message(Kind.WARNING, LiftText.format(kind, signedAt, message.id())));
-  }
-
-  void expectInEffect(Statement message, boolean expected) throws IOException {
-    session.expectOnScreen(
-        "The screen %s %s as in effect."
-            .formatted(expected ? "shows" : "does not show", describe(message)),
-        screen -> screen.shows(message, "in-effect") == expected);
-  }
-
-  void checkLifting() throws IOException {
-    Statement stop = session.request(Kind.STOP);
-    session.confirm(stop);
-    int mark = session.mark();
-    session.perform("lift " + stop.id(), "Lift " + describe(stop) + ".");
-    DutyFailure.require(
-        MessageMeaning.of(awaitMessage(mark)).equals(new MessageMeaning.Lifting(stop.id())),
-        "Fields kind and text: a lifting is a WARNING such as: LIFTED: words [" + stop.id() + "]");
-  }
-
-  /** Tests the optional keep-out, and returns whether the peer offers it. */
-  boolean checkKeepOut() throws IOException {
-    int mark = session.mark();
-    if (!session.operator.perform(
-        "keep-out 47.05 8.3 20",
-        "If the program can, send a keep-out of 20 NM around 47.05 N 8.3 E.")) {
-      return false;
-    }
-    MessageBody.Message message = awaitMessage(mark);
-    DutyFailure.require(
-        MessageMeaning.of(message) instanceof MessageMeaning.KeepOut,
-        ("Field text: a node would not treat the %s “%s” as a keep-out, which is a STOP with no"
-                + " position, band, notices or passedUs, and with a text such as “%s”.")
-            .formatted(message.kind().displayName(), message.text().orElse(""), keepOutText()));
-    return true;
-  }
-
-  /** Waits for a message that has not arrived before the mark, and confirms it. */
-  private MessageBody.Message awaitMessage(int mark) {
-    List<Statement> earlier =
-        session.inbox.arrivals().stream().limit(mark).map(PeerArrival::statement).toList();
-    PeerArrival arrival =
-        session.awaitArrival(
-            mark,
-            each -> each.body().kind().isMessage() && !earlier.contains(each.statement()),
-            "No message arrived.");
-    session.confirm(arrival.statement());
-    return (MessageBody.Message) arrival.body();
   }
 }

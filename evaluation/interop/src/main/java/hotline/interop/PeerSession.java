@@ -8,6 +8,7 @@ import hotline.line.body.MessageBody;
 import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.peer.PeerProblems;
 import hotline.record.signature.SigningKey;
+import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The steps from which the checks are built. A step throws {@link DutyFailure} if the peer does not
@@ -77,6 +79,13 @@ final class PeerSession {
 
   Statement sign(Body body) {
     return line.signUrgent(nodeKey, body);
+  }
+
+  /** Sends the same content in each mode that is not the line's, and returns the statements. */
+  List<Statement> deliverInOtherModes(Body body) {
+    return Stream.of(Mode.LIVE, Mode.EXERCISE)
+        .map(mode -> deliver(line.signUrgent(nodeKey, mode, body)))
+        .toList();
   }
 
   Statement signMessage(Kind kind) {
@@ -212,6 +221,29 @@ final class PeerSession {
   void expectOnScreen(String claim, Predicate<PeerScreen> check) throws IOException {
     boolean isConfirmed = operator.confirms(claim, check);
     DutyFailure.require(isConfirmed, "This was not so: " + claim + operator.explainFailure());
+  }
+
+  /** Sends a message, and requires an alarm. The description says what is special about it. */
+  Statement deliverWithAlarm(Statement message, String description) throws IOException {
+    deliver(message);
+    expectOnScreen(
+        "An alarm was raised for %s, which %s.".formatted(describe(message), description),
+        screen -> screen.countAlarms(message) > 0);
+    return message;
+  }
+
+  void expectInEffect(Statement message, boolean expected) throws IOException {
+    expectOnScreen(
+        "The screen %s %s as in effect."
+            .formatted(expected ? "shows" : "does not show", describe(message)),
+        screen -> screen.shows(message, "in-effect") == expected);
+  }
+
+  /** Requires that a STOP is still in effect after an event that must not end it. */
+  void expectStillInEffect(Statement stop, String event) throws IOException {
+    expectOnScreen(
+        "After %s, the screen still shows %s as in effect.".formatted(event, describe(stop)),
+        screen -> screen.shows(stop, "in-effect"));
   }
 
   /** Has the peer's officer send a message, and returns it without sending a receipt. */

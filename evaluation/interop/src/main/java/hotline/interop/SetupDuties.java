@@ -2,6 +2,7 @@ package hotline.interop;
 
 import hotline.line.disclosure.PartyFile;
 import hotline.line.terms.Clauses;
+import hotline.line.terms.Terms;
 import hotline.node.keys.LineFolder;
 import hotline.record.merkle.Merkle;
 import java.io.ByteArrayInputStream;
@@ -12,6 +13,8 @@ import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** The checks of the profile's sections on setup, connections and terms. */
@@ -21,30 +24,47 @@ final class SetupDuties {
   private record HandedFile(Path path, byte[] hashed) {}
 
   private final PeerSession session;
-  private final HandedFile forgedLine;
   private final HandedFile line;
-  private final HandedFile forgedTerms;
-  private final HandedFile delayedTerms;
   private final HandedFile terms;
+
+  // The files that the peer must refuse, by the description of their defect.
+  private final Map<String, HandedFile> faultyLines = new LinkedHashMap<>();
+  private final Map<String, HandedFile> faultyTerms = new LinkedHashMap<>();
 
   /** Writes all files at once, so that a person has to carry them to the peer only once. */
   SetupDuties(PeerSession session) throws IOException {
     this.session = session;
     TemporaryLine source = session.line;
     long tomorrowUs = TemporaryLine.nowUs() + Duration.ofDays(1).toNanos() / 1_000;
-    this.forgedLine = write("a.line", source.lineFileWithForgedPeer());
     this.line = write("b.line", source.lineFile());
-    this.forgedTerms = write("a.terms", source.termsWithForgedPeer().encode());
-    this.delayedTerms =
-        write(
-            "b.terms",
-            source
-                .terms
-                .toDraft()
-                .set(Clauses.EFFECTIVE_US, Optional.of(tomorrowUs))
-                .build()
-                .encode());
     this.terms = write("c.terms", source.terms.encode());
+    faultyLines.put(
+        "whose hash differs from the phrase", new HandedFile(line.path(), terms.hashed()));
+    faultyLines.put(
+        "that has other keys in place of its party file",
+        write("a.line", source.lineFileWithForgedPeer()));
+    faultyLines.put(
+        "in which the host's party file has a wrong signature",
+        write("c.line", source.lineFileWithWrongHostSignature()));
+    faultyLines.put(
+        "whose genesis gives it another root key",
+        write("d.line", source.lineFileWithForgedGenesis()));
+    faultyTerms.put(
+        "whose clause 6 gives it another node key",
+        write("a.terms", source.termsWithForgedPeer().encode()));
+    Terms delayed =
+        source.terms.toDraft().set(Clauses.EFFECTIVE_US, Optional.of(tomorrowUs)).build();
+    faultyTerms.put("that have an effective time in clause 26", write("b.terms", delayed.encode()));
+    Terms otherHost = source.terms.toDraft().set(Clauses.HOST, source.peer.party()).build();
+    faultyTerms.put("whose clause 4 names another host", write("d.terms", otherHost.encode()));
+    faultyTerms.put(
+        "whose clause 6 gives it another root key",
+        write("e.terms", source.termsWithForgedRoot().encode()));
+    faultyTerms.put(
+        "whose clause 6 names a third party",
+        write("f.terms", source.termsWithThirdParty().encode()));
+    faultyTerms.put(
+        "whose hash differs from the phrase", new HandedFile(terms.path(), line.hashed()));
   }
 
   private HandedFile write(String name, byte[] bytes) throws IOException {
@@ -94,12 +114,11 @@ final class SetupDuties {
 
   void checkLineFile() throws IOException {
     String action = "join the line in";
-    DutyFailure.require(
-        !offer("join", action, new HandedFile(line.path(), forgedLine.hashed())),
-        "The peer accepted a line file whose hash differs from the phrase.");
-    DutyFailure.require(
-        !offer("join", action, forgedLine),
-        "The peer accepted a line file that has other keys in place of its party file.");
+    for (Map.Entry<String, HandedFile> each : faultyLines.entrySet()) {
+      DutyFailure.require(
+          !offer("join", action, each.getValue()),
+          "The peer accepted a line file " + each.getKey() + ".");
+    }
     boolean hasJoined = offer("join", action, line);
     DutyFailure.require(
         hasJoined, "The peer refused a valid line file." + session.operator.explainFailure());
@@ -108,15 +127,16 @@ final class SetupDuties {
   void checkCalling() throws IOException {
     try {
       session.await(
-          session.network::wasImpostorCalled,
-          "The peer did not connect to %s to send a heartbeat."
+          session.network::wasEachImpostorCalled,
+          "The peer did not keep connecting to %s to send heartbeats."
               .formatted(session.line.host.urls()));
     } finally {
       session.network.startHost(session.inbox);
     }
+    Optional<String> defect = session.network.findTrustedImpostor();
     DutyFailure.require(
-        !session.network.wasImpostorTrusted(),
-        "The peer sent a request to a server whose certificate is from another authority.");
+        defect.isEmpty(),
+        "The peer sent a request to a server whose certificate " + defect.orElse("") + ".");
     session.await(
         () -> !session.inbox.heartbeats().isEmpty(),
         "No heartbeat arrived over TLS 1.3 with a client certificate of the peer's authority.");
@@ -124,9 +144,9 @@ final class SetupDuties {
 
   void checkListening() {
     session.post(new byte[0]);
+    Optional<String> defect = session.network.findServedImpostor();
     DutyFailure.require(
-        !session.network.servesImpostor(),
-        "The peer served a caller whose certificate is from another authority.");
+        defect.isEmpty(), "The peer served a caller whose certificate " + defect.orElse("") + ".");
   }
 
   void checkAnsweringHeartbeats() {
@@ -136,14 +156,12 @@ final class SetupDuties {
 
   void checkRefusingTerms() throws IOException {
     // A peer that tries to sign fails even though the host refuses its signature.
-    boolean signsForgedTerms = offer("sign", "sign the terms in", forgedTerms);
-    DutyFailure.require(
-        session.inbox.takeFault().isEmpty() && !signsForgedTerms,
-        "The peer signed terms whose clause 6 gives it another node key.");
-    boolean signsDelayedTerms = offer("sign", "sign the terms in", delayedTerms);
-    DutyFailure.require(
-        session.inbox.takeFault().isEmpty() && !signsDelayedTerms,
-        "The peer signed terms that have an effective time in clause 26.");
+    for (Map.Entry<String, HandedFile> each : faultyTerms.entrySet()) {
+      boolean isSigned = offer("sign", "sign the terms in", each.getValue());
+      DutyFailure.require(
+          session.inbox.takeFault().isEmpty() && !isSigned,
+          "The peer signed terms " + each.getKey() + ".");
+    }
   }
 
   void checkSigningTerms() throws IOException {

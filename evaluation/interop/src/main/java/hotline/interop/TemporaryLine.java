@@ -14,6 +14,7 @@ import hotline.node.base.Micros;
 import hotline.record.cbor.CborArray;
 import hotline.record.cbor.CborBytes;
 import hotline.record.cbor.CborValue;
+import hotline.record.signature.PublicKey;
 import hotline.record.signature.SigningKey;
 import hotline.record.statement.Chain;
 import hotline.record.statement.Header;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class TemporaryLine {
   static final String NODE = "main";
   static final SecureRandom RANDOM = new SecureRandom();
+  private static final int SIGNATURE_BYTES = 64;
 
   final SigningKey rootKey = SigningKey.generate(RANDOM);
   final SigningKey nodeKey = SigningKey.generate(RANDOM);
@@ -58,8 +60,8 @@ final class TemporaryLine {
             rootKey.publicKey(),
             List.of(new PartyFile.Node(NODE, nodeKey.publicKey())),
             logKey.publicKey(),
-            SigningKey.generate(RANDOM).publicKey(),
-            SigningKey.generate(RANDOM).publicKey(),
+            randomKey(),
+            randomKey(),
             List.of("ops"),
             List.of(url),
             Optional.of(authority));
@@ -81,17 +83,42 @@ final class TemporaryLine {
         RulesVersion.AT_SETUP, "Conformance test", founders, randomBytes(Genesis.NONCE_BYTES));
   }
 
-  private Terms termsWith(PartyFile other) {
+  private Terms termsWith(PartyFile... others) {
     return FirstTerms.draft(
-        host.party(), List.of(host, other), List.of("test"), List.of(), List.of());
+        host.party(),
+        Stream.concat(Stream.of(host), Stream.of(others)).toList(),
+        List.of("test"),
+        List.of(),
+        List.of());
   }
 
   byte[] lineFile() {
-    return lineFile(genesis, peerFile);
+    return lineFile(genesis, sign(host, rootKey), peerFile);
   }
 
-  private byte[] lineFile(Genesis ofLine, byte[] otherFile) {
-    CborValue own = CborValue.of(sign(host, rootKey));
+  byte[] lineFileWithWrongHostSignature() {
+    return lineFile(genesis, damageSignature(sign(host, rootKey)), peerFile);
+  }
+
+  /**
+   * Returns a line file with genuine party files, whose genesis gives the peer another root key.
+   */
+  byte[] lineFileWithForgedGenesis() {
+    return lineFile(
+        foundWith(forgePeer(Optional.of(SigningKey.generate(RANDOM)))),
+        sign(host, rootKey),
+        peerFile);
+  }
+
+  /** Returns a copy of a statement or document in which one bit of the signature is wrong. */
+  static byte[] damageSignature(byte[] signed) {
+    byte[] damaged = signed.clone();
+    damaged[damaged.length - SIGNATURE_BYTES] ^= 1;
+    return damaged;
+  }
+
+  private byte[] lineFile(Genesis ofLine, byte[] ownFile, byte[] otherFile) {
+    CborValue own = CborValue.of(ownFile);
     CborValue other = CborValue.of(otherFile);
     return CborArray.builder()
         .add(host.party())
@@ -108,7 +135,7 @@ final class TemporaryLine {
   byte[] lineFileWithForgedPeer() {
     SigningKey forgedRoot = SigningKey.generate(RANDOM);
     PartyFile forged = forgePeer(Optional.of(forgedRoot));
-    return lineFile(foundWith(forged), sign(forged, forgedRoot));
+    return lineFile(foundWith(forged), sign(host, rootKey), sign(forged, forgedRoot));
   }
 
   /** Returns terms that would let the host sign as the peer's node. */
@@ -116,13 +143,42 @@ final class TemporaryLine {
     return termsWith(forgePeer(Optional.empty()));
   }
 
+  Terms termsWithForgedRoot() {
+    return termsWith(
+        new PartyFile(
+            peer.party(),
+            randomKey(),
+            peer.nodes(),
+            peer.log(),
+            peer.outcome(),
+            peer.cosigner(),
+            peer.posts(),
+            peer.urls()));
+  }
+
+  Terms termsWithThirdParty() {
+    return termsWith(
+        peer,
+        new PartyFile(
+            host.party() + "-other",
+            randomKey(),
+            List.of(new PartyFile.Node(NODE, randomKey())),
+            randomKey(),
+            randomKey(),
+            randomKey(),
+            host.posts(),
+            List.of()));
+  }
+
+  private static PublicKey randomKey() {
+    return SigningKey.generate(RANDOM).publicKey();
+  }
+
   private PartyFile forgePeer(Optional<SigningKey> root) {
     return new PartyFile(
         peer.party(),
         root.map(SigningKey::publicKey).orElse(peer.root()),
-        peer.nodes().stream()
-            .map(node -> new PartyFile.Node(node.name(), SigningKey.generate(RANDOM).publicKey()))
-            .toList(),
+        peer.nodes().stream().map(node -> new PartyFile.Node(node.name(), randomKey())).toList(),
         peer.log(),
         peer.outcome(),
         peer.cosigner(),
@@ -158,9 +214,21 @@ final class TemporaryLine {
 
   /** Signs an urgent statement of the host with any key. */
   Statement signUrgent(SigningKey key, Body body) {
+    return signUrgent(key, Mode.TEST, body);
+  }
+
+  Statement signUrgent(SigningKey key, Mode mode, Body body) {
     String node = key.publicKey().equals(host.root()) ? PartyFile.ROOT_NODE : NODE;
     return Statements.sign(
-        key, nextHeader(id(), node, Mode.TEST, body.kind().code(), nowUs()), body.content());
+        key, nextHeader(id(), node, mode, body.kind().code(), nowUs()), body.content());
+  }
+
+  /** Signs the first statement of a new chain, which need not be one that the key may sign. */
+  Statement signAs(SigningKey key, String party, String node, Lane lane, Body body) {
+    Chain chain = new Chain(party, node, Incarnation.of(randomBytes(Incarnation.BYTES)), lane);
+    Header header =
+        new Header(id(), chain, 0, null, null, null, Mode.TEST, body.kind().code(), nowUs());
+    return Statements.sign(key, header, body.content());
   }
 
   static long nowUs() {

@@ -174,7 +174,8 @@ public final class TestPeerCommand implements Callable<Integer> {
   private void run(PeerSession session) throws IOException {
     SetupDuties setup = new SetupDuties(session);
     MessageDuties messages = new MessageDuties(session);
-    ContinuityDuties continuity = new ContinuityDuties(session, messages);
+    LiftingDuties liftings = new LiftingDuties(session, messages);
+    ContinuityDuties continuity = new ContinuityDuties(session);
     if (script == null) {
       spec.commandLine()
           .getErr()
@@ -184,7 +185,7 @@ public final class TestPeerCommand implements Callable<Integer> {
     }
     for (ProfileDuty duty : ProfileDuty.values()) {
       try {
-        boolean isOffered = check(duty, setup, messages, continuity);
+        boolean isOffered = check(duty, setup, messages, liftings, continuity);
         session.failOnFaultyStatement();
         report(duty, isOffered ? "pass" : "absent", null);
       } catch (DutyFailure e) {
@@ -198,7 +199,11 @@ public final class TestPeerCommand implements Callable<Integer> {
 
   /** Tests one duty, and returns false if it is optional and the peer does not offer it. */
   private static boolean check(
-      ProfileDuty duty, SetupDuties setup, MessageDuties messages, ContinuityDuties continuity)
+      ProfileDuty duty,
+      SetupDuties setup,
+      MessageDuties messages,
+      LiftingDuties liftings,
+      ContinuityDuties continuity)
       throws IOException {
     switch (duty) {
       case PARTY_FILE -> {} // The line could not have been founded without it.
@@ -218,10 +223,10 @@ public final class TestPeerCommand implements Callable<Integer> {
       case SENDING -> messages.checkSending();
       case RESENDING -> messages.checkResending();
       case PROGRESS -> messages.checkProgress();
-      case STAYING_IN_EFFECT -> messages.checkStayingInEffect();
-      case LIFTING -> messages.checkLifting();
+      case STAYING_IN_EFFECT -> liftings.checkStayingInEffect();
+      case LIFTING -> liftings.checkLifting();
       case KEEP_OUT -> {
-        return messages.checkKeepOut();
+        return liftings.checkKeepOut();
       }
       case ENROLMENT -> continuity.checkEnrolment();
       case REVOCATION -> continuity.checkRevocation();

@@ -28,19 +28,24 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections of the test's host, and those of an impostor whose certificate has the host's
- * name but another authority. The impostor holds the host's port until {@link #startHost}.
+ * The connections of the test's host, and those of two impostors. One has a certificate with the
+ * host's name from another authority, and the other has one from the host's authority with another
+ * name. They take turns at the host's port until {@link #startHost}.
  */
 final class TesterNetwork implements Closeable {
   private static final InstantSource CLOCK = InstantSource.system();
   private static final int IMPOSTOR_READ_TIMEOUT_MS = 10_000;
+
+  /** A TLS identity that the peer must refuse, and what is wrong with its certificate. */
+  private record Impostor(NodeTls tls, String defect) {}
 
   final TlsAuthority authority;
 
@@ -48,22 +53,30 @@ final class TesterNetwork implements Closeable {
   private final PartyFile peer;
   private final Warnings warnings = new Warnings(CLOCK, () -> {});
   private final NodeTls tls;
-  private final NodeTls impostorTls;
+  private final List<Impostor> impostors;
   private final HttpPeerTransport transport;
   private final ServerSocket impostorPort = new ServerSocket();
-  private final AtomicBoolean wasImpostorCalled = new AtomicBoolean();
-  private final AtomicBoolean wasImpostorTrusted = new AtomicBoolean();
+  private final AtomicInteger impostorCallCount = new AtomicInteger();
+  private volatile @Nullable String trustedDefect;
   private final Thread impostorThread;
   private @Nullable PeerServer server;
 
-  /** Creates both TLS identities in {@code folder}, and opens the impostor's port. */
+  /** Creates all TLS identities in {@code folder}, and opens the impostors' port. */
   TesterNetwork(Path folder, String host, byte[] peerFile, InetSocketAddress address)
       throws IOException {
     this.address = address;
     this.peer = PartyFile.parseAndVerify(peerFile).orElseThrow();
     this.tls = openTls(folder.resolve("host"), host, peerFile, warnings);
-    this.impostorTls =
-        openTls(folder.resolve("impostor"), host, peerFile, new Warnings(CLOCK, () -> {}));
+    Warnings ignored = new Warnings(CLOCK, () -> {});
+    Path misnamed = Files.createDirectories(folder.resolve("misnamed"));
+    TlsIdentity.copyAuthority(folder.resolve("host"), misnamed);
+    this.impostors =
+        List.of(
+            new Impostor(
+                openTls(folder.resolve("impostor"), host, peerFile, ignored),
+                "is from another authority"),
+            new Impostor(
+                openTls(misnamed, host + "-other", peerFile, ignored), "names another party"));
     this.authority =
         TlsIdentity.loadOrCreateAuthority(
             folder.resolve("host"), host, CLOCK, TemporaryLine.RANDOM);
@@ -77,10 +90,8 @@ final class TesterNetwork implements Closeable {
           e);
     }
     this.transport = newTransport(tls);
-    // The client context presents the impostor's certificate in either role.
-    SSLSocketFactory sockets = impostorTls.context(peer.party()).getSocketFactory();
     this.impostorThread =
-        Thread.ofPlatform().daemon().name("impostor").start(() -> serveAsImpostor(sockets));
+        Thread.ofPlatform().daemon().name("impostor").start(this::serveAsImpostors);
   }
 
   private static NodeTls openTls(Path folder, String host, byte[] peerFile, Warnings warnings)
@@ -110,16 +121,19 @@ final class TesterNetwork implements Closeable {
     return new HttpPeerTransport(Map.of(peer.party(), urls), identity, CLOCK);
   }
 
-  private void serveAsImpostor(SSLSocketFactory sockets) {
+  private void serveAsImpostors() {
     while (!impostorPort.isClosed()) {
       try (Socket plain = impostorPort.accept()) {
         plain.setSoTimeout(IMPOSTOR_READ_TIMEOUT_MS);
+        Impostor impostor = impostors.get(impostorCallCount.get() % impostors.size());
+        // The client context presents the impostor's certificate in either role.
+        SSLSocketFactory sockets = impostor.tls().context(peer.party()).getSocketFactory();
         try (SSLSocket socket = (SSLSocket) sockets.createSocket(plain, null, true)) {
-          if (socket.getInputStream().read() >= 0) {
-            wasImpostorTrusted.set(true);
+          if (socket.getInputStream().read() >= 0 && trustedDefect == null) {
+            trustedDefect = impostor.defect();
           }
         } finally {
-          wasImpostorCalled.set(true);
+          impostorCallCount.incrementAndGet();
         }
       } catch (IOException _) {
         // The peer has broken off the handshake, as it should, or the port has been closed.
@@ -127,16 +141,16 @@ final class TesterNetwork implements Closeable {
     }
   }
 
-  boolean wasImpostorCalled() {
-    return wasImpostorCalled.get();
+  boolean wasEachImpostorCalled() {
+    return impostorCallCount.get() >= impostors.size();
   }
 
-  /** Returns whether the peer has sent a request to the impostor. */
-  boolean wasImpostorTrusted() {
-    return wasImpostorTrusted.get();
+  /** Returns the defect of the first impostor to which the peer has sent a request. */
+  Optional<String> findTrustedImpostor() {
+    return Optional.ofNullable(trustedDefect);
   }
 
-  /** Replaces the impostor with the real host. */
+  /** Replaces the impostors with the real host. */
   void startHost(PeerEndpoints endpoints) throws IOException {
     impostorPort.close();
     try {
@@ -153,8 +167,15 @@ final class TesterNetwork implements Closeable {
     return transport.post(peer.party(), PeerEndpoints.Call.URGENT, body);
   }
 
-  /** Returns whether the peer serves a heartbeat of the impostor. */
-  boolean servesImpostor() {
+  /** Returns the defect of the first impostor whose heartbeat the peer serves. */
+  Optional<String> findServedImpostor() {
+    return impostors.stream()
+        .filter(each -> isServed(each.tls()))
+        .map(Impostor::defect)
+        .findFirst();
+  }
+
+  private boolean isServed(NodeTls impostorTls) {
     try (HttpPeerTransport impostor = newTransport(impostorTls)) {
       int status = impostor.post(peer.party(), PeerEndpoints.Call.URGENT, new byte[0]).status();
       return status != 401 && status != 403;
