@@ -250,6 +250,8 @@ final class ServiceWiring implements Closeable {
     context.statements().onRecorded(recorded);
     if (recorded.statement().header().chain().lane() == Lane.URGENT) {
       baseWiring.urgent().onRecorded(recorded.statement());
+    } else {
+      baseWiring.urgent().noteMode(recorded.statement());
     }
     if (recorded.outcome().effects().stream().anyMatch(ServiceWiring::isKeyChangingEffect)) {
       keySaver.wake();

@@ -1,4 +1,4 @@
-<%-- A STOP or DISTRESS that is correctly signed, but cannot be read. --%>
+<%-- A STOP or DISTRESS that is correctly signed, but cannot be read or is in another mode. --%>
 @import hotline.api.request.RecordRequest
 @import hotline.api.request.Right
 @param hotline.console.page.PageContext page

@@ -168,14 +168,15 @@ public final class StatusCommand {
       name = "close-warning",
       description = {
         "Closes a warning about past misconduct by another party, once it has been dealt with.",
-        "The evidence remains in the data folder. Also dismisses a STOP that cannot be read."
+        "The evidence remains in the data folder.",
+        "Also dismisses a STOP that cannot be read or is in another mode."
       },
       footer = "hotline status close-warning --data north double-used")
   int closeWarning(
       @Mixin NodeOptions node,
       @Parameters(
               paramLabel = "CODE",
-              description = "double-used, broken-promise, or the code of an unreadable message.")
+              description = "double-used, broken-promise, or the code of such a STOP.")
           String code) {
     return node.submit(new RecordRequest.CloseWarning(code));
   }

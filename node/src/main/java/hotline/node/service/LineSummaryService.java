@@ -118,8 +118,10 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
   /** Closes a warning about a past event. Closing one that is not active has no effect. */
   Reply closeWarning(String code) {
     WarningKind kind = WarningId.parse(code).kind();
-    if (kind == WarningKind.UNREADABLE_STOP || kind == WarningKind.UNREADABLE_DISTRESS) {
-      urgent.unreadableAlarms().dismiss(code);
+    if (kind == WarningKind.UNREADABLE_STOP
+        || kind == WarningKind.UNREADABLE_DISTRESS
+        || kind == WarningKind.STOP_IN_OTHER_MODE) {
+      urgent.unusableStatements().dismiss(code);
       return Reply.ok(Sentence.of("record.warning.dismissed"));
     }
     List<String> closable = RecordRequest.CloseWarning.CODES;
@@ -127,7 +129,8 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
       return Reply.refused(
           RefusalCodes.NOT_UNDERSTOOD,
           Sentence.of(
-              "record.warning.not-closable", String.join(", ", closable) + ", unreadable-…"));
+              "record.warning.not-closable",
+              String.join(", ", closable) + ", unreadable-…, stop-in-other-mode-…"));
     }
     warnings.clear(WarningId.parse(code), "warning closed on request; the evidence remains stored");
     return Reply.ok(Sentence.of("record.warning.closed"));

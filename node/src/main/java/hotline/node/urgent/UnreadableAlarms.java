@@ -6,6 +6,7 @@ import hotline.api.view.Views;
 import hotline.line.body.Kind;
 import hotline.node.base.Warnings;
 import hotline.node.keys.OwnerOnlyJsonFile;
+import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.text.Sentence;
 import java.io.IOException;
@@ -21,17 +22,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Raises an alarm for a STOP or DISTRESS that is correctly signed, but whose content cannot be
- * read. Such a message cannot be answered or lifted, so its warning remains until it is dismissed,
- * even across a restart.
+ * Raises an alarm for a STOP or DISTRESS that is correctly signed, but that this node cannot act
+ * on: its content cannot be read, or it is in another mode. Such a message cannot be answered or
+ * lifted, so its warning remains until it is dismissed, even across a restart.
  *
- * <p>There is one warning for each party and kind. A statement that is received again has no
+ * <p>A party has at most one warning of each kind. A statement that is received again has no
  * effect, even after its dismissal. A new one sounds again, but in a flood only once a minute. One
  * that arrives within that minute sounds at its end.
  *
  * <p>This class is thread-safe.
  */
-public final class UnreadableAlarms {
+final class UnreadableAlarms {
   private static final Logger LOG = LoggerFactory.getLogger(UnreadableAlarms.class);
   private static final int REMEMBERED_IDS_MAX = 1_000;
 
@@ -47,7 +48,7 @@ public final class UnreadableAlarms {
    * @param soundedAtMs when the warning last began to sound, in milliseconds since the epoch
    * @param deferred whether a statement has arrived since then, and has yet to sound
    * @param openCount the number of statements since the last dismissal
-   * @param field the field that is at fault in the newest statement
+   * @param field the field that is at fault in the newest statement, or its mode
    */
   record Group(
       String code,
@@ -63,6 +64,12 @@ public final class UnreadableAlarms {
     }
   }
 
+  /** Why the node cannot act on a message. Each defect has its own instance and file. */
+  enum Defect {
+    CONTENT,
+    MODE
+  }
+
   /** The contents of the file. */
   record Stored(List<Group> groups) {
     Stored {
@@ -72,12 +79,14 @@ public final class UnreadableAlarms {
 
   private final OwnerOnlyJsonFile<Stored> file;
   private final Warnings warnings;
+  private final Defect defect;
 
   /** Guarded by this object's lock. */
   private final Map<String, Group> groupsByCode = new TreeMap<>();
 
   /** Reads the file, and raises the warnings that have not been dismissed. */
-  UnreadableAlarms(Path path, Warnings warnings) {
+  UnreadableAlarms(Path path, Defect defect, Warnings warnings) {
+    this.defect = defect;
     this.warnings = warnings;
     file = new OwnerOnlyJsonFile<>(path, Stored.class, "It is replaced when it is next needed.");
     try {
@@ -118,7 +127,9 @@ public final class UnreadableAlarms {
             sounds ? nextAlarmTimeMs(before, now) : before.soundedAtMs(),
             !sounds,
             before.openCount() + 1,
-            UnreadableContent.findField(kind, statement),
+            defect == Defect.MODE
+                ? statement.header().mode().name()
+                : UnreadableContent.findField(kind, statement),
             ids);
     groupsByCode.put(code, group);
     raise(group);
@@ -157,12 +168,21 @@ public final class UnreadableAlarms {
   }
 
   /** Ends the warning with the given code. This has no effect if it is not active. */
-  public synchronized void dismiss(String code) {
+  synchronized void dismiss(String code) {
     Group group = groupsByCode.get(code);
     if (group != null && group.openCount() > 0) {
       groupsByCode.put(code, new Group(code, group.soundedAtMs(), false, 0, "", group.ids()));
       warnings.clear(WarningId.parse(code), "warning dismissed");
       save();
+    }
+  }
+
+  /** Ends the warnings about messages in the given mode, which the node can now act on. */
+  synchronized void dismissMode(Mode mode) {
+    for (Group each : List.copyOf(groupsByCode.values())) {
+      if (each.field().equals(mode.name())) {
+        dismiss(each.code());
+      }
     }
   }
 
@@ -172,7 +192,11 @@ public final class UnreadableAlarms {
         new Views.Trouble(
             Instant.ofEpochMilli(group.soundedAtMs()),
             id,
-            Sentence.of("warning.unreadable", id.subject(), group.field(), group.openCount())));
+            Sentence.of(
+                defect == Defect.MODE ? "warning.stop-in-other-mode" : "warning.unreadable",
+                id.subject(),
+                group.field(),
+                group.openCount())));
   }
 
   private void save() {
@@ -183,12 +207,16 @@ public final class UnreadableAlarms {
     }
   }
 
-  private static String codeOf(Statement statement) {
+  private String codeOf(Statement statement) {
+    String party = statement.header().chain().party();
+    if (defect == Defect.MODE) {
+      return WarningKind.STOP_IN_OTHER_MODE.about(party).code();
+    }
     WarningKind kind =
         statement.header().kind() == Kind.STOP.code()
             ? WarningKind.UNREADABLE_STOP
             : WarningKind.UNREADABLE_DISTRESS;
-    return kind.about(statement.header().chain().party()).code();
+    return kind.about(party).code();
   }
 
   private static String shortIdOf(Statement statement) {

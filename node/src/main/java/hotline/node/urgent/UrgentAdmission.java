@@ -109,17 +109,11 @@ final class UrgentAdmission {
     return Optional.empty();
   }
 
-  /**
-   * Returns whether a statement is a STOP or DISTRESS that another party has signed for this line
-   * and mode, but whose content cannot be read.
-   */
-  boolean isUnreadableAlarm(Statement statement) {
+  /** Returns whether another party has signed a statement for this line, with a valid key. */
+  boolean isVerified(Statement statement) {
     Header header = statement.header();
-    return (header.kind() == Kind.STOP.code() || header.kind() == Kind.DISTRESS.code())
-        && header.line().equals(identity.line())
-        && header.mode() == identity.mode()
+    return header.line().equals(identity.line())
         && !header.chain().party().equals(identity.party())
-        && UrgentLane.decodeUrgentBody(statement).isEmpty()
         && !context.isRevoked(statement)
         && context.signingKeyOf(statement).filter(statement::signedBy).isPresent();
   }

@@ -177,7 +177,7 @@ public final class UrgentLane implements Closeable {
 
   private final ReplyIndex replyIndex;
   private final OpenAlarms openAlarms;
-  private final UnreadableAlarms unreadableAlarms;
+  private final UnusableStatements unusableStatements;
 
   private UrgentLane(
       Identity identity,
@@ -185,18 +185,19 @@ public final class UrgentLane implements Closeable {
       InstantSource clock,
       SecureRandom random,
       UrgentStore store,
-      UnreadableAlarms unreadableAlarms,
+      Path path,
       PeerTransport transport,
       Submitter submitter) {
     this.identity = identity;
     this.context = context;
     this.clock = clock;
     this.store = store;
-    this.unreadableAlarms = unreadableAlarms;
     this.transport = transport;
     this.openAlarms = store.openAlarms;
     this.replyIndex = store.replyIndex;
     this.admission = new UrgentAdmission(identity, context);
+    this.unusableStatements =
+        new UnusableStatements(path, identity.mode(), admission, context.warnings());
     byte[] incarnationBytes = new byte[Incarnation.BYTES];
     random.nextBytes(incarnationBytes);
     this.incarnation = Incarnation.of(incarnationBytes);
@@ -224,9 +225,9 @@ public final class UrgentLane implements Closeable {
     return openAlarms;
   }
 
-  /** Returns the warnings about STOP and DISTRESS messages that cannot be read. */
-  public UnreadableAlarms unreadableAlarms() {
-    return unreadableAlarms;
+  /** Returns the warnings about statements that are unreadable or in another mode. */
+  public UnusableStatements unusableStatements() {
+    return unusableStatements;
   }
 
   /** Returns when this node sent the last line check that a party has answered, recorded or not. */
@@ -262,10 +263,7 @@ public final class UrgentLane implements Closeable {
       Submitter submitter)
       throws IOException {
     UrgentStore store = UrgentStore.open(path, clock.instant(), context.warnings());
-    UnreadableAlarms unreadable =
-        new UnreadableAlarms(path.resolveSibling("unreadable.json"), context.warnings());
-    return new UrgentLane(
-        identity, context, clock, random, store, unreadable, transport, submitter);
+    return new UrgentLane(identity, context, clock, random, store, path, transport, submitter);
   }
 
   /**
@@ -361,7 +359,7 @@ public final class UrgentLane implements Closeable {
 
   /** Compacts the file, retries failed writes, and attends to the alarms and receipts now due. */
   private void performMaintenance() {
-    unreadableAlarms.soundDeferred(clock.instant());
+    unusableStatements.soundDeferred(clock.instant());
     store.compactIfNeeded();
     if (writeFailed) {
       retryFailedWrites();
@@ -428,8 +426,8 @@ public final class UrgentLane implements Closeable {
     if (refusal.isEmpty() && store.findReceived(statement.id()).isEmpty()) {
       refusal = admission.findRateLimitRejection(statement);
     }
+    unusableStatements.reportIfUnusableAlarm(statement, clock.instant());
     if (refusal.isPresent()) {
-      reportIfUnreadableAlarm(statement);
       return refusal.get();
     }
     return acceptIncoming(statement, false)
@@ -446,17 +444,16 @@ public final class UrgentLane implements Closeable {
       store.markRecordedOrAbandoned(statement.id());
     } else {
       if (!isLate(statement, clock.instant())) {
-        reportIfUnreadableAlarm(statement);
+        unusableStatements.reportIfUnusableAlarm(statement, clock.instant());
       }
       boolean _ = acceptIncoming(statement, true);
     }
   }
 
-  private void reportIfUnreadableAlarm(Statement statement) {
-    if (admission.isUnreadableAlarm(statement)
-        && !unreadableAlarms.isKnown(statement)
-        && admission.tryCountUnreadableAlarm(statement)) {
-      unreadableAlarms.report(statement, clock.instant());
+  /** Notes the mode of a new statement of either lane, unless it is too old to be informative. */
+  public void noteMode(Statement statement) {
+    if (!isLate(statement, clock.instant())) {
+      unusableStatements.noteMode(statement);
     }
   }
 
@@ -477,6 +474,7 @@ public final class UrgentLane implements Closeable {
         lateMessagesNeedReview.set(true);
       }
       openAlarms.onReceived(received);
+      noteMode(statement);
       LOG.atInfo()
           .addKeyValue("id", statement.id())
           .addKeyValue("party", statement.header().chain().party())

@@ -8,6 +8,7 @@ import hotline.line.body.MessageBody;
 import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.peer.PeerProblems;
 import hotline.record.cbor.CborMap;
+import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the alarm for a correctly signed STOP or DISTRESS whose content cannot be read. */
+/**
+ * Tests the alarm for a correctly signed STOP or DISTRESS that is unreadable or in another mode.
+ */
 class UnreadableAlarmsTest {
   private static final String CODE = "unreadable-stop-south";
 
@@ -116,7 +119,7 @@ class UnreadableAlarmsTest {
           .as("a new STOP is a new alarm")
           .isNotEqualTo(first.since().getEpochSecond());
 
-      north.lane.unreadableAlarms().dismiss(CODE);
+      north.lane.unusableStatements().dismiss(CODE);
       assertThat(north.deliverAndGetStatus(second)).isEqualTo(422);
       assertThat(north.warnings().activeWarnings()).isEmpty();
     }
@@ -132,7 +135,8 @@ class UnreadableAlarmsTest {
       for (int i = 1; i <= 13; i++) {
         north
             .lane
-            .unreadableAlarms()
+            .unusableStatements()
+            .unreadableAlarms
             .report(sign(north, Kind.STOP, i, 4, "EN"), Instant.ofEpochSecond(10L * i));
         assertThat(north.warnings().activeWarnings()).hasSize(1);
         alarmTimes.add(north.warnings().activeWarnings().getFirst().since());
@@ -143,11 +147,65 @@ class UnreadableAlarmsTest {
       assertThat(north.warnings().activeWarnings().getFirst().sentence()).contains("affected: 13.");
 
       for (long second : List.of(159L, 160L, 300L)) {
-        north.lane.unreadableAlarms().soundDeferred(Instant.ofEpochSecond(second));
+        north.lane.unusableStatements().soundDeferred(Instant.ofEpochSecond(second));
         assertThat(north.warnings().activeWarnings().getFirst().since().getEpochSecond())
             .as("the last three messages sound once, when their minute has ended")
             .isEqualTo(second < 160 ? 100 : 160);
       }
+    }
+  }
+
+  @Test
+  void stopInTestModeSoundsUntilDismissedWhateverItsSenderDoesNext() throws IOException {
+    String code = "stop-in-other-mode-south";
+    try (UrgentLaneFixture north = openNorth()) {
+      north.signingMode = Mode.TEST;
+      for (int i = 1; i <= 10; i++) {
+        assertThat(north.deliverAndGetStatus(sign(north, Kind.STOP, i, 3, "Land now")))
+            .isEqualTo(204);
+      }
+      assertThat(north.warnings().activeWarnings())
+          .map(Views.Trouble::code)
+          .containsExactly("other-mode-south", code);
+      assertThat(north.lane.ownStatements()).as("receipts").isEmpty();
+      north.signingMode = Mode.LIVE;
+      north.lane.onRecorded(sign(north, Kind.LINE_CHECK, 11, 3, "Live again"));
+      assertThat(north.warnings().activeWarnings()).map(Views.Trouble::code).containsExactly(code);
+    }
+    try (UrgentLaneFixture north = openNorth()) {
+      Views.Trouble warning = north.warnings().activeWarnings().getFirst();
+      assertThat(warning.alarm()).isTrue();
+      assertThat(warning.sentence()).contains("TEST", "affected: 10.").doesNotContain("Land now");
+      north.lane.unusableStatements().dismiss(code);
+      assertThat(north.warnings().activeWarnings()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"EXERCISE, STOP", "TEST, LINE_CHECK"})
+  void exerciseOrLesserMessageInAnotherModeIsReportedSilently(Mode mode, Kind kind)
+      throws IOException {
+    try (UrgentLaneFixture north = openNorth()) {
+      Statement earlier = sign(north, kind, 1, 3, "Live");
+      north.lane.onRecorded(earlier);
+      north.signingMode = mode;
+      north.lane.onRecorded(sign(north, kind, 2, 3, "Not live"));
+      assertThat(north.deliverAndGetStatus(earlier)).as("a replay").isEqualTo(204);
+      assertThat(north.warnings().activeWarnings())
+          .singleElement()
+          .returns("other-mode-south", Views.Trouble::code)
+          .returns(false, Views.Trouble::alarm);
+    }
+  }
+
+  @Test
+  void forgedStopInAnotherModeRaisesNoWarning() throws IOException {
+    try (UrgentLaneFixture north = openNorth()) {
+      north.signingMode = Mode.TEST;
+      byte[] forged = sign(north, Kind.STOP, 1, 3, "Forged").bytes();
+      forged[forged.length - 64] ^= 1;
+      assertThat(north.lane.receive(forged).status()).isEqualTo(422);
+      assertThat(north.warnings().activeWarnings()).isEmpty();
     }
   }
 }

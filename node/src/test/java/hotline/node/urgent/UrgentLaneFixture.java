@@ -57,6 +57,9 @@ final class UrgentLaneFixture implements UrgentLane.LaneContext, AutoCloseable {
   /** How far the other parties' clocks are ahead of North's when they sign. */
   Duration trueClockOffset = Duration.ZERO;
 
+  /** The mode in which the other parties sign. */
+  Mode signingMode = Mode.LIVE;
+
   /** How far North believes those clocks to be ahead. */
   volatile Duration knownClockOffset = Duration.ZERO;
 
@@ -135,7 +138,7 @@ final class UrgentLaneFixture implements UrgentLane.LaneContext, AutoCloseable {
             null,
             null,
             null,
-            Mode.LIVE,
+            signingMode,
             body.kind().code(),
             ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now().plus(trueClockOffset)));
     return Statements.sign(signingKeyOf(party), header, content);

@@ -58,7 +58,7 @@ final class WarningItems {
             .withRaised(warning.since())
             .withTime(warning.since());
     return switch (warning.id().kind()) {
-      case NOT_REACHABLE -> item.withRank(Rank.DUE);
+      case NOT_REACHABLE, STOP_IN_OTHER_MODE -> item.withRank(Rank.DUE);
       case FEED_FAULT ->
           item.withCause(ContactLossItems.causeOf(warning.id().subject(), warning.since()));
       case UNREADABLE_STOP, UNREADABLE_DISTRESS ->

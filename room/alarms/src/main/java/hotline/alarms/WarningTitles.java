@@ -18,6 +18,8 @@ final class WarningTitles {
       case UNACKNOWLEDGED_MESSAGE -> Sentence.of("todo.warning.unheard");
       case UNREADABLE_STOP -> Sentence.of("todo.warning.unreadable-stop", party);
       case UNREADABLE_DISTRESS -> Sentence.of("todo.warning.unreadable-distress", party);
+      case STOP_IN_OTHER_MODE -> Sentence.of("todo.warning.stop-in-other-mode", party);
+      case OTHER_MODE -> Sentence.of("todo.warning.other-mode", party);
       case URGENT_REFUSED_BY_PEER -> Sentence.of("todo.warning.urgent-refused", party);
       case URGENT_NOT_STORED_BY_PEER -> Sentence.of("todo.warning.urgent-not-saved-there", party);
       case URGENT_NOT_STORED -> Sentence.of("todo.warning.urgent-not-saved");

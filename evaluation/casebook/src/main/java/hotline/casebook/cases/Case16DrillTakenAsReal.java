@@ -33,7 +33,7 @@ final class Case16DrillTakenAsReal implements Scenario {
         North sends a live STOP.
         """,
         """
-        A node in exercise mode sounds no live STOP either. Train on a line of its own, as
+        A node in exercise mode only warns of a live STOP. Train on a line of its own, as
         “hotline drill” does.
         """);
   }

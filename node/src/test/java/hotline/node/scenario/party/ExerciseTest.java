@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
+import hotline.api.request.RecordRequest;
 import hotline.api.request.RequestEnumParser;
 import hotline.api.request.WatchRequest;
 import hotline.api.view.AnswerWord;
@@ -159,5 +160,37 @@ class ExerciseTest {
             .containsExactly("Anna");
       }
     }
+  }
+
+  @Test
+  void nodesInDifferentModesReportEachOthersStatements() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+      line.stop(TwoNodes.SOUTH);
+      line.southMode = Mode.TEST;
+      line.start(TwoNodes.SOUTH);
+      TwoNodes.assertSucceeded(line.south().submit(new WatchRequest.Take("duty", "Trainee")));
+      line.waitUntil(() -> hasWarning(line.north(), "other-mode-south"), "North notices the mode");
+      String _ = sendMessage(line.south(), "STOP");
+      String _ = sendMessage(line.north(), "DISTRESS");
+      String code = "stop-in-other-mode-south";
+      line.waitUntil(
+          () ->
+              hasWarning(line.north(), code)
+                  && hasWarning(line.south(), "stop-in-other-mode-north"),
+          "both nodes sound");
+      TwoNodes.assertSucceeded(line.north().submit(new RecordRequest.CloseWarning(code)));
+      assertThat(hasWarning(line.north(), code)).isFalse();
+
+      line.stop(TwoNodes.SOUTH);
+      line.southMode = Mode.LIVE;
+      line.start(TwoNodes.SOUTH);
+      assertThat(hasWarning(line.south(), "stop-in-other-mode-north")).isFalse();
+      line.waitUntil(
+          () -> line.south().line().unacceptedAlarms() == 1, "the DISTRESS itself sounds");
+    }
+  }
+
+  private static boolean hasWarning(LineApi api, String code) {
+    return api.line().troubles().stream().anyMatch(each -> each.code().equals(code));
   }
 }

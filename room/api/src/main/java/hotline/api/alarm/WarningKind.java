@@ -54,6 +54,8 @@ public enum WarningKind implements WarningId {
   LINE_CHECK_OVERDUE("line-check-*", PARTY, ACTION, CAUSE_GONE),
   UNREADABLE_STOP("unreadable-stop-*", PARTY, ACTION, CLOSED_ON_REQUEST),
   UNREADABLE_DISTRESS("unreadable-distress-*", PARTY, ACTION, CLOSED_ON_REQUEST),
+  STOP_IN_OTHER_MODE("stop-in-other-mode-*", PARTY, ACTION, CLOSED_ON_REQUEST),
+  OTHER_MODE("other-mode-*", PARTY, INFORMATION, CAUSE_GONE),
   URGENT_REFUSED_BY_PEER("urgent-refused-by-*", PARTY, STOP_DELAYED, CAUSE_GONE),
   URGENT_NOT_STORED_BY_PEER("urgent-not-kept-by-*", PARTY, STOP_AT_RISK, CAUSE_GONE),
   URGENT_NOT_STORED("urgent-not-kept", NONE, STOP_DELAYED, CAUSE_GONE),

@@ -264,7 +264,8 @@ public final class ItemCard {
       case NOT_ORDERED -> link(page, text, "/record");
       case SUSPENSION_UNDONE, SUSPENSION_REPEATED -> link(page, text, "/status");
       case OBSERVER -> link(page, text, "/terms");
-      case UNREADABLE_STOP, UNREADABLE_DISTRESS ->
+      case OTHER_MODE -> link(page, text, "/messages");
+      case UNREADABLE_STOP, UNREADABLE_DISTRESS, STOP_IN_OTHER_MODE ->
           Template.of("todo/unreadable", page, "warning", warning);
       default -> link(page, text, "/record#rt");
     };
