@@ -110,6 +110,9 @@ interface MapAircraft {
   ageMs?: number;
   /** Whether the position may be false. */
   doubtful?: boolean;
+  /** Whether it is drawn over the hatching of a keep-out. */
+  hatched?: boolean;
+  askable?: boolean;
   /** How much older than ageMs the position may be. */
   delayMs?: number;
   /** Replaces the level that would be derived from feet. */

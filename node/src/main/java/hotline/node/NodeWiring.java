@@ -8,7 +8,6 @@ import hotline.line.base.UnsupportedRulesException;
 import hotline.line.disclosure.PartyFile;
 import hotline.line.party.Genesis;
 import hotline.node.alert.DangerRecorder;
-import hotline.node.base.Causes;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.CloseStack;
 import hotline.node.base.EntryCounts;
@@ -42,7 +41,6 @@ import hotline.node.service.keepout.KeepOutService;
 import hotline.node.service.message.LedgerWriter;
 import hotline.node.service.message.PeerClocks;
 import hotline.node.store.DataLock;
-import hotline.node.store.DiskFullException;
 import hotline.node.store.DiskReserve;
 import hotline.node.succession.CarryOverService;
 import hotline.node.succession.SignedState;
@@ -467,7 +465,7 @@ final class NodeWiring implements Closeable {
       baseWiring.changes().increment();
       return RECORD_OPEN_RETRY_DELAY_MIN;
     } catch (IOException | RuntimeException | LinkageError failure) {
-      Sentence sentence = describeRecordOpenFailure(failure);
+      Sentence sentence = RecordOpenFailures.describe(failure);
       boolean expected =
           failure instanceof IOException || failure instanceof UnsupportedRulesException;
       if (!expected && !sentence.equals(recordUnavailableReason())) {
@@ -481,20 +479,6 @@ final class NodeWiring implements Closeable {
               RECORD_OPEN_RETRY_DELAY_MIN.toNanos(),
               RETRY_DELAY_PER_OPEN_DURATION_FACTOR * elapsedNs));
     }
-  }
-
-  private static Sentence describeRecordOpenFailure(Throwable failure) {
-    if (failure instanceof UnsupportedRulesException) {
-      return Sentence.of("warning.urgent-only-rules", failure.getMessage());
-    }
-    String reason = failure.getMessage() == null ? failure.toString() : failure.getMessage();
-    // A full disk causes many different errors, and not all of them mention the disk.
-    return Sentence.of(
-        "warning.urgent-only-damaged",
-        reason.replaceFirst("\\.$", ""),
-        Causes.find(failure, DiskFullException.class).isPresent()
-            ? Sentence.of("warning.retried")
-            : Sentence.of("warning.check-space").followedBy(Sentence.of("warning.retried")));
   }
 
   private void openRecordAndServices() throws IOException {

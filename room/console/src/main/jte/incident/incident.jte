@@ -23,6 +23,7 @@
       @if(!page.isReplay())
         <div class="row">
           <a class="btn" href="/?at=${incident.from().toString()}">${page.text("incident.replay")}</a>
+          @if(!page.isReadOnly() && page.offers(hotline.api.request.Right.INVESTIGATE))<a class="btn" href="/breaches?incident=${reference}">${page.text("breaches.claim")}</a>@endif
           <a class="btn" href="/incidents/${reference}/bundle" download="${reference}.zip">
             ${page.text("incident.bundle")}
           </a>

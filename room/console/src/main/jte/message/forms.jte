@@ -19,12 +19,13 @@
 @elseif(text.canBeAnswered() || answer.isRedisplayed())
   !{var own = message.answers().reversed().stream()
       .filter(each -> each.party().equals(page.line().party())).findFirst();}
-  !{var words = Option.of(text.kind().validAnswers(), word -> @`
-    @template.language.word(page, word)
+  !{var words = Option.of(text.asksWhose() ? text.quickAnswers() : text.kind().validAnswers(), word -> @`
+    @if(text.asksWhose())${page.text("message.word", word, text.answerMeaning(word))}@else @template.language.word(page, word) @endif
   `);}
   @template.part.pane("mn", page.text("message.answer"), aside = page.text("message.nothing-chosen"), body = @`
     @template.part.form(answer, body = @`
       @template.notice.version(page, message)
+      @if(text.asksWhose())@template.boundary.near(page, message.id())<p>${page.text("question.permanent")}</p>@endif
       @template.part.choice(answer, "word", page.text("message.answer"), words)
       @template.part.field(answer, "text", page.text("message.form.action"), max = 1000,
           preset = own.map(MessagingViews.PartyAnswer::text).orElse(""))

@@ -16,19 +16,20 @@
     @for(var breach : breaches.stream().limit(200).toList())@template.incident.breach(page, breach)@endfor
   `, none = page.text("breaches.none"), aside = page.text("breaches.count", breaches.size()))
   !{var form = page.form(BreachRequest.Claim.class);}
+  !{var presets = hotline.console.incident.BreachPresets.of(page);}
   !{var none = page.text("page.none");}
-  @template.part.fold(form, page.text("breaches.claim"), body = @`
+  @template.part.fold(form, page.text("breaches.claim"), open = !presets.isEmpty(), body = @`
     @template.part.select(form, "party", page.text("breaches.party"), CaseOptions.otherPartyOptions(page),
       none = page.text("page.choose"))
     <fieldset class="fields">
       <legend>${page.text("breaches.one-of")}</legend>
       @template.part.select(form, "clause", page.text("breaches.clause"), CaseOptions.clauseOptions(page), none)
       @template.part.field(form, "notice", page.text("breaches.notice"), max = 40)
-      @template.part.field(form, "track", page.text("breaches.track"), max = 80)
+      @template.part.field(form, "track", page.text("breaches.track"), max = 80, preset = presets.getOrDefault("track", ""))
     </fieldset>
-    @template.incident.eventFields(page, form)
+    @template.incident.eventFields(page, form, presets)
     @template.part.select(form, "zone", page.text("breaches.zone"), CaseOptions.zoneOptions(page), none)
-    @template.part.area(form, "words", page.text("breaches.words"))
+    @template.part.area(form, "words", page.text("breaches.words"), preset = presets.getOrDefault("words", ""))
     <button class="btn big">${page.text("file.send")}</button>
   `)
   @template.incident.statistics(page, page.view().lineStatistics().statistics())

@@ -11,6 +11,7 @@
     @template.traffic.alerts(page, page.isReplay() ? traffic.alerts() : page.api().alerts().alerts(true))
     @if(!page.isReplay())
       @template.traffic.proximity(page)
+      @template.boundary.lines(page)
       @template.traffic.flights(page, page.api().ownAircraft().conformance())
       @template.traffic.exclusions(page)
     @endif

@@ -5,8 +5,9 @@
 @param Content heading
 @param Content body
 @param boolean upload = false
+@param boolean open = false
 @if(!form.page().isReadOnly() && !form.isOmitted())
-  <details open="${form.isRedisplayed()}">
+  <details open="${open || form.isRedisplayed()}">
     <summary>${heading}</summary>
     <div class="fold">@template.part.form(form, body, upload = upload)</div>
   </details>

@@ -6,10 +6,10 @@
 @param hotline.console.page.PageContext page
 @param TodoList list
 !{var layout = TodoLayout.of(page, list);}
-<div id="todo-list" data-live aria-live="polite" data-count="${list.items().size()}"
+<div id="todo-list" data-live aria-live="polite" data-count="${list.attentionCount()}"
      data-made="${page.now().toString()}">
   @template.profile.note(page)
-  @if(list.items().isEmpty())
+  @if(list.attentionCount() == 0)
     <div class="calm">
       <strong>${page.text("todo.calm")}</strong>
       <p>
@@ -17,10 +17,11 @@
           ${page.text("todo.calm.connected", Format.party(party.party()))}
           @if(party.tested() != null)${page.text("todo.calm.tested", party.tested())}@endif
         @endfor
-        ${page.text(page.hasUrgentProfile() ? "profile.calm" : "todo.calm.checked")}
+        ${page.text(list.hasIdleKeepOut() ? "todo.calm.keep-out" : page.hasUrgentProfile() ? "profile.calm" : "todo.calm.checked")}
       </p>
       !{var sky = IfRecordOpen.queryOrEmpty(() -> java.util.Optional.of(page.api().traffic()))
           .filter(traffic -> !traffic.feeds().isEmpty()).map(traffic -> traffic.trafficSummary()).orElse(null);}
+      @if(list.hasIdleKeepOut())<p>${page.text(sky == null ? "todo.calm.keep-out.unwatched" : "todo.calm.keep-out.watched")}</p>@endif
       @if(sky == null)
         <p>${page.text("todo.calm.no-feed")}</p>
       @else
@@ -37,11 +38,10 @@
       @endif
       <p>${page.text("todo.calm.health")} <a href="/todo#tc">${page.text("health.show")}</a></p>
     </div>
-  @else
-    @for(var section : layout.sections())@template.todo.section(page, list, section)@endfor
-    @if(layout.omitted() > 0)
-      <a class="btn more" href="/todo">${page.text("todo.more", layout.omitted())}</a>
-    @endif
+  @endif
+  @for(var section : layout.sections())@template.todo.section(page, list, section)@endfor
+  @if(layout.omitted() > 0)
+    <a class="btn more" href="/todo">${page.text("todo.more", layout.omitted())}</a>
   @endif
   ${list.renderProximityOffReminder(page)}
 </div>

@@ -29,6 +29,12 @@
   @if(text.claimsAdvice())<p>${page.text("traffic.advice.claim", Format.party(message.from()))}</p>@endif
 @endif
 @if(answerable && text.asksAboutAircraft())<p><b>${page.text("todo.aircraft-question")}</b></p>@endif
+@if(answerable && text.asksWhose())
+  <div class="whole" data-advice="${message.id()}" data-kept="${advice == hotline.console.todo.AdviceMode.KEPT}">
+    @if(advice != hotline.console.todo.AdviceMode.KEPT)@template.boundary.near(page, message.id())@endif
+  </div>
+  <p>${page.text("question.permanent")}</p>
+@endif
 @if(message.own())
   @for(var answer : text.latestAnswers())
     <p>

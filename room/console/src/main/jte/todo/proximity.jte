@@ -5,10 +5,11 @@
 @param ProximityViews.Warning warning
 @if(warning.contactLost() != null)<p><b>${page.text("todo.contact-lost.why")}</b></p>@endif
 @template.traffic.intruders(page, warning, 2)
-@if(warning.quiet())<p class="note">${page.text("proximity.separated")}</p>@endif
+@if(warning.quiet())<p class="note">${page.text(warning.strangers() ? "proximity.strangers.earlier" : "proximity.separated")}</p>@endif
+@if(warning.strangers())@template.boundary.actions(page, warning)@endif
 @if(warning.keepOut())
   <a href="/?view=map&amp;select=message:${warning.entity()}" data-select="message:${warning.entity()}">${page.text("todo.show-on-map")}</a>
-@elseif(warning.own() &&  warning.state() != AlertState.PAST)
+@elseif(warning.own() && warning.line() == null &&  warning.state() != AlertState.PAST)
   <a class="btn big" href="/notices/${warning.entity()}#nc">${page.text("proximity.identify")}</a>
 @endif
 <a href="/traffic#tp">${page.text("proximity.show")}</a>

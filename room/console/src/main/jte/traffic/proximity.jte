@@ -1,6 +1,7 @@
 <%-- The area proximity warnings. --%>
 @import hotline.console.traffic.ProximityText
 @import hotline.api.view.traffic.AlertAlarm
+@import hotline.api.view.traffic.BoundaryViews.BoundaryWatch
 @import hotline.api.request.ProximityRequest
 @param hotline.console.page.PageContext page
 @template.part.table("tph", page.text("proximity.title"), page.textColumns("proximity.columns"), rows = @`
@@ -23,7 +24,12 @@
               @template.part.button(seen, "revision", warning.revision(), page.text("proximity.acknowledge"), "btn")
             `)
           @endif
-          @if(!warning.keepOut())
+          @template.boundary.actions(page, warning)
+          @if(warning.line() != null)
+            @template.boundary.toggle(page, BoundaryWatch.LINE_WARNING, warning.entity(), false, page.text("proximity.off.flight"))
+          @elseif(warning.strangers())
+            @template.boundary.toggle(page, BoundaryWatch.KEEP_OUT_WATCH, warning.entity(), false, page.text("boundary.off.strangers"))
+          @elseif(!warning.keepOut())
             !{var off = page.form(ProximityRequest.Switch.class);}
             @template.traffic.press(page, off, body = @`
               @template.part.button(off, "notice", warning.entity(), page.text("proximity.off.flight"), "btn")

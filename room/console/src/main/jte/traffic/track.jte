@@ -1,5 +1,6 @@
 @import gg.jte.Content
 @import hotline.console.page.Format
+@import hotline.console.traffic.BoundaryLinks
 @import hotline.console.traffic.TrafficText
 @import hotline.api.view.traffic.TrafficViews
 @param hotline.console.page.PageContext page
@@ -17,7 +18,12 @@
     ${TrafficText.formatAge(track.placeAgeMs())}
     @if(track.delayMs() != null)<p><b>${page.text("traffic.track.delay", Math.round(track.delayMs() / 1000.0))}</b></p>@endif
   </td>
-  <td class="full">${place}</td>
+  <td class="full">
+    ${place}
+    @if(track.latNanodegrees() != null && BoundaryLinks.canAsk(page) && !page.api().boundaries().ownTrackIds().contains(track.id()))
+      <a class="btn" href="${BoundaryLinks.askAbout(track.id())}">${page.text("question.ask")}</a>
+    @endif
+  </td>
   <td>${TrafficText.formatWithUnit(track.pressureFt(), " ft")}</td>
   <td>${TrafficText.formatWithUnit(track.geometricFt(), " ft")}</td>
   <td>${TrafficText.formatWithUnit(track.speedKnots(), " kt")}</td>

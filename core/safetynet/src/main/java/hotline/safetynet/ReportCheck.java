@@ -96,7 +96,8 @@ public final class ReportCheck {
         () -> new CheckFindings(own.nowUs(), pairWatch.scene(), result.tracks(), own.ownTrackIds());
     alerts.update(findings.get().ofPairs(result.alerts(), Set.of()), pairWatch.isWhole());
     intrusions.update(
-        findings.get().ofAreas(areaWatch, _ -> null, _ -> false), areaWatch.isComplete());
+        findings.get().ofAreas(areaWatch, _ -> null, _ -> false, (_, _) -> false),
+        areaWatch.isComplete());
   }
 
   /** Returns false if the last update reached a limit, so that dangers may be missing. */

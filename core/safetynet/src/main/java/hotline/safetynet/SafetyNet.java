@@ -4,6 +4,7 @@ import hotline.line.terms.Terms;
 import hotline.safetynet.advice.AdviceMemory;
 import hotline.safetynet.advice.AlertAdvisor;
 import hotline.safetynet.area.AreaCheck;
+import hotline.safetynet.boundary.CrossingLog;
 import hotline.safetynet.danger.CheckFindings;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerKind;
@@ -57,6 +58,7 @@ public final class SafetyNet {
   private final DangerRegister dangers;
   private final AlertAdvisor advisor;
   private final AreaCheck areaCheck;
+  private final CrossingLog crossings;
   private List<Object> applied = List.of();
 
   private volatile TrafficPicture picture = TrafficPicture.EMPTY;
@@ -67,7 +69,8 @@ public final class SafetyNet {
   public SafetyNet(Runnable onChange) {
     dangers = new DangerRegister(onChange);
     advisor = new AlertAdvisor(dangers.of(DangerKind.ALERT, ""), adviceMemory);
-    areaCheck = new AreaCheck(dangers.of(DangerKind.AREA, ""));
+    crossings = new CrossingLog(onChange);
+    areaCheck = new AreaCheck(dangers.of(DangerKind.AREA, ""), crossings);
   }
 
   /** Continues from what an earlier run has stored. This must precede the first report. */
@@ -216,5 +219,9 @@ public final class SafetyNet {
 
   public Carried carried() {
     return carried;
+  }
+
+  public CrossingLog crossings() {
+    return crossings;
   }
 }

@@ -13,6 +13,7 @@ enum DemoPart {
   CALL("A call"),
   POSITIONS("No transponder"),
   SPOOFING("Spoofing"),
+  CROSSING("Is this yours?"),
   BUSY_SKY("Busy sky"),
   CONDITIONS("A dispute"),
   WARNING("A WARNING"),

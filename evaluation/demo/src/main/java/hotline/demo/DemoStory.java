@@ -8,6 +8,7 @@ import hotline.demo.chapter.Chapter;
 import hotline.demo.chapter.CheatingChapter;
 import hotline.demo.chapter.ConditionsChapter;
 import hotline.demo.chapter.ConflictsChapter;
+import hotline.demo.chapter.CrossingChapter;
 import hotline.demo.chapter.DemoIncident;
 import hotline.demo.chapter.FinalChapter;
 import hotline.demo.chapter.FirstConflictChapter;
@@ -67,6 +68,7 @@ final class DemoStory {
       case CALL -> List.of(new CallChapter());
       case POSITIONS -> List.of(new PositionsChapter(sky));
       case SPOOFING -> List.of(new SpoofingChapter(sky));
+      case CROSSING -> List.of(new CrossingChapter(sky));
       case BUSY_SKY ->
           List.of(new NoticesChapter(), new ConflictsChapter(), new AmendmentsChapter(sky));
       case SUSPENSION ->

@@ -10,7 +10,6 @@ import hotline.api.view.traffic.DangerOccurrence;
 import hotline.node.base.Micros;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerEvent;
-import hotline.safetynet.danger.DangerEvent.Type;
 import hotline.safetynet.danger.DangerKind;
 import hotline.safetynet.danger.Dangers;
 import java.util.HashMap;
@@ -45,7 +44,7 @@ public final class DangerItems {
   private static String keyOf(Danger danger, int revision) {
     return switch (danger.kind()) {
       case ALERT ->
-          (danger.has(Type.CONTACT_LOST, revision) ? "contact-lost:" : "traffic:")
+          (danger.has(DangerEvent.Type.CONTACT_LOST, revision) ? "contact-lost:" : "traffic:")
               + danger.number()
               + (revision == 1 ? "" : "." + revision);
       case AREA -> "proximity:" + danger.number() + "." + revision;
@@ -98,13 +97,13 @@ public final class DangerItems {
     Map<Long, DangerEvent> events = new HashMap<>();
     for (Danger each : dangers.list()) {
       for (int revision : new int[] {each.revision() - 1, each.revision()}) {
-        if (revision > 0 && !each.has(Type.ACKNOWLEDGED, revision)) {
+        if (revision > 0 && !each.has(DangerEvent.Type.ACKNOWLEDGED, revision)) {
           find(each, revision)
               .ifPresent(by ->
                   events.put(
                       each.number(),
                       new DangerEvent(
-                          Type.ACKNOWLEDGED,
+                          DangerEvent.Type.ACKNOWLEDGED,
                           Micros.fromInstant(by.at()),
                           revision,
                           Objects.requireNonNullElse(by.officer(), ""),

@@ -130,6 +130,7 @@ public final class DangerRecorder implements Closeable {
           each.onSaved(changed);
         }
       }
+      opened.save(net.crossings(), nowUs);
       SafetyNet.Carried carried = net.carried();
       List<?> summary =
           List.of(

@@ -4,9 +4,10 @@ import hotline.api.view.traffic.AlertViews;
 import hotline.node.base.Micros;
 import hotline.node.store.NodeDatabase;
 import hotline.safetynet.SafetyNet;
+import hotline.safetynet.boundary.CrossingLog;
+import hotline.safetynet.boundary.SeenCrossing;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerEvent;
-import hotline.safetynet.danger.DangerEvent.Type;
 import hotline.safetynet.danger.DangerKind;
 import hotline.safetynet.danger.DangerRegister;
 import hotline.traffic.watch.Situation;
@@ -23,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  * releases use too, has the numbers and the statistics of the alerts. This class is thread-safe.
  */
 final class DangerStore implements Closeable {
-  /** The number of alerts that the statistics count. It normally covers years. */
+  /** The number of alerts that the statistics count, and of crossings. It normally covers years. */
   private static final int STORED_MAX = 100_000;
 
   private static final long FILE_BYTES_MAX = 512L << 20;
@@ -39,6 +40,8 @@ final class DangerStore implements Closeable {
           "CREATE TABLE IF NOT EXISTS danger (kind TEXT, party TEXT, number INTEGER, at_us INTEGER,"
               + " unsettled INTEGER, json TEXT, PRIMARY KEY (kind, party, number)) STRICT",
           "CREATE INDEX IF NOT EXISTS danger_by_time ON danger (unsettled, at_us)",
+          "CREATE TABLE IF NOT EXISTS crossing (number INTEGER PRIMARY KEY, at_us INTEGER, json TEXT) STRICT",
+          "CREATE INDEX IF NOT EXISTS crossing_by_time ON crossing (at_us)",
           "CREATE TABLE IF NOT EXISTS carried (id INTEGER PRIMARY KEY, json TEXT) STRICT");
 
   private record LastNumber(DangerKind kind, String party, long number) {}
@@ -63,6 +66,13 @@ final class DangerStore implements Closeable {
   /** Gives the checks the doubts, and the dangers that were open or lost and unacknowledged. */
   void restore(SafetyNet net, long nowUs) throws IOException {
     restoreNumbers(net.dangers());
+    net.crossings()
+        .restore(
+            read(
+                    "SELECT json FROM crossing ORDER BY number DESC LIMIT "
+                        + CrossingLog.CROSSINGS_MAX,
+                    SeenCrossing.class)
+                .reversed());
     for (Danger each : read("SELECT json FROM danger WHERE unsettled = 1", Danger.class)) {
       net.dangers().of(each.kind(), each.party()).restore(each, nowUs);
     }
@@ -84,7 +94,8 @@ final class DangerStore implements Closeable {
     database.inTransaction(() -> {
       for (Danger each : dangers) {
         boolean isSettled =
-            each.hasEnded() || (!each.isOpen() && each.has(Type.ACKNOWLEDGED, each.revision()));
+            each.hasEnded()
+                || (!each.isOpen() && each.has(DangerEvent.Type.ACKNOWLEDGED, each.revision()));
         database.executeUpdate(
             "REPLACE INTO danger VALUES (?, ?, ?, ?, ?, ?)",
             each.kind().name(),
@@ -100,6 +111,22 @@ final class DangerStore implements Closeable {
     });
   }
 
+  void save(CrossingLog log, long nowUs) throws IOException {
+    List<SeenCrossing> added = log.unsaved();
+    if (!added.isEmpty()) {
+      database.inTransaction(() -> {
+        for (SeenCrossing each : added) {
+          database.executeUpdate(
+              "REPLACE INTO crossing VALUES (?, ?, ?)",
+              each.number(),
+              nowUs,
+              JsonMapper.shared().writeValueAsString(each));
+        }
+      });
+      log.onSaved(added.getFirst().number());
+    }
+  }
+
   private void saveStatistics(Danger alert, long nowUs) throws IOException {
     Situation pair = alert.situation();
     database.executeUpdate(
@@ -112,7 +139,7 @@ final class DangerStore implements Closeable {
         alert.raisedUs(),
         nowUs,
         pair.cause().words(),
-        alert.latest(Type.INFRINGED).isPresent() ? 1 : 0,
+        alert.latest(DangerEvent.Type.INFRINGED).isPresent() ? 1 : 0,
         alert.nuisance().map(DangerEvent::atUs).orElse(null));
   }
 
@@ -124,6 +151,10 @@ final class DangerStore implements Closeable {
     database.executeUpdate(
         "DELETE FROM alert WHERE id <= (SELECT MAX(id) FROM alert) - ?", STORED_MAX);
     database.executeUpdate("DELETE FROM danger WHERE unsettled = 0 AND at_us < ?", expiryUs);
+    database.executeUpdate(
+        "DELETE FROM crossing WHERE at_us < ? OR number <= (SELECT MAX(number) FROM crossing) - ?",
+        expiryUs,
+        STORED_MAX);
     if (database.usedBytes() > FILE_BYTES_MAX) {
       database.executeUpdate(
           """

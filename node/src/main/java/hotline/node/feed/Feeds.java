@@ -90,9 +90,9 @@ public final class Feeds implements Closeable {
 
   private boolean shouldRun(FeedConfig config) {
     Feed before = feedsByName.get(config.name());
-    return before == null
+    return (before == null
             || before.config().start() != config.start()
-            || before.state() == FeedState.ENDED
+            || before.state() == FeedState.ENDED)
         ? config.start()
         : before.state() != FeedState.STOPPED;
   }

@@ -12,10 +12,12 @@ import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
+import hotline.line.terms.Terms;
 import hotline.node.details.ConflictTracker;
 import hotline.node.details.PrivateStore;
 import hotline.node.keepout.KeepOutObstacle;
 import hotline.node.service.common.ViewContext;
+import hotline.safetynet.area.AgreedLineAreas;
 import hotline.safetynet.area.DeclaredArea;
 import hotline.safetynet.danger.AreaTitle;
 import hotline.safetynet.flight.IdentifiedFlight;
@@ -86,10 +88,24 @@ final class DeclaredAreas {
     List<DeclaredArea> areas = new ArrayList<>();
     addOwnAreas(nowUs, flights, areas);
     for (KeepOutObstacle each : context.keepOuts().obstacles()) {
-      // Whoever has sent a keep-out, only this party's aircraft are checked against it.
+      // Whoever has sent a keep-out, this party's aircraft are checked against it.
       areas.add(
           new DeclaredArea(
-              null, new AreaTitle(each.id(), each.party(), null, null, 0), each.toArea(false)));
+              null, AreaTitle.ofKeepOut(each.id(), each.party(), false), each.toArea(false)));
+      if (each.own()) {
+        AreaTitle title = AreaTitle.ofKeepOut(each.id(), each.party(), true);
+        areas.add(
+            new DeclaredArea(
+                null,
+                title,
+                new ProtectedArea(
+                    each.id() + "/strangers",
+                    false,
+                    each.volumes(),
+                    List.of(),
+                    Set.of(),
+                    !exclusions.isExcluded(title, true))));
+      }
     }
     List<Notice> foreign = findForeignNoticesNear(nowUs, ownAircraft, endangered);
     includedAllForeignNotices = foreign.size() <= FOREIGN_NOTICES_MAX;
@@ -222,17 +238,36 @@ final class DeclaredAreas {
                 .anyMatch(DeclaredAreas::isPossibleConflict);
     return new DeclaredArea(
         notice,
-        new AreaTitle(
-            notice.entity().hex(),
-            notice.party(),
-            notice.category(),
-            own ? store.label(notice.entity()).orElse(null) : null,
-            firstVolumeNumber),
+        titleOf(notice, firstVolumeNumber),
         new ProtectedArea(id, own, volumes, extents, memberTrackIds, enabled, unanswered));
   }
 
   private static boolean isPossibleConflict(ConflictTracker.PairState pair) {
     return !pair.hasEnded()
         && pair.assessment() instanceof ConflictTracker.ConflictAssessment.Possible;
+  }
+
+  private AreaTitle titleOf(Notice notice, int firstVolumeNumber) {
+    String label =
+        notice.party().equals(context.party()) ? store.label(notice.entity()).orElse(null) : null;
+    return new AreaTitle(
+        notice.entity().hex(),
+        notice.party(),
+        notice.category(),
+        label,
+        firstVolumeNumber,
+        null,
+        false);
+  }
+
+  AgreedLineAreas.Watch lineWatch() {
+    return new AgreedLineAreas.Watch(
+        context.party(),
+        context.terms().map(Terms::agreedLines).orElse(List.of()),
+        notice -> titleOf(notice, 0),
+        flight ->
+            !exclusions.contains(
+                new ProximityExclusionStore.Subject(
+                    ProximityExclusionStore.Scope.LINE_WARNING, flight)));
   }
 }

@@ -3,14 +3,15 @@ package hotline.node.proximity;
 import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
 import hotline.node.store.NodeDatabase;
+import hotline.safetynet.danger.AreaTitle;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Stores the categories and flights for which the area proximity warning is switched off. A change
@@ -19,7 +20,7 @@ import java.util.Map;
  */
 public final class ProximityExclusionStore implements Closeable {
   private static final String CREATE_TABLE_SQL =
-      "CREATE TABLE IF NOT EXISTS exclusion (scope TEXT NOT NULL, name TEXT NOT NULL,"
+      "CREATE TABLE IF NOT EXISTS %s (scope TEXT NOT NULL, name TEXT NOT NULL,"
           + " at_us INTEGER NOT NULL, officer TEXT NOT NULL, title TEXT NOT NULL,"
           + " PRIMARY KEY (scope, name)) STRICT";
 
@@ -29,7 +30,22 @@ public final class ProximityExclusionStore implements Closeable {
    */
   public enum Scope {
     CATEGORY,
-    NOTICE
+    NOTICE,
+    /** The warning before a flight crosses an agreed line. */
+    LINE_WARNING,
+    /** The item about other aircraft in this party's keep-out. */
+    KEEP_OUT_WATCH,
+    /** The sound for crossings of a line. Unlike the others, such an entry switches it on. */
+    CROSSING_SOUND;
+
+    public boolean isForAirspace() {
+      return this == CATEGORY || this == NOTICE;
+    }
+
+    /** Release 0.5.0 would fail on an unknown scope in its table. */
+    private String table() {
+      return isForAirspace() ? "exclusion" : "boundary_switch";
+    }
   }
 
   /**
@@ -57,13 +73,20 @@ public final class ProximityExclusionStore implements Closeable {
   static ProximityExclusionStore open(Path file, NodeDatabase.Opener opener) throws IOException {
     ProximityExclusionStore store =
         new ProximityExclusionStore(
-            NodeDatabase.openOrSetAside(file, opener, List.of(CREATE_TABLE_SQL)));
+            NodeDatabase.openOrSetAside(
+                file,
+                opener,
+                Stream.of(Scope.values())
+                    .map(Scope::table)
+                    .distinct()
+                    .map(CREATE_TABLE_SQL::formatted)
+                    .toList()));
     try {
       Map<Subject, Exclusion> loaded = new HashMap<>();
       store
           .database
           .read(
-              "SELECT scope, name, at_us, officer, title FROM exclusion",
+              "SELECT * FROM exclusion UNION ALL SELECT * FROM boundary_switch",
               row ->
                   new Exclusion(
                       new Subject(Scope.valueOf(row.getString(1)), row.getString(2)),
@@ -88,7 +111,16 @@ public final class ProximityExclusionStore implements Closeable {
     return isExcluded(notice.entity().hex(), notice.category(), isOwnNotice);
   }
 
-  boolean isExcluded(String entity, String category, boolean isOwnNotice) {
+  boolean isExcluded(AreaTitle area, boolean isOwn) {
+    if (area.line() != null || area.forStrangers()) {
+      return contains(
+          new Subject(
+              area.forStrangers() ? Scope.KEEP_OUT_WATCH : Scope.LINE_WARNING, area.entity()));
+    }
+    return area.category() != null && isExcluded(area.entity(), area.category(), isOwn);
+  }
+
+  private boolean isExcluded(String entity, String category, boolean isOwnNotice) {
     Map<Subject, Exclusion> allExclusions = exclusionsBySubject;
     return allExclusions.containsKey(new Subject(Scope.NOTICE, entity))
         || (isOwnNotice && allExclusions.containsKey(new Subject(Scope.CATEGORY, category)));
@@ -106,7 +138,9 @@ public final class ProximityExclusionStore implements Closeable {
   public synchronized void add(Exclusion exclusion) throws IOException {
     int _ =
         database.executeUpdate(
-            "INSERT OR IGNORE INTO exclusion VALUES (?, ?, ?, ?, ?)",
+            "INSERT OR IGNORE INTO "
+                + exclusion.subject().scope().table()
+                + " VALUES (?, ?, ?, ?, ?)",
             exclusion.subject().scope().name(),
             exclusion.subject().name(),
             Micros.fromInstant(exclusion.since()),
@@ -122,7 +156,7 @@ public final class ProximityExclusionStore implements Closeable {
       for (Subject each : subjects) {
         int _ =
             database.executeUpdate(
-                "DELETE FROM exclusion WHERE scope = ? AND name = ?",
+                "DELETE FROM " + each.scope().table() + " WHERE scope = ? AND name = ?",
                 each.scope().name(),
                 each.name());
       }

@@ -143,7 +143,10 @@ public final class ProximityMonitor implements Closeable {
     List<DeclaredArea> areas = source.areasAt(picture.utcUs(), flights, own, endangered);
     long marginFt = TermsMinima.datumMarginFt(context.terms());
     AreaCheck.Result result =
-        traffic.net().areaCheck().update(picture, flights, areas, corridors, marginFt);
+        traffic
+            .net()
+            .areaCheck()
+            .update(picture, flights, areas, source.lineWatch(), corridors, marginFt);
     nodeWarnings.set(
         WarningKind.PROXIMITY_INCOMPLETE,
         !result.isComplete() || !source.hasIncludedAllForeignNotices(),
@@ -166,9 +169,7 @@ public final class ProximityMonitor implements Closeable {
 
   private boolean isExcluded(AreaTitle area) {
     return exclusionStore != null
-        && area.category() != null
-        && exclusionStore.isExcluded(
-            area.entity(), area.category(), area.party().equals(context.party()));
+        && exclusionStore.isExcluded(area, area.party().equals(context.party()));
   }
 
   /**

@@ -5,6 +5,7 @@ import hotline.api.Reply;
 import hotline.api.access.UrgentProfileLimits;
 import hotline.api.input.FieldReader;
 import hotline.api.query.AlertApi;
+import hotline.api.query.BoundaryApi;
 import hotline.api.query.CallApi;
 import hotline.api.query.CaseworkApi;
 import hotline.api.query.ConformanceApi;
@@ -390,6 +391,11 @@ public final class NodeApi implements LineApi {
   @Override
   public ProximityApi proximity() {
     return requireRequestService().proximity;
+  }
+
+  @Override
+  public BoundaryApi boundaries() {
+    return requireRequestService().boundaries;
   }
 
   @Override

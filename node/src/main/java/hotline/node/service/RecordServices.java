@@ -3,6 +3,7 @@ package hotline.node.service;
 import hotline.node.details.ConflictTracker;
 import hotline.node.details.DetailExchange;
 import hotline.node.record.snapshot.PastStates;
+import hotline.node.service.common.FlightHistory;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.incident.BreachService;
 import hotline.node.service.incident.BundleService;
@@ -53,7 +54,9 @@ final class RecordServices {
       DetailExchange detailExchange,
       ConflictTracker conflictTracker,
       PastStates pastStates) {
-    notices = new NoticeService(context, detailExchange, conflictTracker);
+    notices =
+        new NoticeService(
+            context, detailExchange, conflictTracker, new FlightHistory(context.record()));
     ReferenceResolver referenceResolver = new ReferenceResolver(context, notices);
     SealedFiles sealedFiles = new SealedFiles(context.config().data());
     VolumeDisclosure volumeDisclosure =

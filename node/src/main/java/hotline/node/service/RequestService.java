@@ -3,6 +3,7 @@ package hotline.node.service;
 import hotline.api.Reply;
 import hotline.api.query.Past;
 import hotline.api.request.AlertRequest;
+import hotline.api.request.BoundaryRequest;
 import hotline.api.request.BreachRequest;
 import hotline.api.request.CallRequest;
 import hotline.api.request.CaseRequest;
@@ -36,6 +37,9 @@ import hotline.node.details.DetailExchange;
 import hotline.node.feed.LiveTraffic;
 import hotline.node.proximity.ProximityMonitor;
 import hotline.node.record.snapshot.PastStates;
+import hotline.node.service.boundary.BoundaryService;
+import hotline.node.service.boundary.BoundarySwitches;
+import hotline.node.service.boundary.OwnershipQuestions;
 import hotline.node.service.check.FlightCheckService;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.SigningKeyCheck;
@@ -115,6 +119,7 @@ public final class RequestService implements Closeable {
   final AlertService alerts;
   final CaseworkService casework;
   final ProximityService proximity;
+  final BoundaryService boundaries;
   final PositionService positions;
   final OfflineTransferService offlineTransfer;
   final UnrecordedStatementService unrecordedStatements;
@@ -265,6 +270,20 @@ public final class RequestService implements Closeable {
             this.alerts,
             this.traffic,
             trafficRecorder);
+    boundaries =
+        new BoundaryService(
+            context,
+            traffic.net(),
+            services.notices,
+            new BoundarySwitches(
+                context, context.changes(), proximity, services.notices, services.watches),
+            new OwnershipQuestions(
+                context,
+                traffic.net(),
+                trafficRecorder,
+                services.messageViews,
+                flightAttention::flightCoverage),
+            casework.eventIncidents(traffic.net()));
     this.offlineTransfer = offlineTransfer;
     this.unrecordedStatements = unrecordedStatements;
   }
@@ -335,6 +354,7 @@ public final class RequestService implements Closeable {
     }
     return switch (request) {
       case AlertRequest alert -> alerts.submit(alert, conformance);
+      case BoundaryRequest boundary -> boundaries.submit(boundary);
       case BreachRequest breach -> services.breachService.submit(breach);
       case CallRequest _ -> throw new IllegalArgumentException("NodeApi executes calls");
       case CaseRequest group -> services.cases.submit(group);

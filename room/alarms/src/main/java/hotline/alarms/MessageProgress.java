@@ -1,6 +1,7 @@
 package hotline.alarms;
 
 import hotline.api.view.MessagingViews;
+import hotline.api.view.traffic.OwnershipQuestion;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -69,7 +70,9 @@ public record MessageProgress(MessagingViews.Message message, boolean awaitsRepl
 
   /** Returns the parties that have answered this party's alarm with UNABLE or NEGATIVE. */
   public List<String> refusingParties() {
-    if (!message.own() || !message.kind().raisesAlarm()) {
+    if (!message.own()
+        || !message.kind().raisesAlarm()
+        || OwnershipQuestion.timeOf(message).isPresent()) {
       return List.of();
     }
     return message.answers().stream()

@@ -12,6 +12,8 @@ import hotline.api.view.traffic.TrafficViews.ContactLoss;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
 
 /**
  * Creates one item for each area proximity warning. The items rank below every loss of separation.
@@ -51,9 +53,11 @@ public final class ProximityItems {
       item = isOnlyPossible ? item.withState(State.UNSEEN) : item;
     }
     if (warning.quiet() && !past) {
-      return item.withState(State.QUIET)
-          .withSeverity(Severity.MINOR)
-          .inSection(TodoSection.ONGOING);
+      // Only this party can hold its fire, so traffic in its keep-out is prominent even when
+      // silent.
+      return warning.strangers()
+          ? item.withState(State.QUIET).inSection(TodoSection.ACT_NOW)
+          : item.withState(State.QUIET).withSeverity(Severity.MINOR).inSection(TodoSection.ONGOING);
     }
     return ContactLossItems.complete(item, warning.occurrence(), loss);
   }
@@ -61,6 +65,9 @@ public final class ProximityItems {
   private static Sentence title(Warning warning) {
     Object flight = flightLabel(warning);
     ContactLoss loss = warning.contactLost();
+    if (warning.line() != null) {
+      return lineTitle(warning, new TitleNames.Identifier(warning.line()));
+    }
     if (loss != null) {
       return Sentence.of("todo.contact-lost.area", ContactLossItems.names(loss), flight);
     }
@@ -68,6 +75,11 @@ public final class ProximityItems {
       return Sentence.of("proximity.past", flight);
     }
     boolean inside = warning.state() == AlertState.CURRENT;
+    if (warning.strangers()) {
+      return Sentence.of(
+          inside ? "proximity.strangers.current" : "proximity.strangers.predicted",
+          namesOf(warning));
+    }
     if (warning.keepOut()) {
       return Sentence.of(
           inside ? "proximity.keep-out.current" : "proximity.keep-out.predicted", flight);
@@ -95,5 +107,28 @@ public final class ProximityItems {
     return warning.volume() == null
         ? name
         : Sentence.of("proximity.volume", name, warning.volume());
+  }
+
+  private static Sentence lineTitle(Warning warning, Object line) {
+    ContactLoss loss = warning.contactLost();
+    if (loss != null) {
+      return Sentence.of("boundary.title.lost", ContactLossItems.names(loss), line);
+    }
+    return switch (warning.state()) {
+      case PREDICTED -> Sentence.of("boundary.title.predicted", namesOf(warning), line);
+      case CURRENT -> Sentence.of("boundary.title.current", namesOf(warning), line);
+      case PAST -> Sentence.of("boundary.title.past", namesOf(warning), line);
+    };
+  }
+
+  /** Names the latest arrivals, because a new sound is about them. */
+  private static Object namesOf(Warning warning) {
+    String names =
+        warning.aircraft().reversed().stream()
+            .limit(3)
+            .map(ProximityViews.Intruder::aircraft)
+            .map(each -> Objects.requireNonNullElse(each.callsign(), each.id()))
+            .collect(Collectors.joining(", "));
+    return new TitleNames.Identifier(names + (warning.aircraftCount() > 3 ? ", …" : ""));
   }
 }

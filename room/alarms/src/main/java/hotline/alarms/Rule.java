@@ -25,6 +25,8 @@ enum Rule {
   UNRELIABLE(PagingTopic.FAULT),
   TRAFFIC(PagingTopic.TRAFFIC),
   PROXIMITY(PagingTopic.PROXIMITY),
+  CROSSINGS(PagingTopic.OTHER),
+  LATE_CROSSINGS(PagingTopic.OTHER),
   POSITIONS(PagingTopic.TRAFFIC, PagingTopic.PROXIMITY, PagingTopic.OTHER),
   CASEWORK(PagingTopic.OTHER),
   WARNINGS(PagingTopic.FAULT),
@@ -62,6 +64,8 @@ enum Rule {
       case UNRELIABLE -> UnreliableTrafficItems.of(context);
       case TRAFFIC -> FlightItems.alertItems(context);
       case PROXIMITY -> ProximityItems.of(context);
+      case CROSSINGS -> CrossingItems.seen(context);
+      case LATE_CROSSINGS -> CrossingItems.declared(context);
       case POSITIONS -> PositionItems.of(context);
       case CASEWORK -> CaseworkItems.of(context);
       case WARNINGS -> WarningItems.of(context);

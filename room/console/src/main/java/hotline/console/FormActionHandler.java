@@ -9,6 +9,7 @@ import hotline.api.auth.PageAct;
 import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
 import hotline.api.request.AlertRequest;
+import hotline.api.request.BoundaryRequest;
 import hotline.api.request.CallRequest;
 import hotline.api.request.IncidentRequest;
 import hotline.api.request.MessageRequest;
@@ -209,7 +210,7 @@ final class FormActionHandler {
       case CallRequest.RingParty _ -> reply.id() == null ? "/calls" : "/calls/" + reply.id();
       case CallRequest.AnswerCall answer -> "/calls/" + answer.call();
       case CallRequest.HangUp hangUp -> "/calls/" + hangUp.call();
-      case IncidentRequest.Open _, IncidentRequest.OpenFrom _ ->
+      case IncidentRequest.Open _, IncidentRequest.OpenFrom _, BoundaryRequest.OpenFromEvent _ ->
           Optional.ofNullable(reply.id())
               .flatMap(api.incidents()::incident)
               .map(incident -> "/incidents/" + incident.reference())

@@ -36,6 +36,7 @@ import hotline.console.present.FlightText;
 import hotline.console.record.OfflineTransferPage;
 import hotline.console.sideview.SideView;
 import hotline.console.start.FirstSteps;
+import hotline.console.traffic.BoundaryLinks;
 import hotline.text.BadInput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -180,6 +181,18 @@ final class Routes {
       case "/evidence/*" -> downloadSealedFile(id);
       case "/group/*" -> view.workingGroup().findCase(id).map(this::workingGroupCasePage);
       case "/alerts/*" -> findAlertPage(id);
+      case "/ask/*" ->
+          Optional.of(
+              new Page(
+                  page.text("question.ask"),
+                  "/traffic",
+                  Template.of("boundary/ask", page, "about", BoundaryLinks.keyOf(id))));
+      case "/event/*" ->
+          Optional.of(
+              new Page(
+                  page.text("incidents.open"),
+                  "/incidents",
+                  Template.of("boundary/event", page, "event", BoundaryLinks.keyOf(id))));
       case "/unrecorded/*" ->
           page.api()
               .unrecordedStatements()

@@ -4,6 +4,7 @@ import hotline.alarms.AcknowledgedItems;
 import hotline.alarms.TodoService;
 import hotline.api.RecordUnavailableException;
 import hotline.api.query.AlertApi;
+import hotline.api.query.BoundaryApi;
 import hotline.api.query.CallApi;
 import hotline.api.query.ConformanceApi;
 import hotline.api.query.ImportApi;
@@ -64,6 +65,8 @@ public abstract class FakeFeatures
         AlertApi,
         ProximityApi,
         OfflineTransferApi {
+  public final FakeBoundaries boundaries = new FakeBoundaries();
+
   private FakeFeatures requireRecordOpen() {
     urgentOnly()
         .ifPresent(reason -> {
@@ -282,5 +285,10 @@ public abstract class FakeFeatures
   @Override
   public OfflineTransferApi offlineTransfer() {
     return requireRecordOpen();
+  }
+
+  @Override
+  public BoundaryApi boundaries() {
+    return requireRecordOpen().boundaries;
   }
 }

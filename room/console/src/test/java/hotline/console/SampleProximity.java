@@ -49,7 +49,9 @@ final class SampleProximity {
         false,
         null,
         false,
-        null);
+        null,
+        null,
+        false);
   }
 
   static ProximityViews.Exclusion transitCategoryExclusion() {

@@ -385,7 +385,9 @@ public final class Samples {
                 LineSort.LINE,
                 List.of(46_600_000_000L, 9_500_000_000L, 47_700_000_000L, 8_900_000_000L),
                 0,
-                bandInFeet(0, 24_500))),
+                bandInFeet(0, 24_500),
+                "south",
+                "north")),
         List.of("north", "south"));
   }
 

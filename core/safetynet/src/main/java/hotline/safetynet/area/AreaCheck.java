@@ -1,6 +1,7 @@
 package hotline.safetynet.area;
 
 import hotline.line.base.EntityId;
+import hotline.safetynet.boundary.CrossingLog;
 import hotline.safetynet.danger.AreaTitle;
 import hotline.safetynet.danger.CheckFindings;
 import hotline.safetynet.danger.DangerFacts;
@@ -9,10 +10,13 @@ import hotline.safetynet.flight.IdentifiedFlight;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.area.AreaWarning;
 import hotline.traffic.area.AreaWatch;
+import hotline.traffic.area.Intrusion;
 import hotline.traffic.area.ProtectedArea;
 import hotline.traffic.watch.AircraftState;
 import hotline.traffic.watch.Situation;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,12 +36,23 @@ public final class AreaCheck {
    */
   public record Result(Set<EntityId> offTheirPaths, boolean isComplete) {}
 
+  /** An area without volumes of its own, whose intrusions a search of another kind has found. */
+  record Searched(
+      String id,
+      AreaTitle title,
+      Set<String> members,
+      boolean isEnabled,
+      Map<String, Intrusion> intrusions) {}
+
   private final Dangers dangers;
+  private final AgreedLineAreas lines;
+  private final ClosedAreas closedAreas = new ClosedAreas();
   private final AreaWatch watch = new AreaWatch();
   private final CorridorWatch corridors = new CorridorWatch();
 
-  public AreaCheck(Dangers dangers) {
+  public AreaCheck(Dangers dangers, CrossingLog crossings) {
     this.dangers = dangers;
+    lines = new AgreedLineAreas(crossings);
   }
 
   /**
@@ -50,12 +65,36 @@ public final class AreaCheck {
       TrafficPicture picture,
       List<IdentifiedFlight> flights,
       List<DeclaredArea> areas,
+      AgreedLineAreas.Watch lineWatch,
       CorridorSource source,
       long datumMarginFt) {
-    observe(watch, picture, areas.stream().map(DeclaredArea::area).toList(), datumMarginFt);
-    Set<EntityId> offTheirPaths = corridors.update(picture, flights, source);
-    Map<String, DeclaredArea> byId = new HashMap<>();
+    Map<String, DeclaredArea> byId = new LinkedHashMap<>();
     areas.forEach(each -> byId.put(each.area().id(), each));
+    List<Searched> searched =
+        new ArrayList<>(lines.update(picture, flights, lineWatch, dangers.list(), datumMarginFt));
+    searched.addAll(
+        closedAreas.update(
+            picture,
+            areas.stream().filter(each -> each.title().forStrangers()).toList(),
+            datumMarginFt));
+    Map<String, Map<String, Intrusion>> intrusions = new HashMap<>();
+    for (Searched each : searched) {
+      byId.put(
+          each.id,
+          new DeclaredArea(
+              null,
+              each.title,
+              new ProtectedArea(
+                  each.id, true, List.of(), List.of(), each.members, each.isEnabled)));
+      intrusions.put(each.id, each.isEnabled ? each.intrusions : Map.of());
+    }
+    observe(
+        watch,
+        picture,
+        byId.values().stream().map(DeclaredArea::area).toList(),
+        datumMarginFt,
+        intrusions);
+    Set<EntityId> offTheirPaths = corridors.update(picture, flights, source);
     Map<Long, DangerFacts> earlier = new HashMap<>();
     dangers.list().forEach(each -> earlier.put(each.warning().number(), each.facts()));
     Function<AreaWarning, @Nullable AreaTitle> titles =
@@ -73,26 +112,33 @@ public final class AreaCheck {
               && each.lostContact() == null
               && (each.state() == Situation.State.PAST
                   || area == null
+                  || each.intrusions().stream()
+                      .allMatch(one -> closedAreas.wasThereAtStart(each.area(), one.track()))
                   || corridors.isSeparatedFromIntruders(area, each, source));
         };
     var findings =
         new CheckFindings(
             picture.nowUs(), picture.scene(), picture.tracks(), picture.flights().trackIds());
-    dangers.update(findings.ofAreas(watch, titles, isQuiet), watch.isComplete());
-    return new Result(offTheirPaths, watch.isComplete());
+    boolean isComplete = watch.isComplete() && closedAreas.isComplete();
+    dangers.update(
+        findings.ofAreas(watch, titles, isQuiet, closedAreas::wasThereAtStart), isComplete);
+    return new Result(offTheirPaths, isComplete);
   }
 
   /** Returns the warnings that some areas would raise now. Any thread may call this method. */
   public static List<AreaWarning> preview(
       TrafficPicture picture, List<ProtectedArea> areas, long datumMarginFt) {
     AreaWatch watch = new AreaWatch();
-    observe(watch, picture, areas, datumMarginFt);
+    observe(watch, picture, areas, datumMarginFt, Map.of());
     return watch.warnings();
   }
 
   private static void observe(
-      AreaWatch watch, TrafficPicture picture, List<ProtectedArea> areas, long datumMarginFt) {
-
+      AreaWatch watch,
+      TrafficPicture picture,
+      List<ProtectedArea> areas,
+      long datumMarginFt,
+      Map<String, Map<String, Intrusion>> searched) {
     List<AircraftState> states = areas.isEmpty() ? List.of() : picture.scene().possibleStates();
     watch.setOutages(picture.outages());
     watch.setClockOffsetUs(picture.clockOffsetUs());
@@ -100,6 +146,7 @@ public final class AreaCheck {
         new AreaWatch.Observation(
             picture.nowUs(), states, picture.flights().trackIds(), Set.of(), picture.tracks()),
         areas,
-        datumMarginFt);
+        datumMarginFt,
+        searched);
   }
 }

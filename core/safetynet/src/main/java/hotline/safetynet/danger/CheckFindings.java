@@ -2,7 +2,6 @@ package hotline.safetynet.danger;
 
 import hotline.airspace.Minima;
 import hotline.positions.ReportedTracks;
-import hotline.safetynet.danger.DangerEvent.Type;
 import hotline.traffic.area.AreaWarning;
 import hotline.traffic.area.AreaWatch;
 import hotline.traffic.area.Intrusion;
@@ -21,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -126,11 +126,11 @@ public final class CheckFindings {
       long displaced = countDisplaced(ids);
       String ration = Collections.max(ids.stream().map(id -> rationOf(id, displaced)).toList());
       if (each.lostContact() != null) {
-        found.rations.put(new Aspect(Type.CONTACT_LOST, "", 0), ration);
+        found.rations.put(new Aspect(DangerEvent.Type.CONTACT_LOST, "", 0), ration);
       } else if (each.state() != Situation.State.PAST) {
-        found.rations.put(new Aspect(Type.RAISED, "", 0), ration);
+        found.rations.put(new Aspect(DangerEvent.Type.RAISED, "", 0), ration);
         if (each.state() == Situation.State.CURRENT) {
-          found.rations.put(new Aspect(Type.INFRINGED, "", 0), ration);
+          found.rations.put(new Aspect(DangerEvent.Type.INFRINGED, "", 0), ration);
         }
         // Ghosts elsewhere must not use up the sound for a collision course with our aircraft.
         String own = ids.stream().filter(ownIds::contains).collect(Collectors.joining());
@@ -143,7 +143,7 @@ public final class CheckFindings {
   private void judgeCourse(Situation pair, Found found, String ration) {
     List<RelativeMotion> motions = scene.possibleMotions(pair.first(), pair.second());
     for (boolean fast : new boolean[] {false, true}) {
-      Aspect aspect = new Aspect(Type.COLLISION_COURSE, "", fast ? 1 : 0);
+      Aspect aspect = new Aspect(DangerEvent.Type.COLLISION_COURSE, "", fast ? 1 : 0);
       if (motions.stream()
           .anyMatch(each -> comesWithin(each, COLLISION) && (!fast || closesFast(each, 1)))) {
         found.rations.put(aspect, ration);
@@ -168,11 +168,17 @@ public final class CheckFindings {
         || motion.vertical(0) - motion.vertical(1) > share * FAST_CLOSURE_FPS;
   }
 
-  /** Adds the warnings of an area watch. */
+  /**
+   * Adds the warnings of an area watch.
+   *
+   * @param wasThereAtStart tests whether an aircraft, by area and ID, has been in this party's
+   *     keep-out since that began
+   */
   public CheckFindings ofAreas(
       AreaWatch watch,
       Function<AreaWarning, @Nullable AreaTitle> titles,
-      Predicate<AreaWarning> isQuiet) {
+      Predicate<AreaWarning> isQuiet,
+      BiPredicate<String, String> wasThereAtStart) {
     List<AreaWarning> warnings = watch.warnings();
     index(warnings.stream().flatMap(each -> each.intrusions().stream()).map(Intrusion::track));
     for (AreaWarning warning : warnings) {
@@ -192,15 +198,22 @@ public final class CheckFindings {
       boolean isPast = warning.state() == Situation.State.PAST;
       for (Intrusion each : warning.intrusions()) {
         String id = each.track();
-        String ration = rationOf(id, displaced);
+        AreaTitle title = found.facts.title();
+        String ration =
+            (title != null && title.forStrangers()) ? warning.area() : rationOf(id, displaced);
         if (lost.contains(id) && (isPast || each.exact())) {
-          found.rations.put(new Aspect(Type.CONTACT_LOST, id, 0), ration);
+          found.rations.put(new Aspect(DangerEvent.Type.CONTACT_LOST, id, 0), ration);
+        } else if (wasThereAtStart.test(warning.area(), id)) {
+          // This only lists the danger, and leaves the sound for the first arrival.
+          if (!isPast && found.facts.isQuiet()) {
+            found.rations.put(new Aspect(DangerEvent.Type.RAISED, "", 0), "");
+          }
         } else if (!isPast && !lost.contains(id)) {
           // An exact volume is worse than a coarse extent, and includes it.
           for (int degree = 0; degree <= (each.exact() ? 1 : 0); degree++) {
-            found.rations.put(new Aspect(Type.RAISED, id, degree), ration);
+            found.rations.put(new Aspect(DangerEvent.Type.RAISED, id, degree), ration);
             if (each.inside()) {
-              found.rations.put(new Aspect(Type.INFRINGED, id, degree), ration);
+              found.rations.put(new Aspect(DangerEvent.Type.INFRINGED, id, degree), ration);
             }
           }
         }

@@ -1,6 +1,5 @@
 package hotline.safetynet.danger;
 
-import hotline.safetynet.danger.DangerEvent.Type;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.LostContact;
 import hotline.traffic.watch.Situation;
@@ -49,7 +48,7 @@ final class DangerLife {
     revision = stored.revision();
     place = stored.place();
     missedUs = nowUs;
-    sound(List.of(new Aspect(Type.CONTACT_LOST, "", 0)), null, nowUs);
+    sound(List.of(new Aspect(DangerEvent.Type.CONTACT_LOST, "", 0)), null, nowUs);
   }
 
   /** Takes over a finding, and sounds if it has an aspect that the officer has not been told. */
@@ -95,7 +94,7 @@ final class DangerLife {
             || next.isQuiet() != facts.isQuiet()
             || !Objects.equals(next.lostContact(), facts.lostContact());
     if (differs && next.state() == Situation.State.PAST && next.lostContact() == null) {
-      record(new DangerEvent(Type.ENDED, utcUs, revision, "", ""));
+      record(new DangerEvent(DangerEvent.Type.ENDED, utcUs, revision, "", ""));
     }
     hasChanged |= differs;
     facts = next;
@@ -104,7 +103,7 @@ final class DangerLife {
   /** Sounds because advice must be cancelled. The dangers of a flood share that sound. */
   void soundForAdvice(String aircraft, long sinceUs) {
     sound(
-        List.of(new Aspect(Type.ADVICE_CHANGED, aircraft, 0)),
+        List.of(new Aspect(DangerEvent.Type.ADVICE_CHANGED, aircraft, 0)),
         cause == null ? null : "advice-" + sinceUs,
         sinceUs);
   }
@@ -112,7 +111,7 @@ final class DangerLife {
   private void sound(List<Aspect> news, @Nullable String sharedCause, long utcUs) {
     revision++;
     cause = sharedCause;
-    Set<Type> recorded = EnumSet.noneOf(Type.class);
+    Set<DangerEvent.Type> recorded = EnumSet.noneOf(DangerEvent.Type.class);
     for (Aspect each : news) {
       if (recorded.add(each.type())) {
         record(new DangerEvent(each.type(), utcUs, revision, each.subject(), ""));
@@ -126,7 +125,7 @@ final class DangerLife {
   void record(DangerEvent event) {
     List<DangerEvent> next = new ArrayList<>(events);
     next.add(event);
-    List<Type> types = next.stream().map(DangerEvent::type).toList();
+    List<DangerEvent.Type> types = next.stream().map(DangerEvent::type).toList();
     for (int i = 0; next.size() > EVENTS_MAX; i++) {
       if (types.indexOf(types.get(i)) < i && i < types.lastIndexOf(types.get(i))) {
         next.remove(i);

@@ -80,8 +80,8 @@ public final class FlightWatch {
   private TrackMatcher match(List<OwnNotice> flights, List<Track> tracks, long utcUs) {
     Map<String, String> former = new HashMap<>();
     for (Track each : tracks) {
-      if (Emergency.ofSquawk(each.squawk()) != Emergency.NONE
-          && ordinarySquawks.get(each.id()) instanceof String squawk) {
+      String squawk = ordinarySquawks.get(each.id());
+      if (squawk != null && Emergency.ofSquawk(each.squawk()) != Emergency.NONE) {
         former.put(each.id(), squawk);
       }
     }

@@ -56,12 +56,19 @@ final class AreaWarningState {
   }
 
   /** Notes which intruders are lost or seen again, and returns those that are overdue. */
-  Set<String> reviewContacts(Contacts contacts, long nowUs) {
+  Set<String> reviewContacts(Contacts contacts, boolean atEveryLevel, long nowUs) {
     lossesByTrack.values().removeIf(contacts::isRegained);
+    lossesByTrack
+        .keySet()
+        .removeIf(
+            track -> atEveryLevel && contacts.horizontalStatusOf(track, lastLossUs) == Status.SEEN);
     Set<String> overdue = new HashSet<>();
     Map.copyOf(unresolvedSinceUs)
         .forEach((track, sinceUs) -> {
-          Status status = contacts.statusOf(track, sinceUs);
+          Status status =
+              atEveryLevel
+                  ? contacts.horizontalStatusOf(track, sinceUs)
+                  : contacts.statusOf(track, sinceUs);
           if (status == Status.OVERDUE) {
             overdue.add(track);
           } else {

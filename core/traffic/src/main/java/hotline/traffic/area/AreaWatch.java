@@ -94,6 +94,20 @@ public final class AreaWatch {
    * @param datumMarginFt by how much a pressure height and a geometric height may differ
    */
   public void update(Observation traffic, Collection<ProtectedArea> areas, long datumMarginFt) {
+    update(traffic, areas, datumMarginFt, Map.of());
+  }
+
+  /**
+   * Updates the warnings, of which some are for areas that the caller has searched itself.
+   *
+   * @param searched the intrusions in those of the enabled areas, by area and track. An aircraft
+   *     without a height must have been counted at every level.
+   */
+  public void update(
+      Observation traffic,
+      Collection<ProtectedArea> areas,
+      long datumMarginFt,
+      Map<String, Map<String, Intrusion>> searched) {
     long nowUs = traffic.nowUs();
     AreaIndex current = new AreaIndex(areas, nowUs + clockOffsetUs, index);
     index = Optional.of(current);
@@ -112,6 +126,8 @@ public final class AreaWatch {
     Map<String, ProtectedArea> byId = new HashMap<>();
     areas.forEach(each -> byId.put(each.id(), each));
     Map<String, Map<String, Intrusion>> found = new TreeMap<>(search.intrusionsByArea());
+    found.putAll(searched);
+    found.values().removeIf(Map::isEmpty);
     warningsByArea
         .entrySet()
         .removeIf(each -> {
@@ -128,7 +144,7 @@ public final class AreaWatch {
           Map<String, Intrusion> intrusions = found.remove(each.getKey());
           warning.update(
               intrusions == null ? List.of() : intrusions.values(),
-              heldTracks(warning, traffic, area != null),
+              heldTracks(warning, traffic, area != null, searched.containsKey(each.getKey())),
               lastUpdateUs,
               nowUs);
           return nowUs - warning.lastUs()
@@ -150,6 +166,22 @@ public final class AreaWatch {
     lastUpdateUs = nowUs;
   }
 
+  /**
+   * Returns the present intrusions by area and track, as if every aircraft were this party's, and
+   * raises no warning.
+   */
+  public Map<String, Map<String, Intrusion>> find(
+      long nowUs,
+      List<AircraftState> aircraft,
+      Collection<ProtectedArea> areas,
+      long datumMarginFt) {
+    index = Optional.of(new AreaIndex(areas, nowUs + clockOffsetUs, index));
+    IntrusionSearch search = new IntrusionSearch(index.get(), nowUs, datumMarginFt);
+    aircraft.forEach(each -> search.checkAircraft(each, true));
+    lastUpdateComplete = search.isComplete();
+    return search.intrusionsByArea();
+  }
+
   private void updateContacts(Observation traffic) {
     List<Track> tracks = traffic.tracks();
     if (tracks != null) {
@@ -165,9 +197,9 @@ public final class AreaWatch {
 
   /** Returns the aircraft whose intrusions persist, although they may not have been found. */
   private Set<String> heldTracks(
-      AreaWarningState warning, Observation traffic, boolean areaExists) {
+      AreaWarningState warning, Observation traffic, boolean areaExists, boolean atEveryLevel) {
     if (areaExists && traffic.tracks() != null) {
-      return warning.reviewContacts(contacts, traffic.nowUs());
+      return warning.reviewContacts(contacts, atEveryLevel, traffic.nowUs());
     }
     warning.forgetContacts();
     return areaExists ? traffic.silent() : Set.of();

@@ -1,5 +1,6 @@
 package hotline.traffic.report;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,7 @@ public record AircraftStatus(@Nullable Emergency emergency, @Nullable Long advis
 
     /** Returns the emergency status of ADS-B that has the given code, or null if there is none. */
     public static @Nullable Emergency ofCode(int code) {
-      return code >= 0 && code < 7 ? values()[code] : null;
+      return code >= 0 && code < 7 ? List.of(values()).get(code) : null;
     }
 
     /** Returns the emergency that a squawk declares. */

@@ -394,7 +394,7 @@ final class Fusion {
     Kinematics one = first.motionAt(nowUs);
     Kinematics other = second.motionAt(nowUs);
     boolean differ =
-        first.values.callsign != null && first.values.callsign.equals(second.values.callsign)
+        (first.values.callsign != null && first.values.callsign.equals(second.values.callsign))
             ? PairIdentity.velocitiesDiffer(one, other, 1)
             : one.relativeSpeedMps(other) > PARALLEL_MPS;
     return !differ && !PairIdentity.heightsDiffer(one, other, TrackLinks.DATUM_MARGIN_FT, 1);

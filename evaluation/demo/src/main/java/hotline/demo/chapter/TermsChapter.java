@@ -14,6 +14,7 @@ import hotline.demo.stage.DemoChecks;
 import hotline.demo.stage.DemoContext;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
+import hotline.line.terms.AgreedLine;
 import hotline.line.terms.Frequency;
 import hotline.line.terms.Limits;
 import hotline.line.terms.PositionSharing;
@@ -91,6 +92,7 @@ public final class TermsChapter implements Chapter {
                 REFERENCE_POINT_DEFINITIONS)
             .toDraft()
             .set(Frequency.CLAUSE, GUARD_FREQUENCIES)
+            .set(AgreedLine.CLAUSE, List.of(CrossingChapter.LINE))
             .set(Times.CLAUSE, TIMES)
             .set(Limits.CLAUSE, LIMITS)
             .set(

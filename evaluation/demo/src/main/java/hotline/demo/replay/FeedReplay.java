@@ -66,7 +66,7 @@ public final class FeedReplay {
         var unchecked = new FindingSpool()) {
       var report = new ReplayReport(sounds, doubts, unchecked);
       ReplayReport.Played played;
-      try (var progress = new ReplayProgress(feed, err)) {
+      try (var progress = new PlaybackProgress(feed, err)) {
         var replay = new FeedReplay(first, options, report, progress::show);
         // The node's warnings are part of the result, and its log would date them today.
         played =

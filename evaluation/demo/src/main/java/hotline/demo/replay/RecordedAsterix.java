@@ -54,7 +54,11 @@ final class RecordedAsterix extends RecordedFeed {
 
   @Override
   @Nullable RecordedInput next() {
-    while (pending.isEmpty() && datagrams.next() instanceof Capture.Datagram datagram) {
+    while (pending.isEmpty()) {
+      Capture.Datagram datagram = datagrams.next();
+      if (datagram == null) {
+        return null;
+      }
       categories.forEach(each -> offer(datagram, each));
       if (pending.isEmpty()) {
         countSkipped(Asterix.Reject.OTHER_CATEGORY.name());

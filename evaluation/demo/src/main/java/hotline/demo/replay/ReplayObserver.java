@@ -97,7 +97,8 @@ final class ReplayObserver {
     String second = nameIn(alert, pair.second());
     List<String> words = new ArrayList<>();
     String cause;
-    if (pair.lostContact() instanceof LostContact lost) {
+    LostContact lost = pair.lostContact();
+    if (lost != null) {
       cause = "CONTACT_LOST";
       words.add(
           Sentence.of(
@@ -124,9 +125,10 @@ final class ReplayObserver {
       }
     }
     for (Track each : new TreeMap<>(picture.find(ids.stream())).values()) {
+      String shortfall = shortfallOf(each);
       if (each.isDoubtful()) {
         words.add(describeDoubt(each));
-      } else if (shortfallOf(each) instanceof String shortfall) {
+      } else if (shortfall != null) {
         words.add(describeShortfall(each, shortfall));
       }
     }
@@ -155,8 +157,8 @@ final class ReplayObserver {
               "todo.unreliable",
               named.stream()
                   .map(each ->
-                      each.doubtful() instanceof Track doubtful
-                          ? describeDoubt(doubtful)
+                      each.doubtful() != null
+                          ? describeDoubt(each.doubtful())
                           : each.name()
                               + " "
                               + Sentence.displayNameOf("traffic.unreliable", each.reason()))
@@ -191,7 +193,8 @@ final class ReplayObserver {
     Set<String> ids = new HashSet<>();
     for (Track each : picture.tracks()) {
       trackCount += ids.add(each.mainId()) && !trackIds.contains(each.mainId()) ? 1 : 0;
-      if (shortfallOf(each) instanceof String cause) {
+      String cause = shortfallOf(each);
+      if (cause != null) {
         current.add(each.id() + cause);
         openShortfalls.computeIfAbsent(
             each.id() + cause,

@@ -9,6 +9,9 @@ import hotline.api.request.Request;
 import hotline.api.request.TodoRequest;
 import hotline.api.request.TrafficRequest;
 import hotline.api.view.NoticeStatus;
+import hotline.line.body.Kind;
+import hotline.line.terms.AgreedLine;
+import hotline.line.terms.Clauses;
 import hotline.line.terms.PositionSharing;
 import hotline.node.feed.FeedDriver;
 import hotline.simulator.world.LineSetup;
@@ -65,6 +68,15 @@ final class SimulatedSky implements AutoCloseable {
   /** Starts the line, on which North has the given settings. */
   SimulatedSky(
       long seed, List<SkyFeed> feeds, List<SkyAircraft> aircraft, Map<String, Object> settings) {
+    this(seed, feeds, aircraft, settings, List.of());
+  }
+
+  SimulatedSky(
+      long seed,
+      List<SkyFeed> feeds,
+      List<SkyAircraft> aircraft,
+      Map<String, Object> settings,
+      List<AgreedLine> lines) {
     world = new World(new Seed(seed), 2);
     aircraft.forEach(
         each -> noise.put(each, new SplittableRandom(seed << 32 ^ each.callsign.hashCode())));
@@ -83,7 +95,17 @@ final class SimulatedSky implements AutoCloseable {
         new PositionSharing(
             "south", "north", List.of("transit"), 4_000_000, Optional.empty(), false);
     new LineSetup(world)
-        .createLine(terms -> terms.toDraft().set(PositionSharing.CLAUSE, List.of(clause)).build());
+        .createLine(terms ->
+            terms
+                .toDraft()
+                .set(PositionSharing.CLAUSE, List.of(clause))
+                .set(AgreedLine.CLAUSE, lines)
+                .set(
+                    Clauses.KINDS_ALLOWED_WHILE_SUSPENDED,
+                    terms.kindsAllowedWhileSuspended().stream()
+                        .filter(each -> each != Kind.QUERY)
+                        .toList())
+                .build());
     awaitRecorded();
   }
 
@@ -213,10 +235,14 @@ final class SimulatedSky implements AutoCloseable {
 
   /** Lets South close a circle, from the ground to the given ceiling or without one. */
   void sendKeepOut(Fix centre, int radiusNm, @Nullable String ceiling) {
+    sendKeepOut("south", centre, radiusNm, ceiling);
+  }
+
+  void sendKeepOut(String party, Fix centre, int radiusNm, @Nullable String ceiling) {
     var volume =
         new KeepOutRequest.KeepOutVolume(
             List.of(centre.typedPlace()), radiusNm + " NM", null, ceiling, null, null, null);
-    submit("south", new KeepOutRequest.SendKeepOut(volume, null));
+    submit(party, new KeepOutRequest.SendKeepOut(volume, null));
   }
 
   /** Does something to North's node, after which its feeds continue. */
@@ -282,5 +308,9 @@ final class SimulatedSky implements AutoCloseable {
   @Override
   public void close() {
     world.close();
+  }
+
+  LineApi south() {
+    return world.machine("south").api();
   }
 }

@@ -40,7 +40,8 @@ final class SortieOracle {
   private SortieOracle(long seed, Predicate<Sortie.Script> filter) {
     this.seed = seed;
     SplittableRandom random = new SplittableRandom(seed);
-    disturbance = Disturbance.values()[Math.floorMod(seed, Disturbance.values().length)];
+    disturbance =
+        List.of(Disturbance.values()).get(Math.floorMod(seed, Disturbance.values().length));
     // A jump that happens while the node is down cannot be noticed, so a restart follows all flaws.
     disturbedS = random.nextInt(disturbance == Disturbance.RESTART ? 116 : 30, 190);
     for (Sortie.Script script : Stream.of(Sortie.Script.values()).filter(filter).toList()) {

@@ -17,6 +17,7 @@ import hotline.line.rule.Refusals;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Micros;
 import hotline.node.record.LocalRecord;
+import hotline.node.service.common.FlightHistory;
 import hotline.node.service.common.InputParser;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.StatementService;
@@ -28,6 +29,7 @@ import hotline.record.merkle.Hash;
 import hotline.record.merkle.Merkle;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
+import hotline.safetynet.SafetyNet;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -77,6 +79,10 @@ public final class CaseworkService implements CaseworkApi {
   @Override
   public List<WaitingItem> waitingItems() {
     return waitingItems.list();
+  }
+
+  public EventIncidents eventIncidents(SafetyNet net) {
+    return new EventIncidents(context, net, this, drafts);
   }
 
   public Reply markSeen(String id) {
@@ -171,7 +177,7 @@ public final class CaseworkService implements CaseworkApi {
   }
 
   /** Stores the files before signing anything, so that no seal refers to a file that is lost. */
-  private Reply open(IncidentDrafts.Draft draft) throws IOException {
+  Reply open(IncidentDrafts.Draft draft) throws IOException {
     record StoredAttachment(IncidentDrafts.Attachment attachment, Hash digest, int bytes) {}
     List<StoredAttachment> files = new ArrayList<>();
     for (IncidentDrafts.Attachment attachment : draft.attachments()) {
@@ -210,7 +216,7 @@ public final class CaseworkService implements CaseworkApi {
     return opened.withState(opened.state(), result.followedBy(opened.sentence()));
   }
 
-  private Reply alreadyOpenReply(StatementId incident) {
+  Reply alreadyOpenReply(StatementId incident) {
     Optional<Reply> recorded = context.statements().findResult(incident);
     return new Reply(
         true,
@@ -239,7 +245,7 @@ public final class CaseworkService implements CaseworkApi {
    * Finds an incident that this party has opened. The outbox is searched first, because a statement
    * leaves it only after it has been recorded.
    */
-  private Optional<StatementId> findOwnIncident(Predicate<IncidentBody.Open> filter) {
+  Optional<StatementId> findOwnIncident(Predicate<IncidentBody.Open> filter) {
     return context.outbox().waitingStatements().stream()
         .filter(each -> each.header().kind() == Kind.INCIDENT.code())
         .filter(each -> Body.of(each, IncidentBody.Open.class).filter(filter).isPresent())

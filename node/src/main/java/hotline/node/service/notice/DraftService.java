@@ -73,7 +73,7 @@ final class DraftService {
     addUntimelyFlights(draftNotice, volumes, terms, found);
     found.sort(ConflictViews.SOONEST_FIRST);
     return new NoticePreview(
-        noticeService.agreedLineCrossings(volumes, terms),
+        noticeService.agreedLineCrossings(draftNotice.versionRef(), volumes, terms),
         found,
         nearbyNotices.size() - compared.size(),
         noticeService.viewForOtherParties(draftNotice, found.size(), terms),

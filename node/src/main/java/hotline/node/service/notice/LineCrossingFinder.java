@@ -3,14 +3,23 @@ package hotline.node.service.notice;
 import hotline.airspace.Extent;
 import hotline.api.view.Crossing;
 import hotline.api.view.LineSort;
+import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Crossings;
 import hotline.line.planning.LineCrossing;
+import hotline.line.terms.AgreedLine;
 import hotline.line.terms.Terms;
+import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
+import hotline.node.service.common.FlightHistory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +38,19 @@ final class LineCrossingFinder {
 
   private volatile @Nullable CachedLineGeometry cachedGeometry;
 
+  /**
+   * For each version, line and terms, the possible crossings of the unbroken series of versions
+   * before it.
+   */
+  private final Map<List<Object>, List<LineCrossing>> earlierCrossings =
+      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(1_000));
+
+  private final FlightHistory history;
+
+  LineCrossingFinder(FlightHistory history) {
+    this.history = history;
+  }
+
   private Crossings crossingGeometryFor(Terms terms) {
     CachedLineGeometry cached = cachedGeometry;
     if (cached == null || !cached.terms().equals(terms)) {
@@ -45,7 +67,11 @@ final class LineCrossingFinder {
   List<Crossing> crossingsOfOwnNotice(Notice notice, List<ExactVolume> volumes, Terms terms) {
     return volumes.isEmpty()
         ? crossingsFromExtents(notice, terms)
-        : toViews(crossingGeometryFor(terms).findExactCrossings(volumes, notice.saidUs()));
+        : toViews(
+            crossingGeometryFor(terms).findExactCrossings(volumes, notice.saidUs()),
+            notice.versionRef(),
+            notice.index(),
+            terms);
   }
 
   /** Returns the certain and possible crossings of agreed lines by another party's notice. */
@@ -54,23 +80,77 @@ final class LineCrossingFinder {
     return toViews(
         crossingGeometryFor(terms)
             .findBestKnownCrossings(
-                notice.extents(), List.copyOf(disclosedVolumes), notice.saidUs()));
+                notice.extents(), List.copyOf(disclosedVolumes), notice.saidUs()),
+        notice.versionRef(),
+        notice.index(),
+        terms);
   }
 
-  private List<Crossing> crossingsFromExtents(Notice notice, Terms terms) {
+  List<Crossing> crossingsFromExtents(Notice notice, Terms terms) {
     List<Extent> extents = notice.extents();
-    return toViews(crossingGeometryFor(terms).findPossibleCrossings(extents, notice.saidUs()));
+    return toViews(
+        crossingGeometryFor(terms).findPossibleCrossings(extents, notice.saidUs()),
+        notice.versionRef(),
+        notice.index(),
+        terms);
   }
 
   /**
    * Returns the crossings of agreed lines that these volumes would make if they were declared now.
    */
-  List<Crossing> crossingsOfDraft(List<ExactVolume> volumes, long nowUs, Terms terms) {
-    return toViews(crossingGeometryFor(terms).findExactCrossings(volumes, nowUs));
+  List<Crossing> crossingsOfDraft(
+      NoticeRef draft, List<ExactVolume> volumes, long nowUs, Terms terms) {
+    return toViews(
+        crossingGeometryFor(terms).findExactCrossings(volumes, nowUs),
+        draft,
+        Long.MAX_VALUE,
+        terms);
   }
 
-  private static List<Crossing> toViews(List<LineCrossing> crossings) {
-    return crossings.stream().map(LineCrossingFinder::toView).toList();
+  private List<Crossing> toViews(
+      List<LineCrossing> crossings, NoticeRef notice, long index, Terms terms) {
+    return crossings.stream()
+        .map(each ->
+            each.isDeclaredTooLate() && notice.version() > 1
+                ? sinceFirstDeclared(each, notice, index, terms)
+                : each)
+        .map(LineCrossingFinder::toView)
+        .toList();
+  }
+
+  /**
+   * Counts the notice of an amended flight from the first version that announced its crossing. One
+   * for a much later time does not count, because a party could otherwise keep a flight in reserve.
+   */
+  private LineCrossing sinceFirstDeclared(
+      LineCrossing crossing, NoticeRef notice, long index, Terms terms) {
+    AgreedLine line = crossing.line();
+    List<Object> key = List.of(notice, line.name(), terms.hash());
+    List<LineCrossing> earlier = earlierCrossings.get(key);
+    if (earlier == null) {
+      try {
+        earlier =
+            history.versionsBefore(notice, index).stream()
+                .map(version ->
+                    crossingGeometryFor(terms)
+                        .findPossibleCrossings(version.extents(), version.signedUs())
+                        .stream()
+                        .filter(each -> each.line().equals(line))
+                        .findAny())
+                .takeWhile(Optional::isPresent)
+                .flatMap(Optional::stream)
+                .toList();
+      } catch (IOException e) {
+        throw new UncheckedIOException("cannot read the record", e);
+      }
+      earlierCrossings.put(key, earlier);
+    }
+    long leadUs =
+        earlier.stream()
+            .takeWhile(each -> each.atUs() - crossing.atUs() <= line.crossingLeadUs())
+            .mapToLong(each -> each.leadTimeUs() + crossing.atUs() - each.atUs())
+            .reduce(crossing.leadTimeUs(), Math::max);
+    return new LineCrossing(line, crossing.exact(), crossing.atUs(), leadUs);
   }
 
   private static Crossing toView(LineCrossing crossing) {

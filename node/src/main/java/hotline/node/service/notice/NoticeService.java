@@ -33,6 +33,7 @@ import hotline.node.base.Micros;
 import hotline.node.details.ConflictTracker;
 import hotline.node.details.DetailExchange;
 import hotline.node.service.common.AircraftText;
+import hotline.node.service.common.FlightHistory;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.PlaceText;
 import hotline.node.service.common.SigningContext;
@@ -69,12 +70,16 @@ public final class NoticeService implements LineQueries.NoticeQueries {
   private final SigningContext context;
   private final DetailExchange detailExchange;
   private final ConflictTracker conflictTracker;
-  private final LineCrossingFinder crossingFinder = new LineCrossingFinder();
+  private final LineCrossingFinder crossingFinder;
   private final EnteredFlightViews enteredFlights;
 
   public NoticeService(
-      SigningContext context, DetailExchange detailExchange, ConflictTracker conflictTracker) {
+      SigningContext context,
+      DetailExchange detailExchange,
+      ConflictTracker conflictTracker,
+      FlightHistory history) {
     this.context = context;
+    crossingFinder = new LineCrossingFinder(history);
     this.detailExchange = detailExchange;
     this.conflictTracker = conflictTracker;
     enteredFlights = new EnteredFlightViews(context, detailExchange.store());
@@ -303,6 +308,13 @@ public final class NoticeService implements LineQueries.NoticeQueries {
             .orElse(null));
   }
 
+  /** Returns whether a flight's extents allow a crossing at short notice. This reads no volume. */
+  public boolean mayCrossLate(Notice notice) {
+    return context.terms().stream()
+        .flatMap(terms -> crossingFinder.crossingsFromExtents(notice, terms).stream())
+        .anyMatch(Crossing::isAtShortNotice);
+  }
+
   private List<Crossing> agreedLineCrossings(
       Notice notice, boolean own, Map<Integer, ExactVolume> volumes, Terms terms) {
     return own
@@ -313,9 +325,9 @@ public final class NoticeService implements LineQueries.NoticeQueries {
   /**
    * Returns the crossings of agreed lines that these volumes would make if they were declared now.
    */
-  List<Crossing> agreedLineCrossings(List<ExactVolume> volumes, Terms terms) {
+  List<Crossing> agreedLineCrossings(NoticeRef draft, List<ExactVolume> volumes, Terms terms) {
     return crossingFinder.crossingsOfDraft(
-        volumes, Micros.fromInstant(context.clock().instant()), terms);
+        draft, volumes, Micros.fromInstant(context.clock().instant()), terms);
   }
 
   /**

@@ -371,7 +371,7 @@ public final class PlanningService {
       return Reply.refused(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
     }
     Reply reply = submitter.apply(body);
-    for (Crossing each : noticeService.agreedLineCrossings(volumes, terms)) {
+    for (Crossing each : noticeService.agreedLineCrossings(ref, volumes, terms)) {
       reply = withNoteIfSuccessful(reply, Sentence.of("notice.crossing", each.words()));
     }
     for (Sentence warning : keepOutWarnings(volumes, terms)) {

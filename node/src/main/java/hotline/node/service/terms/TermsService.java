@@ -224,7 +224,9 @@ public final class TermsService implements LineQueries.TermsQueries {
                     LineSort.valueOf(line.sort().name()),
                     toLatLngNanodegrees(line.points()),
                     line.widthMm(),
-                    line.band().map(PlaceText::describeBand).orElse(null)))
+                    line.band().map(PlaceText::describeBand).orElse(null),
+                    line.left().orElse(null),
+                    line.right().orElse(null)))
             .toList(),
         signers);
   }

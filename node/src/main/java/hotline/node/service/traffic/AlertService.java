@@ -27,7 +27,6 @@ import hotline.node.service.message.WatchService;
 import hotline.safetynet.advice.AlertAdvisor;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerEvent;
-import hotline.safetynet.danger.DangerEvent.Type;
 import hotline.safetynet.danger.Dangers;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.text.Sentence;
@@ -186,7 +185,7 @@ public final class AlertService implements AlertApi {
   private TrafficViews.Life officerActionsView(Danger alert) {
     TodoApi.Acknowledgement accepted = recorder.items().acknowledgementOf(alert).orElse(null);
     DangerEvent nuisance = alert.nuisance().orElse(null);
-    DangerEvent warned = alert.latest(Type.WARNED).orElse(null);
+    DangerEvent warned = alert.latest(DangerEvent.Type.WARNED).orElse(null);
     Optional<MessagingViews.Delivery> delivery =
         Optional.ofNullable(warned)
             .flatMap(each -> messageViews.message(each.detail()))
@@ -372,7 +371,7 @@ public final class AlertService implements AlertApi {
     if (alert == null) {
       return unknownAlertRefusal();
     }
-    Type type = isNuisance ? Type.NUISANCE : Type.NO_NUISANCE;
+    DangerEvent.Type type = isNuisance ? DangerEvent.Type.NUISANCE : DangerEvent.Type.NO_NUISANCE;
     long nowUs = Micros.fromInstant(context.clock().instant());
     dangers.record(
         Map.of(alertNumber, new DangerEvent(type, nowUs, alert.revision(), officer, "")));

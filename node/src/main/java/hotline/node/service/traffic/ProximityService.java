@@ -28,6 +28,7 @@ import hotline.node.service.notice.NoticeService;
 import hotline.safetynet.danger.AreaTitle;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerFacts;
+import hotline.safetynet.picture.TrafficPicture;
 import hotline.text.Sentence;
 import hotline.traffic.area.AreaWarning;
 import hotline.traffic.area.Intrusion;
@@ -35,6 +36,7 @@ import hotline.traffic.track.Track;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -121,7 +123,9 @@ public final class ProximityService implements ProximityApi {
         danger.facts().isQuiet(),
         DangerViews.lossOf(danger),
         isKeepOut,
-        DangerItems.occurrenceOf(danger));
+        DangerItems.occurrenceOf(danger),
+        area.line(),
+        area.forStrangers());
   }
 
   private ProximityViews.Intruder toView(
@@ -138,8 +142,14 @@ public final class ProximityService implements ProximityApi {
     }
     var entry = AircraftText.toInstant(intrusion.entryUs());
     Sentence text;
-    if (intrusion.inside()) {
-      text = Sentence.of("proximity.entered", name, entry);
+    if (danger.title().line() != null) {
+      text = describeCrossing(name, intrusion, hasEnded ? null : track);
+    } else if (intrusion.inside()) {
+      text =
+          Sentence.of(
+              danger.title().forStrangers() ? "proximity.inside-from" : "proximity.entered",
+              name,
+              entry);
     } else {
       text = Sentence.of(hasEnded ? "proximity.was-to-enter" : "proximity.enters", name, entry);
     }
@@ -148,10 +158,12 @@ public final class ProximityService implements ProximityApi {
     } else if (!hasEnded
         && track != null
         && (track.isDoubtful()
-            || !track.hasHeight()
             || track.assessment().delayUs() > 0
             || track.assessment().address() != null)) {
       text = text.followedBy(Sentence.of("proximity.possible"));
+    }
+    if (!hasEnded && track != null && !track.hasHeight()) {
+      text = text.followedBy(Sentence.of("proximity.no-height"));
     }
     if (!intrusion.exact()) {
       text = text.followedBy(Sentence.of("proximity.coarse"));
@@ -167,6 +179,7 @@ public final class ProximityService implements ProximityApi {
   public List<ProximityViews.Exclusion> proximityExclusions() {
     return proximityMonitor.exclusionStore().stream()
         .flatMap(exclusionStore -> exclusionStore.allExclusions().stream())
+        .filter(each -> each.subject().scope().isForAirspace())
         .sorted(Comparator.comparing(Exclusion::since).thenComparing(each -> each.subject().name()))
         .flatMap(this::toView)
         .toList();
@@ -283,5 +296,24 @@ public final class ProximityService implements ProximityApi {
         .filter(each ->
             each.scope() == Scope.NOTICE && noticeService.findLiveNotice(each.name()).isEmpty())
         .toList();
+  }
+
+  private Sentence describeCrossing(String name, Intrusion intrusion, @Nullable Track track) {
+    var at = AircraftText.toInstant(intrusion.entryUs());
+    if (intrusion.inside()) {
+      return Sentence.of("boundary.crossed", name, at);
+    }
+    TrafficPicture picture = traffic.picture();
+    double seconds = Math.max(0, intrusion.entryUs() - picture.utcUs()) / 1e6;
+    return picture.scene().possibleStates().stream()
+        .filter(each -> track != null && each.id().equals(track.id()))
+        .findFirst()
+        .map(each ->
+            String.format(
+                Locale.ROOT,
+                "%.1f NM",
+                Math.hypot(each.eastMps(), each.northMps()) * seconds / 1_852))
+        .map(distance -> Sentence.of("boundary.crosses", name, distance, at))
+        .orElseGet(() -> Sentence.of("boundary.was-to-cross", name, at));
   }
 }

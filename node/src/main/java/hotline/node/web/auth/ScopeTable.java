@@ -35,7 +35,8 @@ final class ScopeTable {
       /record/entries /record/entries/* /record/prove/* /unrecorded /unrecorded/*/statement
       /stick /stick/waiting /stick/brought /keys /keys/requests
       /feeds /traffic /unreliable-traffic /emergencies /tracks
-      /conformance /proximity /proximity/exclusions
+      /conformance /proximity /proximity/exclusions /crossings /crossings/counts /crossings/late
+      /boundary-switches /question-drafts /messages/*/own-aircraft /event-draft
       /alerts /alerts/counts /alerts/* /alerts/*/incident /formations
       /incidents /incidents/* /incidents/*/bundle /unattached /items/* /evidence/*/bytes
       /sealed-files/* /breaches /statistics /cases /cases/* /handed-off /waiting-items

@@ -99,7 +99,10 @@ final class QueryRoutes {
                 + ", or mark it @QueryParameter");
       }
       if (parameter != null) {
-        String type = each.getType() == boolean.class ? "boolean" : "integer";
+        String type =
+            each.getType() == boolean.class
+                ? "boolean"
+                : each.getType() == String.class ? "string" : "integer";
         query.add(new Parameter(each.getName(), type, parameter.value()));
       }
     }
@@ -166,7 +169,9 @@ final class QueryRoutes {
             return (Object) call.booleanParameter(name);
           }
           if (each.getType() == String.class) {
-            return call.pathParameter(name);
+            return parameter == null
+                ? call.pathParameter(name)
+                : call.request().queryParameter(name).orElse("");
           }
           long number =
               parameter == null

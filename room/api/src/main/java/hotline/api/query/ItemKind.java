@@ -36,6 +36,7 @@ import hotline.api.view.Views.Offer;
 import hotline.api.view.Views.Outbox;
 import hotline.api.view.Views.PartyStatus;
 import hotline.api.view.Views.Trouble;
+import hotline.api.view.traffic.BoundaryViews;
 import hotline.api.view.traffic.FlightCoverage;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews.Warning;
@@ -108,6 +109,25 @@ public enum ItemKind {
   PAST_PROXIMITY(Warning.class, PagingTopic.PROXIMITY, PAST, MINOR, UNSEEN, ACKNOWLEDGEMENT),
   PROXIMITY_CONTACT_LOST(
       Warning.class, PagingTopic.PROXIMITY, DUE, MAJOR, UNACCEPTED, ACKNOWLEDGEMENT),
+  /** The count of the crossings of an agreed line. */
+  CROSSINGS(BoundaryViews.CrossingCount.class, PagingTopic.OTHER, LATER, MINOR, QUIET, CAUSE_GONE),
+  /** A crossing towards this party's side, if an officer has asked for that sound. */
+  CROSSING_TO_US(
+      BoundaryViews.TrackCrossing.class,
+      PagingTopic.OTHER,
+      DUE,
+      MAJOR,
+      UNACCEPTED,
+      ACKNOWLEDGEMENT),
+  /** A crossing that another party has declared at short notice. */
+  LATE_CROSSING(
+      BoundaryViews.LateCrossing.class,
+      PagingTopic.OTHER,
+      STANDING,
+      MINOR,
+      UNSEEN,
+      ACKNOWLEDGEMENT),
+
   /** A conflict that is imminent, or that this party has been asked to resolve. */
   CONFLICT(Conflict.class, PagingTopic.CONFLICT, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),
   /** Any other conflict, including one in which only the margins overlap. */

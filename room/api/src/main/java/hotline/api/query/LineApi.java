@@ -62,6 +62,8 @@ public interface LineApi
 
   ProximityApi proximity();
 
+  BoundaryApi boundaries();
+
   PositionApi positions();
 
   UnrecordedStatementApi unrecordedStatements();

@@ -7,6 +7,7 @@ package hotline.api.request;
  */
 public sealed interface Request
     permits AlertRequest,
+        BoundaryRequest,
         BreachRequest,
         CallRequest,
         CaseRequest,

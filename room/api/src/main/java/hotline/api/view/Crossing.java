@@ -24,4 +24,9 @@ public record Crossing(
     long askedSeconds,
     long givenSeconds,
     boolean late,
-    Sentence words) {}
+    Sentence words) {
+  /** Returns whether a crossing is of a line, and has less notice than that line requires. */
+  public static boolean isAtShortNotice(Crossing crossing) {
+    return crossing.late && crossing.askedSeconds > 0 && crossing.sort == LineSort.LINE;
+  }
+}

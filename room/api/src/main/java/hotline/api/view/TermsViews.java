@@ -180,7 +180,9 @@ public final class TermsViews {
         LineSort sort,
         List<Long> latLngNanodegrees,
         long widthMm,
-        FlightViews.@Nullable Band band) {}
+        FlightViews.@Nullable Band band,
+        @Nullable String left,
+        @Nullable String right) {}
 
     /**
      * The party that ended a proposal of terms, for example by refusing it. {@code scope} is the

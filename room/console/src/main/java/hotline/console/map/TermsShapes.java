@@ -2,7 +2,9 @@ package hotline.console.map;
 
 import static hotline.console.map.MapData.displayText;
 
+import hotline.alarms.CrossingItems;
 import hotline.api.view.FlightViews;
+import hotline.api.view.LineSort;
 import hotline.api.view.TermsViews;
 import hotline.console.page.PageContext;
 import hotline.console.page.Texts;
@@ -15,8 +17,9 @@ public record TermsShapes(List<Zone> zones, List<Line> lines, List<Point> points
   /** A zone. Its outline consists of alternating latitudes and longitudes in nanodegrees. */
   record Zone(String name, String words, List<Long> outline) {}
 
-  /** An agreed line or corridor. */
-  record Line(String name, String title, String words, List<Long> points) {}
+  /** An agreed line, with the names of its sides, or a corridor. */
+  record Line(
+      String name, String title, String words, List<Long> points, String left, String right) {}
 
   /** A reference point. */
   record Point(String name, String words, long lat, long lng) {}
@@ -45,7 +48,9 @@ public record TermsShapes(List<Zone> zones, List<Line> lines, List<Point> points
         displayText(line.line()),
         displayText(line.title()),
         displayText(MapData.describeLine(line)),
-        line.latLngNanodegrees());
+        line.latLngNanodegrees(),
+        sideName(line, true),
+        sideName(line, false));
   }
 
   private static Point toPoint(FlightViews.Place point) {
@@ -59,5 +64,11 @@ public record TermsShapes(List<Zone> zones, List<Line> lines, List<Point> points
 
   public String toJson() {
     return JsonMapper.shared().writeValueAsString(this);
+  }
+
+  private static String sideName(TermsViews.Terms.Line line, boolean isLeft) {
+    return line.sort() == LineSort.LINE
+        ? displayText(CrossingItems.sideName(isLeft ? line.left() : line.right(), isLeft))
+        : "";
   }
 }

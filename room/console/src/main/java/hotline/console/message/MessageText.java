@@ -8,6 +8,7 @@ import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.SignedBy;
 import hotline.api.view.Views;
+import hotline.api.view.traffic.OwnershipQuestion;
 import hotline.api.view.traffic.TrafficWarning;
 import hotline.console.page.Format;
 import hotline.console.page.Html;
@@ -51,6 +52,15 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
 
   /** Returns what an answer means in reply to this message. */
   public Html answerMeaning(AnswerWord word) {
+    if (asksWhose() && word != AnswerWord.STANDBY) {
+      return page.text(
+          switch (word) {
+            case AFFIRM, WILCO -> "question.ours";
+            case NEGATIVE -> "question.not-ours";
+            case ROGER -> kind() == MessageKind.WARNING ? "question.not-ours" : "question.not-said";
+            default -> "question.not-said";
+          });
+    }
     if (isCallSummary() && (word == AnswerWord.AFFIRM || word == AnswerWord.NEGATIVE)) {
       return page.word("call.summary-answer", word);
     }
@@ -106,6 +116,11 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
         && freeText().contains(TrafficWarning.QUESTION);
   }
 
+  /** Returns whether the message asks whether one aircraft is the addressee's. */
+  public boolean asksWhose() {
+    return OwnershipQuestion.timeOf(message).isPresent();
+  }
+
   /** Returns the data of a generated WARNING, or null if the text is anything else. */
   public @Nullable TrafficWarning trafficWarning() {
     return kind() == MessageKind.WARNING ? TrafficWarning.parse(freeText()).orElse(null) : null;
@@ -118,6 +133,9 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
 
   /** Returns the answers that the list offers, the usual positive one first. */
   public List<AnswerWord> quickAnswers() {
+    if (asksWhose()) {
+      return OwnershipQuestion.ANSWER_WORDS;
+    }
     return kind() == MessageKind.WARNING
         ? List.of(AnswerWord.WILCO, AnswerWord.UNABLE, AnswerWord.ROGER)
         : kind().validAnswers().subList(0, 2);
@@ -290,6 +308,9 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
 
   /** Returns the free text on one line. Only this party's own text is shortened. */
   public String cardText() {
+    if (asksWhose()) {
+      return OwnershipQuestion.withoutInstructions(freeText());
+    }
     return message.own() ? freeTextExcerpt() : freeText().replace('\n', ' ');
   }
 

@@ -13,6 +13,7 @@ import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.OpenItems;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.BoundaryViews;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.console.call.CallDescription;
@@ -163,6 +164,13 @@ public final class ItemCard {
       case PROXIMITY, PAST_PROXIMITY, PROXIMITY_CONTACT_LOST ->
           ofSubject(page, item, "todo/proximity", "warning");
       case CONFLICT, DISTANT_CONFLICT -> ofSubject(page, item, "todo/conflict", "conflict");
+      case CROSSINGS -> ofSubject(page, item, "boundary/count", "count");
+      case CROSSING_TO_US -> ofSubject(page, item, "boundary/crossing", "crossing");
+      case LATE_CROSSING ->
+          link(
+              page,
+              Html.empty(),
+              page.noticeUrl(item.subjectAs(BoundaryViews.LateCrossing.class).entity()));
       case CONFLICT_BATCH -> Template.of("todo/conflicts", page);
       case OFF_PLAN_FLIGHT -> ofSubject(page, item, "todo/offPlan", "flight");
       case OWN_AIRCRAFT_OFF_PLAN -> ofSubject(page, item, "todo/ownAircraft", "flight");

@@ -4,6 +4,7 @@ import hotline.api.query.TodoItem;
 import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.OpenItems;
 import hotline.api.view.traffic.PositionViews;
+import hotline.api.view.traffic.ProximityViews;
 import hotline.console.message.MessageText;
 import hotline.console.page.PageContext;
 
@@ -14,6 +15,7 @@ public enum TimerLabel {
   START("todo.timer.to-start", "todo.timer.since-start"),
   END("todo.timer.to-end", "todo.timer.since-end"),
   ENTRY("todo.timer.to-entry", "todo.timer.since-entry"),
+  CROSSING("todo.timer.to-line", "todo.timer.since-line"),
   LOSS("todo.timer.to-loss", "todo.timer.since-loss"),
   /** The instant is in the future only if the other party's clock is ahead. */
   SENT("todo.timer.since-sent", "todo.timer.since-sent"),
@@ -41,7 +43,8 @@ public enum TimerLabel {
     }
     return switch (item.kind()) {
       case PREDICTED_SEPARATION_LOSS, SEPARATION_LOSS -> LOSS;
-      case PROXIMITY -> ENTRY;
+      case PROXIMITY ->
+          item.subjectAs(ProximityViews.Warning.class).line() == null ? ENTRY : CROSSING;
       case KEEP_OUT, KEEP_OUT_OVER, OFFER, WAITING_OFFER, SIGN_IN_LAPSE -> END;
       case UNRECORDED_QUESTION -> item.state() == TodoItem.State.QUIET ? AGE : ANSWER;
       case RESTORATION, UNRECORDED_STATUS, UNRECORDED_ANSWER, UNRECORDED_ENDED -> AGE;

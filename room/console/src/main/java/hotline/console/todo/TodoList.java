@@ -8,6 +8,7 @@ import hotline.api.query.TodoApi;
 import hotline.api.query.TodoItem;
 import hotline.api.view.CallViews;
 import hotline.api.view.FlightViews;
+import hotline.api.view.KeepOutViews;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.OpenItems;
 import hotline.api.view.Views;
@@ -91,6 +92,28 @@ public record TodoList(List<TodoItem> items, AdviceMode adviceMode) {
   /** Returns a copy for the alarm stream, which must not wait for advice. */
   public TodoList keepingAdvice() {
     return new TodoList(items, AdviceMode.KEPT);
+  }
+
+  /**
+   * Returns the number of items that ask for attention, which neither a count of crossings nor an
+   * idle keep-out does.
+   */
+  public long attentionCount() {
+    return items.stream()
+        .filter(item -> item.kind() != ItemKind.CROSSINGS && !isIdleKeepOut(item))
+        .count();
+  }
+
+  private static boolean isIdleKeepOut(TodoItem item) {
+    return item.kind() == ItemKind.KEEP_OUT
+        && item.rank() != TodoItem.Rank.STOP
+        && item.subject() instanceof KeepOutViews.KeepOut keepOut
+        && keepOut.check() == KeepOutViews.KeepOutCheck.CHECKED
+        && keepOut.message() != null;
+  }
+
+  public boolean hasIdleKeepOut() {
+    return items.stream().anyMatch(TodoList::isIdleKeepOut);
   }
 
   public Html renderBody(PageContext page, TodoItem item) {

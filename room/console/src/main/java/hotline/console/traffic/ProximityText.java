@@ -36,7 +36,14 @@ public final class ProximityText {
     if (warning.contactLost() != null) {
       return AlarmShapes.renderLabelledShape("p2", page.text("traffic.contact-lost"));
     }
-    Html word = page.word("proximity.state", warning.state());
+    Html word =
+        warning.line() == null || warning.state() == AlertState.PAST
+            ? page.word("proximity.state", warning.state())
+            : page.text(
+                warning.state() == AlertState.CURRENT
+                    ? "boundary.state.across"
+                    : "boundary.state.towards",
+                Format.userText(warning.line()));
     return warning.state() == AlertState.PAST ? word : AlarmShapes.renderLabelledShape("p2", word);
   }
 

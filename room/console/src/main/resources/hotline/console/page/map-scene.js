@@ -66,6 +66,7 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
       velocity: speed ? [speed * Math.sin(radians(track.track)), speed * Math.cos(radians(track.track))] : null,
       own: !track.report && (Boolean(flight) || ownTracks.has(track.id)),
       report: track.report,
+      askable: mode === "live" && !track.report && !flight && !ownTracks.has(track.id),
       doubtful: track.doubtful, delayMs: track.delayMs,
       alert: alert?.state,
       prominent: selected || Boolean(alert) || track.id === pinned,
@@ -192,6 +193,8 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
     const style = keepOut.checked && isSoon(keepOut) ? "keep-out" : "keep-out-faint";
     for (const ring of keepOut.projected ??= keepOut.rings.map(path)) {
       scene.shapes.push({ style, flight: keepOut, ring, selected });
+      const area = new ol.geom.Polygon([ring]);
+      for (const each of scene.aircraft) each.hatched ||= area.intersectsCoordinate(each.point);
       if (keepOut === selectedKeepOut) scene.focus.push(...ring);
     }
   }

@@ -43,11 +43,14 @@ hotline.mapTools = ({ chart, map, termsAt, showAll, markMoved, stroke, label, in
 
   // ---- Identifying. The air picture replaces `picker` to offer its own items, and to select them.
   const picker = { itemsAt: () => [], picked() {} };
-  function describe({ name, address, levels, words }) {
+  function describe({ name, address, levels, words, trackId, askable }) {
     const title = Object.assign(document.createElement(address ? "a" : "b"), { textContent: name });
     if (address?.startsWith("/")) title.href = address;
     const details = hotlineText.isolated([levels, words].filter(Boolean).join(", "));
-    return [title, " ", Object.assign(document.createElement("bdi"), { textContent: details })];
+    const parts = [title, " ", Object.assign(document.createElement("bdi"), { textContent: details })];
+    if (!askable) return parts;
+    const hex = [...new TextEncoder().encode(trackId)].map((byte) => byte.toString(16).padStart(2, "0")).join("");
+    return [...parts, " ", Object.assign(document.createElement("a"), { href: `/ask/track-${hex}`, textContent: hotlineText("script.map.ask") })];
   }
   function identify(pixel) {
     const own = picker.itemsAt(pixel);

@@ -30,6 +30,7 @@ import hotline.api.view.TermsViews;
 import hotline.api.view.UnrecordedState;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.BoundaryViews;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrackEmergency;
@@ -136,6 +137,14 @@ final class ItemScenarios {
               List.of(sample(ProximityViews.Intruder.class, "exact", true)));
       // The page computes a batch from the conflicts, and acknowledges them one by one.
       case CONFLICT, CONFLICT_BATCH -> listing("conflicts", conflict());
+      case CROSSING_TO_US ->
+          listing(
+              "crossingCounts",
+              sample(
+                  BoundaryViews.CrossingCount.class,
+                  "alarm",
+                  sample(BoundaryViews.TrackCrossing.class)));
+      case LATE_CROSSING -> listing("lateCrossings", sample(BoundaryViews.LateCrossing.class));
       case OWN_AIRCRAFT_EMERGENCY ->
           listing(
               "ownEmergencies",
@@ -208,7 +217,7 @@ final class ItemScenarios {
                           PositionViews.SharingState.WITHHELD,
                           "missedSince",
                           NOW))));
-      case DISTANT_CONFLICT, UNSEEN_FLIGHTS, FORMATION_SPLIT, WAITING_OFFER, CASEWORK ->
+      case DISTANT_CONFLICT, UNSEEN_FLIGHTS, FORMATION_SPLIT, CROSSINGS, WAITING_OFFER, CASEWORK ->
           ALWAYS_QUIET;
       case CHECK_PENDING, RULE_PENDING, NO_TERMS, NO_WATCH, NO_OWN_STATUS -> ALWAYS_QUIET;
       case NO_OTHER_STATUS, LINE_UNTESTED, NO_FEED_RUNNING -> ALWAYS_QUIET;

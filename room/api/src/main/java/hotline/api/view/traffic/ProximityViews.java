@@ -33,6 +33,9 @@ public final class ProximityViews {
    *     lost
    * @param keepOut whether the volume is a keep-out; {@code entity} is then the id of its message
    * @param occurrence how the to-do list knows it; null from a node of an earlier release
+   * @param line the title of the agreed line that this party's flight crosses undeclared; null for
+   *     a volume
+   * @param strangers whether the warning is about other aircraft in this party's keep-out
    */
   public record Warning(
       long number,
@@ -55,11 +58,14 @@ public final class ProximityViews {
       Boolean quiet,
       @Nullable ContactLoss contactLost,
       Boolean keepOut,
-      @Nullable DangerOccurrence occurrence) {
+      @Nullable DangerOccurrence occurrence,
+      @Nullable String line,
+      Boolean strangers) {
     /** Treats missing flags as false, because nodes of earlier releases omit them. */
     public Warning {
       keepOut = Boolean.TRUE.equals(keepOut);
       quiet = Boolean.TRUE.equals(quiet);
+      strangers = Boolean.TRUE.equals(strangers);
     }
   }
 

@@ -97,6 +97,7 @@ export function describe(aircraft) {
   return {
     key,
     trackId: id,
+    askable: aircraft.askable,
     name,
     address: flight?.address ?? "/traffic",
     levels: fullLevel(aircraft),

@@ -39,9 +39,10 @@ export const isInAlert = ({ alert }) => Boolean(alert) && alert !== "PAST";
  * @param {MapAircraft} aircraft
  * @param {string | undefined} ownSide
  */
-export function aircraftColour({ state, own, flight, report }, ownSide) {
+export function aircraftColour({ state, own, flight, report, hatched }, ownSide) {
   if (report) return sideColour(report.side);
   if (state === "REPORTED") return ink()["p2-edge"];
+  if (hatched && !own) return ink().text;
   return own ? sideColour(ownSide) : flight ? sideColour(flight.side) : ink().traffic;
 }
 
@@ -103,6 +104,13 @@ export function paintAircraft(pen, screen, placed, { dimmed, crowded }) {
     if (state === "LIVE") pen.fillRect(x - size / 2, y - size / 2, size, size);
     else pen.strokeRect(x - size / 2 - 0.5, y - size / 2 - 0.5, size + 1, size + 1);
     return;
+  }
+  if (aircraft.hatched) {
+    pen.fillStyle = ink()["map-land"];
+    pen.beginPath();
+    pen.arc(x, y, 12, 0, 2 * Math.PI);
+    pen.fill();
+    if (velocity) paintLine(pen, pixel, vectorEnd(placed, screen), ink()["map-land"], 5);
   }
   if (isInAlert(aircraft)) paintHalo(pen, pixel, 15);
   if (aircraft.doubtful && !lost) paintDoubtMark(pen, pixel);

@@ -13,6 +13,27 @@ export const titleOf = ({ name, title, words }) => (title ?? words) || name;
 const topLeftOf = (corners) =>
   corners.reduce((best, [x, y]) => (y - x > best[1] - best[0] ? [x, y] : best));
 
+/**
+ * Names each side of a line beside two of its points.
+ *
+ * @param {import("ol/geom/LineString.js").default} line
+ * @param {{ left?: string, right?: string }} sides
+ */
+const sideStyles = (line, { left = "", right = "" }) =>
+  [0.1, 0.9].flatMap((share) => {
+    const [from, to] = [line.getCoordinateAt(share), line.getCoordinateAt(share + 1e-4)];
+    const angle = Math.atan2(to[1] - from[1], to[0] - from[0]);
+    return [left, right].map((name, i) => {
+      const sign = i === 0 ? -1 : 1;
+      const text = label(name, ink()["map-ink"], {
+        textAlign: "center",
+        offsetX: sign * Math.sin(angle) * (textWidth(name) / 2 + 12),
+        offsetY: sign * Math.cos(angle) * 18,
+      });
+      return new ol.style.Style({ geometry: new ol.geom.Point(from), text });
+    });
+  });
+
 /** @param {import("ol/Feature.js").FeatureLike} feature */
 function styleOf(feature) {
   const { Style, RegularShape } = ol.style;
@@ -35,7 +56,10 @@ function styleOf(feature) {
       textAlign: "center",
       textBaseline: "bottom",
     });
-    return new Style({ stroke: stroke(colour, 1.25, [14, 4, 3, 4]), text });
+    return [
+      new Style({ stroke: stroke(colour, 1.25, [14, 4, 3, 4]), text }),
+      ...sideStyles(geometry, feature.get("item")),
+    ];
   }
   return [
     new Style({ stroke: stroke(colour, 1.25, [2, 5]) }),

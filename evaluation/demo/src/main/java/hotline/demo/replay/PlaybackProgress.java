@@ -1,22 +1,24 @@
 package hotline.demo.replay;
 
+import java.io.Console;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Shows how much of a recording has been played: in place on a terminal, and otherwise in
  * occasional lines.
  */
-final class ReplayProgress implements AutoCloseable {
+final class PlaybackProgress implements AutoCloseable {
   private final boolean isTerminal =
-      System.console() instanceof java.io.Console console && console.isTerminal();
+      Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
   private final long intervalNs = Duration.ofMillis(isTerminal ? 500 : 5_000).toNanos();
   private final RecordedFeed feed;
   private final PrintWriter err;
   private long shownNs = System.nanoTime();
   private String shown = "";
 
-  ReplayProgress(RecordedFeed feed, PrintWriter err) {
+  PlaybackProgress(RecordedFeed feed, PrintWriter err) {
     this.feed = feed;
     this.err = err;
   }

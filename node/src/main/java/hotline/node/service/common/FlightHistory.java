@@ -1,10 +1,12 @@
-package hotline.node.service.incident;
+package hotline.node.service.common;
 
+import hotline.airspace.Extent;
 import hotline.api.query.CaseworkApi.FlightEvent;
 import hotline.api.view.NoticeStatus;
 import hotline.line.Outcome;
 import hotline.line.Verdict;
 import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
 import hotline.line.body.Body;
 import hotline.line.body.Kind;
 import hotline.line.body.NoticeBody;
@@ -32,7 +34,7 @@ import java.util.TreeMap;
  *
  * <p>This class is thread-safe.
  */
-final class FlightHistory {
+public final class FlightHistory {
   private static final int BLOCK_ENTRIES = 128;
 
   /** The maximum number of blocks that one query reads, counted from the start of its period. */
@@ -54,11 +56,11 @@ final class FlightHistory {
         }
       };
 
-  FlightHistory(LocalRecord record) {
+  public FlightHistory(LocalRecord record) {
     this.record = record;
   }
 
-  synchronized List<FlightEvent> find(Set<String> entities, Instant from, Instant to)
+  public synchronized List<FlightEvent> find(Set<String> entities, Instant from, Instant to)
       throws IOException {
     SortedMap<Long, FlightEvent> events = new TreeMap<>();
     long start = record.sizeAt(from) / BLOCK_ENTRIES * BLOCK_ENTRIES;
@@ -76,6 +78,37 @@ final class FlightHistory {
       }
     }
     return List.copyOf(events.values());
+  }
+
+  /** A version of a flight, with the time at which it was signed. */
+  public record SignedVersion(List<Extent> extents, long signedUs) {}
+
+  /**
+   * Returns the versions before a given one, the newest first, as far as the latest entries before
+   * an index contain them.
+   */
+  public synchronized List<SignedVersion> versionsBefore(NoticeRef notice, long index)
+      throws IOException {
+    List<SignedVersion> versions = new ArrayList<>();
+    long last = Math.min(index, record.size()) / BLOCK_ENTRIES;
+    String entity = notice.entity().hex();
+    for (long block = last;
+        block >= Math.max(0, last - BLOCKS_MAX) && versions.size() < notice.version() - 1;
+        block--) {
+      for (FlightEvent each : readBlock(block * BLOCK_ENTRIES).reversed()) {
+        if (each.entity().equals(entity)
+            && each.version() < notice.version()
+            && each.state() == NoticeStatus.ACCEPTED) {
+          record
+              .statement(each.index())
+              .flatMap(statement -> Body.of(statement, NoticeBody.Declare.class))
+              .ifPresent(body ->
+                  versions.add(
+                      new SignedVersion(body.extents(), Micros.fromInstant(each.signed()))));
+        }
+      }
+    }
+    return versions;
   }
 
   private List<Long> latestIndexes(EntityId entity) {

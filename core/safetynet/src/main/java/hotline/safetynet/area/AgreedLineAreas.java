@@ -1,0 +1,130 @@
+package hotline.safetynet.area;
+
+import hotline.line.body.NoticeState;
+import hotline.line.notice.Notice;
+import hotline.line.terms.AgreedLine;
+import hotline.safetynet.boundary.BoundaryCheck;
+import hotline.safetynet.boundary.CrossingLog;
+import hotline.safetynet.danger.AreaTitle;
+import hotline.safetynet.danger.Danger;
+import hotline.safetynet.flight.IdentifiedFlight;
+import hotline.safetynet.picture.TrafficPicture;
+import hotline.traffic.area.Intrusion;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Presents the far side of each agreed line as one area for each of this party's flights. This
+ * class is not thread-safe.
+ */
+public final class AgreedLineAreas {
+  /**
+   * What is watched.
+   *
+   * @param titles names a flight
+   * @param isEnabled tests whether the warning is switched on for a flight's ID
+   */
+  public record Watch(
+      String party,
+      List<AgreedLine> lines,
+      Function<Notice, AreaTitle> titles,
+      Predicate<String> isEnabled) {}
+
+  private final CrossingLog log;
+  private final Map<AgreedLine, BoundaryCheck> checks = new HashMap<>();
+
+  AgreedLineAreas(CrossingLog log) {
+    this.log = log;
+  }
+
+  /** Returns the areas that have an intrusion or a danger, with their intrusions by track. */
+  List<AreaCheck.Searched> update(
+      TrafficPicture picture,
+      List<IdentifiedFlight> flights,
+      Watch watch,
+      List<Danger> dangers,
+      long datumMarginFt) {
+    List<AgreedLine> lines =
+        watch.lines().stream().filter(each -> each.sort() == AgreedLine.Sort.LINE).toList();
+    checks.keySet().retainAll(Set.copyOf(lines));
+    Map<String, BoundaryCheck.OwnAircraft> own =
+        lines.isEmpty() ? Map.of() : ownAircraft(picture, flights);
+    List<AreaCheck.Searched> areas = new ArrayList<>();
+    for (AgreedLine line : lines) {
+      String suffix = "/line/" + line.name();
+      List<Danger> known =
+          dangers.stream().filter(each -> each.warning().area().endsWith(suffix)).toList();
+      Set<String> wereAcross =
+          known.stream()
+              .filter(each -> !each.hasEnded())
+              .flatMap(each -> each.warning().intrusions().stream())
+              .filter(Intrusion::inside)
+              .map(Intrusion::track)
+              .collect(Collectors.toSet());
+      Map<String, Map<String, Intrusion>> byFlight = new HashMap<>();
+      known.forEach(each -> byFlight.put(each.title().entity(), new HashMap<>()));
+      checks
+          .computeIfAbsent(line, _ -> new BoundaryCheck(line, watch.party(), log))
+          .update(picture, own, wereAcross, datumMarginFt)
+          .forEach((id, found) ->
+              byFlight
+                  .computeIfAbsent(
+                      Objects.requireNonNull(own.get(id)).flight(), _ -> new HashMap<>())
+                  .put(id, found));
+      for (IdentifiedFlight flight : byFlight.isEmpty() ? List.<IdentifiedFlight>of() : flights) {
+        String entity = flight.notice().entity().hex();
+        Map<String, Intrusion> found = byFlight.get(entity);
+        if (found != null) {
+          areas.add(
+              new AreaCheck.Searched(
+                  entity + suffix,
+                  watch.titles().apply(flight.notice()).forLine(line.title()),
+                  Set.of(),
+                  watch.isEnabled().test(entity),
+                  found));
+        }
+      }
+    }
+    return areas;
+  }
+
+  /**
+   * An aircraft with several flights is named by one that is active, and then by the nearest in
+   * time.
+   */
+  private static Map<String, BoundaryCheck.OwnAircraft> ownAircraft(
+      TrafficPicture picture, List<IdentifiedFlight> flights) {
+    Map<String, BoundaryCheck.OwnAircraft> own = new HashMap<>();
+    Comparator<Notice> order =
+        Comparator.comparing((Notice each) -> each.state() == NoticeState.ACCEPTED)
+            .thenComparingLong(each ->
+                Math.max(
+                    0, Math.max(each.startUs() - picture.utcUs(), picture.utcUs() - each.endUs())))
+            .thenComparing(Notice::entity);
+    for (IdentifiedFlight flight :
+        flights.stream()
+            .filter(each -> !each.tracks().isEmpty())
+            .sorted(Comparator.comparing(IdentifiedFlight::notice, order))
+            .toList()) {
+      flight.tracks().stream()
+          .filter(picture::isOwn)
+          .forEach(id ->
+              own.computeIfAbsent(
+                      id,
+                      _ ->
+                          new BoundaryCheck.OwnAircraft(
+                              flight.notice().entity().hex(), new ArrayList<>()))
+                  .volumes()
+                  .addAll(flight.volumes()));
+    }
+    return own;
+  }
+}

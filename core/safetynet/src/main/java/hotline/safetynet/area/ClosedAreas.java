@@ -1,0 +1,82 @@
+package hotline.safetynet.area;
+
+import hotline.safetynet.picture.TrafficPicture;
+import hotline.traffic.area.AreaWatch;
+import hotline.traffic.area.Intrusion;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds the other aircraft in this party's keep-outs, and remembers which were there when each
+ * began. This class is not thread-safe.
+ */
+final class ClosedAreas {
+  private static final long START_TOLERANCE_US = 1_000_000;
+
+  /** After this long outside, an aircraft that comes back has arrived. */
+  private static final long ABSENCE_US = 15_000_000;
+
+  private final AreaWatch finder = new AreaWatch();
+
+  /** For each area, when each aircraft that has been there from the start was last found. */
+  private Map<String, Map<String, Long>> residents = Map.of();
+
+  /** The aircraft that have arrived, which a new version of a keep-out must not silence. */
+  private Set<String> arrivals = Set.of();
+
+  List<AreaCheck.Searched> update(
+      TrafficPicture picture, List<DeclaredArea> areas, long datumMarginFt) {
+    long nowUs = picture.nowUs();
+    finder.setClockOffsetUs(picture.clockOffsetUs());
+    var found =
+        finder.find(
+            nowUs,
+            areas.isEmpty()
+                ? List.of()
+                : picture.scene().possibleStates().stream()
+                    .filter(each -> !picture.isOwn(each.id()))
+                    .toList(),
+            areas.stream().map(DeclaredArea::area).toList(),
+            datumMarginFt);
+    Map<String, Map<String, Long>> nextResidents = new HashMap<>();
+    Set<String> nextArrivals = new HashSet<>();
+    List<AreaCheck.Searched> searched = new ArrayList<>();
+    for (DeclaredArea each : areas) {
+      String id = each.area().id();
+      Map<String, Long> there = residents.getOrDefault(id, new HashMap<>());
+      long startUs = each.area().volumes().getFirst().times().startUs() - picture.clockOffsetUs();
+      long beganUs = residents.containsKey(id) ? startUs : Math.max(startUs, nowUs);
+      Map<String, Intrusion> intrusions = found.getOrDefault(id, Map.of());
+      intrusions.forEach((track, intrusion) -> {
+        if ((there.containsKey(track)
+                && intrusion.inside()
+                && nowUs - there.getOrDefault(track, 0L) <= ABSENCE_US)
+            || (intrusion.entryUs() <= beganUs + START_TOLERANCE_US && !arrivals.contains(track))) {
+          there.put(track, nowUs);
+        } else {
+          there.remove(track);
+          nextArrivals.add(track);
+        }
+      });
+      nextResidents.put(id, there);
+      searched.add(
+          new AreaCheck.Searched(
+              id, each.title(), picture.flights().trackIds(), each.area().enabled(), intrusions));
+    }
+    residents = nextResidents;
+    arrivals = nextArrivals;
+    return searched;
+  }
+
+  boolean wasThereAtStart(String area, String track) {
+    return residents.getOrDefault(area, Map.of()).containsKey(track);
+  }
+
+  boolean isComplete() {
+    return finder.isComplete();
+  }
+}

@@ -1,0 +1,231 @@
+package hotline.node.service.boundary;
+
+import hotline.api.Reply;
+import hotline.api.query.BoundaryApi;
+import hotline.api.request.BoundaryRequest;
+import hotline.api.view.Crossing;
+import hotline.api.view.traffic.BoundaryViews.BoundarySwitch;
+import hotline.api.view.traffic.BoundaryViews.CrossingCount;
+import hotline.api.view.traffic.BoundaryViews.EventDraft;
+import hotline.api.view.traffic.BoundaryViews.LateCrossing;
+import hotline.api.view.traffic.BoundaryViews.QuestionContext;
+import hotline.api.view.traffic.BoundaryViews.QuestionDraft;
+import hotline.api.view.traffic.BoundaryViews.TrackCrossing;
+import hotline.line.notice.Notice;
+import hotline.line.terms.AgreedLine;
+import hotline.node.base.Micros;
+import hotline.node.service.common.AircraftText;
+import hotline.node.service.common.PlaceText;
+import hotline.node.service.common.ViewContext;
+import hotline.node.service.incident.EventIncidents;
+import hotline.node.service.notice.NoticeService;
+import hotline.safetynet.SafetyNet;
+import hotline.safetynet.boundary.SeenCrossing;
+import hotline.text.Sentence;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the seen and the declared crossings of the agreed lines. This class is thread-safe. */
+public final class BoundaryService implements BoundaryApi {
+  private static final long SOUND_INTERVAL_US = 60_000_000;
+  private static final int LATE_FLIGHTS_PER_PARTY_MAX = 20;
+
+  private final ViewContext context;
+  private final SafetyNet net;
+  private final NoticeService notices;
+  private final BoundarySwitches switches;
+  private final OwnershipQuestions questions;
+  private final EventIncidents incidents;
+
+  public BoundaryService(
+      ViewContext context,
+      SafetyNet net,
+      NoticeService notices,
+      BoundarySwitches switches,
+      OwnershipQuestions questions,
+      EventIncidents incidents) {
+    this.context = context;
+    this.net = net;
+    this.notices = notices;
+    this.switches = switches;
+    this.questions = questions;
+    this.incidents = incidents;
+  }
+
+  public Reply submit(BoundaryRequest request) {
+    return switch (request) {
+      case BoundaryRequest.SwitchWatch change -> switches.submit(change);
+      case BoundaryRequest.OpenFromEvent open -> incidents.open(open);
+    };
+  }
+
+  private Stream<AgreedLine> lines() {
+    return context.terms().stream()
+        .flatMap(each -> each.agreedLines().stream())
+        .filter(each -> each.sort() == AgreedLine.Sort.LINE);
+  }
+
+  /** A recording that is played fast is ahead of the node's clock. */
+  private long nowUs() {
+    return Math.max(net.picture().utcUs(), Micros.fromInstant(context.clock().instant()));
+  }
+
+  @Override
+  public List<CrossingCount> crossingCounts() {
+    List<SeenCrossing> all = net.crossings().list(nowUs());
+    return lines()
+        .map(line ->
+            count(
+                line,
+                all.stream()
+                    .filter(each -> each.flight() == null && each.line().equals(line.name()))
+                    .toList()))
+        .toList();
+  }
+
+  private CrossingCount count(AgreedLine line, List<SeenCrossing> seen) {
+    int toLeft = (int) seen.stream().filter(SeenCrossing::toLeft).count();
+    Optional<Instant> soundsSince = switches.soundsSince(line.name());
+    // If the terms name no side, either direction may lead to ours.
+    boolean hasSides = line.left().isPresent() || line.right().isPresent();
+    long sinceUs = soundsSince.map(Micros::fromInstant).orElse(Long.MAX_VALUE);
+    SeenCrossing alarm =
+        latestDue(
+            seen.stream()
+                .filter(each -> (each.toOurSide() || !hasSides) && each.noticedUs() >= sinceUs)
+                .toList());
+    return new CrossingCount(
+        line.name(),
+        line.title(),
+        line.left().orElse(null),
+        line.right().orElse(null),
+        toLeft,
+        seen.size() - toLeft,
+        (int) seen.stream().filter(SeenCrossing::isDoubtful).count(),
+        soundsSince.isPresent(),
+        seen.isEmpty() ? null : toView(seen.getLast()),
+        alarm == null ? null : toView(alarm));
+  }
+
+  /**
+   * Returns the last crossing whose sound is due. Those that follow a sound within a minute share
+   * the next.
+   */
+  private @Nullable SeenCrossing latestDue(List<SeenCrossing> crossings) {
+    long nowUs = nowUs();
+    long soundUs = Long.MIN_VALUE;
+    SeenCrossing due = null;
+    for (SeenCrossing each : crossings) {
+      soundUs =
+          each.noticedUs() <= soundUs
+              ? soundUs
+              : Math.max(each.noticedUs(), soundUs + SOUND_INTERVAL_US);
+      due = soundUs <= nowUs ? each : due;
+    }
+    return due;
+  }
+
+  @Override
+  public List<TrackCrossing> crossings(int limit) {
+    return net.crossings().list(nowUs()).reversed().stream()
+        .limit(limit)
+        .map(this::toView)
+        .toList();
+  }
+
+  private TrackCrossing toView(SeenCrossing seen) {
+    String name = Objects.requireNonNullElse(seen.callsign(), seen.track());
+    Instant at = AircraftText.toInstant(seen.atUs());
+    Sentence words =
+        Sentence.of(
+            seen.toOurSide() ? "boundary.crossed.to-us" : "boundary.crossed",
+            name
+                + (seen.pressureFt() == null
+                    ? ""
+                    : " (" + AircraftText.formatLevel(seen.pressureFt()) + ")"),
+            at);
+    return new TrackCrossing(
+        seen.number(),
+        seen.line(),
+        seen.track(),
+        name,
+        seen.flight() != null,
+        at,
+        PlaceText.describePosition(seen.position(), context.terms()),
+        seen.pressureFt(),
+        seen.toLeft(),
+        seen.isDoubtful(),
+        seen.isDoubtful() ? words.followedBy(Sentence.of("boundary.doubtful")) : words);
+  }
+
+  @Override
+  public List<LateCrossing> lateCrossings() {
+    long leadUs = lines().mapToLong(AgreedLine::crossingLeadUs).max().orElse(0);
+    if (leadUs == 0) {
+      return List.of();
+    }
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    List<Notice> recent =
+        context.read(state ->
+            state.notices().liveNotices().stream()
+                .filter(each ->
+                    !each.party().equals(context.party())
+                        && each.mode() == context.config().mode()
+                        && each.endUs() > nowUs
+                        && each.startUs() - each.saidUs() < leadUs)
+                .toList());
+    Map<String, Integer> counts = new HashMap<>();
+    List<LateCrossing> late = new ArrayList<>();
+    for (Notice notice :
+        recent.stream().sorted(Comparator.comparingLong(Notice::index).reversed()).toList()) {
+      if (counts.getOrDefault(notice.party(), 0) < LATE_FLIGHTS_PER_PARTY_MAX
+          && notices.mayCrossLate(notice)) {
+        counts.merge(notice.party(), 1, Integer::sum);
+        notices
+            .notice(notice.entity().hex())
+            .ifPresent(view ->
+                view.crossings().stream()
+                    .filter(Crossing::isAtShortNotice)
+                    .forEach(each ->
+                        late.add(
+                            new LateCrossing(
+                                view.entity(), view.reference(), view.party(), each))));
+      }
+    }
+    return late;
+  }
+
+  @Override
+  public List<BoundarySwitch> boundarySwitches() {
+    return switches.list();
+  }
+
+  @Override
+  public List<QuestionDraft> questionDrafts(String about) {
+    return questions.drafts(about);
+  }
+
+  @Override
+  public Optional<QuestionContext> questionContext(String id) {
+    return questions.contextOf(id);
+  }
+
+  @Override
+  public Optional<EventDraft> eventDraft(String event) {
+    return incidents.preview(event);
+  }
+
+  @Override
+  public Set<String> ownTrackIds() {
+    return net.picture().flights().trackIds();
+  }
+}

@@ -1,0 +1,137 @@
+package hotline.node.service.boundary;
+
+import hotline.api.RefusalCodes;
+import hotline.api.Reply;
+import hotline.api.request.BoundaryRequest;
+import hotline.api.view.traffic.BoundaryViews.BoundarySwitch;
+import hotline.api.view.traffic.BoundaryViews.BoundaryWatch;
+import hotline.node.base.ChangeCounter;
+import hotline.node.proximity.ProximityExclusionStore;
+import hotline.node.proximity.ProximityExclusionStore.Exclusion;
+import hotline.node.proximity.ProximityExclusionStore.Scope;
+import hotline.node.proximity.ProximityExclusionStore.Subject;
+import hotline.node.proximity.ProximityMonitor;
+import hotline.node.service.common.ViewContext;
+import hotline.node.service.message.WatchService;
+import hotline.node.service.notice.NoticeService;
+import hotline.text.Sentence;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Switches the warnings for agreed lines and for this party's keep-outs. This class is thread-safe.
+ */
+public final class BoundarySwitches {
+  private final ViewContext context;
+  private final ChangeCounter changes;
+  private final ProximityMonitor monitor;
+  private final NoticeService notices;
+  private final WatchService watches;
+
+  public BoundarySwitches(
+      ViewContext context,
+      ChangeCounter changes,
+      ProximityMonitor monitor,
+      NoticeService notices,
+      WatchService watches) {
+    this.context = context;
+    this.changes = changes;
+    this.monitor = monitor;
+    this.notices = notices;
+    this.watches = watches;
+  }
+
+  private Stream<Exclusion> stored() {
+    return monitor.exclusionStore().stream()
+        .flatMap(each -> each.allExclusions().stream())
+        .filter(each -> !each.subject().scope().isForAirspace());
+  }
+
+  /** Returns since when the crossings of a line sound, if they do. */
+  Optional<Instant> soundsSince(String line) {
+    return stored()
+        .filter(each -> each.subject().equals(new Subject(Scope.CROSSING_SOUND, line)))
+        .map(Exclusion::since)
+        .findAny();
+  }
+
+  List<BoundarySwitch> list() {
+    return stored()
+        .filter(each -> each.subject().scope() != Scope.CROSSING_SOUND && exists(each.subject()))
+        .sorted(Comparator.comparing(Exclusion::since))
+        .map(each ->
+            new BoundarySwitch(
+                BoundaryWatch.valueOf(each.subject().scope().name()),
+                each.subject().name(),
+                each.since(),
+                each.officer(),
+                Sentence.of(
+                    each.subject().scope() == Scope.LINE_WARNING
+                        ? "boundary.off.flight"
+                        : "boundary.off.keep-out",
+                    each.title())))
+        .toList();
+  }
+
+  private boolean exists(Subject subject) {
+    String name = subject.name();
+    return switch (subject.scope()) {
+      case LINE_WARNING ->
+          notices
+              .findLiveNotice(name)
+              .filter(
+                  each -> each.party().equals(context.party()) && each.entity().hex().equals(name))
+              .isPresent();
+      case KEEP_OUT_WATCH ->
+          context.keepOuts().obstacles().stream()
+              .anyMatch(each -> each.own() && each.id().equals(name));
+      default ->
+          context.terms().stream()
+              .flatMap(terms -> terms.agreedLines().stream())
+              .anyMatch(each -> each.name().equals(name));
+    };
+  }
+
+  private String titleOf(Subject subject) {
+    return subject.scope() == Scope.LINE_WARNING
+        ? notices
+            .notice(subject.name())
+            .map(each -> (Objects.toString(each.label(), "") + " " + each.reference()).strip())
+            .orElse("")
+        : subject.name().substring(0, Math.min(8, subject.name().length()));
+  }
+
+  Reply submit(BoundaryRequest.SwitchWatch request) {
+    ProximityExclusionStore store = monitor.exclusionStore().orElse(null);
+    var subject = new Subject(Scope.valueOf(request.watch().name()), request.subject());
+    if (store == null) {
+      return Reply.refused(RefusalCodes.NO_FEED, Sentence.of("traffic.feeds.none"));
+    }
+    if (!exists(subject)) {
+      return Reply.refused(RefusalCodes.NOT_UNDERSTOOD, Sentence.of("boundary.reply.unknown"));
+    }
+    try {
+      store.remove(stored().map(Exclusion::subject).filter(each -> !exists(each)).toList());
+      if (request.on() == (request.watch() == BoundaryWatch.CROSSING_SOUND)) {
+        store.add(
+            new Exclusion(
+                subject,
+                context.clock().instant(),
+                watches.resolveOfficer(request.post(), request.officer()),
+                titleOf(subject)));
+      } else {
+        store.remove(List.of(subject));
+      }
+    } catch (IOException e) {
+      return Reply.refused(
+          RefusalCodes.DISK, Sentence.of("proximity.reply.not-saved", Sentence.from(e)));
+    }
+    changes.increment();
+    return Reply.ok(Sentence.of(request.on() ? "boundary.reply.on" : "boundary.reply.off"));
+  }
+}

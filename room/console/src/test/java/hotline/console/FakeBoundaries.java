@@ -1,0 +1,59 @@
+package hotline.console;
+
+import hotline.api.query.BoundaryApi;
+import hotline.api.view.traffic.BoundaryViews.BoundarySwitch;
+import hotline.api.view.traffic.BoundaryViews.CrossingCount;
+import hotline.api.view.traffic.BoundaryViews.EventDraft;
+import hotline.api.view.traffic.BoundaryViews.LateCrossing;
+import hotline.api.view.traffic.BoundaryViews.QuestionContext;
+import hotline.api.view.traffic.BoundaryViews.QuestionDraft;
+import hotline.api.view.traffic.BoundaryViews.TrackCrossing;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Supplies the crossings that a test has set. */
+public final class FakeBoundaries implements BoundaryApi {
+  public volatile List<CrossingCount> counts = List.of();
+  public volatile List<LateCrossing> late = List.of();
+
+  @Override
+  public List<CrossingCount> crossingCounts() {
+    return counts;
+  }
+
+  @Override
+  public List<TrackCrossing> crossings(int limit) {
+    return counts.stream().map(CrossingCount::latest).toList();
+  }
+
+  @Override
+  public List<LateCrossing> lateCrossings() {
+    return late;
+  }
+
+  @Override
+  public List<BoundarySwitch> boundarySwitches() {
+    return List.of();
+  }
+
+  @Override
+  public List<QuestionDraft> questionDrafts(String about) {
+    return List.of();
+  }
+
+  @Override
+  public Optional<QuestionContext> questionContext(String id) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<EventDraft> eventDraft(String event) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Set<String> ownTrackIds() {
+    return Set.of();
+  }
+}
