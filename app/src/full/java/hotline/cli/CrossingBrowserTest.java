@@ -57,6 +57,11 @@ class CrossingBrowserTest {
             .isOne();
         north.awaitText("#todo", "we do not say");
         watchOurKeepOut(line, north);
+        assertThat(Cli.runSuccessfully("boundary list --data", line.northData).out())
+            .contains("crossing:1");
+        assertThat(Cli.runSuccessfully("boundary incident crossing:1 --data", line.northData).out())
+            .contains("The River", "--sign");
+        Cli.runSuccessfully("boundary off --sound river --data", line.northData);
         complain(north);
         assertThat(north.takeErrors()).isEmpty();
         assertThat(south.takeErrors()).isEmpty();

@@ -1,7 +1,7 @@
 <%-- One crossing, and what an officer can do about it. --%>
 @import hotline.console.traffic.BoundaryLinks
 @param hotline.console.page.PageContext page
-@param hotline.api.view.traffic.BoundaryViews.TrackCrossing crossing
+@param hotline.api.view.BoundaryViews.TrackCrossing crossing
 <p>${page.localise(crossing.words())}</p>
 @if(!crossing.own() && BoundaryLinks.canAsk(page))<a class="btn" href="/ask/crossing-${crossing.number()}">${page.text("question.ask")}</a>@endif
 <a href="/traffic#tb">${page.text("boundary.show")}</a>

@@ -1,7 +1,7 @@
 <%-- The crossings of the agreed lines, and the warnings that are switched off. --%>
 @import hotline.alarms.CrossingItems
 @import hotline.api.request.BoundaryRequest
-@import hotline.api.view.traffic.BoundaryViews.BoundaryWatch
+@import hotline.api.view.BoundaryViews.BoundaryWatch
 @import hotline.console.page.Format
 @import hotline.console.present.PlaceName
 @import hotline.console.traffic.BoundaryLinks
@@ -27,12 +27,12 @@
         </tr>
       @endfor
     `, none = page.text("boundary.none"), aside = page.text("boundary.count.note"))
-    @template.boundary.toggle(page, BoundaryWatch.CROSSING_SOUND, count.line(), !count.sounds(), page.text(count.sounds() ? "boundary.sound.off" : "boundary.sound.on"))
+    @template.traffic.toggle(page, BoundaryWatch.CROSSING_SOUND, count.line(), !count.sounds(), page.text(count.sounds() ? "boundary.sound.off" : "boundary.sound.on"))
   @endfor
   @for(var each : page.api().boundaries().boundarySwitches())
     <div class="row">
       <p>${page.localise(each.words())} <span class="note">${Format.userText(each.by())}, ${Format.timeToTheSecond(each.since(), page.now())}</span></p>
-      @template.boundary.toggle(page, each.watch(), each.subject(), true, page.text("proximity.on.button"))
+      @template.traffic.toggle(page, each.watch(), each.subject(), true, page.text("proximity.on.button"))
     </div>
   @endfor
 </div>

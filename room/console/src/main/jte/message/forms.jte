@@ -25,7 +25,7 @@
   @template.part.pane("mn", page.text("message.answer"), aside = page.text("message.nothing-chosen"), body = @`
     @template.part.form(answer, body = @`
       @template.notice.version(page, message)
-      @if(text.asksWhose())@template.boundary.near(page, message.id())<p>${page.text("question.permanent")}</p>@endif
+      @if(text.asksWhose())@template.message.near(page, message.id())<p>${page.text("question.permanent")}</p>@endif
       @template.part.choice(answer, "word", page.text("message.answer"), words)
       @template.part.field(answer, "text", page.text("message.form.action"), max = 1000,
           preset = own.map(MessagingViews.PartyAnswer::text).orElse(""))

@@ -31,7 +31,7 @@
 @if(answerable && text.asksAboutAircraft())<p><b>${page.text("todo.aircraft-question")}</b></p>@endif
 @if(answerable && text.asksWhose())
   <div class="whole" data-advice="${message.id()}" data-kept="${advice == hotline.console.todo.AdviceMode.KEPT}">
-    @if(advice != hotline.console.todo.AdviceMode.KEPT)@template.boundary.near(page, message.id())@endif
+    @if(advice != hotline.console.todo.AdviceMode.KEPT)@template.message.near(page, message.id())@endif
   </div>
   <p>${page.text("question.permanent")}</p>
 @endif

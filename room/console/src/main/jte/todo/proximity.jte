@@ -6,7 +6,7 @@
 @if(warning.contactLost() != null)<p><b>${page.text("todo.contact-lost.why")}</b></p>@endif
 @template.traffic.intruders(page, warning, 2)
 @if(warning.quiet())<p class="note">${page.text(warning.strangers() ? "proximity.strangers.earlier" : "proximity.separated")}</p>@endif
-@if(warning.strangers())@template.boundary.actions(page, warning)@endif
+@if(warning.strangers())@template.traffic.followUp(page, warning)@endif
 @if(warning.keepOut())
   <a href="/?view=map&amp;select=message:${warning.entity()}" data-select="message:${warning.entity()}">${page.text("todo.show-on-map")}</a>
 @elseif(warning.own() && warning.line() == null &&  warning.state() != AlertState.PAST)

@@ -1,7 +1,7 @@
 <%-- The area proximity warnings. --%>
 @import hotline.console.traffic.ProximityText
 @import hotline.api.view.traffic.AlertAlarm
-@import hotline.api.view.traffic.BoundaryViews.BoundaryWatch
+@import hotline.api.view.BoundaryViews.BoundaryWatch
 @import hotline.api.request.ProximityRequest
 @param hotline.console.page.PageContext page
 @template.part.table("tph", page.text("proximity.title"), page.textColumns("proximity.columns"), rows = @`
@@ -24,11 +24,11 @@
               @template.part.button(seen, "revision", warning.revision(), page.text("proximity.acknowledge"), "btn")
             `)
           @endif
-          @template.boundary.actions(page, warning)
+          @template.traffic.followUp(page, warning)
           @if(warning.line() != null)
-            @template.boundary.toggle(page, BoundaryWatch.LINE_WARNING, warning.entity(), false, page.text("proximity.off.flight"))
+            @template.traffic.toggle(page, BoundaryWatch.LINE_WARNING, warning.entity(), false, page.text("proximity.off.flight"))
           @elseif(warning.strangers())
-            @template.boundary.toggle(page, BoundaryWatch.KEEP_OUT_WATCH, warning.entity(), false, page.text("boundary.off.strangers"))
+            @template.traffic.toggle(page, BoundaryWatch.KEEP_OUT_WATCH, warning.entity(), false, page.text("boundary.off.strangers"))
           @elseif(!warning.keepOut())
             !{var off = page.form(ProximityRequest.Switch.class);}
             @template.traffic.press(page, off, body = @`

@@ -9,6 +9,7 @@ import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -30,14 +31,14 @@ public final class ProximityCommand {
         paramLabel = "POST",
         defaultValue = "duty",
         description = "Your post (default: ${DEFAULT-VALUE}).")
-    private String post = "duty";
+    String post = "duty";
 
     @Option(
         names = "--officer",
         paramLabel = "NAME",
         defaultValue = "",
         description = "Your name (default: the officer on watch).")
-    private String officer = "";
+    String officer = "";
   }
 
   /** The options that select the category or flight for which the warning is switched on or off. */
@@ -124,7 +125,11 @@ public final class ProximityCommand {
         .column(
             "NOTICE",
             each -> each.reference() + (each.volume() == null ? "" : " volume " + each.volume()))
-        .column("LABEL", each -> each.label() == null ? "" : each.label())
+        .column(
+            "LABEL",
+            each ->
+                Objects.toString(each.label(), "")
+                    + (each.line() == null ? "" : " at " + each.line()))
         .column("SEEN", each -> QuantityText.toLowerCaseWords(each.alarm()))
         .column("AIRCRAFT", each -> Integer.toString(each.aircraftCount()))
         .column(

@@ -29,6 +29,10 @@ class RequestBooleansTest {
           new Required("feeds/{name}/run", "running", Map.of()),
           new Required("alerts/{number}/nuisance", "nuisance", Map.of("post", "a", "officer", "b")),
           new Required("proximity/switch", "on", Map.of("post", "a", "officer", "b")),
+          new Required(
+              "boundary-switches",
+              "on",
+              Map.of("watch", "CROSSING_SOUND", "subject", "river", "post", "a", "officer", "b")),
           new Required("keep-outs/{id}/checking", "checked", Map.of("officer", "b")),
           new Required("positions/sending", "on", Map.of("party", "south")),
           new Required("positions/receiving", "on", Map.of("party", "south")),

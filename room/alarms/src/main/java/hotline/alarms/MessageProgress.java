@@ -1,7 +1,7 @@
 package hotline.alarms;
 
 import hotline.api.view.MessagingViews;
-import hotline.api.view.traffic.OwnershipQuestion;
+import hotline.api.view.OwnershipQuestion;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -50,7 +50,7 @@ class RightsTest {
   private static final String EXPECTED_RIGHTS_TABLE =
       """
       officer supervisor: stop urgent todo/accept todo/acknowledge messages/*/accept floods/*/accept messages/*/displayed alerts/accept proximity/*/accept undeclared-flights/*/accept watch/*/sounding
-      officer supervisor: messages messages/*/answer messages/*/lift messages/*/hand-off alerts/*/* proximity/switch
+      officer supervisor: messages messages/*/answer messages/*/lift messages/*/hand-off alerts/*/* proximity/switch boundary-switches
       officer supervisor: messages/*/details keep-out keep-outs/*/change keep-outs/*/checking
       officer supervisor: calls calls/*/answer calls/*/decline calls/*/hang-up calls/*/summaries
       supervisor working-group investigator: calls/*/attach
@@ -63,7 +63,7 @@ class RightsTest {
       interpreter: translations/* phrases reviews
       supervisor: positions/* status offers offers/** terms terms/** rules/**
       supervisor working-group investigator: incidents warnings/*/close breaches breaches/** claims evidence/** evidence
-      officer supervisor working-group investigator: incidents/from
+      officer supervisor working-group investigator: incidents/from incidents/from-event
       supervisor working-group: cases
       file: incidents/*/* cases/*/* items/*/* dues/*/*
       officer supervisor interpreter working-group investigator administrator viewer: keep-out/preview check language key keys/requests

@@ -2,12 +2,12 @@ package hotline.node.service.boundary;
 
 import hotline.airspace.Position;
 import hotline.api.query.Past;
+import hotline.api.view.BoundaryViews.QuestionContext;
+import hotline.api.view.BoundaryViews.QuestionDraft;
 import hotline.api.view.FlightViews;
 import hotline.api.view.MessageKind;
-import hotline.api.view.traffic.BoundaryViews.QuestionContext;
-import hotline.api.view.traffic.BoundaryViews.QuestionDraft;
+import hotline.api.view.OwnershipQuestion;
 import hotline.api.view.traffic.FlightCoverage;
-import hotline.api.view.traffic.OwnershipQuestion;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.line.body.Kind;
 import hotline.line.terms.Terms;

@@ -1,12 +1,12 @@
 package hotline.api.query;
 
-import hotline.api.view.traffic.BoundaryViews.BoundarySwitch;
-import hotline.api.view.traffic.BoundaryViews.CrossingCount;
-import hotline.api.view.traffic.BoundaryViews.EventDraft;
-import hotline.api.view.traffic.BoundaryViews.LateCrossing;
-import hotline.api.view.traffic.BoundaryViews.QuestionContext;
-import hotline.api.view.traffic.BoundaryViews.QuestionDraft;
-import hotline.api.view.traffic.BoundaryViews.TrackCrossing;
+import hotline.api.view.BoundaryViews.BoundarySwitch;
+import hotline.api.view.BoundaryViews.CrossingCount;
+import hotline.api.view.BoundaryViews.EventDraft;
+import hotline.api.view.BoundaryViews.LateCrossing;
+import hotline.api.view.BoundaryViews.QuestionContext;
+import hotline.api.view.BoundaryViews.QuestionDraft;
+import hotline.api.view.BoundaryViews.TrackCrossing;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

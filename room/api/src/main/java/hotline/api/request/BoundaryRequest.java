@@ -1,6 +1,6 @@
 package hotline.api.request;
 
-import hotline.api.view.traffic.BoundaryViews.BoundaryWatch;
+import hotline.api.view.BoundaryViews.BoundaryWatch;
 import org.jspecify.annotations.Nullable;
 
 /** Requests about agreed lines and about other aircraft in this party's keep-outs. */

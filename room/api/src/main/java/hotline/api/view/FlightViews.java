@@ -1,6 +1,9 @@
 package hotline.api.view;
 
 import hotline.airspace.Datum;
+import hotline.airspace.Position;
+import hotline.airspace.typed.TypedHeight;
+import hotline.airspace.typed.TypedPosition;
 import hotline.api.view.MessagingViews.Delivery;
 import hotline.api.view.traffic.SeparationMinima;
 import hotline.text.Sentence;
@@ -11,6 +14,16 @@ import org.jspecify.annotations.Nullable;
 /** Query results that describe notices and their conflicts. See {@link Views} for the units. */
 public final class FlightViews {
   private FlightViews() {}
+
+  /** Returns the text that a form reads as exactly this place. */
+  public static String toTypedPosition(Place place) {
+    return TypedPosition.write(new Position(place.latNanodegrees(), place.lngNanodegrees()));
+  }
+
+  /** Returns the text that a form reads as exactly this limit of a band. */
+  public static String toTypedHeight(Band band, long limit) {
+    return TypedHeight.write(band.datum(), limit);
+  }
 
   /** A position, with a description relative to the nearest reference point in the terms. */
   public record Place(

@@ -1,8 +1,5 @@
 package hotline.console.incident;
 
-import hotline.airspace.Position;
-import hotline.airspace.typed.TypedHeight;
-import hotline.airspace.typed.TypedPosition;
 import hotline.api.view.FlightViews;
 import hotline.api.view.casefile.CaseViews;
 import hotline.console.page.PageContext;
@@ -35,14 +32,12 @@ public final class BreachPresets {
     values.put("to", incident.to().truncatedTo(ChronoUnit.SECONDS).toString());
     FlightViews.Place place = incident.place();
     if (place != null) {
-      values.put(
-          "position",
-          TypedPosition.write(new Position(place.latNanodegrees(), place.lngNanodegrees())));
+      values.put("position", FlightViews.toTypedPosition(place));
     }
     FlightViews.Band band = incident.band();
     if (band != null) {
-      values.put("floor", TypedHeight.write(band.datum(), band.floor()));
-      values.put("ceiling", TypedHeight.write(band.datum(), band.ceiling()));
+      values.put("floor", FlightViews.toTypedHeight(band, band.floor()));
+      values.put("ceiling", FlightViews.toTypedHeight(band, band.ceiling()));
     }
     incident.accounts().stream()
         .filter(CaseViews.Account::own)

@@ -1,7 +1,7 @@
 <%-- A button that switches one warning or sound. --%>
 @import hotline.api.request.BoundaryRequest
 @param hotline.console.page.PageContext page
-@param hotline.api.view.traffic.BoundaryViews.BoundaryWatch watch
+@param hotline.api.view.BoundaryViews.BoundaryWatch watch
 @param String subject
 @param boolean on
 @param gg.jte.Content label

@@ -1,8 +1,5 @@
-package hotline.api.view.traffic;
+package hotline.api.view;
 
-import hotline.api.view.Crossing;
-import hotline.api.view.FlightViews;
-import hotline.api.view.MessageKind;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;

@@ -1,8 +1,5 @@
-package hotline.api.view.traffic;
+package hotline.api.view;
 
-import hotline.api.view.AnswerWord;
-import hotline.api.view.MessageKind;
-import hotline.api.view.MessagingViews;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
