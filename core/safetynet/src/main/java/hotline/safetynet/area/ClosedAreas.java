@@ -28,6 +28,8 @@ final class ClosedAreas {
   /** The aircraft that have arrived, which a new version of a keep-out must not silence. */
   private Set<String> arrivals = Set.of();
 
+  private boolean hasRun;
+
   List<AreaCheck.Searched> update(
       TrafficPicture picture, List<DeclaredArea> areas, long datumMarginFt) {
     long nowUs = picture.nowUs();
@@ -49,7 +51,8 @@ final class ClosedAreas {
       String id = each.area().id();
       Map<String, Long> there = residents.getOrDefault(id, new HashMap<>());
       long startUs = each.area().volumes().getFirst().times().startUs() - picture.clockOffsetUs();
-      long beganUs = residents.containsKey(id) ? startUs : Math.max(startUs, nowUs);
+      // After a restart, it is unknown since when an aircraft has been inside.
+      long beganUs = (!hasRun || residents.containsKey(id)) ? startUs : Math.max(startUs, nowUs);
       Map<String, Intrusion> intrusions = found.getOrDefault(id, Map.of());
       intrusions.forEach((track, intrusion) -> {
         if ((there.containsKey(track)
@@ -69,6 +72,7 @@ final class ClosedAreas {
     }
     residents = nextResidents;
     arrivals = nextArrivals;
+    hasRun = true;
     return searched;
   }
 

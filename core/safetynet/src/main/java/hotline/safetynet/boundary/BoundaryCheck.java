@@ -83,7 +83,10 @@ public final class BoundaryCheck {
     Map<String, Follower> present = new LinkedHashMap<>();
     for (Track track : picture.tracks()) {
       Place place = track.place();
-      if (place != null && !track.onGround() && track.id().equals(track.mainId())) {
+      if (place != null
+          && picture.nowUs() - track.placeUs() <= GAP_MAX_US
+          && !track.onGround()
+          && track.id().equals(track.mainId())) {
         present.put(track.id(), follow(track, place, wereAcross.contains(track.id())));
       }
     }
@@ -111,7 +114,7 @@ public final class BoundaryCheck {
       known = known == null ? part : known;
     }
     long gapUs = known == null ? 0 : track.placeUs() - known.passage.last().timeUs();
-    if (known == null || gapUs > GAP_MAX_US) {
+    if (known == null) {
       var added = new Follower(new LinePassage(line, PathFix.of(track, place)), track);
       if (wasAcross && !line.isOurSide(added.passage.isLeft())) {
         added.strayed = new LinePassage.Edge(added.passage.last(), added.passage.isLeft());

@@ -107,7 +107,11 @@ class RandomLinesTest {
     readReports()
         .forEach((timeUs, reports) -> {
           reports.forEach(each -> tracks.hear("swiss", each));
-          List<Track> all = tracks.at(timeUs);
+          // Tracks that have long been lost are left out, because they would only slow the test.
+          List<Track> all =
+              tracks.at(timeUs).stream()
+                  .filter(each -> timeUs - each.lastUs() < 11 * Tracks.LOST_US)
+                  .toList();
           pictures.add(
               new TrafficPicture(
                   timeUs,

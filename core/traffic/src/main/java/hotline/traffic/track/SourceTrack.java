@@ -110,6 +110,10 @@ final class SourceTrack {
     return report.quality().sensor() == Sensor.ADS_B ? Sensor.UNKNOWN : report.quality().sensor();
   }
 
+  boolean isAnonymousCopy() {
+    return tracker == -1;
+  }
+
   /** A ground station can relay one aircraft both under its address and as an anonymous track. */
   private static int trackerOf(TargetReport report) {
     return report.quality().sensor() == Sensor.REBROADCAST

@@ -41,6 +41,8 @@ final class TrackLinks {
 
   private static final double SPEED_DIFFERENCE_MAX_SHARE = 0.08;
 
+  private static final double COPY_DISTANCE_MAX_M = 500;
+
   private final SourceTrack owner;
   private @Nullable Map<SourceTrack, PairIdentity> byPartner;
 
@@ -68,7 +70,13 @@ final class TrackLinks {
       own = withOneHeight(own);
       theirs = withOneHeight(theirs);
     }
-    if (PairIdentity.velocitiesDiffer(own, theirs, 1)) {
+    if ((owner.isAnonymousCopy() || other.isAnonymousCopy())
+        && own.distanceM(theirs) <= COPY_DISTANCE_MAX_M
+        && PairIdentity.velocitiesDiffer(own, theirs, 1)) {
+      // The velocity of a relayed radar track lags far behind a turn, so the positions decide.
+      own = own.withVelocity(Double.NaN, Double.NaN);
+      reportVelocities = false;
+    } else if (PairIdentity.velocitiesDiffer(own, theirs, 1)) {
       // A false velocity does not make a second aircraft of positions that move together.
       own = nearerVelocity(own, owner.withDerivedVelocity(own), theirs);
       theirs = nearerVelocity(theirs, other.withDerivedVelocity(theirs), own);
@@ -109,6 +117,7 @@ final class TrackLinks {
       // One aircraft may be overtaking the other, or a new track's speed has not yet settled.
       return false;
     }
+
     PairIdentity identity = identityWith(other, nowUs);
     return identity != null && identity.update(nowUs, own, theirs, DATUM_MARGIN_FT, sharesAddress);
   }

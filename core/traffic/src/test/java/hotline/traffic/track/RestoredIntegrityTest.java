@@ -97,7 +97,13 @@ class RestoredIntegrityTest {
           sky.hear("adsb", EASTBOUND.at(t).aircraft(0xa).quality(relayed));
           if (t >= 20) {
             sky.hear(
-                "adsb", EASTBOUND.movedBy(0.1, 0.1).at(t).aircraft("~00000b").quality(relayed));
+                "adsb",
+                EASTBOUND
+                    .movedBy(0.1, 0.1)
+                    .at(t)
+                    .motion(450, t < 26 ? 10 : 90)
+                    .aircraft("~00000b")
+                    .quality(relayed));
           }
         });
     assertThat(sky.alertedSeconds).isEmpty();

@@ -227,6 +227,10 @@ public final class AlertService implements AlertApi {
             .filter(each -> snapshot.isOwn(each.aircraft()))
             .filter(each -> scene.mayBeAdvised(each.aircraft()))
             .toList();
+    // A card that says to pass nothing shows no manoeuvre that could be passed by mistake.
+    boolean isInCockpit =
+        Stream.of(situation.first(), situation.second())
+            .anyMatch(id -> snapshot.isOwn(id) && scene.hasResolutionAdvisory(id));
     return Optional.of(
         new AlertViews.Detail(
             alert,
@@ -257,6 +261,7 @@ public final class AlertService implements AlertApi {
             AlertText.radioFrequencies(context.terms()),
             AlertTimeline.of(alert, known.get()),
             coordinated.stream()
+                .filter(each -> !isInCockpit || snapshot.isOwn(each.aircraft()))
                 .map(each -> toView(each, scene, tracks.get(each.aircraft())))
                 .toList(),
             AlertText.minimaBetween(first, second, context.terms(), context.config().traffic())));
