@@ -183,7 +183,7 @@ class DemoBrowserTest {
       Page page = visitor.openGuide();
       assertThat(visitor.assertClaimsAfter("#start")).hasSize(9);
       List<String> chapters = new ArrayList<>(page.locator("#chapters button").allInnerTexts());
-      assertThat(chapters).hasSize(8).contains("An incident", "Working group", "Cheating");
+      assertThat(chapters).hasSize(9).contains("An incident", "Working group", "Cheating");
       chapters.remove("Busy sky");
       // The reverse of the usual order shows that no chapter depends on an earlier one.
       for (String chapter : chapters.reversed()) {
