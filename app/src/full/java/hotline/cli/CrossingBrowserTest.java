@@ -78,7 +78,7 @@ class CrossingBrowserTest {
         terms,
         "--add",
         Cli.singleArgument(
-            "lines=river = The River = line = 47.37 N 8.2 E; 47.37 N 9.2 E = left north = right south"));
+            "lines=river = The River = line = 47.375 N 8.2 E; 47.375 N 9.2 E = left north = right south"));
     Cli.runSuccessfully("terms propose --data", line.northData, terms);
     String hash =
         TwoPartyLine.awaitJson(line.southData, "terms show", all -> all.size() == 2)

@@ -59,7 +59,7 @@ class IntegrityFieldsTest {
   @CsvSource({"1112, 12, 8, 9", "0100, 12, 0, 0", "0e, 02, 8,"})
   void cat021(String indicators, String version, int nic, @Nullable Integer nacp) {
     assertThat(decodeAsterix(21, "89113001020000804b1805" + indicators + version).quality())
-        .isEqualTo(Quality.ofAdsB(nic, nacp));
+        .isEqualTo(new Quality(Sensor.ADS_B, nic, nacp, nic == 0, false, 0));
   }
 
   /** The record has I062/010, I062/070, I062/040 and I062/135. */
@@ -96,7 +96,7 @@ class IntegrityFieldsTest {
         .contains(Quality.ofAdsB(8, null));
     assertThat(squitter(31L << 51 | 2 << 13 | 9 << 8, 1)).isEmpty();
     assertThat(squitter(position(18, 46, 7, 1), 2).map(TargetReport::quality))
-        .contains(Quality.ofAdsB(0, 9));
+        .contains(new Quality(Sensor.ADS_B, 0, 9, true, false, 0));
     assertThat(squitter(29L << 51 | 1L << 49 | 3 << 13, 3)).isEmpty();
     assertThat(squitter(position(9, 46, 7, 0), 4).map(TargetReport::quality))
         .contains(Quality.ofAdsB(11, 3));

@@ -66,6 +66,7 @@ final class ReportedValues {
     }
     status.update(report);
     if (isUnconfirmedReply(report)) {
+      pressureJumps = 1;
       discardedHeights++;
     } else {
       pressureJumps = updateHeight(pressureFt, pressureJumps, report.pressureFt(), timeUs);

@@ -102,7 +102,7 @@ class AreaWatchTest {
             21_000,
             null,
             null,
-            null,
+            onGround ? 10_000 : null,
             null,
             null,
             onGround,

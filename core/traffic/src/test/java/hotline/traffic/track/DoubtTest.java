@@ -147,7 +147,8 @@ class DoubtTest {
         });
     assertThat(sky.picture).extracting(Track::doubt).containsOnly(Doubt.COMMON_POINT);
     assertThat(sky.activeAlerts()).isEmpty();
-    assertThat(sky.watch.situations()).hasSize(1).allMatch(each -> each.lostContact() == null);
+    // The first two had an alert before the point was recognised, and were not seen to part.
+    assertThat(sky.watch.situations()).hasSize(1).allMatch(each -> each.lostContact() != null);
   }
 
   /** Returns a report with timestamps 90 s old, whose position is as old as {@code ageS}. */

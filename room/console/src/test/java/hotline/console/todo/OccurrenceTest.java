@@ -20,6 +20,7 @@ import hotline.api.request.TodoRequest;
 import hotline.api.view.Certainty;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.DangerOccurrence;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews;
@@ -303,7 +304,11 @@ class OccurrenceTest {
     var lost =
         sample(
             TrafficViews.Alert.class, "state", AlertState.PAST, "contactLost", ItemScenarios.LOSS);
-    node.answers.put("alerts", List.of(with(lost, "number", 1L), with(lost, "number", 2L)));
+    node.answers.put(
+        "alerts",
+        List.of(
+            with(lost, "number", 1L, "occurrence", new DangerOccurrence("contact-lost:1", null)),
+            with(lost, "number", 2L)));
     node.answers.put("line", ItemScenarios.warning(WarningKind.FEED_FAULT.about("mast")));
     assertThat(sounding()).extracting(TodoItem::key).containsExactly("contact-lost:1");
 
@@ -316,7 +321,17 @@ class OccurrenceTest {
         .containsExactly(ItemKind.CONTACT_LOST, ItemKind.NODE_WARNING);
 
     var later = with(ItemScenarios.LOSS, "source", "radar");
-    node.answers.put("alerts", List.of(with(lost, "number", 3L, "contactLost", later)));
+    node.answers.put(
+        "alerts",
+        List.of(
+            with(
+                lost,
+                "number",
+                3L,
+                "occurrence",
+                new DangerOccurrence("contact-lost:3", null),
+                "contactLost",
+                later)));
     assertThat(sounding()).extracting(TodoItem::key).containsExactly("contact-lost:3");
   }
 
