@@ -136,7 +136,7 @@ class ApiContractTest {
       // Only the pages and the pagers, which run in the node, use these methods.
       reached.addAll(List.of("readList", "acknowledgeItems", "findAcknowledgement"));
       reached.addAll(List.of("displayImport", "noticeDeclaredAt", "enteredFlight"));
-      reached.addAll(List.of("pastSharedTraffic", "flightEvents", "updateReply"));
+      reached.addAll(List.of("pastSharedTraffic", "flightEvents", "ownTrackIds", "updateReply"));
       // The node calls this method when it executes a TodoRequest.
       reached.add("acknowledge");
       // Only the rules of the to-do list use this method.

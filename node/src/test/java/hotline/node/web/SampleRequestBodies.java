@@ -113,6 +113,11 @@ final class SampleRequestBodies {
               """),
           Map.entry("post-incidents-account", "{\"words\": \"w\"}"),
           Map.entry("post-incidents-from", "{\"alert\": 1, \"message\": null}"),
+          Map.entry(
+              "post-incidents-from-event", "{\"event\": \"crossing:1\", \"version\": \"1-0\"}"),
+          Map.entry(
+              "post-boundary-switches",
+              "{\"watch\": \"CROSSING_SOUND\", \"subject\": \"river\", \"on\": true, \"post\": \"p\", \"officer\": \"o\"}"),
           Map.entry("post-waiting-items-seen", ""),
           Map.entry("post-warnings-close", ""),
           Map.entry(

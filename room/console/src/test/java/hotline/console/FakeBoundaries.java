@@ -15,7 +15,6 @@ import java.util.Set;
 /** Supplies the crossings that a test has set. */
 public final class FakeBoundaries implements BoundaryApi {
   public volatile List<CrossingCount> counts = List.of();
-  public volatile List<LateCrossing> late = List.of();
 
   @Override
   public List<CrossingCount> crossingCounts() {
@@ -24,12 +23,12 @@ public final class FakeBoundaries implements BoundaryApi {
 
   @Override
   public List<TrackCrossing> crossings(int limit) {
-    return counts.stream().map(CrossingCount::latest).toList();
+    return List.of();
   }
 
   @Override
   public List<LateCrossing> lateCrossings() {
-    return late;
+    return List.of();
   }
 
   @Override

@@ -8,6 +8,7 @@ import hotline.api.auth.Visitor;
 import hotline.api.page.Pages;
 import hotline.api.query.CaseworkApi;
 import hotline.api.query.GuidanceApi;
+import hotline.api.view.BoundaryViews;
 import hotline.api.view.FlightViews;
 import hotline.api.view.KeepOutViews;
 import hotline.api.view.Views;
@@ -178,6 +179,10 @@ class RightsTest {
     line.sharedTraffic =
         new PositionViews.SharedTraffic(Samples.NOW, links, List.of(), List.of(), null, 0);
     addKeepOutAndInstruction();
+    line.boundaries.counts =
+        List.of(
+            new BoundaryViews.CrossingCount(
+                "rhine", "The Rhine", "south", "north", 0, 0, 0, false, null, null));
     List<String> pages = new ArrayList<>(PAGE_PATHS);
     line.messages(100).forEach(each -> pages.add("/messages/" + each.id()));
     line.notices(true).forEach(each -> pages.add("/notices/" + each.entity()));

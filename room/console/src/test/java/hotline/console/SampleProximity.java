@@ -1,5 +1,8 @@
 package hotline.console;
 
+import hotline.api.view.FlightViews;
+import hotline.api.view.LineSort;
+import hotline.api.view.TermsViews;
 import hotline.api.view.traffic.AlertAlarm;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.ProximityViews;
@@ -57,5 +60,17 @@ final class SampleProximity {
   static ProximityViews.Exclusion transitCategoryExclusion() {
     return new ProximityViews.Exclusion(
         "transit", null, "transit", Samples.todayAt("13:10:00"), "Ann");
+  }
+
+  static TermsViews.Terms.Line agreedLine(FlightViews.Band band) {
+    return new TermsViews.Terms.Line(
+        "rhine",
+        "The Rhine",
+        LineSort.LINE,
+        List.of(46_600_000_000L, 9_500_000_000L, 47_700_000_000L, 8_900_000_000L),
+        0,
+        band,
+        "south",
+        "north");
   }
 }

@@ -378,16 +378,7 @@ public final class Samples {
         List.of(
             new TermsViews.Terms.Seats("north", List.of("chair", "scribe")),
             new TermsViews.Terms.Seats("south", List.of("envoy"))),
-        List.of(
-            new TermsViews.Terms.Line(
-                "rhine",
-                "The Rhine",
-                LineSort.LINE,
-                List.of(46_600_000_000L, 9_500_000_000L, 47_700_000_000L, 8_900_000_000L),
-                0,
-                bandInFeet(0, 24_500),
-                "south",
-                "north")),
+        List.of(SampleProximity.agreedLine(bandInFeet(0, 24_500))),
         List.of("north", "south"));
   }
 

@@ -489,24 +489,16 @@ public final class LiveWatch {
       openSituations.put(aircraft, known);
     }
     known.tracks = tracks;
-    known.isTrusted = first.isTrusted() && second.isTrusted();
+
     known.involvesOwn = involvesOwn;
     if (predicted.isPresent()) {
       known.recordPrediction(predicted.get(), nowUs, lastUpdateUs);
     }
-    if (lost) {
-      known.recordLoss(nowUs);
-    } else {
-      known.state = Situation.State.PREDICTED;
-    }
+    known.recordState(lost, nowUs);
     if (!wasRaised && known.alertState.isRaised()) {
       known.alertNumber = ++raisedAlertCount;
     }
-    known.restsOnHeights |= basis != HeightBasis.UNKNOWN;
-    known.recordDistance(
-        metres,
-        feet,
-        first.shown().hasNoHeight() || second.shown().hasNoHeight() ? HeightBasis.UNKNOWN : basis);
+    known.recordReadings(first, second, basis, metres, feet);
     known.recordApproach(motion, lookAheadS, nowUs);
   }
 

@@ -118,7 +118,7 @@ final class OpenSituation {
   }
 
   /** Records that separation is lost, which raises the alert whatever was predicted. */
-  void recordLoss(long nowUs) {
+  private void recordLoss(long nowUs) {
     lastAppliedUs = nowUs;
     lostContact = null;
     if (state != Situation.State.CURRENT) {
@@ -180,5 +180,22 @@ final class OpenSituation {
         heightBasis,
         closestApproachUs,
         lostContact);
+  }
+
+  void recordState(boolean isLost, long nowUs) {
+    if (isLost) {
+      recordLoss(nowUs);
+    } else {
+      state = Situation.State.PREDICTED;
+    }
+  }
+
+  /** Notes on which readings the conflict rests, and how far apart they are. */
+  void recordReadings(
+      Reading first, Reading second, HeightBasis basis, double metres, double feet) {
+    isTrusted = first.isTrusted() && second.isTrusted();
+    restsOnHeights |= basis != HeightBasis.UNKNOWN;
+    boolean lacksHeight = first.shown().hasNoHeight() || second.shown().hasNoHeight();
+    recordDistance(metres, feet, lacksHeight ? HeightBasis.UNKNOWN : basis);
   }
 }

@@ -58,10 +58,7 @@ import tools.jackson.databind.json.JsonMapper;
       "A recorded feed (Beast, BaseStation, ASTERIX or aircraft.json) is played as a node would receive it. The result is what would have sounded, the doubts, and what could not be checked.",
       "A table with the columns time_s, icao24, callsign, … (docs/reference/feeds.md) is scored instead. The result is its losses of separation, the alerts and their accuracy."
     },
-    footer = {
-      "hotline replay receiver.beast.gz --ours FIN7TV,4601f6",
-      "hotline replay day.csv.gz --minima 5nm,800ft --lookahead 120s"
-    })
+    footer = "hotline replay receiver.beast.gz --ours FIN7TV,4601f6")
 public final class ReplayCommand implements Callable<Integer> {
   private static final JsonMapper JSON_MAPPER =
       JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
