@@ -150,6 +150,9 @@ public final class CheckedAircraft {
         || picture.outages().failedSinceUs().containsKey(last.aircraft().feed())
         || picture.situations().stream()
             .flatMap(each -> Stream.ofNullable(each.lostContact()))
+
+            // A contact that has joined an earlier outage may have found its sound acknowledged.
+            .filter(each -> each.sinceUs() == picture.utcUs())
             .anyMatch(each -> each.tracks().contains(last.aircraft().id()));
   }
 }

@@ -86,7 +86,7 @@ public final class CrossingChapter implements Chapter {
       long number = awaitCrossing(north, now).number();
       demo.show(
           Caption.of(
-                  "North's list counts the crossing, and offers one question.",
+                  "North's list counts the crossing, and offers to ask South.",
                   "The node fills in the position, level, track and time. It accuses nobody.")
               .showing(DemoNames.NORTH, "/ask/crossing-" + number)
               .pointingAt(DemoNames.NORTH, "#main button", "Ask"));
