@@ -1,5 +1,7 @@
 package hotline.demo.evaluation;
 
+import static hotline.cli.print.QuantityText.formatCount;
+
 import hotline.cli.client.FileException;
 import hotline.cli.print.Output;
 import hotline.cli.print.Table;
@@ -103,9 +105,5 @@ public final class DecodeCommand implements Callable<Integer> {
           }
         });
     return decoded;
-  }
-
-  private static String formatCount(long number) {
-    return String.format(Locale.ROOT, "%,d", number);
   }
 }

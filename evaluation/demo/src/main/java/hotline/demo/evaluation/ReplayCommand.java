@@ -1,6 +1,7 @@
 package hotline.demo.evaluation;
 
 import static hotline.airspace.typed.TypedDistance.NAUTICAL_MILE_MM;
+import static hotline.cli.print.QuantityText.formatCount;
 
 import hotline.airspace.Minima;
 import hotline.api.RefusalCodes;
@@ -406,9 +407,5 @@ public final class ReplayCommand implements Callable<Integer> {
         formatCount(score.alerts()),
         formatCount(score.current()),
         formatCount(score.nuisance()) + " (" + score.nuisancePercent() + " %)");
-  }
-
-  private static String formatCount(long number) {
-    return String.format(Locale.ROOT, "%,d", number);
   }
 }

@@ -1,5 +1,7 @@
 package hotline.demo.replay;
 
+import static hotline.cli.print.QuantityText.formatCount;
+
 import hotline.cli.print.Output;
 import hotline.cli.print.Table;
 import hotline.text.Sentence;
@@ -91,9 +93,5 @@ record ReplayReport(FindingSpool sounds, FindingSpool doubts, FindingSpool unche
     Duration time = Duration.ofSeconds((long) seconds);
     return String.format(
         Locale.ROOT, "%02d:%02d:%02d", time.toHours(), time.toMinutesPart(), time.toSecondsPart());
-  }
-
-  private static String formatCount(long number) {
-    return String.format(Locale.ROOT, "%,d", number);
   }
 }

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 public final class FlightViews {
   private FlightViews() {}
 
-  /** Returns the text that a form reads as exactly this place. */
+  /** Formats a position for an input field, without rounding. */
   public static String toTypedPosition(Place place) {
     return TypedPosition.write(new Position(place.latNanodegrees(), place.lngNanodegrees()));
   }
 
-  /** Returns the text that a form reads as exactly this limit of a band. */
+  /** Formats a band's floor or ceiling for an input field, without rounding. */
   public static String toTypedHeight(Band band, long limit) {
     return TypedHeight.write(band.datum(), limit);
   }
