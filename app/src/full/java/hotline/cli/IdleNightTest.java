@@ -123,7 +123,7 @@ class IdleNightTest {
     desk.screenshot("night-sign-in");
     signIn(desk, PASSWORD).locateAll(".frame.home").waitFor();
     desk.click(desk.locateAll("nav a[href='/status']"))
-        .locateAll("form[action='/act/status']")
+        .locateAll("details:has(form[action='/act/status'])")
         .first()
         .waitFor();
     awaitSpeech(desk);

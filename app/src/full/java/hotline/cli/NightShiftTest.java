@@ -74,7 +74,10 @@ class NightShiftTest {
     performLineCheck(north, south);
     performLineCheck(south, north);
     assertNothingToDo();
-    north.awaitText(".calm", "South is connected.").screenshot("calm-light");
+    north.screenshot("calm-light");
+    north
+        .click(north.locateAll(".calm summary"))
+        .awaitText(".calm p:visible", "South is connected.");
     north
         .click(north.locateAll(".calm a"))
         .awaitText("main", "Clock (South)")
@@ -148,7 +151,7 @@ class NightShiftTest {
     north
         .awaitTitles(northTitle)
         .awaitText("#todo", "EAGLE1")
-        .awaitText("#todo .left", "−")
+        .awaitText("#todo .left", "until start")
         .awaitSound(true);
 
     var _ = awaitJson(line.southData, "conflict list", all -> all.get(0).hasNonNull("messageId"));
@@ -173,7 +176,7 @@ class NightShiftTest {
   private void exchangeQuestionAndText() {
     runSuccessfully(
         "message send --data", line.southData, "query", singleArgument("Is 4213 yours?"));
-    north.awaitTitles("Question from South").awaitText("#todo .left", "−").awaitSound(true);
+    north.awaitTitles("Question from South").awaitText("#todo .left", "to answer").awaitSound(true);
     north.pressButton("Is 4213 yours?", "NEGATIVE");
     south
         .awaitTitles("Your Question · Answered: NEGATIVE")
@@ -223,11 +226,11 @@ class NightShiftTest {
           south.pressButton("STOP from North", "WILCO");
         };
     assertThat(south.countActions(answer)).isEqualTo(2);
-    south.awaitTitles(STOP_IN_EFFECT_TITLE).awaitText("#todo", "has been in effect since");
+    south.awaitTitles(STOP_IN_EFFECT_TITLE).awaitText("#todo dt", "Since");
     north
         .awaitTitles("Your STOP · Answered: WILCO")
         .awaitText("#sh", "Answered: WILCO")
-        .awaitText("#todo", "has been in effect since");
+        .awaitText("#todo dt", "Since");
 
     north.pressButton("WILCO", "Lift STOP").pressButton("WILCO", "Yes, lift it");
     south.awaitTitles("North has lifted its STOP").awaitSound(true);
@@ -245,8 +248,8 @@ class NightShiftTest {
     }
     south
         .click(south.locateAll("nav a[href='/status']"))
+        .unfold("Suspend")
         .fillField("words", "After tonight.")
-        .pressButton("Suspend")
         .pressButton("Suspend now");
     south.awaitTitles(SUSPENDED_TITLE).awaitSound(false);
     north
@@ -272,12 +275,11 @@ class NightShiftTest {
         .pressButton("has lifted", "Acknowledge");
 
     Locator offer = south.locateAll("main form[action='/act/offers']");
-    offer.evaluate(
-        "form => document.querySelectorAll('main details').forEach(fold => fold.open = true)");
+    south.unfold("Offer to restore").unfold("allow only these flights");
     offer.locator("[name=words]").fill("Transit only.");
     offer.locator("[name=category1]").selectOption("transit");
     south
-        .pressButton("Offer to restore")
+        .pressButton("Send the offer")
         .awaitTitles("The offer from South needs an answer", SUSPENDED_TITLE);
     north
         .awaitTitles("South offers to restore the line", SUSPENDED_TITLE)

@@ -127,8 +127,13 @@ final class OfficerBrowser implements AutoCloseable {
 
   OfficerBrowser fillField(String name, String text) {
     actionCount++;
-    page.locator("main [name=" + name + "]").first().fill(text);
+    page.locator("main [name=" + name + "]:visible").first().fill(text);
     return this;
+  }
+
+  /** Opens a folded form or section of the page. */
+  OfficerBrowser unfold(String summary) {
+    return click(page.locator("main summary:has-text('" + summary + "'):visible"));
   }
 
   OfficerBrowser pressButton(String button) {

@@ -102,7 +102,12 @@ class OfficerBrowserKeyTest {
 
   private static void declareStatus(OfficerBrowser north) {
     north.navigateTo("/status").locateAll(".status-line:has(#signs[data-state=own])").waitFor();
-    north.fillField("words", "We are here.").pressButton("Set line open");
+    fillStatus(north, "We are here.").pressButton("Set our status");
+  }
+
+  private static OfficerBrowser fillStatus(OfficerBrowser north, String words) {
+    north.unfold("Condition, zone or time").locateAll("#other-status [value=IN_FORCE]").check();
+    return north.fillField("words", words);
   }
 
   /** Declares two imported items with one click, which asks the browser to sign each. */
@@ -188,12 +193,12 @@ class OfficerBrowserKeyTest {
   @Test
   void sessionSurvivesANodeRestart() throws Exception {
     try (OfficerBrowser north = signIn(OfficerBrowser.open(browser, line.northData))) {
-      north.navigateTo("/status").fillField("words", "We are still here.");
+      fillStatus(north.navigateTo("/status"), "We are still here.");
       line.stopNode(line.northData);
       north.page().locator(".frame[data-stale]").waitFor();
       var _ = line.startNode(line.northData);
       north.page().locator(".frame:not([data-stale])").waitFor();
-      north.pressButton("Set line open").awaitText("main", "We are still here.");
+      north.pressButton("Set our status").awaitText("main", "We are still here.");
       north.pressKey("F8").page().waitForURL("**/messages/**");
       north.awaitText("#who", "Ivanova");
     }

@@ -138,15 +138,17 @@ class TwoBrowsersTest {
       // This page was loaded before the feed was configured.
       south.locateAll("#chart[data-tracked='6']").waitFor();
       String loss = HeadOnTrafficFeed.LOW_AIRCRAFT_ADDRESS;
-      south.awaitText("#todo .item[data-state=unaccepted]", loss).awaitText("#todo .left", "−");
+      south
+          .awaitText("#todo .item[data-state=unaccepted]", loss)
+          .awaitText("#todo .left", "until too close");
       assertThat(south.todoItem(loss).innerText()).contains("will be too close");
       south
-          .awaitText("#todo", "Advice for")
+          .awaitText("#todo .phrase", "o'clock")
           .awaitText("#todo", "Zurich")
           .pressButton(loss, "Acknowledge");
       south.awaitText("#todo .item[data-state=accepted]", loss).pressButton(loss, "Warn North");
       north.awaitText("#todo-list", "WARNING from South");
-      south.awaitText("#todo", "A WARNING was sent").screenshot("loss-light");
+      south.awaitText("#todo dt", "Warned").screenshot("loss-light");
 
       // The minimum is 1,000 ft near Zurich, 3,000 ft in the zone, and 2,000 ft above FL410.
       assertThat(adviceRow(HeadOnTrafficFeed.LOW_AIRCRAFT_ADDRESS, "FL190"))

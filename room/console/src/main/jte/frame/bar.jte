@@ -1,6 +1,7 @@
 <%-- The tabs, the search field and "New flight". A small screen shows the tab bar instead. --%>
 @import hotline.api.request.Right
 @import hotline.console.page.Navigation
+@import hotline.api.view.LineAction
 @param hotline.console.page.PageContext page
 @param Navigation.Tab current
 !{String here = current == null ? "" : current.path();}
@@ -15,7 +16,7 @@
     </nav>
     @template.frame.search(page)
     @if(page.may(Right.URGENT))<a class="btn" href="/keep-out">${page.text("keep-out.form.open")}</a>@endif
-    @if(page.offers(Right.SPEAK))<a class="btn" href="/notices/new">${page.text("flights.new")}</a>@endif
+    @if(page.offers(Right.SPEAK))<a class="btn" href="/notices/new" id="new-flight" data-live data-refused="${!page.permissions().allows(LineAction.DECLARE)}">${page.text("flights.new")}</a>@endif
   </div>
   <nav class="tab-bar" aria-label="${page.text("frame.pages")}">
     <a href="/?view=list" data-view="list" aria-current="${home && Navigation.isListView(page) ? "page" : null}">

@@ -53,6 +53,12 @@
           </div>
         </div>
       @endfor
+      @for(String party : page.departedParties())
+        <div class="party warn">
+          <div class="v">${page.text("frame.left", Format.party(party))}</div>
+          <div class="d">${page.text("frame.left.stop")}</div>
+        </div>
+      @endfor
       @if(!losses.isEmpty())
         <a class="losses" href="/todo">
           @for(var loss : losses)<b>${page.word("frame.loss", loss)}</b> @endfor

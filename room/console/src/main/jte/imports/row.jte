@@ -2,6 +2,7 @@
 @import hotline.api.query.ImportApi
 @import hotline.api.view.SpreadsheetViews
 @import hotline.console.page.Format
+@import hotline.alarms.TitleNames
 @param hotline.console.page.PageContext page
 @param ImportApi.ImportItem item
 @param SpreadsheetViews.SpreadsheetRow row
@@ -25,7 +26,7 @@
   <td class="full wrap-ok">
     @for(var fault : item.faults())<p><b>${page.localise(fault)}</b></p>@endfor
     @for(var warning : item.warnings())<p><b>${page.localise(warning)}</b></p>@endfor
-    @for(var conflict : row.conflicts())<p><b>${page.text("import.meets", conflict.otherReference())}</b></p>@endfor
+    @for(var conflict : row.conflicts())<p><b>${page.text("import.meets", TitleNames.flightOf(conflict.otherParty(), conflict.otherReference()))}</b></p>@endfor
     @for(var note : item.notes())
       <p class="${note.key().equals(SpreadsheetViews.REMARK_KEY) ? null : "soft xs"}">${page.localise(note)}</p>
     @endfor

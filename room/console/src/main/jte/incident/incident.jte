@@ -9,6 +9,7 @@
 @param CaseViews.Incident incident
 !{var reference = incident.reference();}
 !{var tracks = SealedTrack.listFor(page, incident);}
+!{var timeline = IncidentTimeline.of(page, incident, tracks);}
 !{var overview = DisclosedMaps.renderOverview(page, incident, tracks);}
 <main class="page side" id="main">
   <div class="stack gap1 wide">
@@ -18,7 +19,7 @@
         <dt>${page.text("file.opened-by")}</dt><dd id="incident-by" data-live>@template.incident.by(page, incident.by())</dd>
         <dt>${page.text("file.when")}</dt><dd>@template.incident.when(page, incident.from(), incident.to())</dd>
         <dt>${page.text("file.where")}</dt><dd>@template.incident.where(page, incident.place(), incident.band())</dd>
-        <dt>${page.text("file.about")}</dt><dd class="row">@template.incident.refers(page, incident.refers())</dd>
+        <dt>${page.text("file.about")}</dt><dd class="row">@template.incident.refers(page, timeline.subjects())</dd>
       </dl>
       @if(!page.isReplay())
         <div class="row">
@@ -36,7 +37,6 @@
           aside = page.text(tracks.isEmpty() ? "incident.map.no-tracks" : "incident.map.tracks"))
     @endif
     </div>
-    !{var timeline = IncidentTimeline.of(page, incident, tracks);}
     @template.incident.timeline(page, "it", page.text("timeline.heading"), timeline.rows(), page.text("timeline.note"))
     @if(!timeline.otherRows().isEmpty())
       <details id="other-events">

@@ -34,7 +34,7 @@
     <svg aria-hidden="true" viewBox="0 0 18 18"><circle cx="9" cy="9" r="8"/><circle cx="9" cy="9" r="3.5"/></svg><span>${page.text("map.tool.rings")}</span>
   </button>
   @if(page.may(Right.SPEAK))
-    <a class="btn" href="/notices/new">
+    <a class="btn" href="/notices/new" id="draw-flight" data-live data-refused="${!page.permissions().allows(hotline.api.view.LineAction.DECLARE)}">
       <svg aria-hidden="true" viewBox="0 0 18 18"><path d="M2 16l1-4L13 2l3 3L6 15z"/></svg><span>${page.text("map.draw")}</span>
     </a>
   @endif

@@ -7,6 +7,7 @@
 @import hotline.api.request.MessageRequest
 @import hotline.api.request.Right
 @import hotline.api.view.MessagingViews
+@import hotline.api.view.LineAction
 @param hotline.console.page.PageContext page
 @param MessageText text
 !{var message = text.message();}
@@ -45,7 +46,7 @@
 @endif
 @if(!message.own() && !message.urgent() && page.isInCurrentMode(message) && page.api().urgentOnly().isEmpty())@template.incident.handOff(page, message.id())@endif
 @if(!text.freeText().isEmpty() && message.understood().keepOut() == null && message.understood().translates() == null && message.alarm() != MessageAlarm.UNACCEPTED
-    && page.offers(Right.INTERPRET) && !page.hasUrgentProfile())
+    && page.offers(Right.INTERPRET) && page.permissions().allows(LineAction.TEXT))
   !{var form = Form.forAction(page, "/act/translations/" + message.id()).withFields("words", "into");}
   @template.part.pane("mi", page.text("message.interpreter"), aside = page.text("message.original-counts"), body = @`
     @template.part.fold(form, page.text("message.translate"), body = @`

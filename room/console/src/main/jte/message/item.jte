@@ -17,6 +17,7 @@
     <div class="head">
       ${page.partyBadge(message.from(), true)}
       <a class="kind" href="${page.messageUrl(message.id())}">${text.kindName()}</a>
+      @if(text.needsAddressees())<span>${page.text("message.to", text.addressees())}</span>@endif
       ${page.time(message.signed())}
       @if(message.mode() != LineMode.LIVE || !page.isInCurrentMode(message))
         <span class="tag">${page.word("frame.mode", message.mode())}</span>
@@ -59,7 +60,7 @@
         <p>${page.text(message.replyBy().isBefore(page.now()) ? "message.reply-late" : "message.reply-by",
             message.replyBy())}</p>
       @endif
-      @if(alone || !message.by().equals(SignedBy.NODE))@template.signing.signedBy(message.by())@endif
+      @if(!message.by().equals(SignedBy.NODE))@template.signing.signedBy(message.by())@endif
     </div>
     !{var track = DeliveryProgress.render(message.delivery(), conflictClosed ? null : message.replyBy(), page.now(),
         !page.hasUrgentProfile());}
@@ -67,7 +68,8 @@
     @template.part.details(page, body = @`
       @if(!alone)${track}@endif
       @if(message.understood().keepOut() != null)<p lang="en" dir="ltr">${Format.userText(text.freeText())}</p>@endif
-      <p>${page.text("message.to", message.to())} ${page.word("message.way", message.way())}</p>
+      <p>${page.text("message.to", message.to())} ${text.way()}</p>
+      @if(message.by().equals(SignedBy.NODE))@template.signing.signedBy(message.by())@endif
       <p>${Format.isolateValue(message.kind() + " " + Format.abbreviateDigest(message.id()))}</p>
     `)
   </article>

@@ -8,7 +8,7 @@
 @param hotline.console.page.PageContext page
 @param MessagingViews.Message message
 !{var text = new MessageText(page, message);}
-!{String priority = text.isInEffect() || text.isAwaitingAcknowledgement() ? AlarmShapes.priorityOf(text.kind()) : "p4";}
+!{String priority = !text.isForOthers() && (text.isInEffect() || text.isAwaitingAcknowledgement()) ? AlarmShapes.priorityOf(text.kind()) : "p4";}
 !{var named = message.notices().stream().flatMap(id -> page.findNotice(id).stream()).toList();}
 !{boolean keepOut = message.understood().keepOut() != null;}
 !{var flights = named.isEmpty() && !keepOut ? IfRecordOpen.queryOrEmptyList(() -> page.upcomingNotices().filter(FlightViews.Notice::own).limit(12).toList()) : named;}
@@ -20,7 +20,7 @@
       <p>@template.message.state(page, text)</p>
     </div>
     <div class="timer">@template.message.timer(page, text.timerInstant())<b>${text.timerLabel()}</b></div>
-    @if(text.isAwaitingAcknowledgement() && (!message.own() || message.delivery().delivered() != null))
+    @if(text.isAwaitingAcknowledgement() && !text.isForOthers() && (!message.own() || message.delivery().delivered() != null))
       <p class="wide">${page.text(message.own() ? "message.escalation.own" : "message.escalation", text.timerInstant())}</p>
     @endif
     <div class="row wide">

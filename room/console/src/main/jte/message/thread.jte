@@ -14,11 +14,11 @@
   @endif
 `, flush = true, body = @`
   @if(page.offers(Right.SPEAK))
-    <form class="foot row" method="get" action="/messages/new">
+    <form class="foot row" method="get" action="/messages/new" id="write" data-live>
       <span class="soft">${page.text("messages.write")}</span>
       @for(var kind : MessageKind.values())
-        @if(page.api().urgentOnly().isEmpty() || kind.raisesAlarm() || kind == MessageKind.LINE_CHECK)
-          <button class="btn" name="kind" value="${kind.word()}">${page.word("message.kind", kind)} …</button>
+        @if(page.permissions().allows(kind))
+          <button class="btn" data-key="${kind.word()}" name="kind" value="${kind.word()}">${page.word("message.kind", kind)} …</button>
         @endif
       @endfor
     </form>

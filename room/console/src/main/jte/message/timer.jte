@@ -1,4 +1,4 @@
-<%-- The time left (−) or passed (+). node-clock.js lets it run. --%>
+<%-- The time left, or the time passed (+). node-clock.js lets it run. --%>
 @import hotline.console.page.Format
 @import java.time.Instant
 @param hotline.console.page.PageContext page

@@ -8,6 +8,7 @@
 @import hotline.console.page.TableRows
 @import hotline.console.present.FlightText
 @import java.util.List
+@import hotline.alarms.TitleNames
 @param hotline.console.page.PageContext page
 @param FlightViews.Notice notice
 @param List<FlightViews.Conflict> conflicts
@@ -27,7 +28,7 @@
       <td>
         @if(notice.own())
           ${page.partyBadge(conflict.otherParty(), false)}
-          <a href="${page.noticeUrl(conflict.otherEntity())}">${Format.isolateValue(conflict.otherReference())}</a>
+          <a href="${page.noticeUrl(conflict.otherEntity())}">${Format.isolateValue(TitleNames.flightOf(conflict.otherParty(), conflict.otherReference()))}</a>
         @else
           ${page.partyBadge(page.line().party(), false)} ${FlightText.link(page, conflict.ownEntity(), conflict.ownReference())}
         @endif

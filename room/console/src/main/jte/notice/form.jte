@@ -11,6 +11,7 @@
 @import hotline.api.view.TermsViews
 @import hotline.api.view.FlightViews
 @import java.util.List
+@import hotline.api.view.LineAction
 @param hotline.console.page.PageContext page
 @param Assets assets
 @param Pages.Request typed
@@ -24,6 +25,7 @@
 !{var form = page.form(NoticeRequest.Declare.class).withFields("do");}
 <main class="watch2 flight" id="main">
   @template.part.form(form, css = "say", id = "flight", body = @`
+    @template.part.refused(page, LineAction.DECLARE, page.permissions())
     @if(!typed.formField("repeats").isEmpty())<input type="hidden" name="repeats" value="${typed.formField("repeats")}">@endif
     @if(amended != null)
       @if(choice != null)

@@ -4,23 +4,28 @@
 @import hotline.api.view.NoticeStatus
 @import hotline.console.notice.NoticePage
 @import java.util.List
+@import hotline.api.view.LineAction
 @param hotline.console.page.PageContext page
 @param hotline.console.present.FlightText flight
 @param List<FlightViews.Conflict> conflicts
 !{var notice = flight.notice();}
 !{String answers = NoticePage.openConflictMessageId(conflicts);}
 !{boolean inConflict = conflicts.stream().anyMatch(each -> NoticePage.isOpen(page, each));}
+!{var permissions = page.permissionsFor(notice.entity());}
 !{var shift = page.form(NoticeRequest.Shift.class, notice.entity()).withFields("feet");}
 @template.part.pane("nw", page.text("flight.actions"), live = "actions", body = @`
   @if(flight.hasEnded())
     <p class="soft" id="flight-ended">${page.text("flight.has-ended")}</p>
   @else
-    @if(inConflict)<div data-key="find">@template.notice.find(page, notice, answers)</div>@endif
+    @if(notice.state() == NoticeStatus.ACCEPTED)@template.part.refused(page, LineAction.ACTIVATE, permissions)@endif
+    @if(inConflict && permissions.allows(LineAction.MOVE))<div data-key="find">@template.notice.find(page, notice, answers)</div>@endif
     <div class="row" data-key="state">
       @if(notice.state() == NoticeStatus.ACCEPTED || notice.state() == NoticeStatus.NONCONFORMING)
         @template.notice.state(page, notice, NoticeStatus.ACTIVATED, page.text("flight.report.activated"), inConflict ? "btn big" : "btn go big")
       @endif
-      <a class="btn big" href="/notices/${notice.entity()}/amend?answers=${answers}">${page.text("notice.amend")}</a>
+      @if(NoticePage.canAmend(page, notice))
+        <a class="btn big" href="/notices/${notice.entity()}/amend?answers=${answers}">${page.text("notice.amend")}</a>
+      @endif
       @template.notice.end(page, flight, "btn big")
     </div>
     @if(notice.state() != NoticeStatus.CONTINGENT)
@@ -40,13 +45,17 @@
   <div class="stack gap1 while-declared">
     @template.part.pane("ns", page.text("flight.move"), body = @`
       <p>${page.text("notice.move.from", notice.version(), flight.levels(), flight.times())}</p>
-      @template.part.form(shift, body = @`
-        @template.part.hidden(shift, "version", notice.version())
-        @template.part.hidden(shift, "answers", answers)
-        @template.part.field(shift, "feet", page.text("notice.move.feet"), max = 16)
-        @template.part.field(shift, "seconds", page.text("notice.move.time"), max = 16)
-        <button class="btn big">${page.text("notice.move.send")}</button>
-      `)
+      @if(permissions.allows(LineAction.MOVE))
+        @template.part.form(shift, body = @`
+          @template.part.hidden(shift, "version", notice.version())
+          @template.part.hidden(shift, "answers", answers)
+          @template.part.field(shift, "feet", page.text("notice.move.feet"), max = 16)
+          @template.part.field(shift, "seconds", page.text("notice.move.time"), max = 16)
+          <button class="btn big">${page.text("notice.move.send")}</button>
+        `)
+      @else
+        @template.part.refused(page, LineAction.MOVE, permissions)
+      @endif
       @template.plan.locks(page, notice)
     `)
     @template.traffic.flownBy(page, notice)

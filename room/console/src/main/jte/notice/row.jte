@@ -38,7 +38,7 @@
     @for(var conflict : row.conflicts().stream().limit(3).map(each -> new ConflictText(page, each)).toList())
       <a class="conflict-link" href="${conflict.mapUrl()}">${AlarmShapes.renderLabelledShape("p2", Format.isolateValue(conflict.name()))}</a>
     @else
-      <span class="soft">${page.text("page.none")}</span>
+      <span class="soft">${page.text(page.hasUrgentProfile() ? "flights.not-checked" : "page.none")}</span>
     @endfor
     @if(row.conflicts().size() > 3)${Format.isolateValue("+" + (row.conflicts().size() - 3))}@endif
   </td>
@@ -48,7 +48,7 @@
         @if(notice.state() == NoticeStatus.ACCEPTED && !over)
           @template.notice.state(page, notice, NoticeStatus.ACTIVATED, page.text("flight.report.activated"), "btn")
         @endif
-        @if(!over)<a class="btn quiet" href="/notices/${notice.entity()}/amend">${page.text("notice.amend")}</a>@endif
+        @if(!over && NoticePage.canAmend(page, notice))<a class="btn quiet" href="/notices/${notice.entity()}/amend">${page.text("notice.amend")}</a>@endif
         @if(over && NoticePage.canRepeat(page, flight))<a class="btn quiet" href="/notices/${notice.entity()}/repeat">${page.text("flight.repeat")}</a>@endif
         @if(!flight.hasEnded())@template.notice.end(page, flight, "btn quiet")@endif
       </div>

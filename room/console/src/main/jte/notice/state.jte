@@ -3,6 +3,7 @@
 @import hotline.api.view.FlightViews
 @import hotline.api.view.NoticeStatus
 @import hotline.console.notice.FlightBoard
+@import hotline.api.view.LineAction
 @param hotline.console.page.PageContext page
 @param FlightViews.Notice notice
 @param NoticeStatus next
@@ -10,13 +11,15 @@
 @param String css
 !{var form = page.form(NoticeRequest.ChangeState.class, notice.entity());}
 !{boolean onBoard = page.request().path().equals(FlightBoard.PATH);}
-@template.part.form(form, css = "row", explain = false, body = @`
-  @template.part.hidden(form, "version", notice.version())
-  @if(onBoard)
-    @for(String name : FlightBoard.FILTER_FIELDS)
-      @if(!page.submittedValue(name).isEmpty())<input type="hidden" name="${name}" value="${page.submittedValue(name)}">@endif
-    @endfor
-  @endif
-  <button class="${css}" name="state" value="${next.name()}" data-key="${next.name()}"
-          formaction="${form.action() + (onBoard ? "#flight-" + notice.entity() : "")}">${label}</button>
-`)
+@if(next != NoticeStatus.ACTIVATED || page.permissionsFor(notice.entity()).allows(LineAction.ACTIVATE))
+  @template.part.form(form, css = "row", explain = false, body = @`
+    @template.part.hidden(form, "version", notice.version())
+    @if(onBoard)
+      @for(String name : FlightBoard.FILTER_FIELDS)
+        @if(!page.submittedValue(name).isEmpty())<input type="hidden" name="${name}" value="${page.submittedValue(name)}">@endif
+      @endfor
+    @endif
+    <button class="${css}" name="state" value="${next.name()}" data-key="${next.name()}"
+            formaction="${form.action() + (onBoard ? "#flight-" + notice.entity() : "")}">${label}</button>
+  `)
+@endif

@@ -8,6 +8,7 @@
 @import hotline.api.view.NoticePreview
 @import java.time.Duration
 @import hotline.api.view.Certainty
+@import hotline.alarms.TitleNames
 @param hotline.console.page.PageContext page
 @param NoticePreview checked = null
 @param hotline.api.Reply refused = null
@@ -37,8 +38,8 @@
     </h2>
     @for(var conflict : checked.conflicts().stream().limit(10).toList())
       <p>
-        ${page.word("notice.conflict", conflict.certainty())} · ${page.partyBadge(conflict.otherParty(), true)}
-        <a href="${page.noticeUrl(conflict.otherEntity())}">${Format.isolateValue(conflict.otherReference())}</a>
+        ${page.word("notice.conflict", conflict.certainty())} · ${page.partyBadge(conflict.otherParty(), false)}
+        <a href="${page.noticeUrl(conflict.otherEntity())}">${Format.isolateValue(TitleNames.flightOf(conflict.otherParty(), conflict.otherReference()))}</a>
         · ${new hotline.console.conflict.ConflictText(page, conflict).levelsOfDraft()}
         · ${Format.periodHtml(conflict.overlapStart(), conflict.overlapEnd(), page.now())}
         @if(conflict.place() != null)· ${PlaceName.of(page, conflict.place())}@endif

@@ -2,6 +2,7 @@
 @import hotline.api.request.Right
 @import hotline.console.notice.FlightBoard
 @import hotline.console.page.TableRows
+@import hotline.api.view.LineAction
 @param hotline.console.page.PageContext page
 !{var board = FlightBoard.of(page);}
 !{long conflicts = page.activeConflicts().count();}
@@ -10,9 +11,9 @@
 <main class="page" id="main">
   <section class="pane" aria-labelledby="ht">
     <header>
-      <h2 id="ht"><span id="ht-count" data-live>${page.text("flights.count", conflicts, board.total())}</span></h2>
+      <h2 id="ht"><span id="ht-count" data-live>${page.hasUrgentProfile() && conflicts == 0 ? page.text("profile.not-checked", page.line().urgentProfile().displayName()) : page.text("flights.count", conflicts, board.total())}</span></h2>
       <div id="ht-resolve" data-live>
-        @if(conflicts > 0 && page.offers(Right.SPEAK))@template.plan.resolve(page)@endif
+        @if(conflicts > 0 && page.offers(Right.SPEAK) && page.permissions().allows(LineAction.MOVE))@template.plan.resolve(page)@endif
       </div>
     </header>
     <form class="foot row" method="get" action="/flights">

@@ -1,8 +1,10 @@
 <%-- The latest plan: its progress, its moves, and the conflicts that remain. --%>
 @import hotline.api.view.PlanViews.PlanState
+@import hotline.api.view.LineAction
 @param hotline.console.page.PageContext page
 !{var plan = page.isObserver() ? null : page.api().planner().plan().orElse(null);}
 <main class="page" id="main">
+  @template.part.refused(page, LineAction.MOVE, page.permissions())
   <div class="stack gap1" id="plan" data-live>
     @template.part.pane("pt", page.text("plan.latest"), aside = plan == null ? null : page.time(plan.started()),
         body = @`

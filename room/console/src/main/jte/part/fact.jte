@@ -3,4 +3,4 @@
 @import hotline.console.page.Html
 @param Content name
 @param Object value
-@if(value != null)<dt>${name}</dt><dd>${Html.of(value)}</dd>@endif
+@if(value != null)<dt>${name}</dt> <dd>${Html.of(value)}</dd>@endif

@@ -10,7 +10,7 @@
     <tr class="p2">
       <th scope="row"><a href="${page.noticeUrl(conflict.ownEntity())}">${Format.isolateValue(hotline.api.view.ConflictName.of(conflict.ownReference(), conflict.otherReference()))}</a></th>
       <td>
-        ${FlightText.link(page, conflict.ownEntity(), conflict.ownReference())} × ${Format.isolateValue(conflict.otherReference())}
+        ${FlightText.link(page, conflict.ownEntity(), conflict.ownReference())} × ${FlightText.link(page, conflict.otherReference(), conflict.otherReference())}
         ${page.partyBadge(conflict.otherParty(), true)}
       </td>
       <td class="full wrap-ok">${page.localise(conflict.why())}</td>

@@ -36,11 +36,13 @@
         <p>${Format.userText(line.name())} · ${page.text("paper.printed", Texts.localise(page.now()), us)}</p>
         <p>${page.text("paper.use")}</p>
       </div>
-      <div class="digest">
-        <div>${page.text("paper.code")}</div>
-        <div class="code">${Format.isolateValue(code)}</div>
-        <div>${page.text("record.size", line.record().size(), line.record().confirmedSize())}</div>
-      </div>
+      @if(!page.hasUrgentProfile())
+        <div class="digest">
+          <div>${page.text("paper.code")}</div>
+          <div class="code">${Format.isolateValue(code)}</div>
+          <div>${page.text("record.size", line.record().size(), line.record().confirmedSize())}</div>
+        </div>
+      @endif
     </div>
     <h2>${page.text("paper.message")}</h2>
     <div class="boxes">
@@ -79,10 +81,12 @@
     <h2>${page.text("paper.script")}</h2>
     <ol class="script">
       <li><q>${page.text("paper.say.call", us)}</q></li>
-      <li><span>
-        <q>${page.text("paper.say.code", line.record().size(), SpokenCode.spellOut(code))}</q>
-        ${page.text("paper.do.code")}
-      </span></li>
+      @if(!page.hasUrgentProfile())
+        <li><span>
+          <q>${page.text("paper.say.code", line.record().size(), SpokenCode.spellOut(code))}</q>
+          ${page.text("paper.do.code")}
+        </span></li>
+      @endif
       <li><span>
         <q>${page.word("paper.mode", line.mode())} ${page.text("paper.say.kind", kind)}</q>
         @if(passed.isPresent())

@@ -17,6 +17,6 @@
     <h2>${page.text("traffic.advice.title")}</h2>
     <a href="/alerts/${alert.number()}">${page.text("todo.details")}</a>
   </header>
-  <p>@template.traffic.coordinated(page, detail)</p>
+  <div>@template.traffic.coordinated(page, detail)</div>
   <p class="note">${page.text("traffic.advice.note")}</p>
 </div>

@@ -3,10 +3,12 @@
 @import hotline.console.notice.FlightShift
 @import hotline.console.page.Format
 @import hotline.console.conflict.ConflictText
+@import hotline.api.view.LineAction
 @param hotline.console.page.PageContext page
 @param hotline.console.sideview.ConflictProfile profile
 !{var conflict = profile.conflict();}
-!{var found = FlightShift.recentSearch(page, profile.own());}
+!{boolean movable = page.permissionsFor(conflict.ownEntity()).allows(LineAction.MOVE);}
+!{var found = movable ? FlightShift.recentSearch(page, profile.own()) : null;}
 !{var best = found == null || found.moves().isEmpty() ? null : found.moves().getFirst();}
 !{String other = Format.party(conflict.otherParty());}
 <div class="side-figure">
@@ -29,7 +31,7 @@
         </li>
       @endfor
     @endif
-    @if(best == null && page.offers(Right.SPEAK))
+    @if(movable && best == null && page.offers(Right.SPEAK))
       <li data-key="${found == null ? "search" : "search-again"}" data-search="${found == null ? conflict.ownEntity() + ":" + profile.own().version() : null}">
         <p role="status">
           @if(found == null)
@@ -38,7 +40,7 @@
             ${found.problem() == null ? page.text("notice.move.none") : page.localise(found.problem())}
           @endif
         </p>
-        @template.sideview.search(page, conflict, ConflictText.selectionKey(conflict), "btn", page.text("side.search"))
+        @template.sideview.search(page, conflict, "here", "btn", page.text("side.search"))
       </li>
     @endif
     @if(found != null && best == null)

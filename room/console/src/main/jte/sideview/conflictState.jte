@@ -1,7 +1,9 @@
-<%-- Who has to act on a conflict. On a card, the ordinary cases are brief, and share a line with the miss distance. --%>
+<%-- Who has to act on a conflict. On a card, the ordinary cases are brief. --%>
 @import hotline.api.view.ConflictState
 @import hotline.api.view.PartyState
 @import hotline.console.page.Format
+@import hotline.api.view.Permissions
+@import hotline.api.view.LineAction
 @param hotline.console.page.PageContext page
 @param hotline.api.view.FlightViews.Conflict conflict
 @param boolean brief = false
@@ -19,10 +21,15 @@
 @else
   ${page.text("todo.conflict.theirs", other)}
 @endif
-@if(brief && conflict.horizontalMm() != null && conflict.verticalFeet() != null)
-  · ${page.text("todo.conflict.apart", Format.isolateValue(Format.describeClosestApproach(conflict)))}
-@endif
-@if(!page.isReplay() && page.line().parties().stream().anyMatch(party -> party.state() == PartyState.SUSPENDED
-    && (party.own() || party.party().equals(conflict.otherParty()))))
-  <br><b>${page.text(page.api().rulesVersion().rules().inForce() < 3 ? "todo.conflict.suspended" : "todo.conflict.suspended.movable", other)}</b>
+@if(!page.isReadOnly())
+  !{var permissions = page.permissionsFor(conflict.ownEntity());}
+  @if(!permissions.allows(LineAction.MOVE))
+    <br><b>${page.text("todo.conflict.suspended", other)}</b>
+  @elseif(permissions.grantOf(LineAction.MOVE) == Permissions.Grant.LIMITED)
+    <br><b>${page.text("todo.conflict.suspended.limited", permissions.moveLimits())}</b>
+  @endif
+  @if(page.otherParties().stream().anyMatch(each -> each.party().equals(conflict.otherParty()) && each.state() == PartyState.SUSPENDED)
+      && permissions.allows(LineAction.DECLARE))
+    <br><b>${page.text("todo.suspended", other)}</b>
+  @endif
 @endif

@@ -1,28 +1,19 @@
-<%-- What a suspension refuses, and what still works. --%>
+<%-- What the node accepts and refuses. The urgent messages are not subject to any rule. --%>
+@import hotline.api.view.Permissions
 @import hotline.console.status.StatusPage
+@import hotline.console.page.AlarmShapes
 @param hotline.console.page.PageContext page
-@param boolean wholeLine
-!{var kinds = StatusPage.partitionKindsByRefusal(page, wholeLine);}
-<div class="page three">
-  <div>
-    <h3 id="k1">${page.text("status.refused")}</h3>
-    <ul class="rules">
-      @for(String kind : kinds.get(true))
-        <li>${page.word("status.kind", kind)}</li>
-      @else
-        <li>${page.text("status.nothing")}</li>
-      @endfor
-    </ul>
-  </div>
-  <div>
-    <h3 id="k2">${page.text("status.works")}</h3>
-    <ul class="rules">
-      @for(String kind : kinds.get(false))<li>${page.word("status.kind", kind)}</li>@endfor
-      @for(String what : page.textColumns("status.works.list"))<li>${what}</li>@endfor
-    </ul>
-  </div>
-  <div>
-    <h3 id="k3">${page.text("status.always")}</h3>
-    <ul class="rules">@for(String what : page.textColumns("status.always.list"))<li>${what}</li>@endfor</ul>
-  </div>
-</div>
+@param Permissions permissions
+<table class="grants">
+  <tr><th scope="row">${page.text("status.urgent")}</th><td>${page.text("status.grant.yes")}</td></tr>
+  @for(var group : StatusPage.actionsByGrant(permissions).entrySet())
+    !{var grant = group.getKey();}
+    <tr data-grant="${grant}" data-actions="${group.getValue().toString()}">
+      <th scope="row">${page.localise(group.getValue().stream().map(each -> page.word("status.action", each)).toList())}</th>
+      <td>
+        ${grant == Permissions.Grant.NO ? AlarmShapes.renderLabelledShape("p2", page.word("status.grant", grant)) : page.word("status.grant", grant)}
+        @if(grant == Permissions.Grant.LIMITED)${page.localise(permissions.moveLimits())}@endif
+      </td>
+    </tr>
+  @endfor
+</table>

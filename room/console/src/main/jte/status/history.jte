@@ -5,7 +5,7 @@
 @import java.util.List
 @param hotline.console.page.PageContext page
 @param List<Views.Offer> offers
-!{var last = page.view().partyStatus().entriesDuringLastSuspension().orElse(null);}
+@param hotline.api.view.TermsViews.Reconciliation last
 @if(last != null)
   @template.part.pane("rc", page.text("status.meanwhile"), body = @`
     !{var by = Format.party(last.suspendedBy());}

@@ -5,6 +5,7 @@
 @import hotline.api.request.StatusRequest
 @import hotline.api.view.Views
 @import java.util.List
+@import hotline.console.status.StatusPage
 @param hotline.console.page.PageContext page
 @param Views.Offer offer
 @param List<Views.Offer> all
@@ -28,7 +29,7 @@
       <%-- Not an input: Enter there would press Accept. --%>
       @if(!offer.own())@template.part.area(form, "reason", page.text("offer.reason"), max = 500)@endif
       <div class="row">
-        @for(String verb : offer.own() ? List.of("withdraw") : List.of("accept", "refuse"))
+        @for(String verb : StatusPage.responsesTo(page, offer))
           @template.part.button(form, "verb", verb, page.word("offer.verb", verb))
         @endfor
       </div>

@@ -11,6 +11,7 @@
   @template.part.hidden(form, "counters", counters)
   @template.part.area(form, "words", page.text("offer.words"), max = 1000)
   @template.part.field(form, "lapses", page.text("offer.open-for"), max = 20, preset = "60")
-  @template.status.fields(page, form, unfolded = true)
+  @template.status.fields(page, form)
+  <p class="note">${page.text("offer.silence")}</p>
   <button class="btn big">${button}</button>
 `)

@@ -12,7 +12,7 @@
 @param List<TermsViews.ChannelWord> words
 <section class="pane stmt ${page.partyStyleCode(party.party())}" aria-labelledby="p-${party.party()}">
   <header>
-    <h2 id="p-${party.party()}">${page.text("status.says", page.partyBadge(party.party(), true))}</h2>
+    <h2 id="p-${party.party()}">${page.partyBadge(party.party(), true)}</h2>
     @template.notice.mode(page, page.line().mode())
   </header>
   <div class="body stack">
@@ -35,7 +35,7 @@
         @if(party.condition() != null)
           <dt>${page.text("condition.title")}</dt><dd>@template.status.condition(page, party.condition())</dd>
         @endif
-        @template.part.fact(page.text("status.from"), page.localise(party.effective()))
+        @template.part.fact(page.text(party.effective().isAfter(page.now()) ? "status.from" : "field.since"), page.localise(party.effective()))
         @if(!signedThen)@template.part.fact(page.text("status.said"), page.localise(party.said()))@endif
       </dl>
       @if(ConditionFields.hasOwnText(party))<blockquote>${Format.userText(party.words())}</blockquote>@endif
@@ -47,5 +47,6 @@
         @template.status.word(page, word)
       @endif
     @endfor
+    @if(party.own() && !page.isReadOnly())@template.status.actions(page, party, words)@endif
   </div>
 </section>

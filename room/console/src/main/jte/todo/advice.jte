@@ -6,11 +6,12 @@
 !{var detail = AlertAdvice.advisedAlertOf(alerts, page.api().alerts()::alert).orElse(null);}
 @if(detail != null)
   !{var track = detail.first();}
-  @template.traffic.coordinated(page, detail)
   @for(var aircraft : AlertAdvice.otherDoubtfulAircraft(alerts, detail.alert()))
-    <span class="advice"><b>${page.localise(aircraft.doubt().adviceFor(TrafficText.displayName(aircraft)))}</b></span>
+    <p class="advice"><b>${page.localise(aircraft.doubt().adviceFor(TrafficText.displayName(aircraft)))}</b></p>
   @endfor
-  @if(track != null && track.latNanodegrees() != null && track.lngNanodegrees() != null)
-    ${page.text("message.place", page.describePosition(track.latNanodegrees(), track.lngNanodegrees()))}
-  @endif
+  @template.traffic.coordinated(page, detail, facts = @`
+    @if(track != null && track.latNanodegrees() != null && track.lngNanodegrees() != null)
+      @template.part.fact(page.text("field.where"), page.localise(page.describePosition(track.latNanodegrees(), track.lngNanodegrees())))
+    @endif
+  `)
 @endif

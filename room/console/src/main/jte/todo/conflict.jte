@@ -3,12 +3,14 @@
 @import hotline.console.notice.FlightShift
 @import hotline.console.page.Format
 @import hotline.console.sideview.ConflictProfile
+@import hotline.api.view.LineAction
 @param hotline.console.page.PageContext page
 @param hotline.api.view.FlightViews.Conflict conflict
 !{var call = conflict.messageId() == null ? null : page.api().messages().message(conflict.messageId()).orElse(null);}
-!{boolean calls = conflict.unresolvable() || !conflict.toMove().equals(page.line().party());}
+!{boolean movable = page.permissionsFor(conflict.ownEntity()).allows(LineAction.MOVE);}
+!{boolean calls = !movable || conflict.unresolvable() || !conflict.toMove().equals(page.line().party());}
 !{boolean callLeads = calls && !conflict.offersMoveToThisParty();}
-!{var profile = page.offers(Right.SPEAK) ? ConflictProfile.of(page, conflict) : null;}
+!{var profile = movable && page.offers(Right.SPEAK) ? ConflictProfile.of(page, conflict) : null;}
 <p>
   @template.sideview.conflictState(page, conflict, brief = true)
   @if(call != null && !call.answers().isEmpty())
@@ -16,12 +18,19 @@
     <br><b>${page.text("todo.conflict.answered", Format.party(answer.party()), answer.word(), answer.said())}</b>
   @endif
 </p>
-<p>@template.todo.conflictSummary(page, conflict)</p>
+!{var text = new hotline.console.conflict.ConflictText(page, conflict);}
+<dl class="facts whole">
+  @template.part.fact(page.text("field.where"), text.place())
+  @template.part.fact(page.text("field.levels"), text.levels())
+  @if(conflict.horizontalMm() != null && conflict.verticalFeet() != null)
+    @template.part.fact(page.text("field.closest"), Format.isolateValue(Format.describeClosestApproach(conflict)))
+  @endif
+</dl>
 @if(conflict.marginsOnly() || conflict.pathsKeepMinima())<p class="note">@template.sideview.conflictReason(page, conflict, showsMinima = false)</p>@endif
 @if(profile != null)
   !{var found = FlightShift.recentSearch(page, profile.own());}
   @if(found == null || found.moves().isEmpty())
-    @template.sideview.search(page, conflict, "", callLeads ? "btn" : "btn go", page.text("todo.conflict.search"))
+    @template.sideview.search(page, conflict, "card", callLeads ? "btn" : "btn go", page.text("todo.conflict.search"))
   @else
     !{var move = found.moves().getFirst();}
     <div data-key="${"move:" + move.feet() + ":" + move.seconds()}">@template.sideview.apply(page, profile, move, "btn", profile.describe(move))</div>

@@ -8,7 +8,7 @@
   @for(var flight : named)
     <span class="nw">
       ${page.partyBadge(flight.party(), false)}
-      <a href="/?view=map&amp;select=flight:${flight.entity()}" data-select="flight:${flight.entity()}">${Format.isolateValue(flight.name())}</a>
+      <a href="/?view=map&amp;select=flight:${flight.entity()}" data-select="flight:${flight.entity()}">${Format.isolateValue(flight.own() ? flight.name() : hotline.alarms.TitleNames.flightOf(flight.party(), flight.name()))}</a>
     </span>
   @endfor
 </p>

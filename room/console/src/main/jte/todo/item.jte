@@ -18,7 +18,7 @@
 !{boolean several = item.kind() == ItemKind.CONFLICT_BATCH || (item.flood() != null && !item.flood().own());}
 !{boolean brief = !card && ItemCard.fitsOneLine(item);}
 <li class="item ${priority}${brief ? " brief" : ""}" data-state="${item.state().name().toLowerCase(java.util.Locale.ROOT)}"
-    data-key="${item.key()}" data-late="${overdue}" data-select="${selection}">
+    data-key="${item.key()}" data-late="${overdue}" data-select="${selection}" data-aircraft="${item.sounds() && !ItemCard.tracksOf(item).isEmpty() ? ItemCard.tracksOf(item) : null}">
   @if(item.isConflict())
     <span class="shape conflict">${AlarmShapes.renderShape("p2")}</span>
     <h3><a href="/?view=map&amp;select=${selection}" data-select="${selection}">${ItemCard.title(page, item)}</a></h3>

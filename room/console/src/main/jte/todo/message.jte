@@ -9,7 +9,10 @@
 !{var message = text.message();}
 !{var warning = text.trafficWarning();}
 !{boolean answerable = text.canBeAnswered() && (text.kind().raisesAlarm() || message.replyBy() != null);}
-<p>@template.message.state(page, text, brief = true, showsSent = warning == null)</p>
+<p>@template.message.state(page, text, brief = true)</p>
+@if(text.needsAddressees() && message.understood().keepOut() == null)
+  <dl class="facts whole" data-key="to">@template.part.fact(page.text("field.to"), page.localise(text.addressees()))</dl>
+@endif
 @if(warning != null)
   @template.traffic.warning(page, message, warning)
 @elseif(message.understood().keepOut() != null)
@@ -25,7 +28,7 @@
   </div>
 @elseif(!text.isLifting())
   @if(!text.isCallSummary() && !message.own())<p>@template.language.brief(message)</p>@endif
-  <p>@template.message.content(page, message, text.cardText())</p>
+  @template.message.fields(page, text)
   @if(text.claimsAdvice())<p>${page.text("traffic.advice.claim", Format.party(message.from()))}</p>@endif
 @endif
 @if(answerable && text.asksAboutAircraft())<p><b>${page.text("todo.aircraft-question")}</b></p>@endif

@@ -3,14 +3,12 @@
 @param hotline.console.page.PageContext page
 @param FlightAttentionApi.OffPlanFlight flight
 !{var notice = page.findNotice(flight.entity()).orElse(null);}
-<p>
-  ${page.text("todo.off-plan.why")}
-  @if(notice != null)
-    !{var text = hotline.console.present.FlightText.of(page, notice);}
-    ${page.text("todo.off-plan.declared", text.levels(),
-        text.times())}
-    @if(notice.seen() != null)<b>${page.localise(notice.seen().words())}</b>@endif
-  @endif
-</p>
+<p><b>${page.text("todo.off-plan.why")}</b></p>
+@if(notice != null)
+  <dl class="facts whole">
+    @if(notice.seen() != null)@template.part.fact(page.text("notice.seen"), page.localise(notice.seen().words()))@endif
+    @template.part.fact(page.text("field.declared"), hotline.console.present.FlightText.of(page, notice).summary())
+  </dl>
+@endif
 @if(!flight.own())@template.message.call(page, flight.party())@endif
 <a href="${page.noticeUrl(flight.entity())}">${page.text("todo.details")}</a>

@@ -8,10 +8,12 @@
 @param hotline.console.page.PageContext page
 @param Views.Offer offer
 <p>${Format.userText(offer.words())}</p>
-<p>${page.text("todo.offer.scope", ConditionFields.describeScope( offer.scope()))}</p>
-@if(offer.condition() != null)<div class="whole">@template.status.condition(page, offer.condition())</div>@endif
+<dl class="facts whole">
+  @template.part.fact(page.text("offer.restores"), ConditionFields.describeScope(offer.scope()))
+  @if(offer.condition() != null)<dt>${page.text("condition.title")}</dt><dd>@template.status.condition(page, offer.condition())</dd>@endif
+</dl>
 @if(page.offers(Right.DECIDE))
-  @for(String verb : List.of("accept", "refuse"))
+  @for(String verb : hotline.console.status.StatusPage.responsesTo(page, offer))
     @template.part.form(page.form(StatusRequest.Decide.class, offer.id(), verb), explain = false, body = @`
       <button class="btn big">${page.word("todo.offer.verb", verb)}</button>
     `)

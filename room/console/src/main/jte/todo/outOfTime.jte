@@ -2,17 +2,15 @@
 @import hotline.console.page.Format
 @param hotline.console.page.PageContext page
 @param hotline.api.query.FlightAttentionApi.OutOfTimeFlight flight
-<p>
-  ${page.text(flight.early() ? "todo.out-of-time.start" : "todo.out-of-time.end", flight.declared())}
-  @if(flight.heldUntil() != null)
-    ${page.text("todo.out-of-time.held", flight.heldUntil())}
-  @else
-    ${page.text("todo.out-of-time.released")}
-  @endif
+<dl class="facts whole">
+  @template.part.fact(page.text("field.declared"), page.text(flight.early() ? "todo.out-of-time.start" : "todo.out-of-time.end", flight.declared()))
+  @template.part.fact(page.text("field.airspace"),
+      value = flight.heldUntil() == null ? page.text("todo.out-of-time.released") : page.text("todo.out-of-time.held", flight.heldUntil()))
   @if(!flight.nearby().isEmpty())
-    <b class="line">${page.text("todo.out-of-time.nearby", Format.isolateValue(String.join(", ", flight.nearby())))}</b>
+    <dt>${page.text("field.nearby")}</dt>
+    <dd><b>${page.localise(flight.nearby().stream().map(each -> hotline.console.present.FlightText.link(page, each, each)).toList())}</b></dd>
   @endif
-</p>
+</dl>
 @if(flight.own())
   <a class="btn big" href="${page.noticeUrl(flight.entity())}">${page.text("todo.out-of-time.amend")}</a>
 @else

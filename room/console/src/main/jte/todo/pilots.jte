@@ -7,19 +7,17 @@
 !{var all = group.instructions();}
 !{var shown = all.stream().limit(6).toList();}
 !{var form = page.form(NoticeRequest.ConfirmInstructions.class);}
-@if(all.size() == 1 && all.getFirst().keepOut() == null)
-  <p>${page.text("pilot.why")}</p>
+@if(all.size() == 1)
+  @template.part.say(page, page.text("say.label.planned"), java.util.List.of(), all.getFirst().phrase())
   <a href="${page.noticeUrl(all.getFirst().entity())}">${page.text("todo.details")}</a>
 @else
   <ul class="whole pilots">
     @for(var each : shown)
       <li data-key="${each.id()}">
-        <span><a href="${page.noticeUrl(each.entity())}">${Format.isolateValue(each.name())}</a>: ${page.localise(each.words())}</span>
-        @if(all.size() > 1)
-          @template.part.form(form, css = "commits", explain = false, body = @`
-            @template.part.button(form, "ids", each.id(), page.text("pilot.told"), css = "btn")
-          `)
-        @endif
+        <a class="phrase" href="${page.noticeUrl(each.entity())}">${page.localise(each.phrase())}</a>
+        @template.part.form(form, css = "commits", explain = false, body = @`
+          @template.part.button(form, "ids", each.id(), page.text("pilot.told"), css = "btn")
+        `)
       </li>
     @endfor
   </ul>

@@ -4,7 +4,13 @@
 @param hotline.console.page.PageContext page
 @param ProximityViews.Warning warning
 @if(warning.contactLost() != null)<p><b>${page.text("todo.contact-lost.why")}</b></p>@endif
-@template.traffic.intruders(page, warning, 2)
+!{var first = warning.aircraft().getFirst();}
+<dl class="facts whole">
+  <dt>${page.text("field.aircraft")}</dt><dd>@template.traffic.intruders(page, warning, 2)</dd>
+  @if(first.latNanodegrees() != null && first.lngNanodegrees() != null)
+    @template.part.fact(page.text("field.where"), page.localise(page.describePosition(first.latNanodegrees(), first.lngNanodegrees())))
+  @endif
+</dl>
 @if(warning.quiet())<p class="note">${page.text(warning.strangers() ? "proximity.strangers.earlier" : "proximity.separated")}</p>@endif
 @if(warning.strangers())@template.traffic.followUp(page, warning)@endif
 @if(warning.keepOut())
@@ -12,4 +18,4 @@
 @elseif(warning.own() && warning.line() == null &&  warning.state() != AlertState.PAST)
   <a class="btn big" href="/notices/${warning.entity()}#nc">${page.text("proximity.identify")}</a>
 @endif
-<a href="/traffic#tp">${page.text("proximity.show")}</a>
+<a href="/traffic#tp">${page.text("todo.details")}</a>

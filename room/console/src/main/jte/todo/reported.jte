@@ -5,11 +5,12 @@
 @param hotline.api.view.traffic.PositionViews.ReportedAlert alert
 !{boolean advises = alert.advice() != null && alert.state() != AlertState.PAST;}
 @if(alert.contactLost() != null)<p><b>${page.text("todo.contact-lost.why")}</b></p>@endif
-<p>
-  @if(advises)<span class="advice"><b>${page.localise(alert.advice())}</b></span>@endif
-  @if(advises)<span class="expected">${page.text("traffic.advice.cockpit")}</span>@endif
-  ${page.localise(alert.details())}
-</p>
+@if(advises && alert.call() != null)
+  @template.part.say(page, page.text("say.label"), alert.call().cautions(), alert.call().phrase())
+@elseif(advises)
+  <p class="advice"><b>${page.localise(alert.advice())}</b></p>
+@endif
+@if(alert.details() != null)<p>${page.localise(alert.details())}</p>@endif
 <p class="note">${page.text("positions.alert.source", Format.party(alert.party()))}</p>
 @if(alert.state() != AlertState.PAST || alert.contactLost() != null)
   @template.message.call(page, alert.party())

@@ -5,16 +5,15 @@
 @param hotline.console.page.PageContext page
 @param Views.PartyStatus party
 @if(party.statementId() != null && party.parts().isEmpty() && ConditionFields.hasOwnText(party))
-  <p>${Format.userText(party.words())}</p>
+  <blockquote class="whole">${Format.userText(party.words())}</blockquote>
 @endif
-@if(party.condition() != null)
-  <p>${page.text("todo.condition", party.condition().words())}</p>
-  @if(party.condition().words().isEmpty())
-    <div class="whole">@template.status.condition(page, party.condition())</div>
-  @endif
+@if(party.condition() != null || !party.parts().isEmpty())
+  <dl class="facts whole">
+    @if(party.condition() != null)<dt>${page.text("condition.title")}</dt><dd>@template.status.condition(page, party.condition())</dd>@endif
+    @for(var part : party.parts())
+      @template.part.fact(page.word("frame.state", part.state()), ConditionFields.describeScope(part.scope()))
+    @endfor
+  </dl>
 @endif
-@for(var part : party.parts())
-  <p>${page.word("frame.state", part.state())}: ${ConditionFields.describeScope( part.scope())}</p>
-@endfor
 @if(party.restored() == null)<p>${page.text("todo.suspended.works")}</p>@endif
-<a class="btn big" href="/status">${page.text("todo.status.show")}</a>
+<a href="/status">${page.text("menu.status")}</a>

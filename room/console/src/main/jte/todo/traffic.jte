@@ -3,7 +3,6 @@
 @import hotline.console.traffic.TrafficText
 @import hotline.api.request.AlertRequest
 @import hotline.api.view.traffic.AlertState
-@import hotline.api.input.Distances
 @import hotline.api.request.Right
 @import hotline.api.view.traffic.TrafficViews
 @import hotline.console.todo.AdviceMode
@@ -15,16 +14,19 @@
 !{var warned = TrafficText.warningTime(alerts);}
 !{boolean live = alert.state() != AlertState.PAST;}
 @if(alert.contactLost() != null)<p><b>${page.text("todo.contact-lost.why")}</b></p>@endif
-<p>
-  <span data-advice="${alert.number()}" data-kept="${advice == AdviceMode.KEPT}">
-    @if(advice == AdviceMode.INCLUDED)${hotline.console.todo.ItemCard.advice(page, alerts)}@endif
-  </span>
+@if(alert.heights() != null && alert.heights() != hotline.api.view.traffic.AlertHeights.PRESSURE)
+  <p data-key="heights"><b>${TrafficText.describeHeightComparison(page, alert)}</b></p>
+@endif
+<div class="whole" data-key="advice" data-advice="${alert.number()}" data-kept="${advice == AdviceMode.KEPT}">
+  @if(advice == AdviceMode.INCLUDED)${hotline.console.todo.ItemCard.advice(page, alerts)}@endif
+</div>
+<dl class="facts whole">
+  @if(live)@template.part.fact(page.text("field.levels"), TrafficText.levelsOf(alert))@endif
   @if(nearest != null)
-    ${page.text("todo.traffic.nearest", Format.isolateValue(Distances.formatSeparation(nearest.closestMm())), TrafficText.feetOrUnknown(nearest, nearest.closestFt()))}
+    @template.part.fact(page.text("field.closest"), TrafficText.formatSeparation(nearest, nearest.closestMm(), nearest.closestFt()))
   @endif
-  ${TrafficText.describeHeightComparison(page, alert)}
-  @if(warned != null)${page.text("todo.traffic.warned", warned)}@endif
-</p>
+  @if(warned != null)@template.part.fact(page.text("field.warned"), page.time(warned))@endif
+</dl>
 @if(live && warned == null && page.offers(Right.RESPOND))
   !{var form = page.form(AlertRequest.Warn.class, alert.number());}
   @template.part.form(form, body = @`
@@ -39,6 +41,6 @@
   @for(var party : page.otherParties())@template.message.call(page, party.party())@endfor
 @endif
 @if(live)
-  <a href="/?view=map&amp;select=alert:${alert.number()}" data-select="alert:${alert.number()}">${page.text("todo.traffic.show")}</a>
+  <a href="/?view=map&amp;select=alert:${alert.number()}" data-select="alert:${alert.number()}">${page.text("todo.show-on-map")}</a>
 @endif
 <a href="/alerts/${alert.number()}">${page.text("todo.details")}</a>

@@ -17,7 +17,7 @@
       @template.traffic.aircraft(page, alert.first()) · @template.traffic.aircraft(page, alert.second())
     </p>
     ${TrafficText.describeHeightComparison(page, alert)}
-    <p>@template.traffic.coordinated(page, detail)</p>
+    <div>@template.traffic.coordinated(page, detail)</div>
     <dl class="facts">
       <dt>${page.text("traffic.begins")}</dt><dd>${Format.timeToTheSecond(alert.begins(), page.now())}</dd>
       <dt>${page.text("traffic.closest")}</dt><dd>${TrafficText.formatSeparation(alert, alert.closestMm(), alert.closestFt())}</dd>
@@ -33,7 +33,7 @@
       @template.part.fact(page.text("traffic.radio"), detail.frequencies().isEmpty() ? null
         : page.localise(detail.frequencies()))
     </dl>
-    <p><a class="btn" href="/?view=map&amp;select=alert:${alert.number()}">${page.text("todo.show-on-map")}</a></p>
+    <p><a class="btn" href="/?view=map&amp;select=alert:${alert.number()}">${page.text("search.on-map")}</a></p>
   `, aside = page.text("traffic.as-of", detail.at()))
   <div id="al-advice" data-live>
     @if(alert.state() != hotline.api.view.traffic.AlertState.PAST)
@@ -45,8 +45,8 @@
             <td>${page.word("traffic.effect", advice.effect())}</td>
             <td class="full strong">${page.localise(advice.words())}</td>
             <td class="full">
-              @for(var harm : TrafficText.describeSideEffects(page, advice))
-                <p class="v warn">${AlarmShapes.renderShape("p2")} ${harm}</p>
+              @for(var harm : TrafficText.describeSideEffects(advice))
+                <p class="v warn">${AlarmShapes.renderShape("p2")} ${page.localise(harm)}</p>
               @else
                 ${page.text("traffic.harmless")}
               @endfor

@@ -65,7 +65,7 @@
       @for(var reported : shared.tracks())
         !{var track = reported.track();}
         <tr>
-          <th scope="row">${page.partyBadge(reported.party(), true)} <a href="${page.noticeUrl(reported.entity())}">${Format.isolateValue(reported.reference())}</a></th>
+          <th scope="row">${page.partyBadge(reported.party(), true)} <a href="${page.noticeUrl(reported.entity())}">${Format.isolateValue(hotline.alarms.TitleNames.flightCode(reported.reference()))}</a></th>
           <td>${TrafficText.formatPosition(track)}</td>
           <td>${track.pressureFt() == null ? TrafficText.formatWithUnit(track.geometricFt(), " ft GNSS") : TrafficText.formatWithUnit(track.pressureFt(), " ft")}</td>
           <td>${TrafficText.formatWithUnit(track.speedKnots(), " kt")}</td>

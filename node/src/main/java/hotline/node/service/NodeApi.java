@@ -1,6 +1,7 @@
 package hotline.node.service;
 
 import hotline.api.RecordUnavailableException;
+import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.access.UrgentProfileLimits;
 import hotline.api.input.FieldReader;
@@ -22,6 +23,7 @@ import hotline.api.query.LineQueries;
 import hotline.api.query.NodeQueries;
 import hotline.api.query.OfflineTransferApi;
 import hotline.api.query.Past;
+import hotline.api.query.PermissionApi;
 import hotline.api.query.PhraseReviewApi;
 import hotline.api.query.PlanApi;
 import hotline.api.query.PositionApi;
@@ -133,7 +135,7 @@ public final class NodeApi implements LineApi {
     RequestService current = requestServiceSupplier.get();
     return current == null
         ? urgentOnlyServiceSupplier.get().submit(request)
-        : current.submit(request);
+        : explainIfClosed(current, current.submit(request));
   }
 
   @Override
@@ -143,13 +145,15 @@ public final class NodeApi implements LineApi {
             || requests.stream()
                 .anyMatch(each -> isExecutedHere(each) || profileExcluding(each).isPresent())
         ? LineApi.super.submitAll(requests)
-        : current.submitAll(requests);
+        : explainIfClosed(current, current.submitAll(requests));
   }
 
   @Override
   public Reply declareOnce(String key, NoticeRequest.Declare request) {
     RequestService current = requestServiceSupplier.get();
-    return current == null ? submit(request) : current.declareOnce(key, request);
+    return current == null
+        ? submit(request)
+        : explainIfClosed(current, current.declareOnce(key, request));
   }
 
   @Override
@@ -157,7 +161,21 @@ public final class NodeApi implements LineApi {
     RequestService current = requestServiceSupplier.get();
     return current == null
         ? LineApi.super.submitAll(List.copyOf(requests))
-        : current.declareAllOnce(key, requests);
+        : explainIfClosed(current, current.declareAllOnce(key, requests));
+  }
+
+  private List<Reply> explainIfClosed(RequestService used, List<Reply> replies) {
+    return replies.stream().map(each -> explainIfClosed(used, each)).toList();
+  }
+
+  /**
+   * Corrects the reason of a request that failed because a reload closed its files, which the
+   * service cannot distinguish from a fault of the disk.
+   */
+  private Reply explainIfClosed(RequestService used, Reply reply) {
+    return (reply.code().equals(RefusalCodes.DISK) && !used.equals(requestServiceSupplier.get()))
+        ? Reply.refused(RefusalCodes.URGENT_ONLY, Sentence.of("reply.reopening"))
+        : reply;
   }
 
   private Optional<UrgentProfile> profileExcluding(Request request) {
@@ -286,6 +304,11 @@ public final class NodeApi implements LineApi {
   @Override
   public NodeQueries.NoticePreviewQueries noticePreviews() {
     return requireRequestService().guidance;
+  }
+
+  @Override
+  public PermissionApi permissions() {
+    return requireRequestService().services.permissions;
   }
 
   @Override

@@ -23,6 +23,7 @@ import hotline.node.service.notice.ExcludedNoticeViews;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.VolumeDisclosure;
 import hotline.node.service.record.RecordService;
+import hotline.node.service.status.PermissionService;
 import hotline.node.service.status.StatusHistoryViews;
 import hotline.node.service.status.StatusService;
 import hotline.node.service.terms.RulesService;
@@ -30,7 +31,9 @@ import hotline.node.service.terms.TermsService;
 
 /** The services that read the record, either in its current state or as of a past instant. */
 final class RecordServices {
+  final FlightHistory flightHistory;
   final NoticeService notices;
+  final PermissionService permissions;
   final BreachService breachService;
   final IncidentViews incidents;
   final IncidentService incidentService;
@@ -54,9 +57,9 @@ final class RecordServices {
       DetailExchange detailExchange,
       ConflictTracker conflictTracker,
       PastStates pastStates) {
-    notices =
-        new NoticeService(
-            context, detailExchange, conflictTracker, new FlightHistory(context.record()));
+    flightHistory = new FlightHistory(context.record());
+    notices = new NoticeService(context, detailExchange, conflictTracker, flightHistory);
+    permissions = new PermissionService(context);
     ReferenceResolver referenceResolver = new ReferenceResolver(context, notices);
     SealedFiles sealedFiles = new SealedFiles(context.config().data());
     VolumeDisclosure volumeDisclosure =

@@ -264,7 +264,8 @@ public final class RequestService implements Closeable {
     casework =
         new CaseworkService(
             context,
-            context.record(),
+            services.flightHistory,
+            traffic.net(),
             context.changes(),
             services.messageViews,
             this.alerts,
@@ -283,7 +284,7 @@ public final class RequestService implements Closeable {
                 trafficRecorder,
                 services.messageViews,
                 flightAttention::flightCoverage),
-            casework.eventIncidents(traffic.net()));
+            casework.eventIncidents());
     this.offlineTransfer = offlineTransfer;
     this.unrecordedStatements = unrecordedStatements;
   }

@@ -18,7 +18,8 @@ final class ContactLossItems {
   }
 
   static TitleNames.Identifier names(ContactLoss loss) {
-    return new TitleNames.Identifier(String.join(", ", loss.aircraft().stream().limit(3).toList()));
+    return new TitleNames.Identifier(
+        String.join(", ", loss.aircraft().stream().limit(3).map(TitleNames::flightCode).toList()));
   }
 
   /**

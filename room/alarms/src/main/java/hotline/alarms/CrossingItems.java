@@ -55,7 +55,7 @@ public final class CrossingItems {
                     each,
                     Sentence.of(
                         "boundary.title.late",
-                        new TitleNames.Identifier(each.reference()),
+                        new TitleNames.Identifier(TitleNames.flightCode(each.reference())),
                         TitleNames.party(each.party()),
                         each.crossing().words()))
                 .withParty(each.party()))

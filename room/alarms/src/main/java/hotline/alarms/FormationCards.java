@@ -104,7 +104,7 @@ final class FormationCards {
         // The leading space makes this ID differ from that of the seen aircraft's formation, so the
         // title always lists the seen aircraft first and the reported aircraft second.
         String formation = " " + Objects.requireNonNullElse(alert.formation(), alert.entity());
-        Side reported = new Side(formation, alert.reference(), false);
+        Side reported = new Side(formation, TitleNames.flightCode(alert.reference()), false);
         yield new Pair(
             item, Side.of(alert.aircraft()), reported, alert.state(), alert.contactLost());
       }

@@ -52,7 +52,9 @@ public final class PositionItems {
 
   /** Returns the title of an alert, which names the party on whose report it rests. */
   public static Sentence title(ReportedAlert alert) {
-    Sentence reported = reportedName(new TitleNames.Identifier(alert.reference()), alert.party());
+    Sentence reported =
+        reportedName(
+            new TitleNames.Identifier(TitleNames.flightCode(alert.reference())), alert.party());
     TrafficViews.Aircraft aircraft = alert.aircraft();
     TrafficViews.ContactLoss loss = alert.contactLost();
     if (aircraft == null) {

@@ -102,8 +102,12 @@ public final class ProximityItems {
           ? Sentence.of("obstacle.keep-out.own")
           : Sentence.of("obstacle.keep-out", TitleNames.party(warning.party()));
     }
-    String label = warning.label() == null ? "" : warning.label() + " ";
-    var name = new TitleNames.Identifier(label + warning.reference());
+
+    var name =
+        new TitleNames.Identifier(
+            warning.own()
+                ? Objects.requireNonNullElse(warning.label(), warning.reference())
+                : TitleNames.flightCode(warning.reference()));
     return warning.volume() == null
         ? name
         : Sentence.of("proximity.volume", name, warning.volume());

@@ -26,4 +26,17 @@ public final class TitleNames {
   public static String party(String name) {
     return name.isEmpty() ? "?" : name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
   }
+
+  /**
+   * Returns a flight's reference without its prefix {@code N-}, which an officer can take for the
+   * initial of a party.
+   */
+  public static String flightCode(String reference) {
+    return reference.startsWith("N-") ? reference.substring(2) : reference;
+  }
+
+  /** Names a flight of another party, as in {@code South F4VTB}. */
+  public static String flightOf(String party, String reference) {
+    return party(party) + " " + flightCode(reference);
+  }
 }

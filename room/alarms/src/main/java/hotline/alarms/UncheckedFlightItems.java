@@ -111,7 +111,9 @@ final class UncheckedFlightItems {
   }
 
   private static TodoItem toItem(OffPlanFlight flight) {
-    var name = new TitleNames.Identifier(flight.name());
+    var name =
+        new TitleNames.Identifier(
+            flight.own() ? flight.name() : TitleNames.flightCode(flight.name()));
     String party = TitleNames.party(flight.party());
     Sentence title =
         flight.state() == NoticeStatus.CONTINGENT
@@ -126,7 +128,9 @@ final class UncheckedFlightItems {
   }
 
   private static TodoItem toItem(OutOfTimeFlight flight) {
-    var name = new TitleNames.Identifier(flight.name());
+    var name =
+        new TitleNames.Identifier(
+            flight.own() ? flight.name() : TitleNames.flightCode(flight.name()));
     String party = TitleNames.party(flight.party());
     Sentence title =
         flight.early()

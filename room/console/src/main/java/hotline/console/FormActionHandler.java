@@ -184,9 +184,7 @@ final class FormActionHandler {
             RefusalCodes.VERSION_OUTDATED, Sentence.of("notice.aircraft-outdated", known));
       }
     }
-    if (request instanceof StatusRequest.State && StatusPage.needsConfirmation(form)) {
-      return new FormResponse(FormResult.preview(Sentence.of("status.not-yet")), "/status");
-    }
+
     if (request instanceof TermsRequest.Sheet && !form.formField("do").equals("propose")) {
       return new FormResponse(TermsForm.PREVIEW_RESULT, page);
     }
@@ -267,7 +265,10 @@ final class FormActionHandler {
 
   /** Sends a STOP or DISTRESS at once, without confirmation or validation. */
   private FormResponse sendUrgentMessage(Pages.Request form) {
-    String kind = form.formField("do").equals("DISTRESS") ? "DISTRESS" : "STOP";
+    String kind = form.formField("do");
+    if (!kind.equals("STOP") && !kind.equals("DISTRESS")) {
+      return unknownFormRefusal();
+    }
     MessageRequest.Send alarm = MessageRequest.Send.toAll(MessageKind.of(kind), null, null);
     Reply reply = api.submit(alarm);
     return new FormResponse(FormResult.of(reply), nextPage(alarm, reply, "/"));

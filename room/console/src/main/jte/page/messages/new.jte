@@ -5,18 +5,19 @@
 @import hotline.api.view.MessageKind
 @import hotline.api.request.MessageRequest
 @import java.util.List
+@import hotline.api.view.LineAction
 @param hotline.console.page.PageContext page
 !{var form = page.form(MessageRequest.Send.class);}
-!{var offered = java.util.Arrays.stream(MessageKind.values())
-    .filter(kind -> !page.hasUrgentProfile() || !hotline.api.access.UrgentProfileLimits.excludes(kind)).toList();}
+!{var offered = java.util.Arrays.stream(MessageKind.values()).filter(page.permissions()::allows).toList();}
 !{var kinds = Option.of(offered, MessageKind::word, kind -> page.word("message.kind", kind));}
 <main class="page side" id="main">
-  @template.part.pane("nm", page.text("message.form.heading"), aside = page.text("message.form.optional"), body = @`
+  @template.part.pane("nm", page.text("message.form.heading"), body = @`
     @template.part.form(form, kind = MessageKind.STOP.word(), body = @`
       @if(!page.may(Right.SPEAK) && page.may(Right.URGENT))
         <p class="note"><a href="/sign-in">${page.text(page.may(Right.RESPOND) ? "message.form.idle" : "message.form.expired")}</a></p>
       @endif
-      @template.part.select(form, "kind", page.text("message.form.kind"), kinds, preset = (page.hasUrgentProfile() ? MessageKind.WARNING : MessageKind.TEXT).word())
+      @template.part.refused(page, LineAction.TEXT, page.permissions())
+      @template.part.select(form, "kind", page.text("message.form.kind"), kinds, preset = MessageKind.TEXT.word())
       <fieldset class="row">
         <legend class="soft xs">${page.text("message.form.to")}</legend>
         @for(var party : page.otherParties())

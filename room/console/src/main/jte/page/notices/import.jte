@@ -1,10 +1,12 @@
 @import hotline.console.notice.ImportPage
 @import hotline.console.page.Form
 @import hotline.console.page.PageContext
+@import hotline.api.view.LineAction
 @param PageContext page
 !{var shown = ImportPage.of(page);}
 !{var form = Form.forAction(page, "/act/import").withFields("do", "id", "find", "aside", "first", "ticked", "pasted");}
 <main class="page${shown.review() == null ? "" : " side"}" id="main">
+  @template.part.refused(page, LineAction.DECLARE, page.permissions())
   !{var sheet = shown.review() == null ? null : shown.review().spreadsheet();}
   @if(shown.review() != null && sheet != null)
     @template.imports.spreadsheet(page, form.withId("questions"), shown.review(), sheet, shown.tables())

@@ -62,7 +62,8 @@ class CardsTest {
     String name = line.conflicts.getFirst().name();
 
     assertThat(textOf(card("conflict:")))
-        .contains("Conflict " + name + ": DLH4YK", "Move clear of South · 2.0 NM and 700 ft apart");
+        .contains(
+            "Conflict " + name + ": DLH4YK", "Move clear of South", "Closest 2.0 NM and 700 ft");
     assertThat(screen.fetchHtml("/map.json")).contains("\"name\":\"" + name + "\"");
   }
 
@@ -70,7 +71,7 @@ class CardsTest {
   void conflictBeyondTheMinimaSaysWhyItIsListed() {
     String reason = "The declared paths keep the minima";
 
-    assertThat(conflictCard(12_408_400, 0)).contains("6.7 NM and 0 ft apart", reason);
+    assertThat(conflictCard(12_408_400, 0)).contains("Closest 6.7 NM and 0 ft", reason);
     assertThat(conflictCard(6_852_400, 1_000)).contains(reason);
     assertThat(conflictCard(9_259_000, 999)).doesNotContain(reason);
   }
@@ -154,10 +155,12 @@ class CardsTest {
     assertThat(textOf(card("WARNING-south")))
         .containsSubsequence(
             "too close at 08:07:31Z",
-            "3.4 NM and 25 ft, at 08:07:46Z",
-            "Aircraft 1 FL380, track 290, 430 kt 208° 51.8 NM from Zurich",
-            "Aircraft 2 FL380, track 027, 470 kt 218° 60.8 NM from Zurich",
+            "Aircraft 1 FL380, track 290, 430 kt",
+            "Aircraft 2 FL380, track 027, 470 kt",
             "guard 121.5 MHz, guard-uhf 243 MHz",
+            "Aircraft 1: 208° 51.8 NM from Zurich",
+            "Aircraft 2: 218° 60.8 NM from Zurich",
+            "3.4 NM and 25 ft, at 08:07:46Z",
             "Aircraft 2, at 08:06:30Z: CLIMB TO FL390",
             "Is one of these aircraft yours?")
         .doesNotContain("Going straight on");

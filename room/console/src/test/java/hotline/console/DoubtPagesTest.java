@@ -46,7 +46,7 @@ class DoubtPagesTest {
 
     assertThat(screen.fetchHtml("/"))
         .containsSubsequence("No manoeuvre for", "SWR12AB", "it has jumped", "Call the pilots")
-        .doesNotContain("Advice for our");
+        .doesNotContain("class=\"phrase\"");
   }
 
   @Test

@@ -67,7 +67,7 @@ public abstract class FakeFeatures
         OfflineTransferApi {
   public final FakeBoundaries boundaries = new FakeBoundaries();
 
-  private FakeFeatures requireRecordOpen() {
+  FakeFeatures requireRecordOpen() {
     urgentOnly()
         .ifPresent(reason -> {
           throw new RecordUnavailableException(reason);

@@ -15,6 +15,7 @@ import hotline.api.query.HealthApi;
 import hotline.api.query.HealthApi.HealthCheck;
 import hotline.api.query.ImportApi;
 import hotline.api.query.LayerApi;
+import hotline.api.query.PermissionApi;
 import hotline.api.query.PositionApi;
 import hotline.api.query.ProgressApi;
 import hotline.api.view.CheckState;
@@ -124,6 +125,15 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   @Override
   public ProgressApi progress() {
     return () -> List.copyOf(runningTasks);
+  }
+
+  @SuppressWarnings("this-escape")
+  public final FakePermissions permissions = new FakePermissions(this);
+
+  @Override
+  public PermissionApi permissions() {
+    var _ = requireRecordOpen();
+    return permissions;
   }
 
   public final List<FlightObstacle> obstacles = new CopyOnWriteArrayList<>();

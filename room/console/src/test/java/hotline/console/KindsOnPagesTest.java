@@ -2,32 +2,12 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.api.page.Pages;
 import hotline.api.view.MessageKind;
-import hotline.console.page.PageContext;
-import hotline.console.page.ScreenState;
-import hotline.console.status.StatusPage;
-import hotline.line.body.Kind;
-import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the pages with hard-coded lists of statement kinds are complete. */
 class KindsOnPagesTest {
-  @Test
-  void statusPageListsEveryKindThatSuspensionCanRefuse() {
-    var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
-    var page = PageContext.forPresent(new FakeLine(), request, null, new ScreenState());
-    assertThat(
-            StatusPage.partitionKindsByRefusal(page, true).values().stream().flatMap(List::stream))
-        .as("the kinds in StatusPage")
-        .containsExactlyInAnyOrderElementsOf(
-            Stream.of(Kind.values())
-                .filter(kind -> kind.suspensionPolicy() == Kind.Survival.BY_TERMS)
-                .map(Kind::displayName)
-                .toList());
-  }
 
   @Test
   void paperFormDoesNotCallALiftingAWarning() {

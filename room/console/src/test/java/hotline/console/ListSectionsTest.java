@@ -116,7 +116,7 @@ class ListSectionsTest {
             Stream.of(theirs, ours)
                 .map(each ->
                     new AlertViews.Coordinated(
-                        each.aircraft(), each, Samples.NOW, null, null, null))
+                        each.aircraft(), each, Samples.NOW, null, null, null, null))
                 .toList(),
             null);
     assertThat(AlertAdvice.coordinated(detail))
@@ -142,7 +142,8 @@ class ListSectionsTest {
     assertThat(screen.fetchHtml(SIDE_VIEW))
         .containsSubsequence(
             "Move it 1000 ft up", "onlyIfClear", "Move it 2000 ft down", "Move it 5 min later");
-    assertThat(screen.fetchHtml("/side-view?select=alert:7")).contains("SWR12AB: DESCEND TO FL370");
+    assertThat(screen.fetchHtml("/side-view?select=alert:7"))
+        .contains("descend immediately to flight level 370");
     assertThat(screen.fetchHtml("/side-view?select=conflict:0.0"))
         .contains(" hidden")
         .doesNotContain("<svg");

@@ -179,6 +179,7 @@ class RightsTest {
     line.sharedTraffic =
         new PositionViews.SharedTraffic(Samples.NOW, links, List.of(), List.of(), null, 0);
     addKeepOutAndInstruction();
+    line.channelWords.addAll(SampleChannel.zoneSuspensionAndRestoration("No patrols."));
     line.boundaries.counts =
         List.of(
             new BoundaryViews.CrossingCount(
@@ -249,7 +250,7 @@ class RightsTest {
             null,
             words));
     line.pilotInstructions.add(
-        new GuidanceApi.PilotInstruction("7", flight.entity(), "NOR1", words, null, false));
+        new GuidanceApi.PilotInstruction("7", flight.entity(), "NOR1", words, null, false, words));
   }
 
   private static Set<String> formActionPrefixesInSources() throws IOException {

@@ -8,6 +8,7 @@ import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.AlertViews;
 import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.FeedState;
+import hotline.api.view.traffic.PilotCall;
 import hotline.api.view.traffic.TrackState;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.text.Sentence;
@@ -186,7 +187,7 @@ final class SampleTraffic {
                 Samples.todayAt("07:59:30"), Sentence.verbatim("raised: level-off"))),
         List.of(
             new AlertViews.Coordinated(
-                alert.first().id(), null, Samples.todayAt("07:59:30"), null, null, null),
+                alert.first().id(), null, Samples.todayAt("07:59:30"), null, null, null, null),
             new AlertViews.Coordinated(
                 alert.second().id(),
                 new AlertViews.Advice(
@@ -199,7 +200,20 @@ final class SampleTraffic {
                 Samples.todayAt("07:59:50"),
                 Sentence.verbatim("CLIMB TO FL390"),
                 null,
-                null)),
+                null,
+                new PilotCall(
+                    List.of(
+                        Sentence.of(
+                            "traffic.advice.changed",
+                            Samples.todayAt("07:59:50"),
+                            Sentence.of("say.plain.climb", 390),
+                            Sentence.of("traffic.advice.change.unsafe"))),
+                    Sentence.of(
+                        "say.level",
+                        alert.second().callsign(),
+                        Sentence.of("say.now.descend", 370),
+                        Sentence.of("say.traffic", 2, 8)),
+                    Sentence.of("say.plain.descend", 370)))),
         null);
   }
 

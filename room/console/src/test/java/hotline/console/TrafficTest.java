@@ -75,7 +75,7 @@ class TrafficTest {
     line.alerts.add(againstMember(8, "PREDICTED", "VIPER1", TrackDoubt.JUMP));
     line.alerts.add(againstMember(9, "PREDICTED", "VIPER2"));
     assertThat(screen.fetchHtml("/todo"))
-        .contains("DESCEND TO FL370", "This applies to its whole formation.")
+        .contains("descend immediately to flight level 370", "This applies to its whole formation.")
         .containsPattern("No manoeuvre for \\S*VIPER1");
   }
 
@@ -119,7 +119,7 @@ class TrafficTest {
             "are too close now",
             "/alerts/9",
             "will be too close",
-            "DESCEND TO FL370",
+            "descend immediately to flight level 370",
             "/act/alerts/8/warn",
             "Conflict",
             "/alerts/5");
@@ -133,10 +133,13 @@ class TrafficTest {
     line.alerts.set(0, SampleTraffic.alert(8, "PREDICTED", "UNACCEPTED"));
 
     assertThat(screen.fetchHtml("/todo"))
-        .containsSubsequence("DESCEND TO FL370", "id=\"todo-all\"", "DESCEND TO FL370");
+        .containsSubsequence(
+            "descend immediately to flight level 370",
+            "id=\"todo-all\"",
+            "descend immediately to flight level 370");
     assertThat(screen.fetchAlarmFragment())
         .contains("data-advice=\"8\" data-kept")
-        .doesNotContain("DESCEND TO FL370");
+        .doesNotContain("descend immediately to flight level 370");
   }
 
   @Test
@@ -169,9 +172,17 @@ class TrafficTest {
     line.alerts.set(0, SampleTraffic.alert(8, "PREDICTED", "UNACCEPTED"));
     screen.assertSelfContained("/alerts/8");
     assertThat(screen.fetchHtml("/alerts/8"))
-        .contains("DESCEND TO FL370", "none found", "not an instruction to a pilot")
-        .contains("Advice for our ", "Expect no manoeuvre of ", "ADVICE CHANGED at ", "(TCAS RA)")
-        .contains("too close to 4ca7b6", "enters south KQWM4", "may enter north TRBD2")
+        .contains(
+            "descend immediately to flight level 370",
+            "DESCEND TO FL370",
+            "none found",
+            "Your own procedures decide")
+        .containsSubsequence(
+            "unless TCAS RA", "ADVICE CHANGED at ", "class=\"phrase\"", "no manoeuvre expected")
+        .contains(
+            "too close to 4ca7b6",
+            "enters the airspace of south KQWM4",
+            "may enter the airspace of north TRBD2")
         .contains("045° 12.0 NM from Zurich", "Two aircraft are predicted to lose separation")
         .contains("/act/alerts/8/warn", "/act/alerts/8/nuisance", "/act/alerts/accept");
     assertThat(screen.getPage("/alerts/77").status()).isEqualTo(404);

@@ -82,6 +82,16 @@ public final class SuspendedMoves {
             || blockedSinceIndex(flight, timeUs).orElse(Long.MAX_VALUE) > afterIndex);
   }
 
+  /**
+   * Returns whether the rules in force accept a move of a blocked flight within its allowed
+   * extents.
+   */
+  public boolean acceptsMovesOf(Notice flight, long timeUs) {
+    return isMovable(flight, timeUs)
+        && agreement.rules().has(Correction.MOVES_WHILE_SUSPENDED)
+        && hasRoomFor(flight);
+  }
+
   private OptionalLong blockedSinceIndex(Notice flight, long timeUs) {
     Terms terms = agreement.termsInForce().orElseThrow().terms();
     return statuses.blockedSinceIndex(flight.party(), timeUs, flight.activity(), terms);

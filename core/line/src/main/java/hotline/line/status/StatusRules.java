@@ -29,6 +29,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The rules for the parties' statuses (open or suspended), and the resulting state.
@@ -184,29 +186,91 @@ public final class StatusRules implements Statuses {
    */
   public Optional<Ruling.Refused> checkNotSuspended(
       OrderedStatement ordered, List<Activity> activity, Terms terms) {
-    String party = ordered.party();
-    Optional<ChannelStatus> ownSuspension = findSuspension(party, ordered, activity, terms);
-    if (ownSuspension.isPresent()) {
-      return Optional.of(
-          Refusals.SUSPENDED.refuse(
-              Sentence.of(
-                  "refused.suspended-own",
-                  UtcText.toInstant(ownSuspension.get().effectiveUs()),
-                  ownSuspension.get().scope().describe())));
+    List<ChannelStatus> blocking =
+        blockingSuspensions(ordered.party(), ordered.signedAtUs(), activity, terms);
+    if (blocking.isEmpty()) {
+      return Optional.empty();
     }
-    List<Sentence> suspensions = new ArrayList<>();
-    for (String other : terms.partyNames()) {
-      if (!other.equals(party)) {
-        Optional<ChannelStatus> status = findSuspension(other, ordered, activity, terms);
-        if (status.isEmpty()) {
-          return Optional.empty();
+    ChannelStatus first = blocking.getFirst();
+    return Optional.of(
+        Refusals.SUSPENDED.refuse(
+            first.party().equals(ordered.party())
+                ? Sentence.of(
+                    "refused.suspended-own",
+                    UtcText.toInstant(first.effectiveUs()),
+                    first.scope().describe())
+                : Sentence.of(
+                    "refused.suspended-others",
+                    blocking.stream()
+                        .map(each ->
+                            Sentence.of(
+                                "refused.party-for-scope", each.party(), each.scope().describe()))
+                        .toList())));
+  }
+
+  @Override
+  public List<ChannelStatus> blockingSuspensions(
+      String signer, long timeUs, List<Activity> flights, Terms terms) {
+    return selectBlocking(
+        signer,
+        terms,
+        party ->
+            findStatusThatAppliesToSigner(party, signer, timeUs, flights, terms)
+                .filter(StatusRules::isSuspension));
+  }
+
+  @Override
+  public BlockedFlights blockedFlights(String signer, long timeUs, Terms terms) {
+    Function<String, Stream<ChannelStatus>> inEffect =
+        party ->
+            historyOf(party)
+                .statusesInEffect(status -> isInEffect(status, signer, timeUs))
+                .stream();
+    if (selectBlocking(
+            signer,
+            terms,
+            party -> inEffect.apply(party).filter(StatusRules::isSuspension).findAny())
+        .isEmpty()) {
+      return BlockedFlights.NONE;
+    }
+    List<ChannelStatus> withoutException =
+        selectBlocking(
+            signer,
+            terms,
+            party ->
+                inEffect
+                    .apply(party)
+                    .filter(status -> status.scope().isWholeLine())
+                    .findAny()
+                    .filter(_ -> inEffect.apply(party).allMatch(StatusRules::isSuspension)));
+    return withoutException.isEmpty() ? BlockedFlights.SOME : BlockedFlights.ALL;
+  }
+
+  /**
+   * Returns the signer's own suspension, or else those of the other parties if each of them has
+   * one.
+   */
+  private static List<ChannelStatus> selectBlocking(
+      String signer, Terms terms, Function<String, Optional<ChannelStatus>> suspensionOf) {
+    Optional<ChannelStatus> own = suspensionOf.apply(signer);
+    if (own.isPresent()) {
+      return List.of(own.get());
+    }
+    List<ChannelStatus> others = new ArrayList<>();
+    for (String party : terms.partyNames()) {
+      if (!party.equals(signer)) {
+        Optional<ChannelStatus> suspension = suspensionOf.apply(party);
+        if (suspension.isEmpty()) {
+          return List.of();
         }
-        suspensions.add(
-            Sentence.of("refused.party-for-scope", other, status.get().scope().describe()));
+        others.add(suspension.get());
       }
     }
-    return Optional.of(
-        Refusals.SUSPENDED.refuse(Sentence.of("refused.suspended-others", suspensions)));
+    return others;
+  }
+
+  private static boolean isSuspension(ChannelStatus status) {
+    return status.state() == ChannelState.SUSPENDED;
   }
 
   /** Applies the test of {@link #checkNotSuspended}. */
@@ -228,13 +292,6 @@ public final class StatusRules implements Statuses {
     }
     long since = Math.min(own, lastOfOthers);
     return since == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(since);
-  }
-
-  private Optional<ChannelStatus> findSuspension(
-      String party, OrderedStatement ordered, List<Activity> activity, Terms terms) {
-    return findStatusThatAppliesToSigner(
-            party, ordered.party(), ordered.signedAtUs(), activity, terms)
-        .filter(status -> status.state() == ChannelState.SUSPENDED);
   }
 
   private Optional<ChannelStatus> findStatusThatAppliesToSigner(

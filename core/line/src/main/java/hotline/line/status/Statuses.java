@@ -84,6 +84,25 @@ public interface Statuses {
    */
   OptionalLong blockedSinceIndex(String signer, long timeUs, Activity flight, Terms terms);
 
+  /**
+   * Returns the suspensions that block a party's statement about the given flights. The result is
+   * empty if the statement is not blocked. Only a suspension of the whole line blocks a statement
+   * about no flight.
+   */
+  List<ChannelStatus> blockingSuspensions(
+      String signer, long timeUs, List<Activity> flights, Terms terms);
+
+  /** Returns how many of the flights that a party could declare are blocked by suspensions. */
+  BlockedFlights blockedFlights(String signer, long timeUs, Terms terms);
+
+  /** The flights that suspensions block. */
+  enum BlockedFlights {
+    NONE,
+    /** The answer depends on the zone and category of the flight. */
+    SOME,
+    ALL
+  }
+
   /** Returns the offer with the given id. */
   Optional<Offer> offer(StatementId id);
 

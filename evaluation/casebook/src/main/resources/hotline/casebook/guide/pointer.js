@@ -23,6 +23,17 @@ function find({ selector, words }) {
 }
 
 /**
+ * Opens the folds around an element.
+ * @param {Element} element
+ */
+function unfold(element) {
+  const fold = element.parentElement?.closest("details");
+  if (!fold) return;
+  fold.open = true;
+  unfold(fold);
+}
+
+/**
  * Fills in the fields of an element's form that are still empty.
  * @param {Element} element
  * @param {Record<string, string>} typed
@@ -31,6 +42,7 @@ function fillForm(element, typed) {
   for (const [name, value] of Object.entries(typed)) {
     const field = element.closest("form")?.elements.namedItem(name);
     if (field && "value" in field && !field.value && field instanceof Element) {
+      unfold(field);
       field.value = value;
       field.dispatchEvent(new Event("input", { bubbles: true }));
     }
@@ -63,6 +75,7 @@ export function follow(pointer, typed, report) {
   if (!pointer) return;
   let reported = "null";
   const update = () => {
+    if (Object.keys(typed).length) document.querySelectorAll(pointer.selector).forEach(unfold);
     const element = find(pointer);
     if (element) fillForm(element, typed);
     const before = element ? visibleBox(element) : null;

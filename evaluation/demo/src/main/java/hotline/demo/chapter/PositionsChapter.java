@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -76,24 +77,24 @@ public final class PositionsChapter implements Chapter {
           Caption.of(
                   "An aircraft without a transponder approaches %s. South shares its position."
                       .formatted(north.callsign()),
-                  "North's node raises an alert, and advises: %s."
-                      .formatted(instructions.getFirst()))
+                  "North's node raises an alert, and words the call that tells the pilot to %s."
+                      .formatted(manoeuvreOf(instructions.getFirst())))
               .selecting(DemoNames.NORTH, "flight:" + flights.getLast())
               .selecting(DemoNames.SOUTH, "flight:" + flights.getFirst())
               .pointingAt(
                   DemoNames.NORTH,
                   RoomElements.REPORTED_ALERT_CARD,
-                  targetOf(instructions.getFirst())),
+                  manoeuvreOf(instructions.getFirst())),
           () -> currentInstructions(demo.north()).contains(instructions.getFirst()));
       demo.showPassing(
           Caption.of(
-                  "South's node advises its own aircraft, %s: %s."
-                      .formatted(south.callsign(), instructions.getLast()),
+                  "South's node advises its own aircraft, %s, to %s."
+                      .formatted(south.callsign(), manoeuvreOf(instructions.getLast())),
                   "The two manoeuvres fit together, although the nodes exchange only positions.")
               .pointingAt(
                   DemoNames.SOUTH,
                   RoomElements.REPORTED_ALERT_CARD,
-                  targetOf(instructions.getLast())),
+                  manoeuvreOf(instructions.getLast())),
           () -> currentInstructions(demo.south()).contains(instructions.getLast()));
     } finally {
       for (int i = 0; i < PATROLS.size(); i++) {
@@ -182,9 +183,9 @@ public final class PositionsChapter implements Chapter {
         .toList();
   }
 
-  /** Returns the part of an instruction that names the new track or level. */
-  private static String targetOf(String instruction) {
-    return instruction.replaceFirst("^TURN \\w+, ", "");
+  /** Returns the manoeuvre as the card words it, without the amount, which the card counts down. */
+  private static String manoeuvreOf(String instruction) {
+    return instruction.replaceFirst("(,| TO| BY| AT) .*", "").toLowerCase(Locale.ROOT);
   }
 
   private static boolean loseSeparation(List<RecordedTrack> pair) {

@@ -40,7 +40,7 @@ final class Restoration {
             "category1", DemoNames.PATROL_CATEGORY,
             "zone1", DemoNames.CONDITION_ZONE);
     demo.showPressOnPage(
-        demo.south(), "/status", fields, RoomElements.OFFER_BUTTON, "Offer to restore");
+        demo.south(), "/status", fields, RoomElements.OFFER_BUTTON, "Send the offer");
     String offer = submitOffer(demo);
     demo.showPress(demo.north(), RoomElements.CARD_BUTTON, "Accept the offer");
     accept(demo, offer);

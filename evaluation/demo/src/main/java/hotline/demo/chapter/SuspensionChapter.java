@@ -68,10 +68,14 @@ public final class SuspensionChapter implements Chapter {
                   "Either side may do so at any time.")
               .showing(DemoNames.NORTH, "/")
               .showing(DemoNames.SOUTH, "/status")
-              .pointingAt(DemoNames.SOUTH, RoomElements.SUSPEND_BUTTON, "Suspend")
-              .typing(Map.of("words", REASON)),
+              .pointingAt(DemoNames.SOUTH, RoomElements.SUSPEND_BUTTON, "Suspend"),
           () -> keepOut.launchFlights(demo));
-      demo.showPress(demo.south(), RoomElements.SUSPEND_BUTTON, "Suspend");
+      demo.showPressOnPage(
+          demo.south(),
+          "/status",
+          Map.of("words", REASON),
+          RoomElements.SUSPEND_NOW_BUTTON,
+          "Suspend now");
       suspendLine(demo);
       wasNorthStillInForce = findStatus(demo.north(), DemoNames.NORTH, "IN_FORCE").isPresent();
       demo.showWhile(

@@ -11,9 +11,11 @@ public final class RoomElements {
   public static final String ALARM_BUTTON = ".alarm-banner button";
   public static final String STOP_BUTTON = "header .urgent button";
   public static final String CALL_BUTTON = "header .call-key";
-  public static final String SUSPEND_BUTTON = "#main button[value=SUSPENDED]";
+  public static final String SUSPEND_BUTTON = "#suspend > summary";
+  public static final String SUSPEND_NOW_BUTTON = "#suspend button";
+
   public static final String LIFT_BUTTON = "#main summary";
-  public static final String OFFER_BUTTON = pane("fo") + " button";
+  public static final String OFFER_BUTTON = "#fo button";
   public static final String CARD = "#todo .item";
   public static final String CARD_BUTTON = "#todo .item :is(button, summary)";
   public static final String CALL_CARD = "#todo .item[data-key^='call-']";

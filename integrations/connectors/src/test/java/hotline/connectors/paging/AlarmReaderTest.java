@@ -59,6 +59,7 @@ class AlarmReaderTest {
             null,
             null,
             null,
+            null,
             null);
     return TodoItem.of(kind, "reported-south:1", alert, SECRET)
         .withParty("south")

@@ -12,6 +12,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -20,16 +23,35 @@ final class AmendmentWording {
   /** Entering a flight again can round its times, which is not worth a radio call. */
   private static final Duration TIME_TOLERANCE = Duration.ofSeconds(2);
 
+  private static final Pattern HEIGHT =
+      Pattern.compile("(?i)FL ?0*(\\d+)|(-?[\\d.,]+) ?(ft|m) (AMSL|AGL|STD|W84)|(GND|UNL)");
+
   private AmendmentWording() {}
+
+  /** An instruction in the released wording of the API, and as it is read out. */
+  record Instruction(Sentence written, Sentence spoken) {
+    static final Instruction UNSPECIFIC = new Instruction(Sentence.of("pilot.amended"));
+
+    Instruction(Sentence words) {
+      this(words, words);
+    }
+  }
 
   /**
    * What a pilot knows of one version of a flight.
    *
    * @param levels one level, or the lowest and the highest
-   * @param floor the floor of the first volume, which gives the direction of a change of level
+   * @param band the heights of all volumes, which give the direction of a change of level
+   * @param isRoute whether the end follows from the start
    * @param place an object that is equal for versions with the same route or area
    */
-  record Version(List<String> levels, long floor, Instant start, Instant end, Object place) {
+  record Version(
+      List<String> levels,
+      HeightBand band,
+      Instant start,
+      Instant end,
+      boolean isRoute,
+      Object place) {
     /**
      * Describes a version.
      *
@@ -40,23 +62,39 @@ final class AmendmentWording {
       // A move of an airborne flight appends blocks for the change of level.
       List<ExactVolume> paths = volumes.stream().filter(each -> each.path() != null).toList();
       List<ExactVolume> planned = paths.isEmpty() ? volumes : paths;
-      HeightBand band = planned.getFirst().volume().heights();
-      long floor =
-          band.datum().isInFeet() ? band.floor() * Datum.TENTHS_OF_MM_PER_FOOT : band.floor() * 10;
+      Datum datum = planned.getFirst().volume().heights().datum();
+      List<HeightBand> bands =
+          planned.stream()
+              .map(each -> each.volume().heights())
+              .filter(each -> each.datum() == datum)
+              .toList();
+      HeightBand band =
+          new HeightBand(
+              datum,
+              bands.stream().mapToLong(HeightBand::floor).min().orElseThrow(),
+              bands.stream().mapToLong(HeightBand::ceiling).max().orElseThrow());
+
       Object footprints =
           planned.stream().map(each -> each.volume().footprint()).collect(Collectors.toSet());
       if (entered != null) {
         return new Version(
             entered.levels(),
-            floor,
+            band,
             entered.start(),
             entered.end(),
+            entered.isRoute(),
             entered.isRoute() ? entered.routeLatLng() : footprints);
       }
       FlightParts parts = new FlightParts(ObstacleFinder.toViews(planned));
       long endUs =
           planned.stream().mapToLong(each -> each.volume().times().endUs()).max().orElseThrow();
-      return new Version(parts.levels(), floor, parts.start(), Micros.toInstant(endUs), footprints);
+      return new Version(
+          parts.levels(),
+          band,
+          parts.start(),
+          Micros.toInstant(endUs),
+          !paths.isEmpty(),
+          footprints);
     }
   }
 
@@ -67,37 +105,96 @@ final class AmendmentWording {
    *
    * @param earlier the earlier versions, newest first
    */
-  static Sentence describe(Version now, List<Version> earlier) {
-    List<Sentence> parts = new ArrayList<>();
+  static Instruction describe(Version now, List<Version> earlier, boolean isAirborne) {
+    List<Instruction> parts = new ArrayList<>();
     List<Version> otherLevels =
         earlier.stream().filter(each -> !each.levels().equals(now.levels())).toList();
     if (!otherLevels.isEmpty()) {
-      parts.add(describeLevels(now, otherLevels));
+      parts.add(describeLevels(now, otherLevels, isAirborne));
     }
     if (earlier.stream().anyMatch(each -> differ(each.start(), now.start()))) {
-      parts.add(Sentence.of("pilot.start", now.start()));
-    } else if (earlier.stream().anyMatch(each -> differ(each.end(), now.end()))) {
-      parts.add(Sentence.of("pilot.finish", now.end()));
+      parts.add(new Instruction(Sentence.of("pilot.start", now.start())));
     }
-    if (parts.isEmpty() && earlier.stream().anyMatch(each -> each.floor() != now.floor())) {
-      parts.add(Sentence.of("pilot.amended"));
+    if (earlier.stream().anyMatch(each -> differ(expectedEnd(each, now), now.end()))) {
+      parts.add(new Instruction(Sentence.of("pilot.finish", now.end())));
+    }
+    if (parts.isEmpty()
+        && earlier.stream().anyMatch(each -> each.band().floor() != now.band().floor())) {
+      parts.add(Instruction.UNSPECIFIC);
     } else if (earlier.stream().anyMatch(each -> !each.place().equals(now.place()))) {
-      parts.add(Sentence.of("pilot.route"));
+      parts.add(new Instruction(Sentence.of("pilot.route")));
     }
-    return Sentence.join(", ", parts);
+    return new Instruction(
+        Sentence.join(", ", parts.stream().map(Instruction::written).toList()),
+        Sentence.join(", ", parts.stream().map(Instruction::spoken).toList()));
   }
 
-  private static Sentence describeLevels(Version now, List<Version> earlier) {
+  /** Returns the end that a pilot would assume who knows the earlier version and the new start. */
+  private static Instant expectedEnd(Version earlier, Version now) {
+    return now.isRoute()
+        ? earlier.end().plus(Duration.between(earlier.start(), now.start()))
+        : earlier.end();
+  }
+
+  private static Instruction describeLevels(
+      Version now, List<Version> earlier, boolean isAirborne) {
     if (now.levels().isEmpty()) {
-      return Sentence.of("pilot.amended");
+      return Instruction.UNSPECIFIC;
     }
-    var levels = new TitleNames.Identifier(String.join("–", now.levels()));
-    if (earlier.stream().allMatch(each -> each.floor() < now.floor())) {
-      return Sentence.of("pilot.climb", levels);
+    var written = new TitleNames.Identifier(String.join("–", now.levels()));
+    Sentence spoken = speak(now.levels().getFirst(), now.levels().getLast());
+    if (isAirborne && earlier.stream().allMatch(each -> isBelow(each, now))) {
+      return new Instruction(
+          Sentence.of("pilot.climb", written), Sentence.of("say.planned.climb", spoken));
     }
-    return earlier.stream().allMatch(each -> each.floor() > now.floor())
-        ? Sentence.of("pilot.descend", levels)
-        : Sentence.of("pilot.levels", levels);
+    return (isAirborne && earlier.stream().allMatch(each -> isBelow(now, each)))
+        ? new Instruction(
+            Sentence.of("pilot.descend", written), Sentence.of("say.planned.descend", spoken))
+        : new Instruction(
+            Sentence.of("pilot.levels", written), Sentence.of("say.planned.levels", spoken));
+  }
+
+  /**
+   * Returns whether an aircraft must climb from one version to the other, wherever it is in the
+   * first.
+   */
+  private static boolean isBelow(Version lower, Version upper) {
+    if (lower.band().datum() != upper.band().datum()) {
+      return false;
+    }
+    if (lower.levels().size() == 1
+        && upper.levels().size()
+            == 1) { // The band of a level includes its buffers, which can overlap those of the
+                    // other level.
+      return lower.band().floor() < upper.band().floor()
+          || (lower.band().floor() == upper.band().floor()
+              && lower.band().ceiling() < upper.band().ceiling());
+    }
+    return lower.band().ceiling() <= upper.band().floor();
+  }
+
+  /** Spells out a level, or a block of levels. */
+  static Sentence speak(String lowest, String highest) {
+    return lowest.equals(highest)
+        ? speak(lowest)
+        : Sentence.of("say.block", speak(lowest), speak(highest));
+  }
+
+  private static Sentence speak(String level) {
+    Matcher height = HEIGHT.matcher(level.strip());
+    if (!height.matches()) {
+      return Sentence.verbatim(level);
+    }
+    if (height.group(1) != null) {
+      return Sentence.of("say.height.level", height.group(1));
+    }
+    return height.group(5) != null
+        ? Sentence.displayNameOf("say.height", height.group(5))
+        : Sentence.of(
+            "say.height." + height.group(4).toLowerCase(Locale.ROOT),
+            Sentence.of(
+                height.group(3).equalsIgnoreCase("m") ? "say.metres" : "say.feet",
+                height.group(2)));
   }
 
   private static boolean differ(Instant one, Instant other) {

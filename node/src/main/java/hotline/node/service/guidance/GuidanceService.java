@@ -1,6 +1,7 @@
 package hotline.node.service.guidance;
 
 import hotline.airspace.AgreedMinima;
+import hotline.alarms.TitleNames;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.query.GuidanceApi;
@@ -50,7 +51,7 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
   private static final int COMPARED_VERSIONS_MAX = 20;
   private static final int CACHED_RESULTS_MAX = 20_000;
 
-  private record Amendments(NoticeRef current, long knownVersion) {}
+  private record Amendments(NoticeRef current, long knownVersion, boolean isAirborne) {}
 
   private record FlightAndKeepOut(NoticeRef flight, KeepOutObstacle keepOut, AgreedMinima minima) {}
 
@@ -62,7 +63,7 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
   private final ObstacleFinder finder;
 
   /** The to-do list asks for the instructions several times a second. */
-  private final Map<Amendments, Sentence> wordsByAmendments =
+  private final Map<Amendments, AmendmentWording.Instruction> wordsByAmendments =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_RESULTS_MAX));
 
   private final Map<FlightAndKeepOut, Long> passedAtUsByPair =
@@ -126,11 +127,14 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
                 .filter(flight -> flight.version() > untold.knownVersion())
                 .filter(flight -> flight.state() != NoticeState.ACCEPTED || nowUs < flight.endUs())
                 .ifPresent(flight -> {
-                  Sentence words =
+                  AmendmentWording.Instruction words =
                       wordsByAmendments.computeIfAbsent(
-                          new Amendments(flight.versionRef(), untold.knownVersion()),
+                          new Amendments(
+                              flight.versionRef(),
+                              untold.knownVersion(),
+                              flight.state() != NoticeState.ACCEPTED),
                           this::describe);
-                  if (!words.isEmpty()) {
+                  if (!words.written().isEmpty()) {
                     instructions.add(toInstruction(flight, words, null, untold.planned()));
                   }
                 }));
@@ -159,7 +163,8 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
             && nowUs
                 < passedAtUs(new FlightAndKeepOut(flight.versionRef(), keepOut, minima), terms)) {
           Sentence words = Sentence.of("pilot.keep-out", KeepOutCrossing.nameOf(keepOut));
-          instructions.add(toInstruction(flight, words, keepOut.id(), false));
+          instructions.add(
+              toInstruction(flight, new AmendmentWording.Instruction(words), keepOut.id(), false));
         }
       }
     }
@@ -183,25 +188,31 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
   }
 
   private PilotInstruction toInstruction(
-      Notice flight, Sentence words, @Nullable String keepOut, boolean planned) {
+      Notice flight,
+      AmendmentWording.Instruction words,
+      @Nullable String keepOut,
+      boolean planned) {
     String entity = flight.entity().hex();
+    String name =
+        store.label(flight.entity()).orElseGet(() -> NoticeText.shortReference(flight.entity()));
     return new PilotInstruction(
         entity + "." + (keepOut == null ? Long.toString(flight.version()) : keepOut),
         entity,
-        store.label(flight.entity()).orElseGet(() -> NoticeText.shortReference(flight.entity())),
-        words,
+        name,
+        words.written(),
         keepOut,
-        planned);
+        planned,
+        Sentence.join(", ", List.of(new TitleNames.Identifier(name), words.spoken())));
   }
 
-  private Sentence describe(Amendments amendments) {
+  private AmendmentWording.Instruction describe(Amendments amendments) {
     NoticeRef current = amendments.current();
     long oldest = Math.max(amendments.knownVersion(), current.version() - COMPARED_VERSIONS_MAX);
     List<AmendmentWording.Version> versions = new ArrayList<>();
     for (long version = current.version(); version >= oldest; version--) {
       List<ExactVolume> volumes = notices.ownVolumes(new NoticeRef(current.entity(), version));
       if (volumes.isEmpty()) {
-        return Sentence.of("pilot.amended");
+        return AmendmentWording.Instruction.UNSPECIFIC;
       }
       versions.add(
           AmendmentWording.Version.of(
@@ -210,7 +221,8 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
                   .enteredFlight(current.entity().hex(), Math.toIntExact(version))
                   .orElse(null)));
     }
-    return AmendmentWording.describe(versions.getFirst(), versions.subList(1, versions.size()));
+    return AmendmentWording.describe(
+        versions.getFirst(), versions.subList(1, versions.size()), amendments.isAirborne());
   }
 
   /** Confirms instructions. One that has changed since the officer read it remains listed. */

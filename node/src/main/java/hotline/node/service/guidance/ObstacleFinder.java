@@ -113,7 +113,7 @@ public final class ObstacleFinder {
               Sentence.of(
                   "obstacle.block",
                   TitleNames.party(other.party()),
-                  NoticeText.shortReference(other.entity()));
+                  TitleNames.flightCode(NoticeText.shortReference(other.entity())));
           found.add(
               new FlightObstacle(
                   other.entity().hex(), false, name, toViews(volumes), choices(flight, search)));

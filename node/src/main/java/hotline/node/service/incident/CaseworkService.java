@@ -13,10 +13,10 @@ import hotline.line.base.Reference;
 import hotline.line.body.Body;
 import hotline.line.body.IncidentBody;
 import hotline.line.body.Kind;
+import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Micros;
-import hotline.node.record.LocalRecord;
 import hotline.node.service.common.FlightHistory;
 import hotline.node.service.common.InputParser;
 import hotline.node.service.common.SigningContext;
@@ -30,6 +30,7 @@ import hotline.record.merkle.Merkle;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.safetynet.SafetyNet;
+import hotline.safetynet.flight.MatchedFlights;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,6 +42,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Opens an incident from a traffic alert or an urgent message, and lists what waits for this party.
@@ -58,10 +60,12 @@ public final class CaseworkService implements CaseworkApi {
   private final IncidentDrafts drafts;
   private final WaitingItems waitingItems;
   private final FlightHistory flightHistory;
+  private final SafetyNet net;
 
   public CaseworkService(
       SigningContext context,
-      LocalRecord record,
+      FlightHistory flightHistory,
+      SafetyNet net,
       ChangeCounter changeCounter,
       MessageViews messages,
       AlertApi alerts,
@@ -73,7 +77,8 @@ public final class CaseworkService implements CaseworkApi {
     sealedFiles = new SealedFiles(context.config().data());
     drafts = new IncidentDrafts(context, messages, traffic, recorder);
     waitingItems = new WaitingItems(context, changeCounter);
-    flightHistory = new FlightHistory(record);
+    this.flightHistory = flightHistory;
+    this.net = net;
   }
 
   @Override
@@ -81,7 +86,7 @@ public final class CaseworkService implements CaseworkApi {
     return waitingItems.list();
   }
 
-  public EventIncidents eventIncidents(SafetyNet net) {
+  public EventIncidents eventIncidents() {
     return new EventIncidents(context, net, this, drafts);
   }
 
@@ -162,7 +167,20 @@ public final class CaseworkService implements CaseworkApi {
       return Reply.refused(RefusalCodes.ALERT_UNKNOWN, Sentence.of("alert.reply.unknown"));
     }
     Optional<StatementId> earlier = findOwnIncidentFor(alert);
-    return earlier.isPresent() ? alreadyOpenReply(earlier.get()) : open(drafts.fromAlert(alert));
+    return earlier.isPresent()
+        ? alreadyOpenReply(earlier.get())
+        : open(drafts.fromAlert(alert, ownFlightsIn(alert)));
+  }
+
+  private List<Notice> ownFlightsIn(TrafficViews.Alert alert) {
+    MatchedFlights flights = net.picture().flights();
+    return flights.statuses().stream()
+        .filter(each ->
+            Stream.of(alert.first().id(), alert.second().id())
+                .anyMatch(flights.tracksOf(each)::containsKey))
+        .flatMap(each ->
+            context.read(state -> state.notices().findLive(each.notice().entity())).stream())
+        .toList();
   }
 
   private Reply openFromMessage(String id) throws IOException {

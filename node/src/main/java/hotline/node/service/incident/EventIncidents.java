@@ -118,7 +118,10 @@ public final class EventIncidents {
               Optional.empty(),
               view.words() + addition.get(),
               drafts.relatedMessages(
-                  Stream.empty(), prepared.period(), Micros.toInstant(event.atUs())));
+                  Stream.empty(),
+                  prepared.period(),
+                  Micros.toInstant(event.atUs()),
+                  prepared.position()));
       return casework.open(
           new IncidentDrafts.Draft(
               opening,

@@ -7,6 +7,7 @@ import hotline.api.query.Past;
 import hotline.api.query.TrafficApi;
 import hotline.api.view.FlightViews;
 import hotline.api.view.MessageKind;
+import hotline.api.view.MessageRelevance;
 import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.traffic.AlertHeights;
@@ -14,6 +15,7 @@ import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.line.body.EventTime;
 import hotline.line.body.IncidentBody;
+import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.message.MessageViews;
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Drafts an incident from a traffic alert or an urgent message: its period, place, related messages
  * and track files. The texts enter the shared record, so they state only what this node observed,
- * and never identify an aircraft.
+ * and never give a call sign.
  *
  * <p>This class is thread-safe.
  */
@@ -94,7 +96,12 @@ final class IncidentDrafts {
     return titlePrefixForAlert(alert.number()) + formatTime(alert.raised());
   }
 
-  Draft fromAlert(TrafficViews.Alert alert) throws IOException {
+  /**
+   * Drafts the incident about an alert.
+   *
+   * @param flights this party's flights that its aircraft were flying
+   */
+  Draft fromAlert(TrafficViews.Alert alert, List<Notice> flights) throws IOException {
     // A replayed feed has its own clock, whereas the history and the record use the node's.
     Instant now = context.clock().instant();
     Duration offset =
@@ -124,7 +131,15 @@ final class IncidentDrafts {
             midpointOf(positions),
             bandOf(positions),
             describe(alert, raised),
-            relatedMessages(Stream.ofNullable(alert.life().warning()), period, raised));
+            relatedMessages(
+                Stream.concat(
+                    flights.stream()
+                        .flatMap(each -> context.view().statement(each.index()).stream())
+                        .map(each -> each.id().toString()),
+                    Stream.ofNullable(alert.life().warning())),
+                period,
+                raised,
+                midpointOf(positions)));
     return new Draft(
         opening,
         Stream.of(
@@ -162,7 +177,7 @@ final class IncidentDrafts {
                 .map(place -> new Position(place.latNanodegrees(), place.lngNanodegrees())),
             Optional.ofNullable(message.band()).map(IncidentDrafts::toHeightBand),
             "This incident concerns the message “" + title + "”." + PROVISO,
-            relatedMessages(subjects, period, sent));
+            relatedMessages(subjects, period, sent, Optional.empty()));
     return new Draft(
         opening,
         all.isEmpty()
@@ -191,13 +206,20 @@ final class IncidentDrafts {
   }
 
   /**
-   * Returns the given messages, followed by the others of the period: urgent ones first, and then
-   * those nearest to the event.
+   * Returns the given statements, followed by the messages of the period that are not about another
+   * place: urgent ones first, and then those nearest to the event.
    */
-  List<StatementId> relatedMessages(Stream<String> subjects, Period period, Instant event) {
+  List<StatementId> relatedMessages(
+      Stream<String> subjects, Period period, Instant event, Optional<Position> place) {
     Stream<String> others =
         messages.messages(SEARCHED_MESSAGES_MAX).stream()
             .filter(each -> each.kind() != MessageKind.LINE_CHECK && period.contains(each.signed()))
+            .filter(each ->
+                place
+                    .filter(at ->
+                        MessageRelevance.isElsewhere(
+                            each, at.latNanodegrees(), at.lngNanodegrees()))
+                    .isEmpty())
             .sorted(
                 Comparator.comparing((Message each) -> !each.kind().raisesAlarm())
                     .thenComparing(each -> Duration.between(event, each.signed()).abs()))

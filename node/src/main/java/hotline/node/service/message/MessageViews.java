@@ -340,7 +340,8 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
             answerDeadlineOfStop(message, terms),
             StandingStops.keepOutOf(message).map(KeepOutMessages::describe).orElse(null),
             Objects.toString(successor, null),
-            StopNotes.detailsOf(body).map(StatementId::toString).orElse(null)));
+            StopNotes.detailsOf(body).map(StatementId::toString).orElse(null),
+            message.addressed()));
   }
 
   /**

@@ -4,7 +4,6 @@ import hotline.line.LineState;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.Address;
 import hotline.line.body.Body;
-import hotline.line.body.ChannelState;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.line.body.Word;
@@ -249,18 +248,7 @@ final class ConflictMessageSender {
   private boolean canSendConflictMessage(LineState state, Terms terms) {
     long nowUs = Micros.fromInstant(context.clock().instant());
     return terms.isAllowedWhileSuspended(Kind.CONFLICT)
-        || !(isSuspended(state, context.party(), nowUs)
-            || terms.partyNames().stream()
-                .filter(party -> !party.equals(context.party()))
-                .allMatch(party -> isSuspended(state, party, nowUs)));
-  }
-
-  private static boolean isSuspended(LineState state, String party, long nowUs) {
-    return state
-        .statuses()
-        .currentStatus(party, nowUs)
-        .filter(status -> status.state() == ChannelState.SUSPENDED)
-        .isPresent();
+        || state.statuses().blockingSuspensions(context.party(), nowUs, List.of(), terms).isEmpty();
   }
 
   private void sendConflictMessage(PairState pairState, Conflict conflict, Terms terms) {

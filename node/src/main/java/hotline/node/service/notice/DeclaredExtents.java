@@ -68,7 +68,7 @@ public final class DeclaredExtents {
             && state
                 .notices()
                 .findLive(flight.entity())
-                .filter(current -> state.suspendedMoves().isMovable(current, nowUs))
+                .filter(current -> state.suspendedMoves().acceptsMovesOf(current, nowUs))
                 .filter(current ->
                     SuspendedMoves.areWithin(
                         extents, state.suspendedMoves().allowedExtents(current, terms)))

@@ -6,6 +6,7 @@ import hotline.airspace.Extent;
 import hotline.airspace.Footprint;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Outline;
+import hotline.alarms.TitleNames;
 import hotline.api.Reply;
 import hotline.api.input.DeclaredPath;
 import hotline.api.query.LineQueries;
@@ -71,6 +72,7 @@ public final class NoticeService implements LineQueries.NoticeQueries {
   private final DetailExchange detailExchange;
   private final ConflictTracker conflictTracker;
   private final LineCrossingFinder crossingFinder;
+  private final ShortNotice shortNotice;
   private final EnteredFlightViews enteredFlights;
 
   public NoticeService(
@@ -80,6 +82,7 @@ public final class NoticeService implements LineQueries.NoticeQueries {
       FlightHistory history) {
     this.context = context;
     crossingFinder = new LineCrossingFinder(history);
+    shortNotice = new ShortNotice(history);
     this.detailExchange = detailExchange;
     this.conflictTracker = conflictTracker;
     enteredFlights = new EnteredFlightViews(context, detailExchange.store());
@@ -153,7 +156,8 @@ public final class NoticeService implements LineQueries.NoticeQueries {
 
   private static boolean matchesIdOrReference(EntityId entity, String idOrReference) {
     return entity.hex().equals(idOrReference)
-        || NoticeText.shortReference(entity).equals(idOrReference.toUpperCase(Locale.ROOT));
+        || TitleNames.flightCode(NoticeText.shortReference(entity))
+            .equals(TitleNames.flightCode(idOrReference.toUpperCase(Locale.ROOT)));
   }
 
   private static Optional<EntityId> parseEntityId(String hex) {
@@ -265,7 +269,7 @@ public final class NoticeService implements LineQueries.NoticeQueries {
       Instant now) {
     Map<Integer, ExactVolume> volumes = loadVolumes(notice.versionRef(), own);
     Instant start = Micros.toInstant(notice.startUs());
-    long leadUs = terms.map(known -> known.times().noticeLeadUs()).orElse(0L);
+
     return new FlightViews.Notice(
         notice.entity().hex(),
         NoticeText.shortReference(notice.entity()),
@@ -279,7 +283,7 @@ public final class NoticeService implements LineQueries.NoticeQueries {
         start,
         Micros.toInstant(notice.endUs()),
         start.getEpochSecond() - now.getEpochSecond(),
-        notice.startUs() - notice.saidUs() < leadUs,
+        terms.filter(known -> shortNotice.isLate(notice, known)).isPresent(),
         terms.map(known -> coverageByPartyConditions(notice, known, now)).orElse(List.of()),
         volumes.entrySet().stream()
             .map(each -> toVolumeView(each.getKey(), each.getValue()))

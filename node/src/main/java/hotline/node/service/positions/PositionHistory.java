@@ -159,6 +159,7 @@ final class PositionHistory implements Closeable {
         alert.closestApproach(),
         alert.contactLost(),
         alert.formation(),
+        null,
         null);
   }
 

@@ -143,10 +143,10 @@ final class ReportMonitor {
     // An interruption is only recognised when it has already lasted for a while.
     long lastedUs = state == SharingState.INTERRUPTED ? 2 * SILENCE_TOLERANCE_US : 0;
     Long missedUs = check.judgeLack(isLacking, lastedUs, nowUs, context.nowUs());
-    ReportViews views = new ReportViews(context, surroundings, party);
+    ReportViews views = new ReportViews(context, surroundings, party, reported);
     return new PartyResult(
         state,
-        views.tracks(reported, nowUs),
+        views.tracks(nowUs),
         views.alerts(),
         missedUs == null ? null : Micros.toInstant(missedUs));
   }

@@ -2,6 +2,7 @@ package hotline.node.service.positions;
 
 import hotline.api.input.Distances;
 import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.PilotCall;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.PositionViews.ReportedTrack;
 import hotline.api.view.traffic.TrafficViews;
@@ -11,6 +12,7 @@ import hotline.node.base.Micros;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.traffic.AdviceText;
 import hotline.node.service.traffic.DangerViews;
+import hotline.node.service.traffic.PilotCalls;
 import hotline.node.service.traffic.TrafficService;
 import hotline.positions.ReportWatch;
 import hotline.positions.ReportedTracks;
@@ -35,6 +37,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,8 +54,14 @@ final class ReportViews {
   private final Scene scene;
   private final Map<String, Track> seenById;
   private final Set<String> contested;
+  private final Map<EntityId, Track> reportedByFlight;
 
-  ReportViews(SharingContext context, Surroundings surroundings, String party) {
+  ReportViews(
+      SharingContext context,
+      Surroundings surroundings,
+      String party,
+      Map<EntityId, Track> reported) {
+    reportedByFlight = reported;
     this.context = context;
     this.surroundings = surroundings;
     this.party = party;
@@ -63,9 +72,9 @@ final class ReportViews {
     contested = net.alertedApartFrom(party);
   }
 
-  List<ReportedTrack> tracks(Map<EntityId, Track> tracks, long nowUs) {
+  List<ReportedTrack> tracks(long nowUs) {
     List<ReportedTrack> views = new ArrayList<>();
-    tracks.forEach((flight, track) ->
+    reportedByFlight.forEach((flight, track) ->
         views.add(
             new ReportedTrack(
                 party,
@@ -128,7 +137,42 @@ final class ReportViews {
         DangerViews.closestApproach(situation),
         DangerViews.lossOf(alert),
         formations.idOf(reportedId),
-        DangerItems.occurrenceOf(alert));
+        DangerItems.occurrenceOf(alert),
+        manoeuvreFor(alert, aircraft).map(each -> toCall(each, aircraft, flight)).orElse(null));
+  }
+
+  private Optional<AircraftAdvice> manoeuvreFor(Danger alert, TrafficViews.Aircraft aircraft) {
+    boolean mayBeAdvised =
+        alert.isOpen()
+            && aircraft.own()
+            && aircraft.doubt() == null
+            && !contested.contains(aircraft.id())
+            && !scene.hasResolutionAdvisory(aircraft.id());
+    return mayBeAdvised ? check.adviceFor(alert) : Optional.empty();
+  }
+
+  private @Nullable PilotCall toCall(
+      AircraftAdvice advice, TrafficViews.Aircraft aircraft, EntityId flight) {
+    Track own = seenById.get(aircraft.id());
+    Advice outcome = advice.outcome();
+    PilotCall call = PilotCalls.of(advice, surroundings, scene, own, reportedByFlight.get(flight));
+    if (call == null || outcome == null) {
+      return null;
+    }
+    return call.withCautions(
+            aircraft.formation() == null ? List.of() : List.of(Sentence.of("formation.advice")))
+        .withCautions(sideEffectsOf(outcome));
+  }
+
+  private List<Sentence> sideEffectsOf(Advice outcome) {
+    List<Sentence> all = new ArrayList<>();
+    if (!outcome.meets().isEmpty()) {
+      all.add(Sentence.of("positions.advice.meets"));
+    }
+    if (surroundings.entersProtectedAirspace(outcome)) {
+      all.add(Sentence.of("positions.advice.enters"));
+    }
+    return all;
   }
 
   /** Gives no manoeuvre to an aircraft that another watch advises, since the two could conflict. */
@@ -181,12 +225,7 @@ final class ReportViews {
     if (outcome.effect() != Advice.Effect.SOLVES) {
       text = text.followedBy(Sentence.of("traffic.advice.partial"));
     }
-    if (!outcome.meets().isEmpty()) {
-      text = text.followedBy(Sentence.of("positions.advice.meets"));
-    }
-    return surroundings.entersProtectedAirspace(outcome)
-        ? text.followedBy(Sentence.of("positions.advice.enters"))
-        : text;
+    return text.followedBy(Sentence.join(" ", sideEffectsOf(outcome)));
   }
 
   private ReportedAlert areaView(Danger danger) {
@@ -213,6 +252,7 @@ final class ReportViews {
         null,
         DangerViews.lossOf(danger),
         null,
-        DangerItems.occurrenceOf(danger));
+        DangerItems.occurrenceOf(danger),
+        null);
   }
 }

@@ -1,5 +1,6 @@
 package hotline.node.service.status;
 
+import hotline.alarms.TitleNames;
 import hotline.api.Reply;
 import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
@@ -192,7 +193,8 @@ public final class SuspensionMonitor implements Closeable {
                     party,
                     flights.stream()
                         .limit(FLIGHTS_IN_WARNING_MAX)
-                        .map(each -> NoticeText.shortReference(each.entity()))
+                        .map(
+                            each -> TitleNames.flightCode(NoticeText.shortReference(each.entity())))
                         .toList(),
                     Micros.toInstant(flights.getFirst().saidUs()))));
   }

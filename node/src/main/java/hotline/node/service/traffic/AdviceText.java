@@ -95,16 +95,36 @@ public final class AdviceText {
     return surroundings.isBlindDescent(advice) ? Sentence.of("advice.blind-descent", words) : words;
   }
 
+  /**
+   * The wordings of an action.
+   *
+   * @param written the released wording of the API
+   * @param spoken the action in a radio call
+   * @param plain the same without the words of urgency
+   */
+  record Wording(Sentence written, Sentence spoken, Sentence plain) {
+    Wording(Sentence written, String name, int amount) {
+      this(
+          written,
+          Sentence.of("say.now." + name, amount),
+          Sentence.of("say.plain." + name, amount));
+    }
+  }
+
   private static Sentence describe(AvoidingAction action, int remaining) {
+    return wordingOf(action, remaining).written();
+  }
+
+  static Wording wordingOf(AvoidingAction action, int remaining) {
     if (action.isTurn()) {
       int degrees = roundTo(TURN_STEP_DEGREES, remaining);
       String track = AircraftText.formatDirection(action.target());
       if (degrees == 0) {
-        return Sentence.of("advice.hold-track", track);
+        return new Wording(Sentence.of("advice.hold-track", track), "hold-track", 0);
       }
       return action.manoeuvre() == Manoeuvre.TURN_LEFT
-          ? Sentence.of("advice.left-by", degrees, track)
-          : Sentence.of("advice.right-by", degrees, track);
+          ? new Wording(Sentence.of("advice.left-by", degrees, track), "left", degrees)
+          : new Wording(Sentence.of("advice.right-by", degrees, track), "right", degrees);
     }
     int feet = roundTo(HEIGHT_STEP_FT, remaining);
     boolean startsBelow =
@@ -112,15 +132,26 @@ public final class AdviceText {
             && action.target() - feet < LOCAL_PRESSURE_BELOW_FT - HEIGHT_STEP_FT;
     if (action.manoeuvre() == Manoeuvre.MAINTAIN
         || (action.target() >= LOCAL_PRESSURE_BELOW_FT && !startsBelow)) {
-      return AlertText.describeAction(action);
+      String name =
+          switch (action.manoeuvre()) {
+            case MAINTAIN -> "hold-level";
+            case CLIMB -> "climb";
+            case DESCEND -> "descend";
+            default -> "level-off";
+          };
+      return new Wording(
+          AlertText.describeAction(action),
+          name,
+          roundTo(HEIGHT_STEP_FT, action.target()) / HEIGHT_STEP_FT);
     }
     if (feet == 0) {
-      return Sentence.of("advice.hold-level");
+      return new Wording(Sentence.of("advice.hold-level"), "hold-level", 0);
     }
     return switch (action.manoeuvre()) {
-      case CLIMB -> Sentence.of("advice.climb-by", feet);
-      case DESCEND -> Sentence.of("advice.descend-by", feet);
-      default -> Sentence.of("advice.level-off-within", feet);
+      case CLIMB -> new Wording(Sentence.of("advice.climb-by", feet), "climb-by", feet);
+      case DESCEND -> new Wording(Sentence.of("advice.descend-by", feet), "descend-by", feet);
+      default ->
+          new Wording(Sentence.of("advice.level-off-within", feet), "level-off-within", feet);
     };
   }
 

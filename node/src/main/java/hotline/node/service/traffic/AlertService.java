@@ -262,12 +262,18 @@ public final class AlertService implements AlertApi {
             AlertTimeline.of(alert, known.get()),
             coordinated.stream()
                 .filter(each -> !isInCockpit || snapshot.isOwn(each.aircraft()))
-                .map(each -> toView(each, scene, tracks.get(each.aircraft())))
+                .map(each ->
+                    toView(
+                        each,
+                        scene,
+                        tracks.get(each.aircraft()),
+                        each.aircraft().equals(situation.first()) ? second : first))
                 .toList(),
             AlertText.minimaBetween(first, second, context.terms(), context.config().traffic())));
   }
 
-  private AlertViews.Coordinated toView(AircraftAdvice advice, Scene scene, @Nullable Track track) {
+  private AlertViews.Coordinated toView(
+      AircraftAdvice advice, Scene scene, @Nullable Track track, @Nullable Track other) {
     Sentence words = AdviceText.describe(advice, surroundings);
     Advice outcome = advice.outcome();
     return new AlertViews.Coordinated(
@@ -276,7 +282,8 @@ public final class AlertService implements AlertApi {
         AircraftText.toInstant(advice.sinceUs()),
         AdviceText.describeWithdrawn(advice),
         AdviceText.describeCaution(advice, scene, track),
-        AdviceText.describeChange(advice));
+        AdviceText.describeChange(advice),
+        PilotCalls.of(advice, surroundings, scene, track, other));
   }
 
   private static AlertViews.Approach toView(Approach approach) {

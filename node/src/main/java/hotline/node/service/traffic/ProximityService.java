@@ -171,8 +171,17 @@ public final class ProximityService implements ProximityApi {
     if (intrusion.datumsDiffer()) {
       text = text.followedBy(Sentence.of("alert.heights.mixed"));
     }
+    var seen =
+        (hasEnded || track == null) ? null : TrafficService.toTrackView(track, intrusion.entryUs());
     return new ProximityViews.Intruder(
-        aircraft, intrusion.inside(), entry, intrusion.exact(), intrusion.datumsDiffer(), text);
+        aircraft,
+        intrusion.inside(),
+        entry,
+        intrusion.exact(),
+        intrusion.datumsDiffer(),
+        text,
+        seen == null ? null : seen.latNanodegrees(),
+        seen == null ? null : seen.lngNanodegrees());
   }
 
   @Override

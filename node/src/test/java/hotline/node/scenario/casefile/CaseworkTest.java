@@ -16,13 +16,16 @@ import hotline.api.request.BreachRequest;
 import hotline.api.request.CaseRequest;
 import hotline.api.request.IncidentRequest;
 import hotline.api.request.MessageRequest;
+import hotline.api.request.NoticeRequest;
 import hotline.api.request.RecordRequest;
 import hotline.api.request.Request;
 import hotline.api.request.StatusRequest;
 import hotline.api.request.TermsRequest;
 import hotline.api.request.TrafficRequest;
 import hotline.api.request.WaitingItemRequest;
+import hotline.api.view.FlightViews;
 import hotline.api.view.MessageKind;
+import hotline.api.view.NoticeStatus;
 import hotline.api.view.casefile.BreachWord;
 import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.casefile.ExhibitSort;
@@ -229,6 +232,46 @@ class CaseworkTest {
       submitForId(south, new CaseRequest.Position(file, 1, "Wider.", "envoy"));
       submitForId(south, new TermsRequest.Decide(items.getLast().id(), TermsRequest.Verb.SIGN, ""));
       line.waitUntil(() -> south.casework().waitingItems().isEmpty(), "nothing waits");
+    }
+  }
+
+  @Test
+  @GateTest
+  void incidentFromAlertNamesOurFlightAndNoDistantMessage() throws IOException {
+    try (TwoNodes line = startLineWithFeed()) {
+      LineApi north = line.north();
+      var area =
+          new NoticeRequest.Volume(
+              List.of("46.2 N 7 E"),
+              "30 NM",
+              "FL290",
+              "FL310",
+              Instant.now().toString(),
+              Instant.now().plusSeconds(3_600).toString(),
+              null);
+      submitForId(north, new NoticeRequest.Declare(null, "transit", "NORTH1", List.of(area), null));
+      FlightViews.Notice flight = north.notices().notices(false).getFirst();
+      submitForId(north, new NoticeRequest.ChangeState(flight.entity(), NoticeStatus.ACTIVATED));
+      submitForId(
+          north, new MessageRequest.Stop(null, null, null, "48.2 N 7 E", null, null, null, null));
+      String near =
+          submitForId(
+              north,
+              new MessageRequest.Stop(null, null, null, "46.3 N 7 E", null, null, null, null));
+      assertSucceeded(north.submit(new TrafficRequest.RunFeed("near", true)));
+      line.waitUntil(
+          () -> north.alerts().alerts(true).stream().anyMatch(each -> each.first().own()),
+          "an alert for our aircraft");
+
+      String id =
+          submitForId(
+              north,
+              new IncidentRequest.OpenFrom(north.alerts().alerts(true).getFirst().number(), null));
+
+      line.waitUntil(
+          () -> line.south().incidents().incident(id).isPresent(), "South has the incident");
+      assertThat(line.south().incidents().incident(id).orElseThrow().refers())
+          .containsExactlyInAnyOrder(flight.reference(), near);
     }
   }
 }

@@ -49,6 +49,7 @@ class PositionHistoryTest {
             null,
             null,
             null,
+            null,
             null);
     return new SharedTraffic(at, List.of(), List.of(), List.of(alert), null, 0);
   }

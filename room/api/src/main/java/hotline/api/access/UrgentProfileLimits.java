@@ -13,6 +13,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
 import hotline.api.request.StatusRequest;
 import hotline.api.request.TermsRequest;
+import hotline.api.view.LineAction;
 import hotline.api.view.MessageKind;
 import hotline.api.view.PartyState;
 import hotline.api.view.UrgentProfile;
@@ -47,6 +48,19 @@ public final class UrgentProfileLimits {
   /** Returns whether messages of the given kind are excluded. */
   public static boolean excludes(MessageKind kind) {
     return !kind.raisesAlarm() && kind != MessageKind.LINE_CHECK;
+  }
+
+  /** Returns whether the given action is excluded. */
+  public static boolean excludes(LineAction action) {
+    return switch (action) {
+      case QUERY, TEXT, CONFLICT -> excludes(MessageKind.valueOf(action.name()));
+      case DECLARE, MOVE -> excludes(NoticeRequest.Declare.class);
+      case ACTIVATE -> excludes(NoticeRequest.ChangeState.class);
+      case DISPUTE -> excludes(NoticeRequest.Dispute.class);
+      case OPEN -> excludes(new StatusRequest.State(PartyState.IN_FORCE, null, null, ""));
+      case RESTRICT -> excludes(new StatusRequest.State(PartyState.SUSPENDED, null, null, ""));
+      case OFFER -> excludes(StatusRequest.Offer.class);
+    };
   }
 
   /** Returns whether the given request is excluded. */

@@ -31,6 +31,7 @@ public interface GuidanceApi {
    * @param words the instruction, such as "climb to FL320"
    * @param keepOut the id of the keep-out that the flight crosses; null after an amendment
    * @param planned whether the amendment is a move of a plan
+   * @param phrase the instruction as it can be read out; null from a node of release 0.5.0
    */
   record PilotInstruction(
       String id,
@@ -38,7 +39,8 @@ public interface GuidanceApi {
       String name,
       Sentence words,
       @Nullable String keepOut,
-      boolean planned) {}
+      boolean planned,
+      @Nullable Sentence phrase) {}
 
   /** The instructions that share an item of the to-do list. */
   record InstructionGroup(List<PilotInstruction> instructions) {}

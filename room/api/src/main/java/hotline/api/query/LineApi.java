@@ -42,6 +42,8 @@ public interface LineApi
 
   GuidanceApi guidance();
 
+  PermissionApi permissions();
+
   PlanApi planner();
 
   ProgressApi progress();

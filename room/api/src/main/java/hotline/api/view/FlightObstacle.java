@@ -40,6 +40,11 @@ public record FlightObstacle(
         .followedBy(
             choices.isEmpty()
                 ? Sentence.of("obstacle.no-choice")
-                : Sentence.of("obstacle.choices", choices.stream().map(Choice::words).toList()));
+                : Sentence.of(
+                    "obstacle.choices",
+                    choices.stream()
+                        .map(Choice::words)
+                        .reduce((one, other) -> Sentence.of("obstacle.or", one, other))
+                        .orElseThrow()));
   }
 }

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param keepOut the area of a STOP that is a keep-out, or null
  * @param replacedBy the id of the version that has replaced this keep-out, or null
  * @param detailsOf the id of the STOP or DISTRESS to which this message adds details, or null
+ * @param addressees the parties to which the rules address the message, whatever names its sender
+ *     gave
  */
 public record Understood(
     @Nullable String translates,
@@ -43,13 +45,15 @@ public record Understood(
     @Nullable Instant answerBy,
     @Nullable KeepOutArea keepOut,
     @Nullable String replacedBy,
-    @Nullable String detailsOf) {
+    @Nullable String detailsOf,
+    List<String> addressees) {
   /**
    * Replaces null lists with empty ones, because nodes of earlier releases omit these fields from
    * their JSON.
    */
   public Understood {
     awaited = List.copyOf(Objects.requireNonNullElse(awaited, List.of()));
+    addressees = List.copyOf(Objects.requireNonNullElse(addressees, List.of()));
     notes = List.copyOf(Objects.requireNonNullElse(notes, List.of()));
   }
 
@@ -78,7 +82,8 @@ public record Understood(
         answerBy,
         null,
         null,
-        null);
+        null,
+        List.of());
   }
 
   /** Returns whether the message rings or ends a call, and so must not be shown as a WARNING. */

@@ -11,6 +11,7 @@ import hotline.api.request.MessageRequest;
 import hotline.api.request.WatchRequest;
 import hotline.api.view.MessagingViews;
 import hotline.console.BrowserTest;
+import hotline.console.SampleChannel;
 import hotline.console.SamplePageServer;
 import hotline.console.Samples;
 import java.nio.charset.StandardCharsets;
@@ -235,11 +236,12 @@ class PageBrowserTest extends BrowserTest {
   void statusChangeAppearsWithoutReload() {
     Page page = openConsole(true, ColorScheme.DARK);
     navigateTo(page, "/status");
-    page.locator("textarea[name=words]").last().fill("half a sentence");
+    page.locator("#other-status > summary").click();
+    page.locator("#other-status textarea").fill("half a sentence");
     line.setPartyStatus("south", "SUSPENDED", null, "After an incident.");
     line.notifyChange();
     page.locator("#standing", new Page.LocatorOptions().setHasText("After an incident.")).waitFor();
-    assertThat(page.locator("textarea[name=words]").last().inputValue())
+    assertThat(page.locator("#other-status textarea:visible").inputValue())
         .isEqualTo("half a sentence");
   }
 
@@ -382,16 +384,18 @@ class PageBrowserTest extends BrowserTest {
     navigateTo(page, "/flights");
     assertThat(page.locator("#table").innerText()).contains("N-0417");
 
+    line.channelWords.addAll(SampleChannel.zoneSuspensionAndRestoration("No patrols."));
     navigateTo(page, "/status");
     clickAndAwaitPage(page.locator("button:text-is('Accept')").last());
     assertThat(line.receivedRequests)
         .anyMatch(
             call -> call.startsWith("Decide[offer=" + Samples.statementId(99) + ", verb=ACCEPT"));
-    page.locator("textarea[name=words]").last().fill("We offer to come back.");
-    clickAndAwaitPage(page.locator("button:has-text('Offer to restore')"));
+    page.locator("#fo > summary").click();
+    page.locator("#fo textarea").fill("We offer to come back.");
+    clickAndAwaitPage(page.locator("button:has-text('Send the offer')"));
     assertThat(page.locator("main").innerText()).contains("We offer to come back.");
-    page.locator("textarea[name=words]").first().fill("After an incident.");
-    clickAndAwaitPage(page.locator("button:has-text('Suspend')").first());
+    page.locator("#suspend > summary").click();
+    page.locator("#suspend textarea").fill("After an incident.");
     clickAndAwaitPage(page.locator("button:text-is('Suspend now')"));
     assertThat(page.locator("main").innerText()).contains("Suspended", "After an incident.");
   }

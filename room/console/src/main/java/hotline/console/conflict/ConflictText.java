@@ -73,15 +73,16 @@ public record ConflictText(PageContext page, Conflict conflict) {
                 entity.equals(conflict.ownEntity()) ? Optional.empty() : page.findNotice(entity)));
   }
 
-  /** Returns the levels and the place, or the reason why the place is not known. */
-  public Html levelsAndPlace() {
+  /** Returns the place, or the reason why it is not known. */
+  public Html place() {
     FlightViews.Place place = conflict.place();
-    return Html.concat(
-        levels(),
-        Html.text(" · "),
-        place == null
-            ? page.text("todo.conflict.possible", Format.party(conflict.otherParty()))
-            : PlaceName.of(page, place));
+    return place == null
+        ? page.text("todo.conflict.possible", Format.party(conflict.otherParty()))
+        : PlaceName.of(page, place);
+  }
+
+  public Html levelsAndPlace() {
+    return Html.concat(levels(), Html.text(" · "), place());
   }
 
   /** Returns the address of the watch page with this conflict selected. */

@@ -3,6 +3,7 @@ package hotline.console.incident;
 import hotline.api.input.Distances;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.FlightViews;
+import hotline.api.view.MessageRelevance;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.casefile.CaseViews.Exhibit;
@@ -35,8 +36,11 @@ import java.util.stream.Stream;
  * @param rows the incident's own flights, messages, exhibits and tracks
  * @param otherRows the other flights and messages of that period
  * @param omittedRowCount the number of rows that are omitted
+ * @param subjects the references of the flights involved, and of everything else that the incident
+ *     names
  */
-public record IncidentTimeline(List<Row> rows, List<Row> otherRows, int omittedRowCount) {
+public record IncidentTimeline(
+    List<Row> rows, List<Row> otherRows, int omittedRowCount, List<String> subjects) {
   private static final Duration TIME_WINDOW_MARGIN = Duration.ofMinutes(10);
   private static final int MESSAGES_SEARCHED_MAX = 5_000;
   private static final int ROWS_MAX = 120;
@@ -60,8 +64,8 @@ public record IncidentTimeline(List<Row> rows, List<Row> otherRows, int omittedR
       String description) {}
 
   /**
-   * Builds the timeline. If the incident refers to no flight or message, all events of its period
-   * are put in {@link #rows}, and {@link #otherRows} is empty.
+   * Builds the timeline. If an officer wrote the incident and it refers to no flight or message,
+   * all events of its period are put in {@link #rows}, and {@link #otherRows} is empty.
    */
   public static IncidentTimeline of(
       PageContext page, CaseViews.Incident incident, List<SealedTrack> tracks) {
@@ -103,8 +107,7 @@ public record IncidentTimeline(List<Row> rows, List<Row> otherRows, int omittedR
           || incident.refers().contains(message.id())) {
         continue;
       }
-      if (message.kind().raisesAlarm()
-          || message.understood().isCallSignal()
+      if (isAlarmOf(incident, message)
           || message.notices().stream().anyMatch(flightNames::contains)) {
         rows.addAll(rowsOf(page, message));
       } else {
@@ -122,7 +125,11 @@ public record IncidentTimeline(List<Row> rows, List<Row> otherRows, int omittedR
         new ArrayList<>(
             FlightRows.of(page, otherFlights.stream().limit(OTHER_FLIGHTS_MAX).toList(), from, to));
     otherMessages.stream().limit(ROWS_MAX).forEach(message -> others.addAll(rowsOf(page, message)));
-    if (incident.refers().isEmpty() && flights.isEmpty()) {
+    if (incident.refers().isEmpty()
+        && flights.isEmpty()
+        && incident.accounts().stream()
+            .noneMatch(
+                each -> String.valueOf(each.words()).contains(CaseViews.GENERATED_ACCOUNT_NOTE))) {
       rows.addAll(others);
       others.clear();
     }
@@ -132,7 +139,28 @@ public record IncidentTimeline(List<Row> rows, List<Row> otherRows, int omittedR
         Math.max(0, rows.size() - ROWS_MAX)
             + Math.max(0, others.size() - ROWS_MAX)
             + Math.max(0, otherFlights.size() - OTHER_FLIGHTS_MAX)
-            + Math.max(0, otherMessages.size() - ROWS_MAX));
+            + Math.max(0, otherMessages.size() - ROWS_MAX),
+        Stream.concat(
+                flights.stream().map(FlightViews.Notice::reference), incident.refers().stream())
+            .distinct()
+            .toList());
+  }
+
+  /**
+   * Returns whether a message is an alarm or a call that is not about another place, and had not
+   * been settled before the incident.
+   */
+  private static boolean isAlarmOf(CaseViews.Incident incident, MessagingViews.Message message) {
+    FlightViews.Place place = incident.place();
+    Instant settled =
+        message.kind().isInEffectUntilLifted()
+            ? message.understood().lifted()
+            : message.place() == null ? message.signed() : null;
+    return message.kind().raisesAlarm()
+        && (settled == null || !settled.isBefore(incident.from()))
+        && (place == null
+            || !MessageRelevance.isElsewhere(
+                message, place.latNanodegrees(), place.lngNanodegrees()));
   }
 
   /**

@@ -133,7 +133,9 @@ record FlightShape(
         displayText(
             Format.party(flight.party()),
             flight.category(),
-            FlightText.nameOf(flight).equals(flight.reference()) ? "" : flight.reference(),
+            (!flight.own() || FlightText.nameOf(flight).equals(flight.reference()))
+                ? ""
+                : flight.reference(),
             state,
             Sentence.verbatim(period),
             flight.late() && flight.start().isAfter(page.now())

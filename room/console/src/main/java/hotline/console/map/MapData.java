@@ -1,5 +1,6 @@
 package hotline.console.map;
 
+import hotline.alarms.TitleNames;
 import hotline.api.alarm.TodoSection;
 import hotline.api.input.Distances;
 import hotline.api.view.ConflictState;
@@ -138,7 +139,7 @@ public record MapData(
         conflict.name(),
         displayText(
             Sentence.displayNameOf("notice.conflict", conflict.certainty()),
-            ownName + " × " + conflict.otherReference(),
+            ownName + " × " + TitleNames.flightOf(conflict.otherParty(), conflict.otherReference()),
             Sentence.verbatim(Format.describeClosestApproach(conflict)),
             Sentence.verbatim(
                 Format.periodText(conflict.overlapStart(), conflict.overlapEnd(), page.now()))),

@@ -1,6 +1,7 @@
 package hotline.console.map;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import hotline.alarms.TitleNames;
 import hotline.api.query.Past;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.PositionViews;
@@ -107,7 +108,12 @@ public record TrackData(
               Format.party(each.party()),
               FlightShape.selectionKey(each.entity()),
               page.partyStyleCode(each.party()));
-      allTracks.add(toAircraftMarker(each.track(), each.reference(), List.of(), source));
+      allTracks.add(
+          toAircraftMarker(
+              each.track(),
+              TitleNames.flightOf(each.party(), each.reference()),
+              List.of(),
+              source));
       trackIdsByEntity.put(each.entity(), each.track().id());
     }
     List<AlertMarker> allAlerts = new ArrayList<>(alerts);
@@ -118,7 +124,9 @@ public record TrackData(
         allAlerts.add(
             new AlertMarker(
                 FlightShape.selectionKey(each.entity()),
-                nameOf(seen.callsign(), seen.id()) + " × " + each.reference(),
+                nameOf(seen.callsign(), seen.id())
+                    + " × "
+                    + TitleNames.flightOf(each.party(), each.reference()),
                 each.state(),
                 each.begins().toEpochMilli(),
                 List.of(seen.id(), reportedId),

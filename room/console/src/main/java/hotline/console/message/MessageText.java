@@ -4,6 +4,7 @@ import hotline.alarms.MessageItems;
 import hotline.alarms.MessageProgress;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.CallViews;
+import hotline.api.view.MessageAlarm;
 import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.OwnershipQuestion;
@@ -38,6 +39,35 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
 
   private MessageProgress progress() {
     return new MessageProgress(message, page.awaitsReply(message), page.now());
+  }
+
+  /** Returns the displayed names of the parties to which the message is addressed. */
+  public List<String> addressees() {
+    return message.understood().addressees().stream().map(Format::party).toList();
+  }
+
+  /** Returns whether the addressees are not obvious, as they are on a line of two parties. */
+  public boolean needsAddressees() {
+    List<String> parties = page.line().parties().stream().map(Views.PartyStatus::party).toList();
+    return !addressees().isEmpty()
+        && (parties.size() > 2 || !parties.containsAll(message.understood().addressees()));
+  }
+
+  /** Returns whether this party neither sent the message nor is one of its addressees. */
+  public boolean isForOthers() {
+    return !message.own()
+        && message.alarm() == MessageAlarm.NONE
+        && !addressees().isEmpty()
+        && !message.understood().addressees().contains(page.line().party());
+  }
+
+  /**
+   * Describes how the message travelled. That of this party is described only once it has arrived.
+   */
+  public Html way() {
+    return (message.own() && !hasArrived())
+        ? page.text("message.way.none")
+        : page.word("message.way", message.way());
   }
 
   /** Returns whether the message rings or ends a call. The record stores it as a WARNING. */
@@ -78,6 +108,9 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
     }
     if (message.own()) {
       return deliveryState();
+    }
+    if (isForOthers()) {
+      return page.text("message.for-others", kindName(), from, addressees());
     }
     if (isLifting()) {
       return page.text("message.has-lifted", from, liftedMessage().kindName());
@@ -226,6 +259,7 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
   /** Returns whether this party can still answer the message. */
   public boolean canBeAnswered() {
     return !message.own()
+        && !isForOthers()
         && !page.isReadOnly()
         && page.isInCurrentMode(message)
         && message.delivery().answered() == null

@@ -29,13 +29,16 @@ public record FlightShift(long feet, long seconds) {
   }
 
   /**
-   * Searches for the moves that clear a flight, which the next page offers. A search from the side
-   * view returns to the selected conflict even if no move exists, because the side view shows that
-   * result together with the remaining options.
+   * Searches for the moves that clear a flight, which the next page offers. If no move resolves a
+   * conflict, the next page shows that conflict in the side view, together with the remaining
+   * options.
    */
   public static FormResponse findClearShift(LineApi api, Pages.Request form, String entity) {
+    boolean fromCard = form.formField("do").equals("card");
     String page =
-        form.formField("do").equals("here") ? PageContext.originPageOf(form) : "/notices/" + entity;
+        (fromCard || form.formField("do").equals("here"))
+            ? PageContext.originPageOf(form)
+            : "/notices/" + entity;
     try {
       FlightMoves found = api.planner().findMoves(entity);
       Sentence problem = found.problem();
@@ -44,12 +47,12 @@ public record FlightShift(long feet, long seconds) {
         return new FormResponse(FormResult.refused(RefusalCodes.NOT_KNOWN, reason), page);
       }
       String selection = form.formField("select");
-      boolean fromSideView = selection.matches("conflict:[0-9a-f.]{1,200}");
+      boolean namesConflict = selection.matches("conflict:[0-9a-f.]{1,200}");
       Sentence outcome =
           found.moves().isEmpty()
               ? Sentence.of("notice.move.none").followedBy(describeObstacles(api, entity))
               : describeMove(api, of(found.moves().getFirst()));
-      if (fromSideView) {
+      if (namesConflict && (!fromCard || found.moves().isEmpty())) {
         return new FormResponse(FormResult.searched(outcome), "/?view=map&select=" + selection);
       }
       return new FormResponse(

@@ -1,5 +1,6 @@
 package hotline.console.notice;
 
+import hotline.alarms.TitleNames;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
@@ -120,7 +121,10 @@ public record ImportPage(
       NoticePreview preview = page.api().noticePreviews().preview(item.declare());
       return Stream.<CharSequence>concat(
               preview.conflicts().stream()
-                  .map(each -> Sentence.of("import.meets", each.otherReference())),
+                  .map(each ->
+                      Sentence.of(
+                          "import.meets",
+                          TitleNames.flightOf(each.otherParty(), each.otherReference()))),
               preview.crossings().stream().map(each -> each.words()))
           .toList();
     } catch (RefusedException refused) {

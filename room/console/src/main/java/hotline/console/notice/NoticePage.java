@@ -6,6 +6,7 @@ import hotline.api.request.MessageRequest;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews;
+import hotline.api.view.LineAction;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.NoticeStatus;
 import hotline.console.page.PageContext;
@@ -54,7 +55,8 @@ public final class NoticePage {
 
   /** Returns whether a flight can be copied to tomorrow, which requires that it starts by today. */
   public static boolean canRepeat(PageContext page, FlightText flight) {
-    return !flight.notice().volumes().isEmpty()
+    return page.permissions().allows(LineAction.DECLARE)
+        && !flight.notice().volumes().isEmpty()
         && !flight.start().truncatedTo(ChronoUnit.DAYS).isAfter(page.now());
   }
 
@@ -137,5 +139,14 @@ public final class NoticePage {
         TypedText.nullIfBlank(form.formField("position")),
         TypedText.nullIfBlank(form.formField("floor")),
         TypedText.nullIfBlank(form.formField("ceiling")));
+  }
+
+  /**
+   * Returns whether some amendment would be accepted: a move, or a change that leaves a suspended
+   * part of the line.
+   */
+  public static boolean canAmend(PageContext page, FlightViews.Notice notice) {
+    return page.permissionsFor(notice.entity()).allows(LineAction.MOVE)
+        || page.permissions().allows(LineAction.DECLARE);
   }
 }

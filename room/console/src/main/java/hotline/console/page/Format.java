@@ -16,9 +16,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Formats times, durations, positions and names for the pages. Times are in UTC, timers have a
- * sign, and quantities have their unit. Such values keep their left-to-right order in right-to-left
- * languages.
+ * Formats times, durations, positions and names for the pages. Times are in UTC, elapsed times have
+ * a plus sign, and quantities have their unit. Such values keep their left-to-right order in
+ * right-to-left languages.
  */
 public final class Format {
   private static final DateTimeFormatter TIME_WITH_SECONDS = utcFormatter("HH:mm:ss'Z'");
@@ -167,9 +167,9 @@ public final class Format {
     return "+" + duration(Duration.between(since, now));
   }
 
-  /** Formats the remaining time, as in {@code −04:17}. */
+  /** Formats the remaining time, as in {@code 04:17}. */
   public static String countdownTimer(Instant until, Instant now) {
-    return "−" + duration(Duration.between(now, until));
+    return duration(Duration.between(now, until));
   }
 
   /**

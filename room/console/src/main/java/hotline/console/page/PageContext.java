@@ -6,6 +6,7 @@ import hotline.api.query.IfRecordOpen;
 import hotline.api.query.LineApi;
 import hotline.api.query.LineView;
 import hotline.api.query.Past;
+import hotline.api.query.PermissionApi;
 import hotline.api.request.Request;
 import hotline.api.request.Right;
 import hotline.api.view.ConflictState;
@@ -15,6 +16,7 @@ import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.OfferState;
+import hotline.api.view.Permissions;
 import hotline.api.view.TermsViews;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.PositionViews;
@@ -144,6 +146,26 @@ public record PageContext(
    */
   public boolean offers(Right right) {
     return may(right) || (!isReadOnly() && visitor().hasLost(right));
+  }
+
+  /** Returns what the node would accept from this party now. */
+  public Permissions permissions() {
+    return queryPermissions(PermissionApi::onLine, Permissions.NONE);
+  }
+
+  /** Returns what the node would accept about one flight. */
+  public Permissions permissionsFor(String entity) {
+    return queryPermissions(each -> each.forFlight(entity), Permissions.NONE);
+  }
+
+  /** Returns the parties that have left the line. */
+  public List<String> departedParties() {
+    return queryPermissions(PermissionApi::departedParties, List.of());
+  }
+
+  private <T> T queryPermissions(Function<PermissionApi, T> query, T withoutRecord) {
+    return IfRecordOpen.queryOrEmpty(() -> Optional.of(query.apply(api.permissions())))
+        .orElse(withoutRecord);
   }
 
   /** Returns the other parties of the line. */

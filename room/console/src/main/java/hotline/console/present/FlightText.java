@@ -1,5 +1,6 @@
 package hotline.console.present;
 
+import hotline.alarms.TitleNames;
 import hotline.api.input.DeclaredPath;
 import hotline.api.input.FlightParts;
 import hotline.api.query.IfRecordOpen;
@@ -50,9 +51,14 @@ public final class FlightText {
     return new FlightText(page, notice, null);
   }
 
-  /** Returns the call sign of a flight, or its reference if it has none or is another party's. */
+  /**
+   * Returns the call sign of a flight, or its reference if it has none. Another party's flight is
+   * named with its party.
+   */
   public static String nameOf(FlightViews.Notice notice) {
-    return nameOf(notice.label(), notice.reference());
+    return notice.own()
+        ? nameOf(notice.label(), notice.reference())
+        : TitleNames.flightOf(notice.party(), notice.reference());
   }
 
   /** Returns the name of a flight like {@link #nameOf(FlightViews.Notice)}, from another view. */

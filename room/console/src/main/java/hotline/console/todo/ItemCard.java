@@ -2,6 +2,8 @@ package hotline.console.todo;
 
 import hotline.alarms.MessageItems;
 import hotline.api.query.CaseworkApi.WaitingItem;
+import hotline.api.query.FlightAttentionApi;
+import hotline.api.query.GuidanceApi;
 import hotline.api.query.HealthApi.HealthCheck;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
@@ -15,6 +17,7 @@ import hotline.api.view.OpenItems;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.PositionViews;
+import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.console.call.CallDescription;
 import hotline.console.conflict.ConflictText;
@@ -30,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +58,9 @@ public final class ItemCard {
       return switch (item.subject()) {
         case Message message when item.flood() == null -> messageTitle(page, message);
         case Conflict conflict -> new ConflictText(page, conflict).title();
+        case GuidanceApi.InstructionGroup(var all)
+            when all.size() == 1 && all.getFirst().keepOut() == null ->
+            page.text("pilot.tell.name", Format.isolateValue(all.getFirst().name()));
         case CallViews.VoiceCall call ->
             new CallDescription(page, call).withMode(page.localise(item.title()));
         case null, default -> page.localise(item.title());
@@ -267,7 +274,7 @@ public final class ItemCard {
       case NOTICES_OUTSIDE -> {
         // The full text lists references, which the status page presents as flights.
         Object count = warning.sentence().values().getFirst();
-        yield link(page, page.text("todo.notices-outside.why", count), "/status#ou");
+        yield link(page, page.text("todo.notices-outside.why", count), "/status?show=flights#ou");
       }
       case NOT_ORDERED -> link(page, text, "/record");
       case SUSPENSION_UNDONE, SUSPENSION_REPEATED -> link(page, text, "/status");
@@ -338,7 +345,25 @@ public final class ItemCard {
               && (message.place() != null || message.understood().keepOut() != null) ->
           "message:" + message.id();
       case KeepOutViews.KeepOut keepOut -> "message:" + keepOut.id();
+      case FlightAttentionApi.OffPlanFlight flight -> "flight:" + flight.entity();
+      case ConformanceViews.Flight flight -> "flight:" + flight.entity();
       case null, default -> null;
+    };
+  }
+
+  /**
+   * Returns the ids of the tracks that the map must show for an item, each on a line of its own.
+   */
+  public static String tracksOf(TodoItem item) {
+    return switch (item.subject()) {
+      case ProximityViews.Warning warning ->
+          warning.aircraft().stream()
+              .map(each -> each.aircraft().id())
+              .collect(Collectors.joining("\n"));
+      case PositionViews.ReportedAlert alert when alert.aircraft() != null -> alert.aircraft().id();
+      case BoundaryViews.TrackCrossing crossing -> crossing.track();
+      case TrafficViews.Track track -> track.id();
+      case null, default -> "";
     };
   }
 

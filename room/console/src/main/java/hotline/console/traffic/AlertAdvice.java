@@ -5,9 +5,12 @@ import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.AlertViews.Advice;
 import hotline.api.view.traffic.AlertViews.Coordinated;
 import hotline.api.view.traffic.AlertViews.Detail;
+import hotline.api.view.traffic.PilotCall;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.TrafficViews.Aircraft;
 import hotline.api.view.traffic.TrafficViews.Alert;
+import hotline.text.Sentence;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -104,5 +107,28 @@ public final class AlertAdvice {
             aircraftOf(detail.alert(), each.aircraft()).doubt() == null || each.caution() != null)
         .sorted(Comparator.comparing(each -> !aircraftOf(detail.alert(), each.aircraft()).own()))
         .toList();
+  }
+
+  /**
+   * Returns whether the advice is for the other aircraft of an alert in which one aircraft is ours.
+   */
+  public static boolean isForOtherSide(Alert alert, Coordinated advice) {
+    return !aircraftOf(alert, advice.aircraft()).own()
+        && (alert.first().own() || alert.second().own());
+  }
+
+  /** Returns everything that an officer must know before reading out a call. */
+  public static List<Sentence> cautionsOf(Alert alert, Advice advice, PilotCall call) {
+    Aircraft aircraft = aircraftOf(alert, advice);
+    List<Sentence> all = new ArrayList<>(call.cautions());
+    if (!aircraft.own()) {
+      all.add(Sentence.of("say.not-own", TrafficText.displayName(aircraft)));
+    }
+    if (aircraft.formation() != null
+        && !alert.first().formationOrId().equals(alert.second().formationOrId())) {
+      all.add(Sentence.of("formation.advice"));
+    }
+    all.addAll(TrafficText.describeSideEffects(advice));
+    return all;
   }
 }

@@ -1,5 +1,6 @@
 package hotline.console.traffic;
 
+import hotline.alarms.TitleNames;
 import hotline.api.input.Distances;
 import hotline.api.query.Past;
 import hotline.api.view.ConformanceState;
@@ -17,6 +18,7 @@ import hotline.console.page.Format;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.page.Texts;
+import hotline.console.present.LevelText;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;
@@ -100,7 +102,7 @@ public final class TrafficText {
             + " ft");
   }
 
-  public static Object feetOrUnknown(TrafficViews.Alert alert, int verticalFt) {
+  private static Object feetOrUnknown(TrafficViews.Alert alert, int verticalFt) {
     return alert.heights() == AlertHeights.UNKNOWN ? "?" : verticalFt;
   }
 
@@ -151,11 +153,15 @@ public final class TrafficText {
     };
   }
 
-  public static List<Html> describeSideEffects(PageContext page, AlertViews.Advice advice) {
-    List<Html> all = new ArrayList<>();
-    advice.aircraftMet().forEach(other -> all.add(page.text("traffic.meets", other)));
-    advice.notices().forEach(notice -> all.add(page.text("traffic.enters", notice)));
-    advice.possibleNotices().forEach(notice -> all.add(page.text("traffic.may-enter", notice)));
+  public static List<Sentence> describeSideEffects(AlertViews.Advice advice) {
+    List<Sentence> all = new ArrayList<>();
+    advice.aircraftMet().forEach(other -> all.add(Sentence.of("traffic.meets", other)));
+    advice
+        .notices()
+        .forEach(notice -> all.add(Sentence.of("traffic.enters", displayFlight(notice))));
+    advice
+        .possibleNotices()
+        .forEach(notice -> all.add(Sentence.of("traffic.may-enter", displayFlight(notice))));
     return all;
   }
 
@@ -195,5 +201,23 @@ public final class TrafficText {
                 || flight.noticeState() != NoticeStatus.ACCEPTED)
         .limit(LISTED_FLIGHTS_MAX)
         .toList();
+  }
+
+  /** Rewrites the name that the API gives to a flight, such as {@code south N-F4VTB}. */
+  private static String displayFlight(String name) {
+    int split = name.indexOf(" N-");
+    return split < 0
+        ? name
+        : TitleNames.flightOf(name.substring(0, split), name.substring(split + 1));
+  }
+
+  /** Formats the levels of the two aircraft, in the order of the card's title. */
+  public static Html levelsOf(Alert alert) {
+    return Texts.localise(
+        AlertAdvice.ownAircraftFirst(alert).stream()
+            .map(each ->
+                Format.isolateValue(
+                    each.pressureFt() == null ? "?" : LevelText.nearestLevel(each.pressureFt())))
+            .toList());
   }
 }

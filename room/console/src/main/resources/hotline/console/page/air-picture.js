@@ -23,6 +23,7 @@
   const selection = () => hotline.selection.get();
   let scene = null;
   let builtAt = 0;
+  let hasBuilt = false;
   let pinned = null; // The id of a track that was clicked, but belongs to nothing that is selectable.
 
   const clock = hotline.mapClock({
@@ -59,10 +60,13 @@
     if (page.aborted) return;
     const shown = feed.shown();
     builtAt = Date.now();
-    scene = hotline.mapScene({
+    const cards = watch ? [...document.querySelectorAll("#todo .todo-cards > li")] : [];
+    const inputs = {
       ...shown, instant: clock.instant(), mode: clock.mode(), stale: feed.isTrafficStale(), hasFeed: feed.hasFeed(),
       selection: selection(), pinned, levels: menus.levels(), allCells: menus.isOn("cells"),
-    });
+      urgent: new Set(cards.map((card) => card.dataset.select)),
+    };
+    scene = hotline.mapScene(inputs);
     if (banner) showBanner(shown);
     offerAreas(shown);
     airspace.show(scene);
@@ -73,6 +77,7 @@
     if (shown.traffic || chart.dataset.tracked) chart.dataset.tracked = scene.trackCount;
     if (revealPending) reveal();
     if (watch && shown.data) revealNewKeepOuts(shown.data.keepOuts ?? []);
+    if (watch && shown.data) revealNewAlarms(cards, inputs);
     if (omittedNote) showMissingFlights();
     animate();
   }
@@ -180,7 +185,31 @@
     knownKeepOuts = new Set(keepOuts.map(({ key }) => key));
     if (!added.length) return;
     revealPending = followsResize = false;
-    bringIntoView(added.flatMap(({ ring }) => ring));
+    bringIntoView([...added.flatMap(({ ring }) => ring), ...scene.links.flat().map(({ point }) => point)]);
+  }
+
+  // A card that begins to sound is brought into view once, when the map has its place. The aircraft
+  // of open alerts and the selection stay in view, so that no message can draw the map away from them.
+  /** @type {Set<string>} */
+  let revealedAlarms = new Set();
+  /** @type {(cards: HTMLElement[], inputs: object) => void} */
+  function revealNewAlarms(cards, inputs) {
+    if (!map.getSize()?.[1] || clock.mode() !== "live") return;
+    const sounding = cards.map((card) => card.dataset).filter(({ state }) => state === "unaccepted");
+    revealedAlarms = new Set(sounding.map(({ key }) => key).filter((key) => revealedAlarms.has(key)));
+    const [centreX] = map.getView().getCenter();
+    const view = map.getView().calculateExtent(map.getSize());
+    const points = sounding.filter(({ key }) => !revealedAlarms.has(key)).flatMap(({ key, select, aircraft }) => {
+      const ids = aircraft?.split("\n") ?? [];
+      const found = select ? hotline.mapScene({ ...inputs, selection: select }).focus
+        : (inputs.traffic?.tracks ?? []).filter(({ id }) => ids.includes(id)).map(({ lat, lng }) => project(lat, lng));
+      // A page that was opened with a selection shows that selection.
+      if (found.length || !hasBuilt && selection()) revealedAlarms.add(key);
+      return !hasBuilt && selection() ? [] : found;
+    });
+    hasBuilt = true;
+    if (selection()?.startsWith("alert:") || points.every(([x, y]) => ol.extent.containsXY(view, nearestCopy(x, centreX), y))) return;
+    bringIntoView([...points, ...scene.focus, ...scene.links.flat().map(({ point }) => point)]);
   }
 
   /** @param {number[][]} focus */

@@ -10,7 +10,7 @@
 // Its number omitted counts those for which there is no room.
 // Its function isUnseen tells whether a flight is active although no feed shows its aircraft.
 "use strict";
-hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, pinned, levels, allCells }) => {
+hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, pinned, levels, allCells, urgent }) => {
   const { NM, SOON_MS, radians, project, nearestCopy, path, scaleAt, circle, timeOfDay } = hotline.mapUnits;
   const CIRCLE_CORNERS = 48;
   const LABELLED_KEEP_OUTS_MAX = 3;
@@ -211,7 +211,7 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
       addReportedAircraft(message, `${message.key} ${i}`, position, message.at, message === selectedMessage, { heading: track, levelText: level }));
   }
   for (const conflict of conflicts) {
-    const shown = conflict === selectedConflict || conflict.flights.includes(selection) || (isSoon(conflict) && bandInLevels(conflict));
+    const shown = conflict === selectedConflict || urgent.has(conflict.key) || conflict.flights.includes(selection) || (isSoon(conflict) && bandInLevels(conflict));
     if (shown && conflict.position.length) addMarker(conflict, "conflict");
   }
 

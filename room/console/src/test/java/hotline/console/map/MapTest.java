@@ -96,7 +96,7 @@ class MapTest {
     assertThat(fetchJson("/tracks.json").at("/tracks/1/report/party").asString())
         .isEqualTo("South");
     assertThat(screen.fetchHtml("/traffic"))
-        .contains("Aircraft that other parties report", "N-DARK1", "not checked");
+        .contains("Aircraft that other parties report", ">DARK1<", "not checked");
   }
 
   @Test
@@ -227,12 +227,12 @@ class MapTest {
 
   @Test
   void coarseCellsAreSentOnlyForTheNextMinutesAndTheSelection() {
-    assertThat(flightsWithCells("/map.json")).containsExactly("S-0287");
+    assertThat(flightsWithCells("/map.json")).containsExactly("South S-0287");
     assertThat(flightsWithCells("/map.json?select=flight:" + Samples.entityId(288)))
         .contains("S-0288");
     assertThat(flightsWithCells("/map.json?cells=all&ahead=60")).containsExactly("S-0288");
     assertThat(flightsWithCells("/map.json?cells=x&ahead=-1&select=flight:/"))
-        .containsExactly("S-0287");
+        .containsExactly("South S-0287");
   }
 
   private List<String> flightsWithCells(String address) {

@@ -36,7 +36,7 @@ class NoticePreviewPaneTest {
 
   @Test
   void onlyTheCheckButtonSendsAnEnquiry() {
-    assertThat(screen.fetchHtml("/notices/new")).contains("it sends an enquiry");
+    assertThat(screen.fetchHtml("/notices/new")).contains("learns the approximate area");
     screen.fetchHtml("/notices/new?do=check&category=rescue");
     screen.postForm("/act/check", "checked=/act/notices&do=check&" + FLIGHT_FORM_FIELDS);
     screen.postForm("/act/notices", "do=draft&" + FLIGHT_FORM_FIELDS);

@@ -3,6 +3,8 @@ package hotline.console.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.Reply;
+import hotline.api.view.LineAction;
+import hotline.api.view.Permissions;
 import hotline.api.view.Views;
 import hotline.console.ConsoleClient;
 import hotline.console.FakeLine;
@@ -51,20 +53,19 @@ class StatusAndTermsPagesTest {
   }
 
   @Test
-  void statusPageListsWhatASuspensionRefuses() {
-    String page = screen.fetchHtml("/status");
-    assertThat(page).contains(" has suspended ", "Anything entirely within that scope is refused");
-    String refused = page.substring(page.indexOf("id=\"k1\""), page.indexOf("id=\"k2\""));
-    String works = page.substring(page.indexOf("id=\"k2\""), page.indexOf("id=\"k3\""));
-    assertThat(refused)
-        .contains("New and amended flights", "Conflict")
-        .doesNotContain("Text", "STOP", "Ending");
-    assertThat(works)
-        .contains("Questions", "Text messages", "Ending a flight", "the working group");
-    line.channelWords.clear();
-    assertThat(screen.fetchHtml("/status")).contains("No party has suspended anything");
-    line.setPartyStatus("south", "SUSPENDED", null, "why");
-    assertThat(screen.fetchHtml("/status")).contains("The whole line is suspended");
+  void statusPageListsWhatTheNodeRefuses() {
+    assertThat(screen.fetchHtml("/status")).contains("may not keep clear of your flights");
+    line.permissions.grants.put(LineAction.DECLARE, Permissions.Grant.NO);
+    assertThat(screen.fetchHtml("/status").split("id=\"mn\"", 2)[1])
+        .containsSubsequence(
+            "STOP", "Yes", "texts", "Yes", "new and amended flights", "No: telephone");
+  }
+
+  @Test
+  void everyPageSaysThatAStopDoesNotReachAPartyThatHasLeft() {
+    line.permissions.departed.add("east");
+    assertThat(screen.fetchHtml("/flights"))
+        .containsSubsequence("East has left", "STOP does not reach it");
   }
 
   @Test
@@ -78,11 +79,11 @@ class StatusAndTermsPagesTest {
 
   @Test
   void excludedFlightsAreListedWithTheReason() {
-    assertThat(screen.fetchHtml("/status"))
-        .doesNotContain("Not allowed by a party", "Allowed again");
+    assertThat(screen.fetchHtml("/status")).doesNotContain("Flights affected", "Allowed again");
     line.outsideNotices = SampleChannel.outsideNotices("suspended: <zone> east");
     assertThat(screen.fetchHtml("/status"))
-        .contains("4 flights", "N-2A3B4", "flying · running", "suspended: &lt;zone&gt; east")
+        .contains(
+            "Flights affected: 4", "N-2A3B4", "flying · running", "suspended: &lt;zone&gt; east")
         .contains("Allowed again", "N-9Z8Y7");
     assertThat(screen.fetchHtml("/status?at=14:02Z")).contains("N-2A3B4");
     screen.assertSelfContained("/status");

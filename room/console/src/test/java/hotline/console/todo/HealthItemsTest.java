@@ -109,7 +109,7 @@ class HealthItemsTest {
         new OffPlanFlight(entity, "N-E37R3", "south", false, NoticeStatus.NONCONFORMING, 20));
     TodoItem item = itemsWithKeyContaining(entity).getFirst();
     assertThat(item.state()).isEqualTo(State.UNACCEPTED);
-    assertThat(titleOf(item)).contains("N-E37R3", "South", "has left its plan");
+    assertThat(titleOf(item)).contains("Flight E37R3", "South", "has left its plan");
     assertThat(bodyOf(item)).contains("no longer covers");
 
     var _ = AcknowledgeForm.acknowledgeItem(contextForItem(item.key()));

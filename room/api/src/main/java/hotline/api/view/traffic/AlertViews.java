@@ -54,6 +54,7 @@ public final class AlertViews {
    * @param caution what the officer must do besides passing on the advice or, without advice,
    *     instead of it; null if nothing
    * @param reason why that earlier advice must be cancelled; null if there was none
+   * @param call the manoeuvre as a radio call; null without a manoeuvre
    */
   public record Coordinated(
       String aircraft,
@@ -61,7 +62,8 @@ public final class AlertViews {
       Instant since,
       @Nullable Sentence withdrawn,
       @Nullable Sentence caution,
-      @Nullable Sentence reason) {
+      @Nullable Sentence reason,
+      @Nullable PilotCall call) {
     /** Supplies the reason that a node of an earlier release omits. */
     public Coordinated {
       reason =

@@ -96,6 +96,7 @@ public final class PositionViews {
    * @param contactLost null unless the alert is {@code PAST} because sight of an aircraft was lost
    * @param formation the same id for all reported aircraft that fly together; otherwise null
    * @param occurrence how the to-do list knows it; null from a node of an earlier release
+   * @param call the advised manoeuvre as a radio call; null if there is none
    */
   public record ReportedAlert(
       String id,
@@ -112,5 +113,6 @@ public final class PositionViews {
       @Nullable Instant closestApproach,
       TrafficViews.@Nullable ContactLoss contactLost,
       @Nullable String formation,
-      @Nullable DangerOccurrence occurrence) {}
+      @Nullable DangerOccurrence occurrence,
+      @Nullable PilotCall call) {}
 }

@@ -76,6 +76,8 @@ public final class ProximityViews {
    * @param datumsDiffer whether the aircraft reports no height in the volume's datum, so that the
    *     datum margin from the terms was applied
    * @param words a summary for display
+   * @param latNanodegrees with {@code lngNanodegrees}, where it was last seen; null once the
+   *     warning has ended
    */
   public record Intruder(
       TrafficViews.Aircraft aircraft,
@@ -83,7 +85,9 @@ public final class ProximityViews {
       Instant entry,
       boolean exact,
       boolean datumsDiffer,
-      Sentence words) {}
+      Sentence words,
+      @Nullable Long latNanodegrees,
+      @Nullable Long lngNanodegrees) {}
 
   /**
    * A flight category or a single flight for which area proximity warnings are switched off.

@@ -41,7 +41,7 @@ export function showTime() {
     if (seconds < TIMER_SECONDS_MAX) {
       writeText(
         timer,
-        `${leftMs > 0 ? "−" : "+"}${twoDigits(Math.floor(seconds / 60))}:${twoDigits(seconds % 60)}`,
+        `${leftMs > 0 ? "" : "+"}${twoDigits(Math.floor(seconds / 60))}:${twoDigits(seconds % 60)}`,
       );
     }
   }

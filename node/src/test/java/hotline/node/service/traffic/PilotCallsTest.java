@@ -1,0 +1,102 @@
+package hotline.node.service.traffic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.api.view.traffic.PilotCall;
+import hotline.api.view.traffic.TrackState;
+import hotline.api.view.traffic.TrafficViews;
+import hotline.text.Sentence;
+import hotline.traffic.report.Place;
+import hotline.traffic.watch.Advice;
+import hotline.traffic.watch.AircraftAdvice;
+import hotline.traffic.watch.AvoidingAction;
+import hotline.traffic.watch.Manoeuvre;
+import hotline.traffic.watch.Surroundings;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PilotCallsTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          TURN_RIGHT | 60 | 59 | turn right 60 degrees immediately to avoid
+          TURN_LEFT | 1 | 1 | maintain present track to avoid
+          CLIMB | 21000 | 1000 | avoiding action, climb immediately to flight level 210,
+          CLIMB | 3000 | 780 | avoiding action, climb immediately, gain 800 feet from present level,
+          DESCEND | 17000 | 900 | avoiding action, descend immediately, lose 900 feet from present level,
+          STOP_CLIMB_OR_DESCENT | 24000 | 300 | avoiding action, level off immediately at flight level 240,
+          """)
+  void phraseCanBeReadOutAsItStands(Manoeuvre manoeuvre, int target, int remaining, String action) {
+    assertThat(call(manoeuvre, target, remaining).phrase())
+        .hasToString("NOR2, " + action + " traffic at 2 o'clock, 8 miles");
+  }
+
+  @Test
+  void blindDescentHasItsCautionOutsideThePhrase() {
+    assertThat(call(Manoeuvre.DESCEND, 17_000, 900).cautions())
+        .containsExactly(Sentence.of("say.blind"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 3", "90, 12", "180, 9", "270, 6", "359, 3", "61, 1"})
+  void clockCodeIsRelativeToTheOwnTrackAcrossTheAntimeridian(int track, int hour) {
+    assertThat(PilotCalls.describeTraffic(track(60, 179.9, track, 0), track(60, -179.9, 0, 0)))
+        .hasToString("traffic at " + hour + " o'clock, 6 miles");
+  }
+
+  @Test
+  void recentPositionIsAdvancedAndAnOldOneIsNotStated() {
+    assertThat(PilotCalls.describeTraffic(track(0, 0, 0, 0), track(0.1, 0, 180, 20_000)))
+        .hasToString("traffic at 12 o'clock, 4 miles");
+    assertThat(PilotCalls.describeTraffic(track(0, 0, 0, 0), track(0.1, 0, 180, 21_000)))
+        .hasToString("traffic, position uncertain");
+  }
+
+  private static PilotCall call(Manoeuvre manoeuvre, int target, int remaining) {
+    Advice.Point point = new Advice.Point(0, new Place(0, 0), target);
+    Advice outcome =
+        new Advice(
+            "a", manoeuvre, 360, target, Advice.Effect.SOLVES, List.of(), List.of(point, point));
+    var advice =
+        new AircraftAdvice(
+            "a", new AvoidingAction(manoeuvre, target), outcome, 0, null, remaining, 0, false);
+    return Objects.requireNonNull(
+        PilotCalls.of(
+            advice,
+            Surroundings.UNKNOWN,
+            null,
+            track(0, 0, 0, 0),
+            track(4 / 60.0, 7 / 60.0, 270, 0)));
+  }
+
+  private static TrafficViews.Track track(double lat, double lng, int degrees, long ageMs) {
+    return new TrafficViews.Track(
+        "a",
+        "NOR2",
+        null,
+        "feed",
+        TrackState.LIVE,
+        ageMs,
+        Math.round(lat * 1e9),
+        Math.round(lng * 1e9),
+        ageMs,
+        20_000,
+        null,
+        null,
+        360,
+        degrees,
+        0,
+        false,
+        0,
+        0,
+        null,
+        null,
+        null);
+  }
+}

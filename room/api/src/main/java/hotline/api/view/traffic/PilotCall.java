@@ -1,0 +1,21 @@
+package hotline.api.view.traffic;
+
+import hotline.text.Sentence;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * An avoiding action in the words of a radio call. The party's own authority decides whether it is
+ * passed on.
+ *
+ * @param cautions what the officer must know before reading it out
+ * @param phrase the whole call, with the call sign and the position of the traffic
+ * @param manoeuvre the manoeuvre alone, for an aircraft to which the officer does not speak
+ */
+public record PilotCall(List<Sentence> cautions, Sentence phrase, Sentence manoeuvre) {
+  /** Returns a copy with further cautions. */
+  public PilotCall withCautions(List<Sentence> further) {
+    return new PilotCall(
+        Stream.concat(cautions.stream(), further.stream()).toList(), phrase, manoeuvre);
+  }
+}
