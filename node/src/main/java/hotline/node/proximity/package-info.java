@@ -4,6 +4,11 @@
  *
  * <p>The checks run on their own thread, so they do not delay the thread that checks separation.
  * Nothing is sent to another party.
+ *
+ * <p><b>Switching off a flight's warning does not exempt its aircraft.</b> Officers switch off the
+ * area proximity warning for a flight because of civil traffic in its corridor. That must not also
+ * hide their own aircraft entering the other party's airspace, which is the accident that the line
+ * exists to prevent.
  */
 @NullMarked
 package hotline.node.proximity;

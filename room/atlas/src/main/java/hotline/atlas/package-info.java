@@ -4,6 +4,9 @@
  * hotline.atlas.WorldGazetteer} finds towns and airports. Each data file is loaded when it is first
  * needed, and nothing is fetched from the network. The script {@code room/atlas/data/build}
  * generates the files, and {@code NOTICE.txt} beside them credits their sources.
+ *
+ * <p>Lakes that Natural Earth omits at its scale are traced in the 1 km land-sea mask of the
+ * European Centre for Medium-Range Weather Forecasts (ECMWF).
  */
 @NullMarked
 package hotline.atlas;

@@ -3,6 +3,10 @@
  *
  * <p>Any input yields reports and counted rejects, never an exception. Unused members are skipped,
  * and the others must have their documented type and range. The package uses no clock or I/O.
+ *
+ * <p>The members {@code lastPosition}, {@code rr_lat} and {@code rr_lon} are ignored, because these
+ * positions are stale or estimated. By {@code seen} and {@code seen_pos}, a repeated position keeps
+ * its age while the height stays current.
  */
 @NullMarked
 package hotline.traffic.readsb;

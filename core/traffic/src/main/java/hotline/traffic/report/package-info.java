@@ -5,6 +5,9 @@
  * and are never guessed. Pressure altitude and geometric height are separate fields, and one is
  * never substituted for the other. All values are integers: µs, 10⁻⁹ degree, feet, and thousandths
  * of a knot and of a degree.
+ *
+ * <p>No decoder reads SIL, SDA, NACv or NICbaro, because they describe the installed equipment
+ * rather than one report.
  */
 @NullMarked
 package hotline.traffic.report;

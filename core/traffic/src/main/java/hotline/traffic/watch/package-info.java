@@ -21,6 +21,34 @@
  *
  * <p>Distances are chords between the points of the ellipsoid below the aircraft. At 5 NM, a chord
  * is less than 1 mm shorter than the geodesic.
+ *
+ * <p>A manoeuvre that could weaken the other aircraft's is advised only as a last resort, and only
+ * if the two together still pass 30 % of the horizontal minimum, or 70 % of the vertical one,
+ * apart.
+ *
+ * <p>Towards a third aircraft, the advice allows for 100 ft of error in the reported heights, and
+ * does not use the tolerance for jitter. It therefore does not level an aircraft off 800 ft below
+ * another.
+ *
+ * <p>A formation's change of level is checked both for members that end at the advised level and
+ * for members that keep their height relative to the others.
+ *
+ * <p><b>Motion is extrapolated for little more than a minute.</b> Beyond that, most alerts are
+ * wrong, because climbing aircraft level off and turning aircraft roll out. Many losses of
+ * separation begin with a manoeuvre that cannot be observed a minute earlier. Only declared paths
+ * help in those cases.
+ *
+ * <p>An aircraft may use the dimension in which it lacks priority only if its manoeuvre is
+ * compatible with everything that the other node could select from nine pictures, which differ by
+ * up to 0.4 NM and 200 ft. The price is that a card sometimes offers nothing although an agreed
+ * manoeuvre would work.
+ *
+ * <p>A node that lacks an address must allow for both roles of the other aircraft, because the
+ * other node may know both addresses. This usually rules out a change of level. If both aircraft
+ * would turn right and then stay on parallel tracks, the clearly faster one turns left instead.
+ *
+ * <p>An alert concerns one pair, because groups of aircraft merge and split from second to second,
+ * so alerts about groups could be neither acknowledged nor counted.
  */
 @NullMarked
 package hotline.traffic.watch;

@@ -8,6 +8,14 @@
  * without their features, whereas an import must read one item at a time in bounded memory, know
  * its line number, and continue after a faulty item. For OpenAir, NOTAM text and ED-318, maintained
  * libraries were found only in other languages.
+ *
+ * <p>An item is not preselected if its text or properties may contradict its volume. The text
+ * includes the comments within an OpenAir airspace, and that of a KML folder if the ceiling comes
+ * from the altitudes. A number without a unit is tried in each usual unit, and is accepted if one
+ * reading equals the floor, ceiling or radius. Local times and sunset are accepted only if the item
+ * lasts at least a day, and dates in metadata such as {@code created} are ignored.
+ *
+ * <p>In a NOTAM, the centre {@code 0000N00000E} counts as no position.
  */
 @NullMarked
 package hotline.node.service.imports;
