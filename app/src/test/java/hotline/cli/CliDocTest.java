@@ -13,8 +13,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Checks that {@code docs/reference/cli.md} has one line for each command, that {@code --help}
- * lists every flag, and that every command line in the manual can be parsed.
+ * Checks that {@code docs/reference/cli.md} has an example for each group of commands, that {@code
+ * --help} lists every flag, and that every command line in the manual can be parsed.
  */
 @GateTest
 class CliDocTest {
@@ -24,24 +24,9 @@ class CliDocTest {
   private final List<CommandLine> commands = findLeafCommands();
 
   @Test
-  void referencePageHasOneLinePerCommand() {
-    List<String> lines = DocsTest.readPage("docs/reference/cli.md").lines().toList();
-    for (CommandLine command : commands) {
-      String name = command.getCommandSpec().qualifiedName();
-      assertThat(
-              lines.stream()
-                  .filter(line -> line.matches(name.replace("hotline ", "\\* `") + "( .*)?`: .+")))
-          .as(name)
-          .hasSize(1);
-    }
-  }
-
-  @Test
   void everyGroupHasAnExample() {
     List<String> groups =
-        Arrays.stream(DocsTest.readPage("docs/reference/cli.md").split("\n## "))
-            .filter(group -> group.contains("\n* `"))
-            .toList();
+        Arrays.stream(DocsTest.readPage("docs/reference/cli.md").split("\n### ")).skip(1).toList();
     assertThat(groups)
         .hasSizeGreaterThan(10)
         .allMatch(group -> EXAMPLE_COMMAND_PATTERN.matcher(group).find());

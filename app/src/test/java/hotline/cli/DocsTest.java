@@ -121,7 +121,7 @@ class DocsTest {
 
   @Test
   void everyTestThatTheSecurityPagesCiteExists() throws IOException {
-    String pages = readPage("docs/reference/trust.md") + readPage("docs/reference/asvs.md");
+    String pages = readPage("docs/reference/trust.md") + readPage("docs/reference/access.md");
     List<String> cited =
         Pattern.compile("`(\\w+Test)`")
             .matcher(pages)

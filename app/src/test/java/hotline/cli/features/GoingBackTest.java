@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Starts earlier releases on a line on which the current build has used every feature, as
- * docs/operations/upgrade.md describes. The releases are built from the Git history.
+ * docs/operations/upgrade.md and older-releases.md describe. The releases are built from the Git
+ * history.
  */
 @LongTest
 @Timeout(1_800)
@@ -148,7 +149,7 @@ class GoingBackTest {
   /** Runs the commands that a section of the manual prints, in South's data folder. */
   private static void runManualStep(LineSite site, String heading) throws IOException {
     String script =
-        Files.readString(ProjectRoot.resolve("docs/operations/upgrade.md"))
+        Files.readString(ProjectRoot.resolve("docs/operations/older-releases.md"))
             .lines()
             .dropWhile(each -> !each.equals("### " + heading))
             .skip(1)

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a connected call under each of the failures in docs/operations/calls.md. */
+/** Tests a connected call under each of the failures in docs/reference/calls.md. */
 @GateTest
 class CallFailuresTest {
   private TestLine line;

@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @LongTest
 class AlertmanagerPagingTest {
-  private static final String PAGE = "paging-alertmanager.md";
+  private static final String SECTION = "Alertmanager";
   private static final Await AWAIT =
       Await.atMost(Duration.ofSeconds(60)).pollingEvery(Duration.ofMillis(100));
 
@@ -43,7 +43,9 @@ class AlertmanagerPagingTest {
       try {
         line.northConnectors =
             ManualSettings.parse(
-                ManualSettings.blocks(PAGE, "toml").getFirst().replace("127.0.0.1:9093", address));
+                ManualSettings.blocks(SECTION, "toml")
+                    .getFirst()
+                    .replace("127.0.0.1:9093", address));
         line.start().agreeOnTerms();
         AWAIT.until(
             () -> line.north().submit(new ConnectorRequest.Test("alertmanager")).done(),
@@ -72,7 +74,7 @@ class AlertmanagerPagingTest {
 
   private Process startAlertmanager(String address, RecordingHttpServer pager) throws IOException {
     String configuration =
-        ManualSettings.blocks(PAGE, "yaml")
+        ManualSettings.blocks(SECTION, "yaml")
             .getFirst()
             .replace("http://127.0.0.1:8080", pager.url());
     return new ProcessBuilder(

@@ -149,7 +149,7 @@ class MailPagingTest {
   }
 
   private static String settings(String name, String server) throws IOException {
-    return ManualSettings.blocks("paging-mail.md", "toml")
+    return ManualSettings.blocks("Mail", "toml")
         .getFirst()
         .replace("connectors.mail", "connectors." + name)
         .replace("mail.example.org:587", server);

@@ -74,7 +74,7 @@ class TakyTest {
   /** Returns the manual's settings, with only the server's address replaced. */
   private static String settingsFromManual(int port) throws IOException {
     return Pattern.compile("(?m)^    \\[(connectors|feeds)\\.tak]\n(    .+\n)+")
-        .matcher(Files.readString(ProjectRoot.resolve("docs/operations/tak.md")))
+        .matcher(Files.readString(ProjectRoot.resolve("docs/operations/maps.md")))
         .results()
         .map(table -> table.group().replace("tak.example.org:8089", "localhost:" + port))
         .collect(Collectors.joining());

@@ -13,10 +13,24 @@ import java.util.regex.Pattern;
 public final class ManualSettings {
   private ManualSettings() {}
 
-  /** Returns the code blocks in the given language of a page in docs/operations. */
-  static List<String> blocks(String page, String language) throws IOException {
+  /** Returns the code blocks in the given language from one section of the page on paging. */
+  static List<String> blocks(String heading, String language) throws IOException {
+    String section = readPage().split("\n## " + heading + "\n", 2)[1].split("\n## ", 2)[0];
+    return findBlocks(section, language);
+  }
+
+  /** Returns every example of settings on the page on paging. */
+  static List<String> allSettings() throws IOException {
+    return findBlocks(readPage(), "toml");
+  }
+
+  private static String readPage() throws IOException {
+    return Files.readString(ProjectRoot.resolve("docs/operations/paging.md"));
+  }
+
+  private static List<String> findBlocks(String text, String language) {
     return Pattern.compile("(?s)```" + language + "\n(.*?)```")
-        .matcher(Files.readString(ProjectRoot.resolve("docs/operations/" + page)))
+        .matcher(text)
         .results()
         .map(each -> each.group(1))
         .toList();

@@ -87,7 +87,7 @@ class PagingTest {
 
   /** Configures the manual's webhook, followed by further lines. */
   private void configure(String moreSettings) throws IOException {
-    String manual = ManualSettings.blocks("paging-webhook.md", "toml").getFirst();
+    String manual = ManualSettings.blocks("Webhook", "toml").getFirst();
     line.northConnectors =
         ManualSettings.parse(
             (manual + moreSettings).replaceAll("https://\\w+\\.example\\.org", receiver.url()));
@@ -150,7 +150,7 @@ class PagingTest {
     String id = send(MessageKind.STOP);
     JsonNode page = awaitEvent("alarm.raised", id);
     JsonNode documented =
-        JsonMapper.shared().readTree(ManualSettings.blocks("paging-webhook.md", "json").getFirst());
+        JsonMapper.shared().readTree(ManualSettings.blocks("Webhook", "json").getFirst());
     assertThat(page.propertyNames())
         .containsExactlyElementsOf(documented.get("data").propertyNames());
     for (String member : List.of("party", "mode", "title", "kind", "from", "count")) {
@@ -240,10 +240,8 @@ class PagingTest {
     for (String file : List.of("watchdog.secret", "mail.secret", "ntfy.token")) {
       writeSecret(file, SECRET);
     }
-    for (String page : List.of("", "-webhook", "-mail", "-ntfy", "-alertmanager")) {
-      for (String example : ManualSettings.blocks("paging" + page + ".md", "toml")) {
-        assertThat(ManualSettings.parse(example).load(line.dataFolder(NORTH))).isNotEmpty();
-      }
+    for (String example : ManualSettings.allSettings()) {
+      assertThat(ManualSettings.parse(example).load(line.dataFolder(NORTH))).isNotEmpty();
     }
   }
 
@@ -333,7 +331,7 @@ class PagingTest {
     writeSecret("watchdog.secret", SECRET);
     configure(
         "previous-secret = '%s'\n".formatted(SECRET)
-            + ManualSettings.blocks("paging-webhook.md", "toml").getLast());
+            + ManualSettings.blocks("Heartbeat", "toml").getFirst());
     north.reload(() -> line.config(NORTH));
     awaitEvent("heartbeat", "");
     String id = send(MessageKind.STOP);

@@ -35,8 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the procedures of docs/operations/restore.md for recovering from lost data, with real
- * nodes.
+ * Tests the procedures of docs/operations/backup.md for recovering from lost data, with real nodes.
  */
 @GateTest
 class LostFolderTest {
