@@ -57,7 +57,7 @@ record FolderContents(NodeConfig config, Genesis genesis) {
       throw new IOException(
           "The record does not verify: "
               + fault.sentence().replaceFirst("\\.$", "")
-              + ". Get another party's copy: docs/operations/restore.md.");
+              + ". Get another party's copy: docs/operations/backup.md#restore.");
     }
     return result.entries();
   }

@@ -100,7 +100,7 @@ public final class RestoreCommand implements Callable<Integer> {
     return switch (role) {
       case FOLLOWER ->
           "This node has forgotten what it cosigned after the backup. Tell the other parties, and"
-              + " see “Restore” in docs/operations/restore.md.";
+              + " see “Restore” in docs/operations/backup.md.";
       case HOST ->
           newerRecordFolder == null
               ? "This party is the host. If another party has more entries, the node will record"

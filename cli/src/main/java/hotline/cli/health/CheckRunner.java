@@ -203,7 +203,7 @@ public final class CheckRunner {
         .ifPresent(machine -> findings.add(Probes.checkPortFree(machine.listen())));
     runCheck(
         "record",
-        "See docs/operations/restore.md.",
+        "See docs/operations/backup.md#restore.",
         () -> findings.add(FolderChecks.checkRecord(config.data())));
   }
 

@@ -173,6 +173,8 @@ public final class FolderChecks {
         ? HealthFinding.passed(
             "record", QuantityText.formatCount(result.entries(), "entries", "entry") + " verified.")
         : HealthFinding.fail(
-            "record", fault.sentence(), "Get another party's copy: docs/operations/restore.md.");
+            "record",
+            fault.sentence(),
+            "Get another party's copy: docs/operations/backup.md#restore.");
   }
 }
