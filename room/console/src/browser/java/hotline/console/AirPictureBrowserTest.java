@@ -236,4 +236,19 @@ class AirPictureBrowserTest extends BrowserTest {
     navigateTo(page, "/");
     page.waitForFunction("() => window.chart && " + showsCells);
   }
+
+  @Test
+  void newAlertIsBroughtIntoView() {
+    line.alerts.clear();
+    line.tracks = crowdedSky().subList(0, 2);
+    Page page = openPicture();
+    page.evaluate("chart.forDrawing.markMoved(); chart.forDrawing.map.getView().setCenter([0, 0])");
+    page.waitForFunction("() => chart.airPicture.painted().aircraft.length === 0");
+
+    line.alerts.add(SampleTraffic.alert(8, "PREDICTED", "UNACCEPTED"));
+    line.notifyChange();
+
+    awaitFullBlocks(page, "will be too close", 2);
+    assertThat(page.evaluate("hotline.selection.get()")).isNull();
+  }
 }
