@@ -16,7 +16,7 @@ ZOOM_MAX = 13
 # The smallest population that is labelled at each zoom level. From level 9 on, any town may be.
 POPULATION_MIN = {2: 5e6, 3: 2e6, 4: 7e5, 5: 3e5, 6: 1e5, 7: 5e4, 8: 15e3}
 # Alternative Latin spellings are numerous and often obscure, so only larger towns have them.
-LATIN_NAMES_POPULATION_MIN = 50_000
+LATIN_NAMES_POPULATION_MIN = 15_000
 RUSSIAN = re.compile(r"[А-ЯЁ][А-яЁё -]+")
 UKRAINIAN = re.compile(r"[А-ЯІЇЄҐ][А-яІіЇїЄєҐґ'’ -]+")
 ARABIC = re.compile(r"[\u0621-\u0652 ]+")

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,13 +43,27 @@ public final class WorldGazetteer implements PlaceDirectory {
     return rowsAt(position).anyMatch(row -> PlaceTable.WORLD.labelZoom(row) <= LARGE_CITY_ZOOM_MAX);
   }
 
+  /**
+   * {@inheritDoc}
+   *
+   * <p>The data includes former names, such as Milan for Syracuse. A place is therefore not found
+   * by one of its other names if that is the main name of a more prominent place, unless its
+   * country excludes that place.
+   */
   @Override
   public List<Landmark> find(String name) {
-    return rowsMatching(name)
-        .distinct()
-        .boxed()
-        .sorted(Comparator.comparingInt(row -> PlaceTable.WORLD.labelZoom(row)))
-        .map(row -> PlaceTable.WORLD.landmark(row))
+    PlaceTable table = PlaceTable.WORLD;
+    List<Integer> rows = ranked(rowsMatching(name).distinct(), null).toList();
+    String bareName = NameIndex.fold(name.split(",", -1)[0]);
+    Predicate<Integer> isMainName = row -> NameIndex.fold(table.names(row).name()).equals(bareName);
+    int mainZoom =
+        rows.stream().filter(isMainName).mapToInt(table::labelZoom).min().orElse(Integer.MAX_VALUE);
+    return rows.stream()
+        .filter(row ->
+            isMainName.test(row)
+                || table.names(row).isAirport()
+                || table.labelZoom(row) <= mainZoom)
+        .map(table::landmark)
         .toList();
   }
 

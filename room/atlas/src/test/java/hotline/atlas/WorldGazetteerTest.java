@@ -116,4 +116,22 @@ class WorldGazetteerTest {
     assertThat(WORLD.townNear(Position.ofDegrees(-40, -120))).isEmpty();
     assertThat(WORLD.townNear(Position.ofDegrees(90, 0))).isEmpty();
   }
+
+  @Test
+  void otherNamesAreKnownButYieldToAMoreProminentMainName() {
+    assertThat(WORLD.find("Sion")).extracting(Landmark::name).contains("Sitten");
+    assertThat(WORLD.find("Milan"))
+        .extracting(Landmark::name)
+        .contains("Milan")
+        .doesNotContain("Syracuse");
+  }
+
+  @Test
+  void adjacentPointOfARouteDecidesOnlyForTheMostProminentNamesake() {
+    assertThat(TypedRoute.read(List.of("Milan to Zurich to Geneva"), INPUT).points())
+        .startsWith(INPUT.position("Milan, IT"))
+        .endsWith(INPUT.position("Geneva, CH"));
+    assertThatThrownBy(() -> TypedRoute.read(List.of("KDFW to Paris"), INPUT))
+        .hasMessageContaining("Paris, TX");
+  }
 }

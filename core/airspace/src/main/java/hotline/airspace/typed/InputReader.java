@@ -40,10 +40,13 @@ public record InputReader(
    */
   private static final long START_GRACE_PERIOD_US = 5 * MINUTE_US;
 
-  private static final Pattern CIRCLE_PATTERN =
-      Pattern.compile(
-          "(?:CIRCLE OF |WITHIN |RADIUS )?(.+?) (?:RADIUS (?:OF|AROUND|CENTE?RED"
-              + " (?:ON|AT))|AROUND|ROUND|ВОКРУГ|حول) (.+)");
+  private static final List<Pattern> CIRCLE_PATTERNS =
+      List.of(
+          Pattern.compile(
+              "(?:CIRCLE OF |WITHIN |WI |RADIUS )?(?<radius>.+?) (?:RADIUS (?:OF|AROUND|CENTE?RED"
+                  + " (?:ON|AT))|AROUND|ROUND|ВОКРУГ|حول) (?<centre>.+)"),
+          Pattern.compile("(?:WITHIN|WI) (?<radius>[.\\d].*?) (?:OF|FROM) (?<centre>.+)"),
+          Pattern.compile("(?<centre>.+?),? (?:RADIUS|РАДИУС):? (?<radius>[.\\d].*)"));
   private static final Pattern FOR_DURATION_PATTERN = Pattern.compile("(?:FOR|НА|لمدة) (.+)");
 
   /** Returns a reader without named points or a datum margin. */
@@ -111,10 +114,12 @@ public record InputReader(
    * form.
    */
   public Optional<Circle> circle(String text) {
-    Matcher circle = CIRCLE_PATTERN.matcher(TextNormaliser.normaliseValue(text));
-    return circle.matches()
-        ? Optional.of(parseCircle(circle.group(2), circle.group(1)))
-        : Optional.empty();
+    String normalised = TextNormaliser.normaliseValue(text);
+    return CIRCLE_PATTERNS.stream()
+        .map(each -> each.matcher(normalised))
+        .filter(Matcher::matches)
+        .findFirst()
+        .map(circle -> parseCircle(circle.group("centre"), circle.group("radius")));
   }
 
   private Circle parseCircle(String centre, String radius) {

@@ -33,6 +33,10 @@ public final class TypedRoute {
   private static final long LEG_MIN_MM = 100_000;
 
   private static final long LENGTH_MAX_MM = 40_000_000_000L;
+
+  /** The distance within which one point of a route can decide the meaning of the next. */
+  private static final long NEIGHBOUR_RANGE_MM = 300 * TypedDistance.NAUTICAL_MILE_MM;
+
   private static final int QUOTED_NAME_LENGTH_MAX = 40;
 
   /**
@@ -100,7 +104,9 @@ public final class TypedRoute {
     }
     List<Position> points = new ArrayList<>();
     for (String name : names) {
-      Position point = parsePoint(name, points.size() + 1, input);
+      int index = points.size();
+      Position point =
+          findByNeighbours(names, index, input).orElseGet(() -> parsePoint(name, index + 1, input));
       if (!points.isEmpty()) {
         requireValidLegLength(points.getLast().distanceMm(point), points.size());
       }
@@ -132,6 +138,35 @@ public final class TypedRoute {
 
   private static String collapseWhitespace(String text) {
     return text.replaceAll("[\\s\\h]+", " ").strip();
+  }
+
+  /**
+   * Resolves a name that several places share, if the most prominent of them is the only one near
+   * the adjacent points of the route.
+   */
+  private static Optional<Position> findByNeighbours(
+      List<String> names, int index, InputReader input) {
+    String name = names.get(index);
+    if (name.length() > Typed.LENGTH_MAX || canParse(name, input)) {
+      return Optional.empty();
+    }
+    List<Position> namesakes =
+        input.gazetteer().stream()
+            .flatMap(each -> each.find(name).stream())
+            .map(Landmark::position)
+            .toList();
+    List<Position> neighbours =
+        names.subList(Math.max(0, index - 1), Math.min(names.size(), index + 2)).stream()
+            .flatMap(each -> Typed.of(() -> input.position(each)).asOptional().stream())
+            .toList();
+    List<Position> near =
+        namesakes.stream()
+            .filter(place ->
+                neighbours.stream().anyMatch(each -> each.distanceMm(place) <= NEIGHBOUR_RANGE_MM))
+            .toList();
+    return namesakes.size() > 1 && near.equals(namesakes.subList(0, 1))
+        ? Optional.of(near.getFirst())
+        : Optional.empty();
   }
 
   private static Position parsePoint(String name, int number, InputReader input) {
