@@ -356,7 +356,7 @@ final class NotamParser {
     item.possibleHeights.addAll(StatedHeight.findPossible(fieldE));
   }
 
-  private static String normaliseVerticalLimit(String limit) {
+  static String normaliseVerticalLimit(String limit) {
     return limit
         .replaceFirst("^A?MSL$", "0 FT AMSL")
         .replaceFirst("^([1-9]\\d?),(\\d{3} ?FT)", "$1$2");
@@ -413,7 +413,7 @@ final class NotamParser {
     return aboveSea ? 100 * level + " ft AMSL" : "FL" + hundredsOfFeet;
   }
 
-  private static String toIsoTime(String text) {
+  static String toIsoTime(String text) {
     return text.strip()
         .replaceFirst("^(\\d\\d) ?(\\d\\d) ?(\\d\\d) ?(\\d\\d)(\\d\\d)$", "20$1-$2-$3T$4:$5Z");
   }

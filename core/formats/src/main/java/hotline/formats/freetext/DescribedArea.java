@@ -30,6 +30,22 @@ public final class DescribedArea {
    */
   public record Figure(List<Position> points, long radiusMm) {}
 
+  /**
+   * An arc between two corners of a polygon.
+   *
+   * @param radiiMm its stated radius, if any, and the distance of each end from the centre
+   * @param turn 1 if it runs clockwise, -1 if it runs anticlockwise, and 0 if that is not stated
+   */
+  public record Arc(Position from, Position centre, Position to, List<Long> radiiMm, int turn) {}
+
+  /** Matches the beacon, radial and distance with which the FAA repeats a position. */
+  private static final Pattern BEACON_REMARK_PATTERN =
+      PlaceholderText.compile("(?<=@) ?\\([A-Z]{3} ?\\d{6}(?:\\.\\d)?\\)");
+
+  private static final Pattern RETURN_TO_ORIGIN_PATTERN =
+      PlaceholderText.compile(
+          "(@)(.*?)(?:BACK )?\\bTO (?:THE )?(?:POINT OF )?(?:ORIGIN|BEGINNING|START(?:ING)?)(?: POINT)?\\b");
+
   private static final String OPTIONAL_PUNCTUATION_REGEX = "[-:=,() ]{0,4}+";
 
   /**
@@ -232,26 +248,55 @@ public final class DescribedArea {
 
   private boolean enlargedToFullCircle;
 
+  private final boolean tracesOutline;
+  private final List<Arc> arcs = new ArrayList<>();
+
   /** Parses the area in a text, which must be in upper case with single spaces between words. */
   public static DescribedArea of(String text) {
+    return parse(text, false);
+  }
+
+  /**
+   * Parses a text like {@link #of}, for a caller that needs a single outline. Arcs are returned by
+   * {@link #arcs} instead of as circles, and a corridor along a closed line excludes the inside.
+   */
+  public static DescribedArea ofOutline(String text) {
+    return parse(text, true);
+  }
+
+  private static DescribedArea parse(String text, boolean tracesOutline) {
     PlaceholderText placeholderText = new PlaceholderText(text);
     DescribedArea area =
         new DescribedArea(
-            placeholderText, CIRCLE_WITH_RADIUS_FIRST_PATTERN, CIRCLE_WITH_CENTRE_FIRST_PATTERN);
+            placeholderText,
+            CIRCLE_WITH_RADIUS_FIRST_PATTERN,
+            CIRCLE_WITH_CENTRE_FIRST_PATTERN,
+            tracesOutline);
     if (area.uninterpretedPart().isEmpty()) {
       return area;
     }
     DescribedArea alternative =
         new DescribedArea(
-            placeholderText, CIRCLE_WITH_CENTRE_FIRST_PATTERN, CIRCLE_WITH_RADIUS_FIRST_PATTERN);
+            placeholderText,
+            CIRCLE_WITH_CENTRE_FIRST_PATTERN,
+            CIRCLE_WITH_RADIUS_FIRST_PATTERN,
+            tracesOutline);
     return alternative.uninterpretedPart().isEmpty() ? alternative : area;
   }
 
   private DescribedArea(
-      PlaceholderText placeholderText, Pattern firstCirclePattern, Pattern secondCirclePattern) {
+      PlaceholderText placeholderText,
+      Pattern firstCirclePattern,
+      Pattern secondCirclePattern,
+      boolean tracesOutline) {
+    this.tracesOutline = tracesOutline;
     this.placeholderText = placeholderText;
     unparsedText = DISTANCE_FROM_NAMED_PLACE_PATTERN.matcher(placeholderText.text).replaceAll("");
     unparsedText = WITHIN_BOUNDARY_PHRASE_PATTERN.matcher(unparsedText).replaceAll("WI");
+    if (tracesOutline) {
+      unparsedText = BEACON_REMARK_PATTERN.matcher(unparsedText).replaceAll("");
+      unparsedText = RETURN_TO_ORIGIN_PATTERN.matcher(unparsedText).replaceAll("$1$2TO $1");
+    }
     unparsedText =
         ARC_DESCRIPTION_PATTERN.matcher(unparsedText).replaceAll(this::replaceArcByChord);
     extractFigures(ELLIPSE_DESCRIPTION_PATTERN, this::addEllipse);
@@ -297,11 +342,20 @@ public final class DescribedArea {
     }
     Position centre = placeholderText.positionsIn(arc.group()).getFirst();
     List<Long> radiiMm = new ArrayList<>(placeholderText.lengthsMmIn(arc.group()));
-    placeholderText
-        .positionsIn(unparsedText.substring(arc.start() - 1, arc.end() + 1))
-        .forEach(end -> radiiMm.add(centre.distanceMm(end)));
-    figures.add(new Figure(List.of(centre), Math.max(1, Collections.max(radiiMm))));
-    enlargedToFullCircle = true;
+    List<Position> points =
+        placeholderText.positionsIn(unparsedText.substring(arc.start() - 1, arc.end() + 1));
+    radiiMm.add(centre.distanceMm(points.getFirst()));
+    radiiMm.add(centre.distanceMm(points.getLast()));
+    if (tracesOutline) {
+      int turn =
+          arc.group().matches(".*(ANTI|COUNTER).*")
+              ? -1
+              : arc.group().matches(".*\\bCLOCKWISE.*") ? 1 : 0;
+      arcs.add(new Arc(points.getFirst(), centre, points.getLast(), radiiMm, turn));
+    } else {
+      figures.add(new Figure(List.of(centre), Math.max(1, Collections.max(radiiMm))));
+      enlargedToFullCircle = true;
+    }
     return " - ";
   }
 
@@ -326,7 +380,7 @@ public final class DescribedArea {
     figures.add(new Figure(points, longestLengthMmIn(phrase)));
     boolean isLine = phrase.matches(".*(SIDE|LINE|TRACK|ROUTE|RTE|WID).*");
     if (points.stream().distinct().count() > 2
-        && (!isLine || points.getFirst().equals(points.getLast()))) {
+        && (!isLine || (!tracesOutline && points.getFirst().equals(points.getLast())))) {
       figures.add(new Figure(points, 0));
     }
   }
@@ -348,7 +402,7 @@ public final class DescribedArea {
       int closingOffset = points.subList(from + 1, points.size()).indexOf(points.get(from));
       List<Position> corners =
           points.subList(from, closingOffset < 0 ? points.size() : from + closingOffset + 2);
-      if (corners.stream().distinct().count() < 3
+      if (corners.stream().distinct().count() + arcs.size() < 3
           || (closingOffset < 0
               && !(from == 0 && isOnlyList && listsAllPolygonCorners(positionList)))) {
         return Matcher.quoteReplacement(positionList.group());
@@ -396,6 +450,18 @@ public final class DescribedArea {
   /** Returns the circles, corridors and polygons that were recognised in the description. */
   public List<Figure> figures() {
     return figures;
+  }
+
+  /** Returns the arcs that {@link #ofOutline} has found. The figures have straight edges there. */
+  public List<Arc> arcs() {
+    return arcs;
+  }
+
+  /**
+   * Returns the text with {@code §} in place of each figure, and a caret in place of each height.
+   */
+  public String remainder() {
+    return unparsedText;
   }
 
   /** Returns all positions in the description, including those that belong to no parsed shape. */

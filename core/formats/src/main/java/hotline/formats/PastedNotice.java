@@ -1,0 +1,217 @@
+package hotline.formats;
+
+import hotline.airspace.Circle;
+import hotline.airspace.Outline;
+import hotline.airspace.Position;
+import hotline.formats.freetext.DescribedArea;
+import hotline.formats.freetext.DescribedArea.Arc;
+import hotline.formats.freetext.DescribedArea.Figure;
+import hotline.formats.freetext.StatedHeight;
+import hotline.formats.freetext.StatedTime;
+import hotline.text.BadInput;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A public notice, or a part of one, that a user has pasted in order to describe a single area. It
+ * is read like an imported NOTAM, but anything that an import would estimate is refused.
+ */
+public final class PastedNotice {
+  private static final int PIECES_PER_ARC = 90;
+  private static final int ARCS_MAX = 12;
+
+  private static final Pattern SCHEDULE_PATTERN =
+      Pattern.compile(
+          "\\b(?:DAILY|DLY|NIGHTLY|EVERY|WEEKDAYS|WEEKENDS?|HJ|HN|SR ?- ?SS|SS ?- ?SR"
+              + "|(?:MON|TUE|WED|THU|FRI|SAT|SUN)[-, ]+(?:MON|TUE|WED|THU|FRI|SAT|SUN|\\d{4}))\\b"
+              + "|\\b\\d{4}-\\d{4}\\b.{1,20}\\b\\d{4}-\\d{4}\\b");
+
+  /** Matches an exclusion of airspace, but not one of aircraft, as in {@code EXC HEMS FLT}. */
+  private static final Pattern EXCLUSION_PATTERN =
+      Pattern.compile(
+          "\\b(?:EXC|EXCEPT|EXCL|EXCLUD\\w+|OUTSIDE|MINUS|NOT INCL\\w*)\\b"
+              + "(?![^.§]{0,40}\\b(?:ACFT|AIRCRAFT|FLTS?|FLIGHTS?|TFC|TRAFFIC|AUTH\\w*|HEMS|SAR)\\b)");
+
+  /** Matches a position that was not recognised, and would otherwise be omitted. */
+  private static final Pattern STRAY_POSITION_PATTERN =
+      Pattern.compile("[\\d.]+[°']? ?[NS][ ,/]{0,2}\\d\\S*");
+
+  /** Matches the text around a list of positions, if nothing in it could be a further point. */
+  private static final Pattern COMPLETE_LIST_PATTERN =
+      Pattern.compile(
+          "(?:.*(?:[.:]|\\b(?:AREA|ZONE|AIRSPACE|ACT|BY|WI|WITHIN|AS|COORD\\w*|PSNS?|POINTS|POLYGON"
+              + "|CORRIDOR|LIMITS)\\b[^§]{0,80}))?(?<!- ?| TO ?)"
+              + "[ (]*(?:1\\) ?)?§[ ,]*(?:(?:[.()^]|SFC|GND).*)?");
+
+  private final String text;
+  private final Map<String, String> fields;
+  private final String description;
+  private final DescribedArea area;
+
+  public PastedNotice(String pasted) {
+    text =
+        pasted
+            .toUpperCase(Locale.ROOT)
+            .replaceAll("\\p{Pd}", "-")
+            .replaceAll("[\\u200b\\ufeff]", "")
+            .lines()
+            .map(line -> CyrillicNotams.toIcao(line.replaceAll("\\h+", " ").strip()))
+            .collect(Collectors.joining("\n"));
+    Map<String, String> found = NotamFields.split(text);
+    fields = found.containsKey("E") ? found : Map.of();
+    description = fields.getOrDefault("E", text).replaceAll("\\s+", " ").strip();
+    area = DescribedArea.ofOutline(description);
+  }
+
+  /** Returns whether the text has the fields of a NOTAM, or a position in one of its notations. */
+  public boolean isRecognised() {
+    return !fields.isEmpty() || !area.positions().isEmpty();
+  }
+
+  /** Returns the only figure, with a straight edge for each arc, or throws {@link BadInput}. */
+  public Figure figure() {
+    String remainder = area.remainder();
+    if (text.contains("NOTAMC")) {
+      throw new BadInput("keep-out.refused.unread", "NOTAMC");
+    }
+    if (fields.containsKey("D") || SCHEDULE_PATTERN.matcher(remainder).find()) {
+      throw new BadInput("keep-out.refused.schedule");
+    }
+    if (EXCLUSION_PATTERN.matcher(remainder).find()) {
+      throw new BadInput("keep-out.refused.exclusion");
+    }
+    if (hasSeveralAreas()) {
+      throw new BadInput("keep-out.refused.several");
+    }
+    Optional<String> unread =
+        area.uninterpretedPart()
+            .or(() ->
+                STRAY_POSITION_PATTERN
+                    .matcher(remainder)
+                    .results()
+                    .map(MatchResult::group)
+                    .findFirst());
+    if (unread.isPresent() || area.figures().isEmpty() || !isComplete(area.figures().getFirst())) {
+      throw new BadInput(
+          "keep-out.refused.unread", unread.orElse(AirspaceItem.truncate(description)));
+    }
+    return area.figures().getFirst();
+  }
+
+  private boolean hasSeveralAreas() {
+    return area.figures().stream().map(Figure::points).distinct().count() > 1
+        || area.figures().stream().filter(each -> each.radiusMm() > 0).count() > 1
+        || fields.entrySet().stream()
+            .filter(each -> !List.of("Q", "E").contains(each.getKey()))
+            .anyMatch(each -> !DescribedArea.of(each.getValue()).positions().isEmpty())
+        || fields.getOrDefault("A", "").contains("PART ");
+  }
+
+  private boolean isComplete(Figure figure) {
+    List<Position> points = figure.points();
+    return points.size() <= Outline.VERTICES_MAX
+        && area.arcs().size() <= (figure.radiusMm() == 0 ? ARCS_MAX : 0)
+        && (points.getFirst().equals(points.getLast())
+            || COMPLETE_LIST_PATTERN.matcher(area.remainder()).matches());
+  }
+
+  /**
+   * Returns polygons that together form the area if it has arcs or a margin, and otherwise an empty
+   * list. An arc without a direction counts as its full circle.
+   */
+  public List<List<Position>> curvedParts() {
+    Figure figure = figure();
+    List<Position> points = figure.points();
+    List<List<Position>> parts = new ArrayList<>();
+    if (area.figures().size() > 1) {
+      parts.add(points);
+      for (int i = 0; i < points.size(); i++) {
+        parts.add(
+            Outline.around(
+                    List.of(points.get(i), points.get((i + 1) % points.size())), figure.radiusMm())
+                .vertices());
+      }
+    } else if (!area.arcs().isEmpty()) {
+      // The radii of an arc seldom agree exactly, and it can bulge inward or outward.
+      parts.add(trace(points, Collections::min));
+      parts.add(trace(points, Collections::max));
+      area.arcs().stream()
+          .filter(arc -> arc.turn() == 0)
+          .forEach(arc ->
+              parts.add(
+                  AreaGeometry.ringAround(
+                      new Circle(arc.centre(), Collections.max(arc.radiiMm())))));
+    }
+    return parts;
+  }
+
+  private List<Position> trace(List<Position> corners, ToLongFunction<List<Long>> chooseRadius) {
+    List<Position> ring = new ArrayList<>();
+    for (int i = 0; i < corners.size(); i++) {
+      ring.add(corners.get(i));
+      for (Arc arc : area.arcs()) {
+        if (arc.turn() != 0
+            && arc.from().equals(corners.get(i))
+            && arc.to().equals(corners.get((i + 1) % corners.size()))) {
+          long start = arc.centre().initialBearingMillidegrees(arc.from());
+          long sweep =
+              Math.floorMod(
+                  arc.turn() * (arc.centre().initialBearingMillidegrees(arc.to()) - start),
+                  360_000L);
+          for (int piece = 0; piece <= PIECES_PER_ARC; piece++) {
+            ring.add(
+                arc.centre()
+                    .toward(
+                        Math.floorMod(
+                            start + arc.turn() * sweep * piece / PIECES_PER_ARC, 360_000L),
+                        chooseRadius.applyAsLong(arc.radiiMm())));
+          }
+        }
+      }
+    }
+    return ring;
+  }
+
+  /** Returns whether a full circle stands for a sector, a ring, an ellipse or an arc. */
+  public boolean usesFullCircle() {
+    return area.isEnlarged()
+        || area.arcs().stream().anyMatch(arc -> arc.turn() == 0)
+        || (figure().points().size() == 1
+            && description.matches(".*\\b(?:SECTOR|SEMI|HALF|BTN \\S+ ?(?:NM|KM)).*"));
+  }
+
+  /** Returns whether the description mentions heights or times, which are never taken from it. */
+  public boolean mentionsLimits() {
+    return !StatedHeight.findAll(description).isEmpty()
+        || !StatedTime.findAll(area.remainder()).isEmpty()
+        || description.matches(".*\\b\\d{6}Z.*");
+  }
+
+  /** Returns field F), or an empty string. */
+  public String floor() {
+    return NotamParser.normaliseVerticalLimit(fields.getOrDefault("F", ""));
+  }
+
+  /** Returns field G), or an empty string. */
+  public String ceiling() {
+    return NotamParser.normaliseVerticalLimit(fields.getOrDefault("G", ""));
+  }
+
+  /** Returns field B), or an empty string. */
+  public String start() {
+    return NotamParser.toIsoTime(fields.getOrDefault("B", "").replace("WIE", ""));
+  }
+
+  /** Returns field C), or an empty string if the end is missing or only estimated. */
+  public String end() {
+    return NotamParser.toIsoTime(fields.getOrDefault("C", "").replaceFirst(".*EST", ""));
+  }
+}
