@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @InBrowser
 @GateTest
 class KeepOutBrowserTest {
-  private static final String TITLE = "Keep-out from South";
+  private static final String TITLE = "from South, near Luzern";
   private static final String MAP_VIEW =
       "document.querySelector('#chart').forDrawing.map.getView()";
 
@@ -89,9 +89,10 @@ class KeepOutBrowserTest {
         .fillField("levels", "GND-FL250")
         .fillField("when", "for 40 min")
         .awaitText("[data-note=when]", "40 min")
-        .awaitText("#check-said", "FL250");
+        .awaitText("[data-note=where]", "from Zurich")
+        .awaitText("#check .facts", "FL250");
     south.locateAll("#chart[data-drafted^='[']").waitFor();
-    assertThat(south.textOf("#keep-out")).contains("see this area exactly", "treats it as a STOP");
+    assertThat(south.textOf("#keep-out")).contains("see this area exactly");
     south.screenshot("keep-out-form");
     south.pressButton("Send the keep-out").awaitText("h1", "Keep-out");
   }
@@ -105,7 +106,7 @@ class KeepOutBrowserTest {
         .pressKey("F2")
         .locateAll(".alarm-banner")
         .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
-    north.pressButton(TITLE, "WILCO");
+    north.pressButton("Keep-out", "WILCO");
     north.pressButton("Tell NOR3 to keep out", "Pilot told");
     north.navigateTo("/paper").awaitText(".sheet td", "NOR3");
     north.navigateTo("/watch").fillField("officer", "Ann").pressButton("Take the watch here");
@@ -113,9 +114,16 @@ class KeepOutBrowserTest {
   }
 
   private static void findWayAround(OfficerBrowser north) {
-    north.pressButton(TITLE, "Details").awaitText("#affected", "The suspension will refuse");
+    north
+        .pressButton("Keep-out", "Details")
+        .awaitText("#affected", "does not allow that amendment");
     north.screenshot("keep-out-page");
-    north.click(north.locateAll("#affected a:has-text('above FL260')"));
+    assertThat(north.locateAll("#affected a[href*=amend]").count()).isZero();
+    String id = north.page().url().replaceFirst(".*/", "");
+    north.navigateTo(
+        north.locateAll("#affected .affected a").getAttribute("href")
+            + "/amend?by=above&clear="
+            + id);
     north.awaitText("#flight", "The suspension will refuse").screenshot("keep-out-amend");
     assertThat(north.locateAll("[name=levels]").first().inputValue()).isEqualTo("FL260");
     assertThat(north.locateAll("#draw-pane").getAttribute("data-obstacles")).startsWith("[[");
@@ -134,20 +142,38 @@ class KeepOutBrowserTest {
   }
 
   private static void change(OfficerBrowser south, OfficerBrowser north) {
-    south.navigateTo("/").pressButton("Keep-out", "Details");
+    south.navigateTo("/").pressButton("Our keep-out", "Details");
     south.click(south.locateAll("main a:has-text('Change or extend')"));
-    assertThat(south.locateAll("[name=levels]").inputValue()).isEqualTo("GND – FL250");
+    assertThat(south.locateAll("[name=levels]").inputValue()).isEqualTo("GND to FL250");
     south.fillField("levels", "GND-FL100").pressButton("Send the change");
+    south.awaitText("#reduced", "heights outside");
+    // An edit after the question is not covered by the second press.
+    south.fillField("when", "+10 for 2 h").pressButton("Yes, protect less");
+    south.awaitText("#reduced", "the time before").screenshot("keep-out-second-press");
+    south.pressButton("Yes, protect less");
     north.navigateTo("/").awaitText(".alarm-banner", "FL100");
-    north.awaitText("#todo", "None of your flights is planned to cross it");
-    north.pressButton(TITLE, "WILCO").awaitText("#todo .todo-rows", TITLE);
-    assertThat(north.todoItem(TITLE).count()).isOne();
-    north.screenshot("keep-out-quiet");
+    north.awaitText("#todo", "None of ours planned").awaitText("#alarm-title", "Changed");
+    assertThat(north.locateAll("#todo del").allInnerTexts()).contains("GND–FL250", "now");
+    north.screenshot("keep-out-changed");
+    north.pressButton("Keep-out", "WILCO").awaitText("#todo .todo-rows", TITLE);
+    assertThat(north.locateAll("#todo [data-key^=keep-out]").count()).isOne();
+    north.awaitText("#todo .todo-rows", "until start").screenshot("keep-out-quiet");
+    south
+        .navigateTo("/keep-out")
+        .fillField(
+            "where",
+            "4700N00800E - 4720N00800E THEN CLOCKWISE ALONG AN ARC OF 20NM RADIUS"
+                + " CENTRED ON 4700N00800E TO 4700N00731E - 4700N00800E")
+        .fillField("levels", "below 5000 ft AMSL")
+        .awaitText("#check .facts", "GND–5200 ft AMSL")
+        .awaitText("#check-said", "% larger")
+        .screenshot("keep-out-enclosed");
+    assertThat(south.locateAll("#check").getAttribute("data-obstacles")).startsWith("[[");
     south.page().setViewportSize(390, 844);
     south
         .navigateTo("/keep-out")
         .fillField("where", "8 NM along 47 N 8 E to 47.2 N 8.6 E to 47 N 9 E");
-    south.awaitText("#check-said", "to each side").screenshot("keep-out-phone");
+    south.awaitText("#check .facts", "8 NM each side").screenshot("keep-out-phone");
     south
         .fillField("levels", "FL200-100")
         .fillField("when", "until soon")
@@ -157,6 +183,6 @@ class KeepOutBrowserTest {
         .containsExactly("levels", "when");
     assertThat(south.takeErrors()).allMatch(error -> error.contains("422"));
     south.page().setViewportSize(1_440, 900);
-    south.navigateTo("/").pressButton("Keep-out", "Details");
+    south.navigateTo("/").pressButton("Our keep-out", "Details");
   }
 }

@@ -1,19 +1,28 @@
-<%-- The part of a keep-out's page that says what it means for this party, and what clears it. --%>
+<%-- The part of a keep-out's page that gives its facts, and the moves that clear it. --%>
 @import hotline.console.keepout.KeepOutDisplay
 @import hotline.console.notice.ObstacleForm
 @import hotline.console.page.Format
 @param hotline.console.page.PageContext page
-@param String id
-!{var keepOut = page.findKeepOut(id).orElse(null);}
+@param hotline.api.view.MessagingViews.Message message
+!{var keepOut = page.findKeepOut(message.id()).orElse(null);}
 <div class="wide" id="affected" data-live>
-  @if(keepOut != null)
-    @template.part.pane("ka", page.text("keep-out.card.affected"), body = @`
-      @template.keepout.effect(page, keepOut.affected(), keepOut.summary(), 500)
+  @template.part.pane("ka", page.text("keep-out.name"), body = @`
+    @if(keepOut == null)
+      !{boolean forOthers = !message.own() && !KeepOutDisplay.addresseesOf(message).contains(page.line().party());}
+      @template.keepout.fields(page, message.understood().keepOut(), message, page.text(forOthers ? "keep-out.card.for-others" : "keep-out.card.unchecked"))
+    @else
+      @template.keepout.fields(page, keepOut.area(), message, @`@template.keepout.effect(page, keepOut.affected(), keepOut.summary(), 500)`)
       @for(var flight : KeepOutDisplay.affectedFlights(keepOut).stream().limit(6).toList())
-        !{var obstacles = ObstacleForm.obstaclesOf(page, flight.entity()).stream().filter(each -> each.id().equals(id)).toList();}
-        @template.notice.obstacles(page, obstacles, entity = flight.entity(), flight = flight.name())
+        @for(var obstacle : ObstacleForm.obstaclesOf(page, flight.entity()).stream().filter(each -> each.id().equals(message.id())).toList())
+          !{var allowed = KeepOutDisplay.withAllowedMoves(obstacle);}
+          @if(allowed.choices().isEmpty() && !obstacle.choices().isEmpty())
+            <p>${page.text("keep-out.card.no-move", Format.isolateValue(flight.name()), obstacle.choices().getFirst().words())}</p>
+          @else
+            @template.notice.obstacles(page, java.util.List.of(allowed), entity = flight.entity(), flight = flight.name())
+          @endif
+        @endfor
       @endfor
       <div class="row">@template.keepout.checking(page, keepOut)</div>
-    `)
-  @endif
+    @endif
+  `)
 </div>

@@ -1,8 +1,11 @@
 package hotline.cli.message;
 
+import hotline.api.RefusalCodes;
+import hotline.api.RefusedException;
 import hotline.api.query.LineApi;
 import hotline.api.request.KeepOutRequest;
 import hotline.api.view.KeepOutViews;
+import hotline.api.view.KeepOutViews.KeepOutChange;
 import hotline.cli.command.IdLookup;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
@@ -10,6 +13,7 @@ import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,7 +27,8 @@ import picocli.CommandLine.Parameters;
         "Asks the other parties to keep out of an area, whatever the state of the line, and lists"
             + " such requests. To lift one, use \"hotline message lift\".")
 public final class KeepOutCommand {
-  private static final String ID_DESCRIPTION = "The keep-out's id, or a prefix of it.";
+  private static final String ID_DESCRIPTION =
+      "The keep-out's short name, its id, or a prefix of its id.";
 
   /** The options that describe the area, its levels and its period. */
   static final class AreaOptions {
@@ -32,7 +37,7 @@ public final class KeepOutCommand {
         required = true,
         paramLabel = "POSITION",
         description =
-            "The centre of a circle, or one of at most 12 points of a polygon or corridor.")
+            "The centre of a circle, a point of a polygon or corridor, or a pasted notice.")
     private List<String> positions = List.of();
 
     @Option(
@@ -90,9 +95,14 @@ public final class KeepOutCommand {
   int change(
       @Mixin NodeOptions node,
       @Mixin AreaOptions area,
+      @Option(
+              names = "--only-if-covering",
+              description = "Refuses a change that leaves any place, level or time unprotected.")
+          boolean onlyIfCovering,
       @Parameters(paramLabel = "KEEP-OUT", description = ID_DESCRIPTION) String id) {
-    return node.submit(
-        line -> new KeepOutRequest.ChangeKeepOut(resolveId(line, id), area.toVolume()));
+    return node.submit(line ->
+        new KeepOutRequest.ChangeKeepOut(
+            resolveId(line, id), area.toVolume(), onlyIfCovering ? true : null));
   }
 
   @Command(
@@ -118,17 +128,34 @@ public final class KeepOutCommand {
   }
 
   private static String resolveId(LineApi line, String id) {
-    return IdLookup.find(
-            line.keepOuts().keepOutsInEffect(), each -> Map.entry(each.id(), ""), id, "keep-out")
-        .id();
+    List<KeepOutViews.KeepOut> keepOuts = line.keepOuts().keepOutsInEffect();
+    if (keepOuts.stream().filter(each -> nameOf(each).equals(id)).count() > 1) {
+      throw new RefusedException(
+          RefusalCodes.AMBIGUOUS, "More than one keep-out is called " + id + ". Give its id.");
+    }
+    return IdLookup.find(keepOuts, each -> Map.entry(each.id(), nameOf(each)), id, "keep-out").id();
   }
 
   private static void print(Output output, List<KeepOutViews.KeepOut> keepOuts) {
     Table.of(keepOuts)
         .column("KEEP-OUT", each -> QuantityText.shortId(each.id()))
+        .column("NAME", KeepOutCommand::nameOf)
         .column("FROM", KeepOutViews.KeepOut::from)
+        .column("PLACE", each -> each.area().label().place().toString())
         .column("PERIOD", each -> QuantityText.toLowerCaseWords(each.period()))
-        .column("", each -> each.area().words().followedBy(each.summary()).toString())
+        .column(
+            "",
+            each ->
+                each.area().words().followedBy(lossOf(each)).followedBy(each.summary()).toString())
         .print(output, "No keep-out is in effect.");
+  }
+
+  private static String nameOf(KeepOutViews.KeepOut keepOut) {
+    return Objects.toString(keepOut.area().label().name(), "");
+  }
+
+  private static String lossOf(KeepOutViews.KeepOut keepOut) {
+    KeepOutChange change = keepOut.area().label().change();
+    return change == null ? "" : Objects.toString(change.loss(), "");
   }
 }

@@ -1,6 +1,9 @@
 package hotline.node.keepout;
 
+import hotline.alarms.TitleNames;
+import hotline.text.Sentence;
 import java.util.List;
+import java.util.Optional;
 
 /** Supplies the keep-outs that obstruct. Implementations are thread-safe. */
 @FunctionalInterface
@@ -13,4 +16,16 @@ public interface KeepOutObstacles {
    * search.
    */
   List<KeepOutObstacle> obstacles();
+
+  /** Names a keep-out with its sender and place, for use in a sentence. It may have been lifted. */
+  default Sentence nameOf(String id, String sender) {
+    return Sentence.of("obstacle.keep-out", TitleNames.party(sender));
+  }
+
+  /**
+   * Returns what {@link #nameOf} would, if that is known without a lookup. Alarms use this method.
+   */
+  default Optional<Sentence> knownNameOf(String id) {
+    return Optional.empty();
+  }
 }

@@ -67,11 +67,7 @@ final class KeepOutItems {
   }
 
   private static TodoItem toItem(KeepOut keepOut) {
-    Sentence name = Sentence.of("keep-out.name");
-    Sentence title =
-        keepOut.own()
-            ? Sentence.of("message.title.own", name)
-            : Sentence.of("message.from", name, TitleNames.party(keepOut.from()));
+    Sentence title = KeepOutTitles.of(keepOut.from(), keepOut.own(), keepOut.area().label());
     TodoItem item =
         TodoItem.of(
                 ItemKind.KEEP_OUT,
@@ -79,7 +75,10 @@ final class KeepOutItems {
                 keepOut,
                 title)
             .withRaised(keepOut.signed())
-            .withTime(keepOut.area().end())
+            .withTime(
+                keepOut.period() == KeepOutPeriod.UPCOMING
+                    ? keepOut.area().start()
+                    : keepOut.area().end())
             .withParty(keepOut.own() ? null : keepOut.from())
             .withStatement(keepOut.message() == null ? null : keepOut.id());
     return mayAffectAny(keepOut) || keepOut.check() == KeepOutCheck.RECORD_CLOSED
@@ -92,7 +91,9 @@ final class KeepOutItems {
             ItemKind.KEEP_OUT_OVER,
             "keep-out-over:" + keepOut.id(),
             keepOut,
-            Sentence.of("keep-out.todo.over"))
+            Sentence.of(
+                "keep-out.todo.ended",
+                KeepOutTitles.of(keepOut.from(), true, keepOut.area().label())))
         .withRaised(keepOut.area().end())
         .withTime(keepOut.area().end())
         .withStatement(keepOut.id());

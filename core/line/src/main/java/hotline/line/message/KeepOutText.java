@@ -69,18 +69,11 @@ public final class KeepOutText {
    * height or a time, it is rounded outward to a whole metre or second.
    */
   public static String format(KeepOutArea area, Optional<StatementId> replaces) {
-    String points =
-        area.points().stream().map(KeepOutText::formatPoint).collect(Collectors.joining(" - "));
-    String shape =
-        area.isPolygon()
-            ? "the polygon "
-            : formatRadius(area.radiusMm()) + (area.isCircle() ? " around " : " each side of ");
     TimeInterval times = area.times();
-    return "%s%s%s, %s to %s, from %s until %s.%s"
+    return "%s%s, %s to %s, from %s until %s.%s"
         .formatted(
             PREFIX,
-            shape,
-            points,
+            formatArea(area),
             formatFloor(area.heights()),
             formatCeiling(area.heights()),
             Instant.ofEpochSecond(times.startUs() / SECOND_US),
@@ -90,7 +83,18 @@ public final class KeepOutText {
             replaces.map(id -> " Replaces [" + id + "].").orElse(""));
   }
 
-  private static String formatPoint(Position point) {
+  /** Returns the area on the ground as the text states it. */
+  public static String formatArea(KeepOutArea area) {
+    String shape =
+        area.isPolygon()
+            ? "the polygon "
+            : formatRadius(area.radiusMm()) + (area.isCircle() ? " around " : " each side of ");
+    return shape
+        + area.points().stream().map(KeepOutText::formatPoint).collect(Collectors.joining(" - "));
+  }
+
+  /** Returns a position as the text states it, which is exact. */
+  public static String formatPoint(Position point) {
     return formatDecimal(Math.abs(point.latNanodegrees()), 9)
         + (point.latNanodegrees() < 0 ? "S " : "N ")
         + formatDecimal(Math.abs(point.lngNanodegrees()), 9)
@@ -101,7 +105,8 @@ public final class KeepOutText {
     return BigDecimal.valueOf(unscaled, scale).stripTrailingZeros().toPlainString();
   }
 
-  private static String formatRadius(long mm) {
+  /** Returns a radius as the text states it. */
+  public static String formatRadius(long mm) {
     long roundedMm = mm % HUNDREDTH_NM_MM == 0 ? mm : Math.ceilDiv(mm, METRE_MM) * METRE_MM;
     return roundedMm % HUNDREDTH_NM_MM == 0
         ? formatDecimal(roundedMm / HUNDREDTH_NM_MM, 2) + " NM"

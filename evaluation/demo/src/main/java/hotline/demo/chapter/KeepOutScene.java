@@ -32,8 +32,8 @@ import java.util.function.BiConsumer;
 final class KeepOutScene {
   static final String CEILING = "FL150";
 
-  private static final String AREA = "12 NM around Luzern";
-  private static final String PERIOD = "for 40 min";
+  private static final String AREA = "within 12 NM of Luzern";
+  private static final String PERIOD = "40 min";
   private static final double CENTRE_LAT = 47.05;
   private static final double CENTRE_LNG = 8.3;
   private static final String AIRBORNE_CALLSIGN = "NOR3";
@@ -104,7 +104,7 @@ final class KeepOutScene {
                 "It types the area, the levels and the time.")
             .showing(DemoNames.SOUTH, "/keep-out")
             .pointingAt(DemoNames.SOUTH, "#keep-out", "keep")
-            .typing(Map.of("where", AREA, "levels", "GND-" + CEILING, "when", PERIOD)));
+            .typing(Map.of("where", AREA, "levels", "below " + CEILING, "when", PERIOD)));
     demo.showPress(demo.south(), "#keep-out button", "Send the keep-out");
     TimedStop keepOut = send(demo);
     String page = "/messages/" + keepOut.id();

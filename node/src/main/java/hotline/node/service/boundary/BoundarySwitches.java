@@ -70,11 +70,11 @@ public final class BoundarySwitches {
                 each.subject().name(),
                 each.since(),
                 each.officer(),
-                Sentence.of(
-                    each.subject().scope() == Scope.LINE_WARNING
-                        ? "boundary.off.flight"
-                        : "boundary.off.keep-out",
-                    each.title())))
+                each.subject().scope() == Scope.LINE_WARNING
+                    ? Sentence.of("boundary.off.flight", each.title())
+                    : Sentence.of(
+                        "boundary.off.keep-out",
+                        context.keepOuts().nameOf(each.subject().name(), context.party()))))
         .toList();
   }
 
@@ -103,7 +103,7 @@ public final class BoundarySwitches {
             .notice(subject.name())
             .map(each -> (Objects.toString(each.label(), "") + " " + each.reference()).strip())
             .orElse("")
-        : subject.name().substring(0, Math.min(8, subject.name().length()));
+        : subject.name();
   }
 
   Reply submit(BoundaryRequest.SwitchWatch request) {

@@ -2,11 +2,9 @@ package hotline.node.service.common;
 
 import hotline.airspace.AgreedMinima;
 import hotline.airspace.DeclaredVolume;
-import hotline.alarms.TitleNames;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Terms;
 import hotline.node.keepout.KeepOutObstacle;
-import hotline.text.Sentence;
 import java.util.List;
 
 /**
@@ -35,13 +33,6 @@ public final class KeepOutCrossing {
 
   public KeepOutObstacle keepOut() {
     return keepOut;
-  }
-
-  /** Names a keep-out by its sender. */
-  public static Sentence nameOf(KeepOutObstacle keepOut) {
-    return keepOut.own()
-        ? Sentence.of("obstacle.keep-out.own")
-        : Sentence.of("obstacle.keep-out", TitleNames.party(keepOut.party()));
   }
 
   /** Returns whether a flight has yet to come closer to the keep-out than the minima. */

@@ -167,7 +167,7 @@ public final class EventIncidents {
     boolean isOwn = area.party().equals(context.party());
     String place =
         area.category() == null
-            ? (isOwn ? "our" : "the") + " keep-out " + area.entity().substring(0, 8)
+            ? context.keepOuts().nameOf(area.entity(), area.party()).toString()
             : isOwn
                 ? "the airspace of our flight " + NoticeText.shortReference(area.flight())
                 : "airspace that another party has declared";

@@ -1,110 +1,114 @@
 package hotline.node.service.keepout;
 
-import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.airspace.Footprint;
 import hotline.airspace.HeightBand;
-import hotline.airspace.Outline;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.typed.BandReader;
 import hotline.airspace.typed.InputReader;
-import hotline.airspace.typed.TypedDistance;
-import hotline.airspace.typed.TypedRoute;
+import hotline.airspace.typed.TypedHeight;
+import hotline.api.input.KeepOutLimits;
 import hotline.api.request.KeepOutRequest.KeepOutVolume;
+import hotline.formats.AreaGeometry.Enclosure;
+import hotline.formats.PastedNotice;
 import hotline.line.message.KeepOutArea;
 import hotline.node.service.common.InputParser;
-import hotline.node.service.notice.LongEdges;
+import hotline.node.service.message.KeepOutGeometry;
 import hotline.text.BadInput;
+import hotline.text.Sentence;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Parses the area of a keep-out with the readers that a flight uses. */
-final class KeepOutParser {
-  private static final long DEFAULT_CORRIDOR_RADIUS_MM = 5 * 1_852_000L;
-
+/**
+ * Parses the area, levels and period of a keep-out, for the console, the API and the command alike.
+ */
+public final class KeepOutParser {
   private static final HeightBand ALL_HEIGHTS =
       new HeightBand(
           Datum.STANDARD_PRESSURE, Datum.STANDARD_PRESSURE.least(), Datum.STANDARD_PRESSURE.most());
 
+  /**
+   * A keep-out as it was understood.
+   *
+   * @param enclosed the outline that was entered, if the area is a simpler polygon around it
+   * @param note explains how the keep-out differs from what was entered; empty if it does not
+   */
+  public record Parsed(KeepOutArea area, @Nullable List<Position> enclosed, Sentence note) {}
+
   private KeepOutParser() {}
 
   /** Parses a volume, or throws {@link BadInput}. */
-  static KeepOutArea parse(KeepOutVolume volume, BandReader bands) {
+  public static Parsed parse(KeepOutVolume volume, BandReader bands) {
     if (volume.path() != null && !volume.path().isEmpty()) {
       throw new BadInput("keep-out.refused.path");
     }
-    InputReader input = bands.input();
-    List<String> lines = volume.outline().stream().filter(each -> !each.isBlank()).toList();
-    Optional<String> radius = InputParser.nonBlankText(volume.radius());
-    // The extra line allows a polygon to repeat its first corner.
-    if (lines.isEmpty() || lines.size() > KeepOutArea.POINTS_MAX + 1) {
-      throw new BadInput("keep-out.refused.points", KeepOutArea.POINTS_MAX);
+    var ground =
+        KeepOutOutlineReader.read(
+            volume.outline(),
+            InputParser.nonBlankText(volume.radius()).orElse(null),
+            bands.input());
+    KeepOutLimits levels = KeepOutLimits.ofLevels(volume.floor(), volume.ceiling());
+    KeepOutLimits period = KeepOutLimits.ofPeriod(volume.start(), volume.end());
+    List<Sentence> notes = new ArrayList<>();
+    Enclosure enclosure = ground.enclosure();
+    if (enclosure != null) {
+      notes.add(
+          Sentence.of(
+              "keep-out.note.enclosed", enclosure.corners().size(), enclosure.growthPercent()));
     }
-    List<Position> points;
-    long radiusMm;
-    if ((lines.size() > 1 && radius.isPresent()) || TypedRoute.looksLikeRoute(lines, input)) {
-      points = TypedRoute.read(lines, input).points();
-      radiusMm = radius.map(TypedDistance::mm).orElse(DEFAULT_CORRIDOR_RADIUS_MM);
-      if (radiusMm <= 0) {
-        throw new BadInput("keep-out.refused.corridor");
+    PastedNotice notice = ground.notice();
+    if (notice != null) {
+      if (notice.usesFullCircle()) {
+        notes.add(Sentence.of("import.note.full-circle"));
       }
-    } else {
-      Footprint footprint = input.footprint(lines, volume.radius());
-      points =
-          switch (footprint) {
-            case Circle circle -> List.of(circle.centre());
-            case Outline outline -> outline.vertices();
-          };
-      radiusMm = footprint instanceof Circle circle ? circle.radiusMm() : 0;
+      if (notice.mentionsLimits()
+          || (!levels.isEmpty() && !notice.ceiling().isEmpty())
+          || (!period.isEmpty() && !notice.start().isEmpty())) {
+        notes.add(Sentence.of("keep-out.note.limits"));
+      }
+      levels = levels.isEmpty() ? KeepOutLimits.ofLevels(notice.floor(), notice.ceiling()) : levels;
+      period = period.isEmpty() ? KeepOutLimits.ofPeriod(notice.start(), notice.end()) : period;
     }
-    TimeInterval times = parseTimes(volume, input);
-    List<Footprint> ground = footprintsOf(new KeepOutArea(points, radiusMm, ALL_HEIGHTS, times));
-    return new KeepOutArea(points, radiusMm, parseHeights(volume, bands, ground), times);
-  }
-
-  /**
-   * Returns the footprints of an area. Long edges are read in both ways, as for a flight. If that
-   * gives no valid outline, the result is a circle around the area, because one keep-out must not
-   * prevent the check of all others.
-   */
-  static List<Footprint> footprintsOf(KeepOutArea area) {
-    try {
-      return area.isPolygon()
-          ? List.of(LongEdges.enlarge(new Outline(area.points())))
-          : area.footprints();
-    } catch (RuntimeException _) {
-      Position centre = area.points().getFirst();
-      long reachMm = area.points().stream().mapToLong(centre::distanceMm).max().orElseThrow();
-      return reachMm + area.radiusMm() <= Circle.RADIUS_MAX_MM || !area.isPolygon()
-          ? List.of(new Circle(centre, reachMm + area.radiusMm()))
-          : area.footprints();
-    }
+    TimeInterval times = parseTimes(period, bands.input());
+    List<Footprint> footprints =
+        KeepOutGeometry.footprintsOf(
+            new KeepOutArea(ground.points(), ground.radiusMm(), ALL_HEIGHTS, times));
+    return new Parsed(
+        new KeepOutArea(
+            ground.points(), ground.radiusMm(), parseHeights(levels, bands, footprints), times),
+        enclosure == null ? null : enclosure.original(),
+        Sentence.join(" ", notes));
   }
 
   private static HeightBand parseHeights(
-      KeepOutVolume volume, BandReader bands, List<Footprint> ground) {
-    String floor = InputParser.nonBlankText(volume.floor()).orElse("GND");
-    String ceiling = InputParser.nonBlankText(volume.ceiling()).orElse("UNL");
-    return ground.stream()
-        .map(each -> bands.read(floor, ceiling, each).band())
-        .reduce((all, next) ->
-            new HeightBand(
-                all.datum(),
-                Math.min(all.floor(), next.floor()),
-                Math.max(all.ceiling(), next.ceiling())))
-        .orElseThrow();
+      KeepOutLimits levels, BandReader bands, List<Footprint> ground) {
+    String floor = levels.from().isEmpty() ? "GND" : levels.from();
+    String ceiling = levels.to().isEmpty() ? "UNL" : levels.to();
+    HeightBand band =
+        ground.stream()
+            .map(each -> bands.read(floor, ceiling, each).band())
+            .reduce((all, next) ->
+                new HeightBand(
+                    all.datum(),
+                    Math.min(all.floor(), next.floor()),
+                    Math.max(all.ceiling(), next.ceiling())))
+            .orElseThrow();
+    // The reader converts GND to the height of the lowest terrain, but a keep-out states it as GND.
+    TypedHeight.Height typedFloor = bands.input().height(floor);
+    return typedFloor.value() == typedFloor.datum().least()
+        ? new HeightBand(band.datum(), band.datum().least(), band.ceiling())
+        : band;
   }
 
-  private static TimeInterval parseTimes(KeepOutVolume volume, InputReader input) {
-    Optional<String> start = InputParser.nonBlankText(volume.start());
-    Optional<String> end = InputParser.nonBlankText(volume.end());
-    if (end.isEmpty()) {
+  private static TimeInterval parseTimes(KeepOutLimits period, InputReader input) {
+    String start = period.from().isEmpty() ? "now" : period.from();
+    if (period.to().isEmpty() || period.to().equals(KeepOutLimits.NO_END)) {
       // Without an end, a time that has just passed must not be read as tomorrow.
-      return new TimeInterval(
-          start.map(input::nearestUs).orElse(input.nowUs()), TimeInterval.MAX_US);
+      return new TimeInterval(input.nearestUs(start), TimeInterval.MAX_US);
     }
-    TimeInterval times = input.interval(start.orElse("now"), end.get());
+    TimeInterval times = input.interval(start, period.to());
     if (times.endUs() <= input.nowUs()) {
       throw new BadInput("keep-out.refused.over");
     }

@@ -9,6 +9,7 @@ import hotline.line.message.KeepOutArea;
 import hotline.line.message.MessageMeaning;
 import hotline.node.base.BoundedMap;
 import hotline.node.keepout.KeepOutObstacle;
+import hotline.node.service.message.KeepOutGeometry;
 import hotline.node.service.message.MessageStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -137,7 +138,7 @@ final class KeepOutRegister {
   }
 
   List<Volume> volumesOf(KeepOutArea area, TimeInterval times) {
-    return cachedFootprints.computeIfAbsent(area, KeepOutParser::footprintsOf).stream()
+    return cachedFootprints.computeIfAbsent(area, KeepOutGeometry::footprintsOf).stream()
         .map(each -> new Volume(each, area.heights(), times))
         .toList();
   }

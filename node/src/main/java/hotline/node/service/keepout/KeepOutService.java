@@ -4,6 +4,7 @@ import hotline.airspace.Circle;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
 import hotline.airspace.Volume;
+import hotline.alarms.KeepOutTitles;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.query.KeepOutApi;
@@ -12,10 +13,12 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.KeepOutViews;
 import hotline.api.view.KeepOutViews.KeepOutCheck;
 import hotline.api.view.KeepOutViews.KeepOutEffect;
+import hotline.api.view.KeepOutViews.KeepOutLabel;
 import hotline.api.view.MessagingViews;
 import hotline.line.body.MessageBody;
 import hotline.line.message.KeepOutText;
 import hotline.line.message.MessageMeaning;
+import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.keepout.KeepOutObstacle;
 import hotline.node.keepout.KeepOutObstacles;
@@ -24,20 +27,25 @@ import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.SigningKeyCheck;
 import hotline.node.service.keepout.KeepOutRegister.Entry;
 import hotline.node.service.keepout.KeepOutRegister.Standing;
+import hotline.node.service.message.KeepOutGeometry;
+import hotline.node.service.message.KeepOutLabels;
 import hotline.node.service.message.KeepOutMessages;
 import hotline.node.service.message.MessageService;
 import hotline.node.service.message.MessageStatus;
 import hotline.node.service.message.PeerClocks;
 import hotline.record.statement.StatementId;
+import hotline.safetynet.picture.TermsMinima;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -63,6 +71,10 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
   /** A STOP of the former line that has not been repeated on this one. */
   public record FormerStop(String id, String party, Instant signed, String text) {}
 
+  private static final int KNOWN_NAMES_MAX = 2_000;
+
+  private final Map<String, Sentence> knownNames =
+      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(KNOWN_NAMES_MAX));
   private final Supplier<Services> currentServices;
   private final PeerClocks peerClocks;
   private final UncheckedKeepOuts unchecked;
@@ -100,7 +112,7 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
       return switch (request) {
         case KeepOutRequest.SendKeepOut(var volume, var to) ->
             send(services, volume, to == null ? List.of() : to);
-        case KeepOutRequest.ChangeKeepOut(String id, var volume) -> change(services, id, volume);
+        case KeepOutRequest.ChangeKeepOut change -> change(services, change);
         case KeepOutRequest.CheckKeepOut check -> setChecked(services, check);
       };
     } catch (IllegalArgumentException e) {
@@ -110,29 +122,46 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
 
   private static Reply send(
       Services services, KeepOutRequest.KeepOutVolume volume, List<String> to) {
-    return services.sender().sendKeepOut(textOf(services, volume, Optional.empty()), to);
+    var parsed = KeepOutParser.parse(volume, services.context().bandReader());
+    return withNote(
+        services.sender().sendKeepOut(KeepOutText.format(parsed.area(), Optional.empty()), to),
+        parsed.note());
   }
 
-  private static String textOf(
-      Services services, KeepOutRequest.KeepOutVolume volume, Optional<StatementId> replaces) {
-    return KeepOutText.format(
-        KeepOutParser.parse(volume, services.context().bandReader()), replaces);
+  private static Reply withNote(Reply reply, Sentence note) {
+    return reply.done() && !note.isEmpty()
+        ? reply.withState(reply.state(), reply.sentence().followedBy(note))
+        : reply;
   }
 
   /** Sends a new version. Two changes at once must not both replace the same version. */
-  private synchronized Reply change(
-      Services services, String id, KeepOutRequest.KeepOutVolume volume) {
+  private synchronized Reply change(Services services, KeepOutRequest.ChangeKeepOut request) {
     MessageStatus earlier =
         services.messages().inEffect().stream()
-            .filter(each -> each.id().toString().equals(id))
+            .filter(each -> each.id().toString().equals(request.id()))
             .filter(each -> each.party().equals(services.context().party()))
             .findFirst()
             .orElse(null);
-    return earlier == null
-        ? Reply.refused(RefusalCodes.KEEP_OUT_UNKNOWN, Sentence.of("keep-out.refused.not-current"))
-        : services
-            .sender()
-            .sendNextVersion(textOf(services, volume, Optional.of(earlier.id())), earlier);
+    if (earlier == null) {
+      return Reply.refused(
+          RefusalCodes.KEEP_OUT_UNKNOWN, Sentence.of("keep-out.refused.not-current"));
+    }
+    ServiceContext context = services.context();
+    var parsed = KeepOutParser.parse(request.volume(), context.bandReader());
+    String text = KeepOutText.format(parsed.area(), Optional.of(earlier.id()));
+    Sentence loss =
+        KeepOutGeometry.describeLoss(
+                MessageMeaning.keepOutOf(earlier.body()).orElseThrow().area(),
+                KeepOutText.parse(text).orElseThrow().area(),
+                Micros.fromInstant(context.clock().instant()),
+                TermsMinima.datumMarginFt(context.terms()))
+            .orElse(Sentence.EMPTY);
+    if (!loss.isEmpty() && Boolean.TRUE.equals(request.onlyIfCovering())) {
+      return Reply.refused(
+          RefusalCodes.KEEP_OUT_REDUCED, Sentence.of("keep-out.refused.reduced").followedBy(loss));
+    }
+    return withNote(
+        services.sender().sendNextVersion(text, earlier), loss.followedBy(parsed.note()));
   }
 
   private Reply setChecked(Services services, KeepOutRequest.CheckKeepOut request) {
@@ -197,6 +226,42 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
     return obstaclesAmong(entries(currentServices.get()));
   }
 
+  @Override
+  public Sentence nameOf(String id, String sender) {
+    Services services = currentServices.get();
+    return knownNameOf(id)
+        .or(() ->
+            services
+                .messages()
+                .find(id)
+                .map(each ->
+                    KeepOutTitles.inSentence(
+                        sender,
+                        sender.equals(services.context().party()),
+                        services.messages().labels().lookUp(each))))
+        .orElseGet(() -> KeepOutObstacles.super.nameOf(id, sender));
+  }
+
+  @Override
+  public Optional<Sentence> knownNameOf(String id) {
+    return Optional.ofNullable(knownNames.get(id));
+  }
+
+  private KeepOutLabel lookUpLabel(Services services, Standing keepOut) {
+    KeepOutLabels labels = services.messages().labels();
+    MessageStatus message = keepOut.message();
+    KeepOutLabel label =
+        message != null
+            ? labels.lookUp(message)
+            : labels.describe(
+                keepOut.meaning().area(),
+                KeepOutLabels.nameOf(
+                    keepOut.meaning().replaces().map(StatementId::toString).orElse(keepOut.id())),
+                null);
+    knownNames.put(keepOut.id(), KeepOutTitles.inSentence(keepOut.party(), keepOut.own(), label));
+    return label;
+  }
+
   private List<KeepOutObstacle> obstaclesAmong(List<Entry> entries) {
     return entries.stream()
         .filter(each -> each.check() == KeepOutCheck.CHECKED)
@@ -211,6 +276,12 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
     if (entries.isEmpty()) {
       return List.of();
     }
+    Map<String, KeepOutLabel> labels = new HashMap<>();
+    entries.forEach(
+        each -> labels.put(each.standing().id(), lookUpLabel(services, each.standing())));
+    if (services.messages().labels().takeUpdated()) {
+      services.context().changes().increment();
+    }
     Map<String, KeepOutEffect> effects = effectsOf(services, obstaclesAmong(entries), false);
     Map<String, MessagingViews.Message> messages = new HashMap<>();
     services
@@ -220,7 +291,11 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
         .forEach(each -> messages.put(each.id(), each));
     return entries.stream()
         .map(each ->
-            toView(each, messages.get(each.standing().id()), effects.get(each.standing().id())))
+            toView(
+                each,
+                Objects.requireNonNull(labels.get(each.standing().id())),
+                messages.get(each.standing().id()),
+                effects.get(each.standing().id())))
         .sorted(Comparator.comparing(KeepOutViews.KeepOut::signed).reversed())
         .toList();
   }
@@ -243,7 +318,10 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
   }
 
   private KeepOutViews.KeepOut toView(
-      Entry entry, MessagingViews.@Nullable Message message, @Nullable KeepOutEffect effect) {
+      Entry entry,
+      KeepOutLabel label,
+      MessagingViews.@Nullable Message message,
+      @Nullable KeepOutEffect effect) {
     Standing keepOut = entry.standing();
     KeepOutCheck check =
         entry.check() == KeepOutCheck.CHECKED && effect == null
@@ -256,7 +334,7 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
         keepOut.own(),
         Micros.toInstant(keepOut.signedUs()),
         message,
-        KeepOutMessages.describe(keepOut.meaning()),
+        KeepOutMessages.describe(keepOut.meaning(), label),
         toViews(register.toObstacle(entry).volumes()),
         entry.period(),
         check,
@@ -269,19 +347,24 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
   @Override
   public KeepOutViews.KeepOutPreview previewKeepOut(KeepOutRequest.SendKeepOut keepOut) {
     Services services = currentServices.get();
-    String text = textOf(services, keepOut.volume(), Optional.empty());
+    var parsed = KeepOutParser.parse(keepOut.volume(), services.context().bandReader());
+    List<Position> enclosed = parsed.enclosed();
+    String text = KeepOutText.format(parsed.area(), Optional.empty());
     MessageMeaning.KeepOut meaning = KeepOutText.parse(text).orElseThrow();
     List<Volume> volumes = register.volumesOf(meaning.area(), meaning.area().times());
     var obstacle = new KeepOutObstacle("preview", services.context().party(), true, volumes);
     KeepOutEffect effect = effectsOf(services, List.of(obstacle), true).get(obstacle.id());
     return new KeepOutViews.KeepOutPreview(
-        KeepOutMessages.describe(meaning),
+        KeepOutMessages.describe(
+            meaning, services.messages().labels().describe(meaning.area(), null, null)),
         toViews(volumes),
         text,
         effect,
         effect == null
             ? KeepOutSummary.ofUnchecked(KeepOutCheck.RECORD_CLOSED, null)
-            : KeepOutSummary.of(effect));
+            : KeepOutSummary.of(effect),
+        enclosed == null ? null : KeepOutMessages.flatten(enclosed),
+        parsed.note().isEmpty() ? null : parsed.note());
   }
 
   private static List<FlightViews.Volume> toViews(List<Volume> volumes) {
@@ -295,9 +378,7 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
       views.add(
           new FlightViews.Volume(
               views.size(),
-              points.stream()
-                  .flatMap(point -> Stream.of(point.latNanodegrees(), point.lngNanodegrees()))
-                  .toList(),
+              KeepOutMessages.flatten(points),
               each.footprint() instanceof Circle circle ? circle.radiusMm() : null,
               PlaceText.describeBand(each.heights()),
               Micros.toInstant(each.times().startUs()),

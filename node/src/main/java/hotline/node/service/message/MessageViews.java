@@ -66,6 +66,7 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
   private final MessageFinder messageFinder;
   final StandingStops standingStops;
 
+  final KeepOutLabels keepOutLabels;
   final ReadBacks readBacks;
 
   /**
@@ -85,18 +86,19 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
     this.offlineTransfers = offlineTransfers;
     this.messageFinder = new MessageFinder(context);
     standingStops = new StandingStops(messageFinder);
+    keepOutLabels = new KeepOutLabels(context, standingStops);
   }
 
   @Override
   public List<MessagingViews.Message> messages(int limit) {
-    return toViews(messageFinder.latestMessages(Math.clamp(limit, 1, LISTED_MESSAGES_MAX)));
+    return toLabelledViews(messageFinder.latestMessages(Math.clamp(limit, 1, LISTED_MESSAGES_MAX)));
   }
 
   @Override
   public Optional<MessagingViews.Message> message(String id) {
     return ViewContext.parseStatementId(id)
         .flatMap(this::find)
-        .map(each -> toViews(List.of(each)).getFirst());
+        .map(each -> toLabelledViews(List.of(each)).getFirst());
   }
 
   /** Finds a message in the record, the urgent lane or the ledger. */
@@ -137,6 +139,12 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Looks up the labels of keep-outs first, except for those whose alarm is sounding. */
+  private List<MessagingViews.Message> toLabelledViews(List<MessageStatus> messages) {
+    keepOutLabels.lookUpAmong(messages, each -> alarmState(each, false) != MessageAlarm.UNACCEPTED);
+    return toViews(messages);
   }
 
   List<MessagingViews.Message> toViews(List<MessageStatus> messages) {
@@ -338,7 +346,9 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
             body.displayNotes(message.signedAtUs()),
             CallMessages.linkOf(message).orElse(null),
             answerDeadlineOfStop(message, terms),
-            StandingStops.keepOutOf(message).map(KeepOutMessages::describe).orElse(null),
+            StandingStops.keepOutOf(message)
+                .map(each -> KeepOutMessages.describe(each, keepOutLabels.known(message)))
+                .orElse(null),
             Objects.toString(successor, null),
             StopNotes.detailsOf(body).map(StatementId::toString).orElse(null),
             message.addressed()));

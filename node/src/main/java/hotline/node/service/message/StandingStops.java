@@ -133,10 +133,7 @@ final class StandingStops {
     while (!pending.isEmpty() && versions.size() < VERSIONS_MAX) {
       MessageStatus current = pending.pop();
       if (versions.putIfAbsent(current.id(), current) == null) {
-        replacedId(current)
-            .flatMap(finder::find)
-            .filter(earlier -> mayReplace(current, earlier))
-            .ifPresent(pending::add);
+        predecessorOf(current).ifPresent(pending::add);
         unlifted.stream()
             .filter(next -> hasSameSender(next, current))
             .filter(next -> replacedId(next).equals(Optional.of(current.id())))
@@ -145,6 +142,13 @@ final class StandingStops {
       }
     }
     return versions;
+  }
+
+  /** Returns the version that a keep-out replaces, if it has arrived and the claim is valid. */
+  Optional<MessageStatus> predecessorOf(MessageStatus version) {
+    return replacedId(version)
+        .flatMap(finder::find)
+        .filter(earlier -> mayReplace(version, earlier));
   }
 
   private static Optional<StatementId> replacedId(MessageStatus version) {

@@ -22,6 +22,7 @@ import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.details.EnteredFlightStore;
 import hotline.node.details.PrivateStore;
+import hotline.node.service.common.LongEdges;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.terms.TermsService;
 import hotline.planner.Displacement;

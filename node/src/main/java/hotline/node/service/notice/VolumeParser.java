@@ -15,6 +15,7 @@ import hotline.api.RefusalCodes;
 import hotline.api.request.NoticeRequest;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Terms;
+import hotline.node.service.common.LongEdges;
 import hotline.node.service.common.PlaceText;
 import hotline.text.BadInput;
 import hotline.text.Sentence;

@@ -5,6 +5,7 @@ import static hotline.node.scenario.TwoNodes.SOUTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.Reply;
 import hotline.api.query.ItemKind;
 import hotline.api.query.LineApi;
 import hotline.api.query.TodoApi;
@@ -109,7 +110,7 @@ class KeepOutTest {
       line.waitUntil(() -> !items(line.north(), ItemKind.STOP).isEmpty(), "it is listed");
       TodoItem alarm = items(line.north(), ItemKind.STOP).getFirst();
       assertThat(alarm.sounds()).isTrue();
-      assertThat(alarm.title().toString()).isEqualTo("Keep-out from South");
+      assertThat(alarm.title().toString()).matches("Keep-out \\d{4} from South, near .+");
 
       submit(line.north(), new MessageRequest.Answer(id, AnswerWord.WILCO, null));
       line.waitUntil(() -> hasOneItem(line.north(), TodoItem.Rank.STOP), "it remains a card");
@@ -122,7 +123,7 @@ class KeepOutTest {
       assertThat(keepOuts(line.north()).getFirst())
           .returns(KeepOutCheck.STOPPED, KeepOut::check)
           .returns(null, KeepOut::flights)
-          .matches(each -> each.summary().toString().contains("Ann has stopped"));
+          .matches(each -> each.summary().toString().contains("Ann has switched"));
       assertSucceeded(line.north().submit(new KeepOutRequest.CheckKeepOut(id, true, "Ann")));
       assertThat(keepOuts(line.north()).getFirst().flights()).containsExactly("INSIDE");
 
@@ -192,6 +193,62 @@ class KeepOutTest {
 
       assertThat(keepOuts(line.north())).hasSize(3).anyMatch(each -> each.id().equals(id));
       line.waitUntil(() -> openIds(line.north()).contains(stop), "the plain STOP is in effect");
+    }
+  }
+
+  @Test
+  void changeKeepsItsNameAndReportsWhatItNoLongerProtects() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+      String first = send(line, circle("47.05 N 8.3 E", "2 h"));
+      String name = Objects.requireNonNull(keepOuts(line.south()).getFirst().area().label().name());
+      submit(line.north(), new MessageRequest.Answer(first, AnswerWord.WILCO, null));
+      KeepOutVolume shorter = circle("47.05 N 8.3 E", "40 min");
+      assertThat(line.south().submit(new KeepOutRequest.ChangeKeepOut(first, shorter, true)).code())
+          .isEqualTo("keep-out-reduced");
+      Reply second = line.south().submit(new KeepOutRequest.ChangeKeepOut(first, shorter));
+      assertThat(second.sentence().toString()).contains("No longer protected: the time after");
+      String third =
+          submit(
+              line.south(),
+              new KeepOutRequest.ChangeKeepOut(
+                  Objects.requireNonNull(second.id()), circle("47.05 N 8.3 E", "1 h"), true));
+      awaitKeepOuts(line, third);
+      line.stop(NORTH);
+      line.start(NORTH);
+
+      String title = "Changed: Keep-out " + name + " from South, near Luzern";
+      line.waitUntil(
+          () ->
+              items(line.north(), ItemKind.STOP).stream()
+                  .anyMatch(each -> each.title().toString().equals(title)),
+          "the alarm is labelled");
+      assertThat(keepOuts(line.north()).getFirst().area().label().change())
+          .as("the change since the version that North answered")
+          .asString()
+          .contains("the time after");
+    }
+  }
+
+  @Test
+  void versionsThatArriveInReverseOrderSoundAndNeverHaveAnotherName() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+      String first = send(line, circle("47 N 8 E", null));
+      String name = Objects.requireNonNull(keepOuts(line.south()).getFirst().area().label().name());
+      String text = line.north().messages().message(first).orElseThrow().text();
+      var second =
+          SouthStatements.signUrgentMessage(
+              line, 900, Kind.STOP, List.of(), text + " Replaces [" + first + "].");
+      deliver(line, 901, List.of(), text + " Replaces [" + second.id() + "].");
+      assertThat(line.north().line().unacceptedAlarms()).isEqualTo(2);
+      assertThat(keepOuts(line.north()))
+          .map(each -> Objects.toString(each.area().label().name(), ""))
+          .containsExactlyInAnyOrder(name, "");
+
+      assertThat(line.peerEndpoints(NORTH).post(PeerEndpoints.Call.URGENT, second.bytes()).status())
+          .isEqualTo(204);
+      assertThat(keepOuts(line.north()))
+          .hasSize(1)
+          .allMatch(each -> name.equals(each.area().label().name()));
     }
   }
 

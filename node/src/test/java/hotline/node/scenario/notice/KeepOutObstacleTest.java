@@ -149,7 +149,7 @@ class KeepOutObstacleTest {
             .doesNotContain("is clear");
       }
       Reply declared = assertSucceeded(line.south().submit(flight));
-      assertThat(declared.sentence().toString()).contains("crosses our own keep-out");
+      assertThat(declared.sentence().toString()).containsPattern("crosses our keep-out \\d{4} \\(");
       line.waitUntil(
           () -> north.notices().notices(false).size() == 1, "North knows South's flight");
       String entity = flights.declareFlight(north, flight);
@@ -191,7 +191,7 @@ class KeepOutObstacleTest {
       String keepOut = sendKeepOut(line, line.south(), CENTRE, above);
       FlightMoves none = north.planner().findMoves(entity);
       assertThat(none.moves()).isEmpty();
-      assertThat(String.valueOf(none.problem())).contains("stop checking that keep-out");
+      assertThat(String.valueOf(none.problem())).contains("switch off the check of that keep-out");
 
       // The sender cannot close the sky, because the officer can set the keep-out aside.
       assertSucceeded(north.submit(new KeepOutRequest.CheckKeepOut(keepOut, false, "Ann")));

@@ -13,8 +13,8 @@ public sealed interface KeepOutRequest extends Request {
    * The area of a keep-out, as the text that a user entered. It has the members of {@link
    * NoticeRequest.Volume}, but only {@code outline} is required.
    *
-   * @param outline the centre of a circle, or at most 12 points of a polygon or corridor. A single
-   *     element may also read {@code 20 NM around Luzern} or {@code Bern to Chur}.
+   * @param outline the centre of a circle, the points of a polygon or corridor, or the lines of a
+   *     description, such as {@code 20 NM around Luzern} or a NOTAM
    * @param radius the radius of a circle, or how far a corridor extends to each side of its points;
    *     null for a polygon. A corridor that is written with {@code to} has 5 NM by default.
    * @param floor null for the ground
@@ -48,12 +48,19 @@ public sealed interface KeepOutRequest extends Request {
    * shrink the area, so it requires the right to lift.
    *
    * @param id the id of the current version
+   * @param onlyIfCovering whether to refuse the change if it leaves a place, level or time
+   *     unprotected
    */
   @Operation(
       path = "/keep-outs/{id}/change",
       summary = "Change or extend one of this party's keep-outs",
       right = Right.RESPOND)
-  record ChangeKeepOut(String id, KeepOutVolume volume) implements KeepOutRequest {}
+  record ChangeKeepOut(String id, KeepOutVolume volume, @Nullable Boolean onlyIfCovering)
+      implements KeepOutRequest {
+    public ChangeKeepOut(String id, KeepOutVolume volume) {
+      this(id, volume, null);
+    }
+  }
 
   /**
    * Stops or resumes checking flights against one version of a keep-out. Nothing is sent.

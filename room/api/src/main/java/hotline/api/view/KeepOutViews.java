@@ -3,6 +3,7 @@ package hotline.api.view;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Query results that describe keep-outs. See {@link Views} for the units. */
@@ -54,7 +55,53 @@ public final class KeepOutViews {
       Instant start,
       @Nullable Instant end,
       @Nullable String replaces,
-      Sentence words) {}
+      Sentence words,
+      KeepOutLabel label) {
+    /** Supplies an empty label, because nodes of release 0.5.0 omit it. */
+    public KeepOutArea {
+      label = Objects.requireNonNullElse(label, KeepOutLabel.EMPTY);
+    }
+  }
+
+  /**
+   * How a keep-out is presented to people. An alarm does not wait for a lookup, so its label can at
+   * first lack the name and the change, and give the place as coordinates.
+   *
+   * @param name four digits that all its versions share; null while the first version is unknown.
+   *     Two keep-outs can have the same name.
+   * @param place such as {@code near Luzern}
+   * @param where the place with the shape and size
+   * @param levels as GND, flight levels or feet above sea level, rounded outward
+   * @param exactWhere the area as it is signed
+   * @param exactLevels the levels as they are signed
+   * @param change null unless it replaces a version that this node knows
+   */
+  public record KeepOutLabel(
+      @Nullable String name,
+      Sentence place,
+      Sentence where,
+      String levels,
+      String exactWhere,
+      String exactLevels,
+      @Nullable KeepOutChange change) {
+    public static final KeepOutLabel EMPTY =
+        new KeepOutLabel(null, Sentence.EMPTY, Sentence.EMPTY, "", "", "", null);
+  }
+
+  /**
+   * What a keep-out stated before it was changed.
+   *
+   * @param where null if the area is unchanged
+   * @param levels null if the levels are unchanged
+   * @param end null if it applied until it was lifted
+   * @param loss states what is no longer protected; null if everything still is
+   */
+  public record KeepOutChange(
+      @Nullable Sentence where,
+      @Nullable String levels,
+      Instant start,
+      @Nullable Instant end,
+      @Nullable Sentence loss) {}
 
   /**
    * A keep-out that has been neither lifted nor replaced.
@@ -137,11 +184,16 @@ public final class KeepOutViews {
    * @param affected this party's flights, and all aircraft of its feeds; null while the record is
    *     closed
    * @param summary states what is affected, or why that is not known
+   * @param enclosedLatLngNanodegrees the outline that was entered, if the area is a simpler polygon
+   *     around it; otherwise null
+   * @param note explains how the keep-out differs from what was entered; null if it does not
    */
   public record KeepOutPreview(
       KeepOutArea area,
       List<FlightViews.Volume> volumes,
       String text,
       @Nullable KeepOutEffect affected,
-      Sentence summary) {}
+      Sentence summary,
+      @Nullable List<Long> enclosedLatLngNanodegrees,
+      @Nullable Sentence note) {}
 }

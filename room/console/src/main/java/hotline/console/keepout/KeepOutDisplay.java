@@ -1,5 +1,6 @@
 package hotline.console.keepout;
 
+import hotline.api.view.FlightObstacle;
 import hotline.api.view.FlightViews;
 import hotline.api.view.KeepOutViews.AffectedFlight;
 import hotline.api.view.KeepOutViews.KeepOut;
@@ -15,16 +16,19 @@ import java.util.List;
 public final class KeepOutDisplay {
   private KeepOutDisplay() {}
 
-  /** Returns the points and levels of a keep-out. The radius of a corridor is its half width. */
-  static FlightViews.Volume toVolume(KeepOutArea area) {
-    return new FlightViews.Volume(
-        0,
-        area.latLngNanodegrees(),
-        area.radiusMm(),
-        area.band(),
-        area.start(),
-        area.start(),
-        null);
+  /** Returns the parties to which a message is addressed. */
+  public static List<String> addresseesOf(MessagingViews.Message message) {
+    return message.to().stream().map(each -> each.split("/", -1)[0]).distinct().toList();
+  }
+
+  /** Returns an obstacle without the moves that the node would refuse. */
+  public static FlightObstacle withAllowedMoves(FlightObstacle obstacle) {
+    return new FlightObstacle(
+        obstacle.id(),
+        obstacle.keepOut(),
+        obstacle.name(),
+        obstacle.volumes(),
+        obstacle.choices().stream().filter(each -> !each.refused()).toList());
   }
 
   /** Returns the address of the form that changes a keep-out. */

@@ -3,18 +3,16 @@ package hotline.console.keepout;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
-import hotline.api.input.FieldReader;
+import hotline.api.input.KeepOutLimits;
 import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
 import hotline.api.request.KeepOutRequest.ChangeKeepOut;
 import hotline.api.request.KeepOutRequest.KeepOutVolume;
 import hotline.api.request.KeepOutRequest.SendKeepOut;
-import hotline.api.request.NoticeRequest;
 import hotline.api.request.Operations;
-import hotline.api.view.FlightViews;
+import hotline.api.view.KeepOutViews;
 import hotline.api.view.KeepOutViews.KeepOutArea;
 import hotline.api.view.KeepOutViews.KeepOutPreview;
-import hotline.api.view.KeepOutViews.KeepOutShape;
 import hotline.api.view.MessagingViews;
 import hotline.console.notice.TypedRange;
 import hotline.console.page.Assets;
@@ -26,9 +24,11 @@ import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.page.Template;
 import hotline.console.page.TypedText;
-import hotline.console.present.LevelText;
+import hotline.console.present.KeepOutPhrases;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -36,8 +36,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,15 +48,8 @@ import org.jspecify.annotations.Nullable;
 public final class KeepOutForm {
   public static final String PATH = "/keep-out";
 
-  /** Matches a corridor with its width, as in {@code 10 NM along Bern to Chur}. */
-  private static final Pattern CORRIDOR_PATTERN =
-      Pattern.compile("(?is)([\\d.,]{1,12} ?\\p{L}{1,3}) along\\s(.+)");
-
-  /** Matches a period that begins now, as in {@code for 40 min} or {@code until 13:20}. */
-  private static final Pattern END_ONLY_PATTERN =
-      Pattern.compile("(?iu)(?:(?:until|to|до|إلى|حتى) |(?=(?:for|на|لمدة) ))(.+)");
-
-  private static final TypedRange UNLIMITED = new TypedRange("", "");
+  private static final TypedRange ALL_LEVELS = new TypedRange("GND", "UNL");
+  private static final TypedRange ALWAYS = new TypedRange("now", "");
 
   private final LineApi api;
   private final Pages.Request form;
@@ -88,12 +82,14 @@ public final class KeepOutForm {
     if (!form.formField("do").equals("send")) {
       return new FormResponse(FormResult.preview(Sentence.of("keep-out.form.previewed")), page);
     }
-    KeepOutVolume volume = volume(readLevels(), readTimes());
+    KeepOutVolume volume =
+        volumeOf(form.formField("where"), form.formField("levels"), form.formField("when"));
     Reply reply =
         api.submit(
             changedId == null
                 ? new SendKeepOut(volume, form.form().getOrDefault("to", List.of()))
-                : new ChangeKeepOut(changedId, volume));
+                : new ChangeKeepOut(
+                    changedId, volume, !form.formField("confirmed").equals(fingerprintOf(form))));
     return new FormResponse(
         FormResult.of(reply),
         !reply.done() ? page : reply.id() == null ? "/" : "/messages/" + reply.id());
@@ -103,13 +99,17 @@ public final class KeepOutForm {
    * Reads the form, and records in {@code notes} what each field means or what is wrong with it.
    */
   private Optional<KeepOutPreview> preview(FieldFeedback notes) {
-    TypedRange levels = notes.parseOrRecordError("levels", this::readLevels).orElse(UNLIMITED);
-    TypedRange times = notes.parseOrRecordError("when", this::readTimes).orElse(UNLIMITED);
+    TypedRange levels =
+        notes
+            .parseOrRecordError("levels", () -> readLevels(form.formField("levels")))
+            .orElse(ALL_LEVELS);
+    TypedRange times =
+        notes.parseOrRecordError("when", () -> readTimes(form.formField("when"))).orElse(ALWAYS);
     Optional<KeepOutPreview> whole = tryPreview(new FieldFeedback(), "where", levels, times);
-    if (whole.isEmpty() && tryPreview(notes, "where", UNLIMITED, UNLIMITED).isPresent()) {
+    if (whole.isEmpty() && tryPreview(notes, "where", ALL_LEVELS, ALWAYS).isPresent()) {
       // The node reports only its first error, so each field is tried on its own.
-      var _ = tryPreview(notes, "levels", levels, UNLIMITED);
-      var _ = tryPreview(notes, "when", UNLIMITED, times);
+      var _ = tryPreview(notes, "levels", levels, ALWAYS);
+      var _ = tryPreview(notes, "when", ALL_LEVELS, times);
       if (!notes.hasErrors()) {
         var _ = tryPreview(notes, "where", levels, times);
       }
@@ -125,7 +125,11 @@ public final class KeepOutForm {
       FieldFeedback notes, String field, TypedRange levels, TypedRange times) {
     try {
       return notes.parseOrRecordError(
-          field, () -> api.keepOuts().previewKeepOut(new SendKeepOut(volume(levels, times), null)));
+          field,
+          () ->
+              api.keepOuts()
+                  .previewKeepOut(
+                      new SendKeepOut(volume(form.formField("where"), levels, times), null)));
     } catch (RefusedException refused) {
       notes.addError(field, refused.reply().sentence());
       return Optional.empty();
@@ -135,14 +139,21 @@ public final class KeepOutForm {
   private void describe(KeepOutArea area, FieldFeedback notes) {
     Instant now = api.line().now();
     Instant end = area.end();
-    // Only this read-back names the nearest known place, which reveals swapped coordinates.
-    new FieldFeedback()
-        .parseOrRecordError(
-            "where",
-            () -> api.fieldReader().parseArea(TypedText.nonBlankLines(form.formField("where"))))
-        .filter(_ -> area.shape() != KeepOutShape.CORRIDOR)
-        .ifPresent(parsed -> notes.recordParsedValue("where", parsed::words));
-    notes.recordParsedValue("levels", () -> Sentence.verbatim(LevelText.text(area.band())));
+    // The country and the distance from a named point reveal a namesake or swapped coordinates.
+    String first =
+        area.latLngNanodegrees().stream()
+            .limit(2)
+            .map(each -> BigDecimal.valueOf(each, 9).toPlainString())
+            .collect(Collectors.joining(",", "geo:", ""));
+    notes.recordParsedValue(
+        "where",
+        () ->
+            Sentence.of(
+                area.shape() == KeepOutViews.KeepOutShape.CIRCLE
+                    ? "keep-out.form.centre"
+                    : "keep-out.form.first-point",
+                api.fieldReader().describeTypedPosition(first)));
+    notes.recordParsedValue("levels", () -> Sentence.verbatim(area.label().levels()));
     Sentence start = FieldFeedback.describeTime(area.start(), now);
     notes.recordParsedValue(
         "when",
@@ -152,17 +163,29 @@ public final class KeepOutForm {
                 : Sentence.of(
                     "notice.form.times",
                     start,
-                    Format.weekdayTime(end, now),
+                    Format.weekdayTime(end.plusSeconds(59), now),
                     Duration.between(area.start(), end).truncatedTo(ChronoUnit.MINUTES)));
   }
 
-  private KeepOutVolume volume(TypedRange levels, TypedRange times) {
-    String where = FieldFeedback.requireFilled(form.formField("where")).strip();
-    Matcher corridor = CORRIDOR_PATTERN.matcher(where);
-    boolean hasWidth = corridor.matches();
+  /**
+   * Identifies what was typed, so that a second press confirms only the change that was questioned.
+   */
+  public static String fingerprintOf(Pages.Request form) {
+    String typed =
+        Stream.of("where", "levels", "when")
+            .map(name -> form.formField(name).replace("\r", "").strip())
+            .collect(Collectors.joining("|"));
+    return UUID.nameUUIDFromBytes(typed.getBytes(StandardCharsets.UTF_8)).toString();
+  }
+
+  static KeepOutVolume volumeOf(String where, String levels, String when) {
+    return volume(where, readLevels(levels), readTimes(when));
+  }
+
+  private static KeepOutVolume volume(String where, TypedRange levels, TypedRange times) {
     return new KeepOutVolume(
-        TypedText.nonBlankLines(hasWidth ? corridor.group(2) : where),
-        hasWidth ? corridor.group(1) : null,
+        TypedText.nonBlankLines(FieldFeedback.requireFilled(where)),
+        null,
         TypedText.nullIfBlank(levels.from()),
         TypedText.nullIfBlank(levels.to()),
         TypedText.nullIfBlank(times.from()),
@@ -170,18 +193,20 @@ public final class KeepOutForm {
         null);
   }
 
-  private TypedRange readLevels() {
-    String levels = form.formField("levels");
-    return levels.isBlank()
-        ? UNLIMITED
+  private static TypedRange readLevels(String levels) {
+    KeepOutLimits single = KeepOutLimits.ofLevels(levels, null);
+    return single.isEmpty() || !single.to().isEmpty()
+        ? new TypedRange(single.from(), single.to())
         : TypedRange.splitLevels(levels).requireBothEnds(Sentence.of("notice.form.two-levels"));
   }
 
-  private TypedRange readTimes() {
-    String when = form.formField("when").strip();
-    Matcher endOnly = END_ONLY_PATTERN.matcher(when);
-    if (endOnly.matches()) {
-      return new TypedRange("", endOnly.group(1));
+  private static TypedRange readTimes(String when) {
+    KeepOutLimits single = KeepOutLimits.ofPeriod(when, null);
+    if (single.from().isEmpty()) {
+      return new TypedRange("", single.to());
+    }
+    if (single.from().matches("(?i)\\dh\\d\\d")) {
+      throw new BadInput("keep-out.refused.duration", single.from());
     }
     if (TypedRange.isAmbiguous(when)) {
       throw new BadInput("notice.form.lopsided");
@@ -205,7 +230,7 @@ public final class KeepOutForm {
             ? request.form()
             : area == null
                 ? Map.of("where", List.of(request.queryParameter("where")))
-                : fieldsOf(area, page.now());
+                : fieldsOf(area);
     Pages.Request typed = request.forPage(request.path(), fields, null);
     FieldFeedback notes = new FieldFeedback();
     boolean isBlank = !redisplayed && typed.formField("where").isBlank();
@@ -218,34 +243,21 @@ public final class KeepOutForm {
                 "page", page, "assets", assets, "typed", typed, "notes", notes, "preview",
                 preview));
     if (changed != null) {
-      parameters.put("changedId", changed.id());
+      parameters.put("changed", changed);
     }
     return new Template("keepout/form", parameters);
   }
 
-  /** Returns the fields that describe a keep-out exactly. */
-  private static Map<String, List<String>> fieldsOf(KeepOutArea area, Instant now) {
-    NoticeRequest.Volume exact = FieldReader.toExactRequestVolume(KeepOutDisplay.toVolume(area));
-    String where =
-        switch (area.shape()) {
-          case CIRCLE -> exact.radius() + " around " + exact.outline().getFirst();
-          case CORRIDOR -> exact.radius() + " along " + String.join(" to ", exact.outline());
-          case POLYGON -> String.join("\n", exact.outline());
-        };
-    FlightViews.Band band = area.band();
-    String floor =
-        band.startsAtGround() ? "GND" : FieldReader.formatLevel(band.datum(), band.floor());
-    String ceiling =
-        band.hasNoCeiling() ? "UNL" : FieldReader.formatLevel(band.datum(), band.ceiling());
-    Instant end = area.end();
-    String until = end == null ? "" : FieldReader.formatShortTime(end);
-    String when =
-        area.start().isAfter(now)
-            ? new TypedRange(FieldReader.formatShortTime(area.start()), until).format()
-            : until.isEmpty() ? "" : "until " + until;
+  /**
+   * Returns the fields in their exact form, so that one that is not edited keeps its signed value.
+   */
+  static Map<String, List<String>> fieldsOf(KeepOutArea area) {
     return Map.of(
-        "where", List.of(where),
-        "levels", List.of(new TypedRange(floor, ceiling).format()),
-        "when", List.of(when));
+        "where",
+        List.of(area.label().exactWhere()),
+        "levels",
+        List.of(area.label().exactLevels()),
+        "when",
+        List.of(KeepOutPhrases.exactPeriod(area)));
   }
 }

@@ -1,16 +1,14 @@
 package hotline.console.map;
 
+import hotline.alarms.KeepOutTitles;
 import hotline.api.view.FlightViews;
 import hotline.api.view.KeepOutViews.KeepOut;
 import hotline.api.view.KeepOutViews.KeepOutArea;
 import hotline.api.view.KeepOutViews.KeepOutCheck;
 import hotline.api.view.KeepOutViews.KeepOutEffect;
 import hotline.api.view.KeepOutViews.KeepOutPeriod;
-import hotline.console.page.Format;
 import hotline.console.page.PageContext;
-import hotline.console.present.LevelText;
-import hotline.text.Sentence;
-import java.time.Instant;
+import hotline.console.present.KeepOutPhrases;
 import java.util.Comparator;
 import java.util.List;
 
@@ -65,18 +63,16 @@ record KeepOutFigure(
 
   private static KeepOutFigure of(PageContext page, KeepOut keepOut) {
     KeepOutArea area = keepOut.area();
-    Instant end = area.end();
+
     FlightViews.Volume first = keepOut.volumes().getFirst();
     return new KeepOutFigure(
         "message:" + keepOut.id(),
-        nameOf(keepOut.from()),
+        nameOf(keepOut.from(), keepOut.own(), area),
         keepOut.own(),
         page.partyStyleCode(keepOut.from()),
-        MapData.displayText(area.words()),
-        MapData.displayText(LevelText.text(area.band())),
-        end == null
-            ? Format.timeToTheMinute(area.start(), page.now()) + "–"
-            : Format.periodText(area.start(), end, page.now()),
+        MapData.displayText(KeepOutPhrases.inOneLine(area, page.now())),
+        MapData.displayText(area.label().levels()),
+        MapData.displayText(KeepOutPhrases.period(area, page.now())),
         first.start().toEpochMilli(),
         first.end().toEpochMilli(),
         isChecked(keepOut),
@@ -86,9 +82,8 @@ record KeepOutFigure(
         keepOut.message() == null ? "" : page.messageUrl(keepOut.id()));
   }
 
-  static String nameOf(String sender) {
-    return MapData.displayText(
-        Sentence.of("message.from", Sentence.of("keep-out.name"), Format.party(sender)));
+  static String nameOf(String sender, boolean own, KeepOutArea area) {
+    return MapData.displayText(KeepOutTitles.of(sender, own, area.label()));
   }
 
   /** Returns the first flights that a keep-out affects, which are drawn with it. */

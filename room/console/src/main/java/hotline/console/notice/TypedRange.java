@@ -22,6 +22,7 @@ public record TypedRange(String from, String to) {
       List.of(
           EXPLICIT_SEPARATOR_REGEX,
           "(?iu)\\s(?=(?:for|на|لمدة)\\s)",
+          "(?i)(?<=^now) ?- ?(?=\\d\\d?:\\d\\d|\\d{4})|-(?=(?:UFN|PERM)$)",
           // After an ISO time, "-05:00" may be its offset.
           "(?<!T\\d\\d:\\d\\d|T\\d\\d:\\d\\d:\\d\\d)(?<=:\\d\\d|\\d[Zz])[-/]|(?<=\\d{4})[-/](?=\\d{4})",
           "\\s(?=\\+[1-9]\\d{0,2}(?![\\d:]))");

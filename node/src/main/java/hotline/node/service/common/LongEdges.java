@@ -1,4 +1,4 @@
-package hotline.node.service.notice;
+package hotline.node.service.common;
 
 import hotline.airspace.Outline;
 import hotline.airspace.Position;

@@ -1,0 +1,187 @@
+package hotline.node.service.message;
+
+import hotline.api.view.KeepOutViews.KeepOutChange;
+import hotline.api.view.KeepOutViews.KeepOutLabel;
+import hotline.line.message.KeepOutArea;
+import hotline.line.message.KeepOutText;
+import hotline.line.message.StopNotes;
+import hotline.line.terms.Terms;
+import hotline.node.base.BoundedMap;
+import hotline.node.base.Micros;
+import hotline.node.service.common.MessageContext;
+import hotline.record.statement.StatementId;
+import hotline.safetynet.picture.TermsMinima;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the short name, the place and the change of each keep-out.
+ *
+ * <p>A lookup can load the gazetteer and the geoid, and read earlier versions from disk. Alarms
+ * therefore use only {@link #known}, and the query for the keep-outs in effect supplies the rest.
+ * No lock is held during a lookup. This class is thread-safe.
+ */
+public final class KeepOutLabels {
+  private static final Logger LOG = LoggerFactory.getLogger(KeepOutLabels.class);
+  private static final int CACHED_LABELS_MAX = 4_096;
+  private static final int LOOKUPS_PER_LIST_MAX = 100;
+
+  /** The number of earlier versions that one lookup reads. The next lookup continues from there. */
+  private static final int VERSIONS_PER_LOOKUP_MAX = 100;
+
+  /** Limits how much of a gap in the period a sender can conceal by postdating its change. */
+  private static final long CLOCK_LEAD_MAX_US = 60_000_000;
+
+  /** A label, with the oldest version that was reached and the named points that were in force. */
+  private record Cached(KeepOutLabel label, MessageStatus oldest, List<?> points) {}
+
+  private final MessageContext context;
+  private final StandingStops stops;
+  private final Map<StatementId, Cached> cache =
+      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_LABELS_MAX));
+  private final AtomicBoolean updated = new AtomicBoolean();
+
+  KeepOutLabels(MessageContext context, StandingStops stops) {
+    this.context = context;
+    this.stops = stops;
+  }
+
+  /**
+   * Derives a name from the id of a first version. It has no letter, unlike the name of a conflict.
+   * The derivation must not change, because the parties can run different releases.
+   */
+  public static String nameOf(String firstId) {
+    return String.format(Locale.ROOT, "%04d", Long.parseLong(firstId.substring(0, 8), 16) % 10_000);
+  }
+
+  /** Returns the name that a version gives to its successors, or null if an earlier one does. */
+  private static @Nullable String nameIfFirst(MessageStatus version) {
+    Optional<StatementId> replaces = StandingStops.keepOutOf(version).orElseThrow().replaces();
+    Optional<StatementId> repeats = StopNotes.repetitionOf(version.body());
+    // After a change of host, the earlier versions are on the former line.
+    return replaces.isPresent() && repeats.isEmpty()
+        ? null
+        : nameOf(replaces.or(() -> repeats).orElse(version.id()).toString());
+  }
+
+  private static KeepOutArea areaOf(MessageStatus version) {
+    return StandingStops.keepOutOf(version).orElseThrow().area();
+  }
+
+  /**
+   * Returns the result of the latest lookup or, if there was none, what the message itself states.
+   */
+  public KeepOutLabel known(MessageStatus keepOut) {
+    Cached cached = cache.get(keepOut.id());
+    return cached != null
+        ? cached.label()
+        : KeepOutWording.WITHOUT_LOOKUPS.label(areaOf(keepOut), nameIfFirst(keepOut), null);
+  }
+
+  /** Returns whether a lookup has changed any label since the previous call. */
+  public boolean takeUpdated() {
+    return updated.getAndSet(false);
+  }
+
+  /** Completes a label as far as possible, and returns it. A failure leaves it as it was. */
+  public KeepOutLabel lookUp(MessageStatus keepOut) {
+    try {
+      List<?> points = context.terms().map(Terms::referencePoints).orElse(List.of());
+      Cached cached = cache.get(keepOut.id());
+      MessageStatus oldest = oldestVersionOf(keepOut);
+      if (cached == null
+          || !cached.oldest().id().equals(oldest.id())
+          || !cached.points().equals(points)) {
+        KeepOutChange change =
+            comparedVersionOf(keepOut)
+                .map(earlier -> describeChange(areaOf(earlier), keepOut))
+                .orElse(null);
+        cache.put(
+            keepOut.id(),
+            new Cached(describe(areaOf(keepOut), nameIfFirst(oldest), change), oldest, points));
+        updated.set(true);
+      }
+    } catch (RuntimeException e) {
+      LOG.debug("the versions of keep-out {} cannot be compared", keepOut.id(), e);
+    }
+    return known(keepOut);
+  }
+
+  /** Describes an area, by its coordinates if the gazetteer or the geoid cannot be loaded. */
+  public KeepOutLabel describe(
+      KeepOutArea area, @Nullable String name, @Nullable KeepOutChange change) {
+    try {
+      return KeepOutWording.of(context.inputReader(), context.surface()).label(area, name, change);
+    } catch (RuntimeException | LinkageError e) {
+      LOG.debug("the place of a keep-out cannot be looked up", e);
+      return KeepOutWording.WITHOUT_LOOKUPS.label(area, name, change);
+    }
+  }
+
+  /** Looks up those of the first keep-outs in a list of messages that pass a filter. */
+  void lookUpAmong(List<MessageStatus> messages, Predicate<MessageStatus> filter) {
+    messages.stream()
+        .filter(each -> StandingStops.keepOutOf(each).isPresent())
+        .limit(LOOKUPS_PER_LIST_MAX)
+        .filter(filter)
+        .forEach(this::lookUp);
+  }
+
+  private MessageStatus oldestVersionOf(MessageStatus keepOut) {
+    MessageStatus oldest = keepOut;
+    for (int i = 0; i < VERSIONS_PER_LOOKUP_MAX; i++) {
+      Cached cached = cache.get(oldest.id());
+      MessageStatus reached = cached == null ? oldest : cached.oldest();
+      Optional<MessageStatus> earlier = stops.predecessorOf(reached);
+      if (earlier.isEmpty()) {
+        return reached;
+      }
+      oldest = earlier.get();
+    }
+    return oldest;
+  }
+
+  /**
+   * Returns the latest earlier version that this party has acknowledged, or else the preceding one.
+   * A second change therefore cannot hide a first that no officer has seen.
+   */
+  private Optional<MessageStatus> comparedVersionOf(MessageStatus keepOut) {
+    Optional<MessageStatus> preceding = stops.predecessorOf(keepOut);
+    return Stream.iterate(
+            preceding, Optional::isPresent, each -> each.flatMap(stops::predecessorOf))
+        .limit(VERSIONS_PER_LOOKUP_MAX)
+        .map(Optional::orElseThrow)
+        .filter(each ->
+            each.progressOf(context.party())
+                .map(MessageStatus.PartyProgress::isAcknowledged)
+                .orElse(true))
+        .findFirst()
+        .or(() -> preceding);
+  }
+
+  private KeepOutChange describeChange(KeepOutArea before, MessageStatus version) {
+    KeepOutArea after = areaOf(version);
+    KeepOutLabel earlier = describe(before, null, null);
+    long changedUs =
+        Math.min(
+            version.signedAtUs(),
+            Micros.fromInstant(context.clock().instant()) + CLOCK_LEAD_MAX_US);
+    return new KeepOutChange(
+        earlier.exactWhere().equals(KeepOutText.formatArea(after)) ? null : earlier.where(),
+        before.heights().equals(after.heights()) ? null : earlier.levels(),
+        Micros.toInstant(before.times().startUs()),
+        before.hasEnd() ? Micros.toInstant(before.times().endUs()) : null,
+        KeepOutGeometry.describeLoss(
+                before, after, changedUs, TermsMinima.datumMarginFt(context.terms()))
+            .orElse(null));
+  }
+}

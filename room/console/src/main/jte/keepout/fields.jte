@@ -1,0 +1,34 @@
+<%-- The facts of a keep-out. "ours" states what it means for this party; a preview has no message. --%>
+@import hotline.console.keepout.KeepOutDisplay
+@import hotline.console.page.Format
+@import hotline.console.present.KeepOutPhrases
+@param hotline.console.page.PageContext page
+@param hotline.api.view.KeepOutViews.KeepOutArea area
+@param hotline.api.view.MessagingViews.Message message
+@param gg.jte.Content ours
+!{var label = area.label();}
+!{var change = label.change();}
+!{var earlierWhere = change == null ? null : change.where();}
+!{var earlierLevels = change == null ? null : change.levels();}
+!{var start = KeepOutPhrases.start(area.start(), area.end(), page.now());}
+!{var earlierStart = change == null ? start : KeepOutPhrases.start(change.start(), area.end(), page.now());}
+!{boolean sameEnd = change == null || java.util.Objects.equals(change.end(), area.end());}
+<dl class="facts whole">
+  @if(message != null && !message.own())@template.part.fact(page.text("field.from"), Format.party(message.from()))@endif
+  @if(message != null && page.otherParties().size() > 1)
+    @template.part.fact(page.text("field.to"), String.join(", ", KeepOutDisplay.addresseesOf(message).stream().map(Format::party).toList()))
+  @endif
+  @template.part.fact(page.text("field.where"), value = @`@template.keepout.changed(page, earlierWhere, label.where())`)
+  @template.part.fact(page.text("field.levels"), value = @`@template.keepout.changed(page, earlierLevels, label.levels())`)
+  @template.part.fact(page.text("field.when"), value = @`
+    @template.keepout.changed(page, earlierStart.equals(start) ? null : earlierStart, start)
+    @template.keepout.changed(page, sameEnd ? null : KeepOutPhrases.end(change.end(), page.now()), KeepOutPhrases.end(area.end(), page.now()))
+  `)
+  @template.part.fact(page.text("field.ours"), ours)
+</dl>
+<%-- Two descriptions of a place do not show whether one area contains the other. --%>
+@if(earlierWhere != null && change.loss() != null)<p>${page.localise(change.loss())}</p>@endif
+<details class="codes whole">
+  <summary>${page.text("keep-out.card.exact")}</summary>
+  <p lang="en" dir="ltr">${label.exactWhere()}<br>${label.exactLevels()}<br>${KeepOutPhrases.exactPeriod(area)}</p>
+</details>
