@@ -34,8 +34,8 @@ class KeepOutBrowserTest {
       try (OfficerBrowser north = OfficerBrowser.open(browser, line.northData);
           OfficerBrowser south = OfficerBrowser.open(browser, line.southData)) {
         declareRoute(north);
-        south.navigateTo("/status").fillField("words", "Suspended.");
-        south.pressButton("Suspend").pressButton("Suspend now");
+        south.navigateTo("/status").unfold("Suspend").fillField("words", "Suspended.");
+        south.pressButton("Suspend now");
         north.awaitText("#todo", "suspended").pressKey("F2");
         moveMapToTheAtlantic(north);
 

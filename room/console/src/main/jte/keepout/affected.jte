@@ -8,18 +8,13 @@
 <div class="wide" id="affected" data-live>
   @template.part.pane("ka", page.text("keep-out.name"), body = @`
     @if(keepOut == null)
-      !{boolean forOthers = !message.own() && !KeepOutDisplay.addresseesOf(message).contains(page.line().party());}
+      !{boolean forOthers = !message.own() && !message.understood().addressees().contains(page.line().party());}
       @template.keepout.fields(page, message.understood().keepOut(), message, page.text(forOthers ? "keep-out.card.for-others" : "keep-out.card.unchecked"))
     @else
       @template.keepout.fields(page, keepOut.area(), message, @`@template.keepout.effect(page, keepOut.affected(), keepOut.summary(), 500)`)
       @for(var flight : KeepOutDisplay.affectedFlights(keepOut).stream().limit(6).toList())
         @for(var obstacle : ObstacleForm.obstaclesOf(page, flight.entity()).stream().filter(each -> each.id().equals(message.id())).toList())
-          !{var allowed = KeepOutDisplay.withAllowedMoves(obstacle);}
-          @if(allowed.choices().isEmpty() && !obstacle.choices().isEmpty())
-            <p>${page.text("keep-out.card.no-move", Format.isolateValue(flight.name()), obstacle.choices().getFirst().words())}</p>
-          @else
-            @template.notice.obstacles(page, java.util.List.of(allowed), entity = flight.entity(), flight = flight.name())
-          @endif
+          @template.notice.obstacles(page, java.util.List.of(obstacle), entity = flight.entity(), flight = flight.name())
         @endfor
       @endfor
       <div class="row">@template.keepout.checking(page, keepOut)</div>

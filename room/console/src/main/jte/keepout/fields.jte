@@ -16,10 +16,10 @@
 <dl class="facts whole">
   @if(message != null && !message.own())@template.part.fact(page.text("field.from"), Format.party(message.from()))@endif
   @if(message != null && page.otherParties().size() > 1)
-    @template.part.fact(page.text("field.to"), String.join(", ", KeepOutDisplay.addresseesOf(message).stream().map(Format::party).toList()))
+    @template.part.fact(page.text("field.to"), String.join(", ", message.understood().addressees().stream().map(Format::party).toList()))
   @endif
   @template.part.fact(page.text("field.where"), value = @`@template.keepout.changed(page, earlierWhere, label.where())`)
-  @template.part.fact(page.text("field.levels"), value = @`@template.keepout.changed(page, earlierLevels, label.levels())`)
+  @template.part.fact(page.text("field.level"), value = @`@template.keepout.changed(page, earlierLevels, label.levels())`)
   @template.part.fact(page.text("field.when"), value = @`
     @template.keepout.changed(page, earlierStart.equals(start) ? null : earlierStart, start)
     @template.keepout.changed(page, sameEnd ? null : KeepOutPhrases.end(change.end(), page.now()), KeepOutPhrases.end(area.end(), page.now()))

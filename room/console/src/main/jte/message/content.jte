@@ -11,7 +11,7 @@
 @param MessagingViews.Message message
 @param String words
 @if(message.understood().keepOut() != null)
-  ${page.localise(message.understood().keepOut().words())}
+  ${page.localise(hotline.console.present.KeepOutPhrases.inOneLine(message.understood().keepOut(), page.now()))}
 @elseif(!words.isEmpty())
   <span lang="${message.language()}">${Format.userText(words)}</span>
 @endif

@@ -11,7 +11,7 @@
 @if(!text.cardText().isEmpty())<p><span lang="${message.language()}">${Format.userText(text.cardText())}</span></p>@endif
 <dl class="facts whole">
   @if(message.place() != null)@template.part.fact(page.text("field.where"), PlaceName.of(page, message.place()))@endif
-  @if(message.band() != null)@template.part.fact(page.text("field.levels"), LevelText.of(message.band()))@endif
+  @if(message.band() != null)@template.part.fact(page.text("field.level"), Format.isolateValue(LevelText.flyable(page, message.band(), message.place())))@endif
   @if(!message.notices().isEmpty())
     @template.part.fact(page.text("flights.title"), page.localise(message.notices().stream().map(each -> FlightText.link(page, each, each)).toList()))
   @endif

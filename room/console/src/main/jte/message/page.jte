@@ -19,7 +19,7 @@
       <h2 class="headline" id="sh">${text.headline()}</h2>
       <p>@template.message.state(page, text)</p>
     </div>
-    <div class="timer">@template.message.timer(page, text.timerInstant())<b>${text.timerLabel()}</b></div>
+    @if(!text.isForOthers())<div class="timer">@template.message.timer(page, text.timerInstant())<b>${text.timerLabel()}</b></div>@endif
     @if(text.isAwaitingAcknowledgement() && !text.isForOthers() && (!message.own() || message.delivery().delivered() != null))
       <p class="wide">${page.text(message.own() ? "message.escalation.own" : "message.escalation", text.timerInstant())}</p>
     @endif
@@ -29,7 +29,7 @@
       @if(!page.isReplay())<a class="btn big" href="/paper/${message.id()}">${page.text("message.print")}</a>@endif
     </div>
   </section>
-  @if(keepOut)@template.keepout.affected(page, message.id())@endif
+  @if(keepOut)@template.keepout.affected(page, message)@endif
   <div class="stack gap1">
     @template.part.pane("mw", page.text(message.own() ? "message.ours" : "message.theirs"), live = "said", flush = true,
         body = @`<ol>@template.message.item(page, message, true)</ol>`)

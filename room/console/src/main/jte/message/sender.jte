@@ -12,7 +12,7 @@
 @endif
 @if(text.message().own() && text.isInEffect() && page.isInCurrentMode(text.message()) && page.offers(Right.RESPOND))
   <details class="confirm">
-    <summary class="btn big">${page.text("message.lift", text.kindName())}</summary>
+    <summary class="btn big">${page.text("message.lift", hotline.alarms.MessageItems.kindName(text.message()))}</summary>
     @template.part.form(page.form(MessageRequest.Lift.class, text.message().id()), body = @`
       <p>${page.text("message.lift.effect", text.kindName(), text.firstPassedAt())} ${page.text("message.lift.effect.all")}</p>
       <button class="btn big">${page.text("message.lift.yes")}</button>

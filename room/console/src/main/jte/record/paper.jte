@@ -106,7 +106,7 @@
       @template.record.printed(page, page.textColumns("paper.keep-outs.columns"), keepOuts.size() - 12, rows = @`
         @for(var keepOut : keepOuts.stream().limit(12).toList())
           <tr>
-            <th scope="row">${Format.party(keepOut.from())} · ${Format.abbreviateDigest(keepOut.id())}</th>
+            <th scope="row">${page.localise(hotline.alarms.KeepOutTitles.of(keepOut.from(), false, keepOut.area().label()))}</th>
             <td>${page.localise(keepOut.area().words())}</td>
             <td>${page.localise(keepOut.summary())}</td>
           </tr>

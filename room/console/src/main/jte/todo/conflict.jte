@@ -21,7 +21,7 @@
 !{var text = new hotline.console.conflict.ConflictText(page, conflict);}
 <dl class="facts whole">
   @template.part.fact(page.text("field.where"), text.place())
-  @template.part.fact(page.text("field.levels"), text.levels())
+  @template.part.fact(page.text("field.level"), text.levels())
   @if(conflict.horizontalMm() != null && conflict.verticalFeet() != null)
     @template.part.fact(page.text("field.closest"), Format.isolateValue(Format.describeClosestApproach(conflict)))
   @endif

@@ -30,7 +30,7 @@
     </details>
   @else
     <span class="shape">${AlarmShapes.renderShape(card || !priority.equals("p3") ? priority : "p4")}</span>
-    <h3><span role="${item.isAlarm() ? "alert" : null}">${ItemCard.title(page, item)}</span></h3>
+    <h3><span role="${item.isAlarm() ? "alert" : null}">${hotline.alarms.KeepOutTitles.onCard(item).map(page::localise).orElseGet(() -> ItemCard.title(page, item))}</span></h3>
   @endif
   @if(item.time() != null && !brief)<span class="left" aria-live="off">@template.todo.timer(page, item)</span>@endif
   <div class="do">

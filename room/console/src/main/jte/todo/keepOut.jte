@@ -15,7 +15,7 @@
 @else
   <p>
     ${Format.isolateValue(keepOut.area().label().levels())} · ${page.localise(KeepOutPhrases.period(keepOut.area(), page.now()))} ·
-    @if(message != null && page.otherParties().size() > 1)${page.text("message.to", KeepOutDisplay.addresseesOf(message).stream().map(Format::party).toList())}@endif
+    @if(message != null && page.otherParties().size() > 1)${page.text("message.to", message.understood().addressees().stream().map(Format::party).toList())}@endif
     @template.keepout.effect(page, keepOut.affected(), keepOut.summary(), 5)
   </p>
 @endif

@@ -16,16 +16,7 @@
 @if(warning != null)
   @template.traffic.warning(page, message, warning)
 @elseif(message.understood().keepOut() != null)
-  <p>${page.localise(message.understood().keepOut().words())}</p>
-  <%-- The alarm stream does not wait for the affected flights, which the next update of the page brings. --%>
-  <div class="whole" data-advice="${message.id()}" data-kept="${advice == hotline.console.todo.AdviceMode.KEPT}">
-    !{var keepOut = advice == hotline.console.todo.AdviceMode.KEPT ? null : page.findKeepOut(message.id()).orElse(null);}
-    @if(keepOut != null)
-      @template.keepout.effect(page, keepOut.affected(), keepOut.summary(), 5)
-    @else
-      <p class="note">${page.text("keep-out.card.unknown")}</p>
-    @endif
-  </div>
+  @template.keepout.unanswered(page, message, deferred = advice == hotline.console.todo.AdviceMode.KEPT)
 @elseif(!text.isLifting())
   @if(!text.isCallSummary() && !message.own())<p>@template.language.brief(message)</p>@endif
   @template.message.fields(page, text)

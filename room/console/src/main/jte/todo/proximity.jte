@@ -6,6 +6,7 @@
 @if(warning.contactLost() != null)<p><b>${page.text("todo.contact-lost.why")}</b></p>@endif
 !{var first = warning.aircraft().getFirst();}
 <dl class="facts whole">
+  @if(warning.strangers() && warning.keepOutName() != null)@template.part.fact(page.text("field.airspace"), page.localise(warning.keepOutName()))@endif
   <dt>${page.text("field.aircraft")}</dt><dd>@template.traffic.intruders(page, warning, 2)</dd>
   @if(first.latNanodegrees() != null && first.lngNanodegrees() != null)
     @template.part.fact(page.text("field.where"), page.localise(page.describePosition(first.latNanodegrees(), first.lngNanodegrees())))

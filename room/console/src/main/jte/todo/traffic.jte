@@ -21,7 +21,7 @@
   @if(advice == AdviceMode.INCLUDED)${hotline.console.todo.ItemCard.advice(page, alerts)}@endif
 </div>
 <dl class="facts whole">
-  @if(live)@template.part.fact(page.text("field.levels"), TrafficText.levelsOf(alert))@endif
+  @if(live)@template.part.fact(page.text("field.level"), TrafficText.levelsOf(alert))@endif
   @if(nearest != null)
     @template.part.fact(page.text("field.closest"), TrafficText.formatSeparation(nearest, nearest.closestMm(), nearest.closestFt()))
   @endif

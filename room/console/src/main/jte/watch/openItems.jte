@@ -10,7 +10,7 @@
 <ul class="rules">
   @for(var item : named.stream().filter(each -> !folded.contains(each)).toList())
     !{var area = ItemCard.keepOutAreaOf(item);}
-    <li>${ItemCard.title(page, item)} @if(item.time() != null)(${page.time(item.time())})@endif@if(area != null)<br>${page.localise(area.words())}@endif</li>
+    <li>${ItemCard.title(page, item)} @if(item.time() != null)(${page.time(item.time())})@endif@if(area != null)<br>${page.localise(hotline.console.present.KeepOutPhrases.inOneLine(area, page.now()))}@endif</li>
   @endfor
 </ul>
 @if(!folded.isEmpty())

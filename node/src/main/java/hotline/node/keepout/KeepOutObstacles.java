@@ -1,6 +1,7 @@
 package hotline.node.keepout;
 
 import hotline.alarms.TitleNames;
+import hotline.api.view.KeepOutViews;
 import hotline.text.Sentence;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,14 @@ public interface KeepOutObstacles {
    * Returns what {@link #nameOf} would, if that is known without a lookup. Alarms use this method.
    */
   default Optional<Sentence> knownNameOf(String id) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the name, place and levels of a keep-out, or empty if this line does not have its
+   * message.
+   */
+  default Optional<KeepOutViews.KeepOutLabel> labelOf(String id) {
     return Optional.empty();
   }
 }

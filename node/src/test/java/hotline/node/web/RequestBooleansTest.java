@@ -42,6 +42,7 @@ class RequestBooleansTest {
   private static final Set<String> OPTIONAL =
       Set.of(
           "import/review setAside",
+          "keep-outs/{id}/change onlyIfCovering",
           "layers exact",
           "messages readsBack",
           "notices enteredLater",

@@ -136,7 +136,11 @@ public final class MessageItems {
             ? Sentence.of("message.title.own", kindName(message))
             : Sentence.of("message.from", kindName(message), TitleNames.party(message.from()));
     TodoItem item =
-        TodoItem.of(kindOf(message), messageItemKey(context, progress), message, title)
+        TodoItem.of(
+                kindOf(message),
+                messageItemKey(context, progress),
+                message,
+                KeepOutTitles.of(message).orElse(title))
             .withRank(rank)
             .withState(state(context, progress))
             .withTime(progress.timerInstant())

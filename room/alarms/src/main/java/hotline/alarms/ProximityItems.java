@@ -97,6 +97,9 @@ public final class ProximityItems {
 
   /** Names the flight, and the volume if the flight has several, as a value for a sentence. */
   public static Object flightLabel(Warning warning) {
+    if (warning.keepOutName() != null) {
+      return warning.keepOutName();
+    }
     if (warning.keepOut()) {
       return warning.own()
           ? Sentence.of("obstacle.keep-out.own")

@@ -46,6 +46,7 @@ public final class RefusalCodes {
   public static final String FLIGHT_OVER = "flight-over";
   public static final String FLIGHT_UNKNOWN = "flight-unknown";
   public static final String FLOOD_REMAINS = "flood-remains";
+  public static final String KEEP_OUT_REDUCED = "keep-out-reduced";
   public static final String KEEP_OUT_UNKNOWN = "keep-out-unknown";
   public static final String FLOOD_UNKNOWN = "flood-unknown";
   public static final String FOLDER = "folder";

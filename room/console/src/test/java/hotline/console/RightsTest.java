@@ -233,7 +233,8 @@ class RightsTest {
             Samples.NOW,
             null,
             null,
-            words);
+            words,
+            KeepOutViews.KeepOutLabel.EMPTY);
     line.keepOuts.add(
         new KeepOutViews.KeepOut(
             "7",

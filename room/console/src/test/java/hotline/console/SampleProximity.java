@@ -56,7 +56,8 @@ final class SampleProximity {
         false,
         null,
         null,
-        false);
+        false,
+        null);
   }
 
   static ProximityViews.Exclusion transitCategoryExclusion() {

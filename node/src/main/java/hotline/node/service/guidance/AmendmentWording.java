@@ -165,7 +165,7 @@ final class AmendmentWording {
     if (lower.levels().size() == 1
         && upper.levels().size()
             == 1) { // The band of a level includes its buffers, which can overlap those of the
-                    // other level.
+      // other level.
       return lower.band().floor() < upper.band().floor()
           || (lower.band().floor() == upper.band().floor()
               && lower.band().ceiling() < upper.band().ceiling());
@@ -180,7 +180,7 @@ final class AmendmentWording {
         : Sentence.of("say.block", speak(lowest), speak(highest));
   }
 
-  private static Sentence speak(String level) {
+  static Sentence speak(String level) {
     Matcher height = HEIGHT.matcher(level.strip());
     if (!height.matches()) {
       return Sentence.verbatim(level);

@@ -162,12 +162,30 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
         if (!store.pilotInstructions().knowsKeepOut(flight.entity(), keepOut.id())
             && nowUs
                 < passedAtUs(new FlightAndKeepOut(flight.versionRef(), keepOut, minima), terms)) {
-          Sentence words = Sentence.of("pilot.keep-out", KeepOutCrossing.nameOf(keepOut));
-          instructions.add(
-              toInstruction(flight, new AmendmentWording.Instruction(words), keepOut.id(), false));
+          instructions.add(toInstruction(flight, toWords(keepOut), keepOut.id(), false));
         }
       }
     }
+  }
+
+  /** A pilot does not know a keep-out's name, so the spoken form gives its area and levels. */
+  private AmendmentWording.Instruction toWords(KeepOutObstacle keepOut) {
+    Sentence written =
+        Sentence.of("pilot.keep-out", context.keepOuts().nameOf(keepOut.id(), keepOut.party()));
+    return new AmendmentWording.Instruction(
+        written,
+        context
+            .keepOuts()
+            .labelOf(keepOut.id())
+            .map(label -> {
+              String[] levels = label.levels().split("–", 2);
+              return Sentence.of(
+                  "say.keep-out",
+                  label.where(),
+                  AmendmentWording.speak(levels[0]),
+                  AmendmentWording.speak(levels[1]));
+            })
+            .orElse(written));
   }
 
   private long passedAtUs(FlightAndKeepOut pair, Terms terms) {

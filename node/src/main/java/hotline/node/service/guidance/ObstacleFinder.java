@@ -97,7 +97,7 @@ public final class ObstacleFinder {
             new FlightObstacle(
                 keepOut.id(),
                 true,
-                KeepOutCrossing.nameOf(keepOut),
+                context.keepOuts().nameOf(keepOut.id(), keepOut.party()),
                 toViews(volumes),
                 choices(flight, search)));
       }

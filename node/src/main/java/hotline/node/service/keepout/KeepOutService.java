@@ -228,18 +228,16 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
 
   @Override
   public Sentence nameOf(String id, String sender) {
-    Services services = currentServices.get();
+    boolean own = sender.equals(currentServices.get().context().party());
     return knownNameOf(id)
-        .or(() ->
-            services
-                .messages()
-                .find(id)
-                .map(each ->
-                    KeepOutTitles.inSentence(
-                        sender,
-                        sender.equals(services.context().party()),
-                        services.messages().labels().lookUp(each))))
+        .or(() -> labelOf(id).map(label -> KeepOutTitles.inSentence(sender, own, label)))
         .orElseGet(() -> KeepOutObstacles.super.nameOf(id, sender));
+  }
+
+  @Override
+  public Optional<KeepOutLabel> labelOf(String id) {
+    KeepOutMessages messages = currentServices.get().messages();
+    return messages.find(id).map(messages.labels()::lookUp);
   }
 
   @Override

@@ -6,10 +6,10 @@ import hotline.airspace.typed.EarthSurface;
 import hotline.airspace.typed.EarthSurface.SeaLevel;
 import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.TypedDistance;
-import hotline.airspace.typed.TypedHeight;
 import hotline.airspace.typed.TypedPosition;
 import hotline.api.input.FieldReader;
 import hotline.api.input.PlaceReader;
+import hotline.api.input.RoundedLevels;
 import hotline.api.view.KeepOutViews.KeepOutChange;
 import hotline.api.view.KeepOutViews.KeepOutLabel;
 import hotline.line.message.KeepOutArea;
@@ -20,7 +20,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,10 +35,9 @@ public record KeepOutWording(
   public static final KeepOutWording WITHOUT_LOOKUPS =
       new KeepOutWording(
           at -> Sentence.of("keep-out.near", TypedPosition.readable(at)),
-          _ -> new SeaLevel(-110_000, 90_000));
+          _ -> RoundedLevels.ANY_SEA_LEVEL);
 
   private static final long NEAR_MM = 5 * TypedDistance.NAUTICAL_MILE_MM;
-  private static final long HUNDRED_FEET_MM = 30_480;
 
   /** Returns a wording that uses the named points, the gazetteer and the geoid. */
   public static KeepOutWording of(InputReader input, EarthSurface surface) {
@@ -118,15 +116,7 @@ public record KeepOutWording(
 
   private String levels(KeepOutArea area) {
     HeightBand band = area.heights();
-    boolean isPressure = band.datum().isInFeet();
-    SeaLevel sea = isPressure ? new SeaLevel(0, 0) : seaLevels.apply(area);
-    long step = isPressure ? 100 : HUNDRED_FEET_MM;
-    long floor = Math.floorDiv(band.floor() - sea.highestMm(), step);
-    long ceiling = Math.max(1, Math.ceilDiv(band.ceiling() - sea.lowestMm(), step));
-    LongFunction<String> format =
-        hundreds -> isPressure ? TypedHeight.flightLevel(hundreds) : 100 * hundreds + " ft AMSL";
-    return (floor <= 0 ? "GND" : format.apply(floor))
-        + "–"
-        + (band.ceiling() == band.datum().most() ? "UNL" : format.apply(ceiling));
+    return RoundedLevels.of(
+        band.datum(), band.floor(), band.ceiling(), () -> seaLevels.apply(area));
   }
 }

@@ -403,7 +403,10 @@ public final class PlanningService {
     long nowUs = draftService.nowUs();
     return KeepOutCrossing.all(context, terms).stream()
         .filter(each -> each.isCrossedBy(volumes, nowUs))
-        .map(each -> Sentence.of("obstacle.crosses", KeepOutCrossing.nameOf(each.keepOut())))
+        .map(each ->
+            Sentence.of(
+                "obstacle.crosses",
+                context.keepOuts().nameOf(each.keepOut().id(), each.keepOut().party())))
         .distinct()
         .toList();
   }

@@ -125,7 +125,8 @@ public final class ProximityService implements ProximityApi {
         isKeepOut,
         DangerItems.occurrenceOf(danger),
         area.line(),
-        area.forStrangers());
+        area.forStrangers(),
+        context.keepOuts().knownNameOf(area.entity()).orElse(null));
   }
 
   private ProximityViews.Intruder toView(

@@ -187,6 +187,22 @@ public final class FieldReader {
     }
   }
 
+  /** Formats a band with {@link RoundedLevels}, by the sea level at a place. */
+  public String roundLevelsAt(FlightViews.Band band, FlightViews.Place place) {
+    EarthSurface surface = bands.surface();
+    return surface == null
+        ? RoundedLevels.anywhere(band)
+        : RoundedLevels.of(
+            band.datum(),
+            band.floor(),
+            band.ceiling(),
+            () ->
+                surface.seaLevel(
+                    new Circle(
+                        new Position(place.latNanodegrees(), place.lngNanodegrees()),
+                        TypedDistance.NAUTICAL_MILE_MM)));
+  }
+
   /** Reads heights back. Those that were converted are first repeated as they were typed. */
   static Sentence describeReading(String floor, String ceiling, BandReader.Reading reading) {
     HeightBand band = reading.band();

@@ -46,7 +46,7 @@ public final class ConflictLevels {
     if (!band.atStandardPressure()
         || involved.size() > VOLUMES_MAX
         || involved.stream().anyMatch(each -> !each.band().atStandardPressure())) {
-      return LevelText.text(band);
+      return LevelText.flyable(band);
     }
     DoubleSummaryStatistics feet =
         involved.stream()
@@ -56,7 +56,7 @@ public final class ConflictLevels {
             .flatMapToDouble(each -> feetBetween(DeclaredPath.of(each), from, to))
             .summaryStatistics();
     return feet.getCount() == 0
-        ? LevelText.text(band)
+        ? LevelText.flyable(band)
         : LevelText.nearestLevels(feet.getMin(), feet.getMax());
   }
 

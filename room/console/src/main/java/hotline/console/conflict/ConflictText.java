@@ -7,6 +7,7 @@ import hotline.console.page.Format;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.present.FlightText;
+import hotline.console.present.LevelText;
 import hotline.console.present.PlaceName;
 import java.util.Optional;
 
@@ -57,7 +58,10 @@ public record ConflictText(PageContext page, Conflict conflict) {
 
   /** Returns the levels of the two flights where they meet. */
   public Html levels() {
-    return Format.isolateValue(ConflictLevels.text(conflict, page::findNotice));
+    return Format.isolateValue(
+        conflict.overlapBand().atStandardPressure()
+            ? ConflictLevels.text(conflict, page::findNotice)
+            : LevelText.flyable(page, conflict.overlapBand(), conflict.place()));
   }
 
   /**

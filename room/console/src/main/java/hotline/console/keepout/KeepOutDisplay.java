@@ -1,6 +1,5 @@
 package hotline.console.keepout;
 
-import hotline.api.view.FlightObstacle;
 import hotline.api.view.FlightViews;
 import hotline.api.view.KeepOutViews.AffectedFlight;
 import hotline.api.view.KeepOutViews.KeepOut;
@@ -15,21 +14,6 @@ import java.util.List;
 /** Presents keep-outs. */
 public final class KeepOutDisplay {
   private KeepOutDisplay() {}
-
-  /** Returns the parties to which a message is addressed. */
-  public static List<String> addresseesOf(MessagingViews.Message message) {
-    return message.to().stream().map(each -> each.split("/", -1)[0]).distinct().toList();
-  }
-
-  /** Returns an obstacle without the moves that the node would refuse. */
-  public static FlightObstacle withAllowedMoves(FlightObstacle obstacle) {
-    return new FlightObstacle(
-        obstacle.id(),
-        obstacle.keepOut(),
-        obstacle.name(),
-        obstacle.volumes(),
-        obstacle.choices().stream().filter(each -> !each.refused()).toList());
-  }
 
   /** Returns the address of the form that changes a keep-out. */
   public static String changeUrl(String id) {

@@ -142,7 +142,7 @@ record FlightShape(
                 ? Sentence.of("flights.remark.late")
                 : "",
             flight.volumes().isEmpty() ? Sentence.of("map.somewhere") : ""),
-        displayText(text == null ? LevelText.text(flight.band()) : text.levelsText()),
+        displayText(text == null ? LevelText.flyable(flight.band()) : text.levelsText()),
         period,
         MapFilter.lowestPressureAltitudeFt(flight.band()),
         MapFilter.highestPressureAltitudeFt(flight.band()),

@@ -143,7 +143,10 @@ public record MapData(
             Sentence.verbatim(Format.describeClosestApproach(conflict)),
             Sentence.verbatim(
                 Format.periodText(conflict.overlapStart(), conflict.overlapEnd(), page.now()))),
-        displayText(ConflictLevels.text(conflict, findFlight)),
+        displayText(
+            conflict.overlapBand().atStandardPressure()
+                ? ConflictLevels.text(conflict, findFlight)
+                : new ConflictText(page, conflict).levels().toPlainText()),
         MapFilter.lowestPressureAltitudeFt(conflict.overlapBand()),
         MapFilter.highestPressureAltitudeFt(conflict.overlapBand()),
         conflict.overlapStart().toEpochMilli(),

@@ -99,7 +99,7 @@ record MessageMarker(
         KEY_PREFIX + message.id(),
         displayText(Sentence.of("message.from", kind, Format.party(message.from()))),
         place == null ? "" : displayText(place.text()),
-        band == null ? "" : displayText(LevelText.text(band)),
+        band == null ? "" : displayText(LevelText.flyable(page, band, place)),
         message.kind().isInEffectUntilLifted(),
         message.signed().toEpochMilli(),
         MapData.toLatLng(place),

@@ -1,5 +1,6 @@
 package hotline.console.message;
 
+import hotline.alarms.KeepOutTitles;
 import hotline.alarms.MessageItems;
 import hotline.alarms.MessageProgress;
 import hotline.api.view.AnswerWord;
@@ -34,7 +35,8 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
 
   /** Returns the name of the message's kind, for use in a sentence. */
   public Html kindName() {
-    return page.localise(MessageItems.kindName(message));
+    return page.localise(
+        KeepOutTitles.withoutSender(message).orElse(MessageItems.kindName(message)));
   }
 
   private MessageProgress progress() {
@@ -112,6 +114,9 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
     if (isForOthers()) {
       return page.text("message.for-others", kindName(), from, addressees());
     }
+    if (message.understood().keepOut() != null && !hasSenderLeft()) {
+      return page.localise(KeepOutTitles.of(message).orElseThrow());
+    }
     if (isLifting()) {
       return page.text("message.has-lifted", from, liftedMessage().kindName());
     }
@@ -133,7 +138,12 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
             && message.understood().lifted() == null
             && (isAcknowledged() || (hasArrived() && !isOverdue()));
     return lacksSubject
-        ? Html.concat(page.text("message.title.own", kindName()), Html.text(" · "), headline())
+        ? Html.concat(
+            KeepOutTitles.of(message)
+                .map(page::localise)
+                .orElse(page.text("message.title.own", kindName())),
+            Html.text(" · "),
+            headline())
         : headline();
   }
 

@@ -179,7 +179,7 @@ public final class FlightText {
     if (entered != null) {
       return LevelText.range(entered.levels().getFirst(), entered.levels().getLast());
     }
-    return knowsAllVolumes() ? levelsOf(notice.volumes()) : LevelText.text(notice.band());
+    return knowsAllVolumes() ? levelsOf(notice.volumes()) : LevelText.flyable(notice.band());
   }
 
   /**
@@ -201,17 +201,18 @@ public final class FlightText {
     FlightViews.Band first = volumes.getFirst().band();
     if (volumes.stream().anyMatch(each -> each.band().datum() != first.datum())) {
       return String.join(
-          ", ", volumes.stream().map(each -> LevelText.text(each.band())).distinct().toList());
+          ", ", volumes.stream().map(each -> LevelText.flyable(each.band())).distinct().toList());
     }
     if (!first.atStandardPressure()) {
       return volumes.stream().allMatch(each -> each.band().equals(first))
-          ? LevelText.text(first)
-          : LevelText.text(notice.band());
+          ? LevelText.flyable(first)
+          : LevelText.flyable(notice.band());
     }
     long floor = volumes.stream().mapToLong(each -> each.band().floor()).min().orElseThrow();
     long ceiling = volumes.stream().mapToLong(each -> each.band().ceiling()).max().orElseThrow();
     return pathLevels(volumes, 0)
-        .orElseGet(() -> LevelText.text(new FlightViews.Band(first.datum(), floor, ceiling, "")));
+        .orElseGet(
+            () -> LevelText.flyable(new FlightViews.Band(first.datum(), floor, ceiling, "")));
   }
 
   /** Returns the departure, or the start of the activity in an area. */

@@ -1,9 +1,12 @@
 package hotline.console.present;
 
+import hotline.api.input.RoundedLevels;
 import hotline.api.view.FlightViews;
 import hotline.console.page.Format;
 import hotline.console.page.Html;
+import hotline.console.page.PageContext;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Presents levels, such as {@code FL200}, and bands of them, such as {@code FL190–FL210}. */
 public final class LevelText {
@@ -36,6 +39,19 @@ public final class LevelText {
     return range(floor, ceiling);
   }
 
+  /** Formats a band for a card or the map, where a height above the ellipsoid is of no use. */
+  public static String flyable(FlightViews.Band band) {
+    return band.atStandardPressure() ? text(band) : RoundedLevels.anywhere(band);
+  }
+
+  /** Works like {@link #flyable(FlightViews.Band)}, but rounds less if the place is known. */
+  public static String flyable(
+      PageContext page, FlightViews.Band band, FlightViews.@Nullable Place place) {
+    return (place == null || band.atStandardPressure())
+        ? flyable(band)
+        : page.api().fieldReader().roundLevelsAt(band, place);
+  }
+
   /** Formats the pressure altitude of an aircraft as the nearest flight level. */
   public static String nearestLevel(double feet) {
     return pressureLevel(Math.round(feet / FEET_PER_FLIGHT_LEVEL));
@@ -53,7 +69,7 @@ public final class LevelText {
 
   private static String pressureLevel(long hundredsOfFeet) {
     return hundredsOfFeet < 0
-        ? hundredsOfFeet * FEET_PER_FLIGHT_LEVEL + " ft STD"
+        ? hundredsOfFeet * FEET_PER_FLIGHT_LEVEL + " ft (1013 hPa)"
         : String.format(Locale.ROOT, "FL%03d", hundredsOfFeet);
   }
 }

@@ -1,6 +1,7 @@
 package hotline.console.todo;
 
 import hotline.api.query.TodoItem;
+import hotline.api.view.KeepOutViews;
 import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.OpenItems;
 import hotline.api.view.traffic.PositionViews;
@@ -45,7 +46,11 @@ public enum TimerLabel {
       case PREDICTED_SEPARATION_LOSS, SEPARATION_LOSS -> LOSS;
       case PROXIMITY ->
           item.subjectAs(ProximityViews.Warning.class).line() == null ? ENTRY : CROSSING;
-      case KEEP_OUT, KEEP_OUT_OVER, OFFER, WAITING_OFFER, SIGN_IN_LAPSE -> END;
+      case KEEP_OUT ->
+          item.subjectAs(KeepOutViews.KeepOut.class).period() == KeepOutViews.KeepOutPeriod.UPCOMING
+              ? START
+              : END;
+      case KEEP_OUT_OVER, OFFER, WAITING_OFFER, SIGN_IN_LAPSE -> END;
       case UNRECORDED_QUESTION -> item.state() == TodoItem.State.QUIET ? AGE : ANSWER;
       case RESTORATION, UNRECORDED_STATUS, UNRECORDED_ANSWER, UNRECORDED_ENDED -> AGE;
       default -> START;

@@ -60,7 +60,8 @@ public final class ProximityViews {
       Boolean keepOut,
       @Nullable DangerOccurrence occurrence,
       @Nullable String line,
-      Boolean strangers) {
+      Boolean strangers,
+      @Nullable Sentence keepOutName) {
     /** Treats missing flags as false, because nodes of earlier releases omit them. */
     public Warning {
       keepOut = Boolean.TRUE.equals(keepOut);
