@@ -23,7 +23,7 @@
     @if(!obstacle.choices().isEmpty())
       !{var refused = obstacle.choices().stream().filter(FlightObstacle.Choice::refused).map(FlightObstacle.Choice::words).toList();}
       <div class="row">
-        @for(var choice : obstacle.choices().stream().filter(each -> !each.refused()).toList())
+        @for(var choice : obstacle.choices().stream().filter(each -> typed != null || !each.refused()).toList())
           !{var label = page.text("obstacle.choice", choice.words());}
           !{var fields = typed == null ? null : ObstacleForm.changedFields(page.api(), typed, choice).orElse(null);}
           @if(fields != null)
@@ -41,8 +41,8 @@
           @endif
         @endfor
       </div>
-      @if(refused.size() < obstacle.choices().size())<p class="note">${page.text("obstacle.unchecked")}</p>@endif
-      @if(!refused.isEmpty())<p><b>${page.text("obstacle.refused", refused)}</b></p>@endif
+      @if(typed != null || refused.size() < obstacle.choices().size())<p class="note">${page.text("obstacle.unchecked")}</p>@endif
+      @if(!refused.isEmpty())<p><b>${page.text("obstacle.refused", FlightObstacle.either(refused))}</b></p>@endif
     @endif
   </div>
 @endfor

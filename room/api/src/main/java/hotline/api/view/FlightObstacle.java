@@ -41,10 +41,13 @@ public record FlightObstacle(
             choices.isEmpty()
                 ? Sentence.of("obstacle.no-choice")
                 : Sentence.of(
-                    "obstacle.choices",
-                    choices.stream()
-                        .map(Choice::words)
-                        .reduce((one, other) -> Sentence.of("obstacle.or", one, other))
-                        .orElseThrow()));
+                    "obstacle.choices", either(choices.stream().map(Choice::words).toList())));
+  }
+
+  /** Joins one or more alternatives, so that they cannot be read as if all were required. */
+  public static Sentence either(List<Sentence> alternatives) {
+    return alternatives.stream()
+        .reduce((one, other) -> Sentence.of("obstacle.or", one, other))
+        .orElseThrow();
   }
 }
