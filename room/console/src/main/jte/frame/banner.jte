@@ -16,10 +16,11 @@
     !{var item = items.getFirst();}
     !{var message = item.subjectAs(MessagingViews.Message.class);}
     !{var text = new MessageText(page, message);}
+    !{var shortTitle = hotline.alarms.KeepOutTitles.onCard(item);}
     <section class="alarm-banner" data-key="${item.key()}" aria-labelledby="alarm-title">
       ${AlarmShapes.renderShape("p1")}
       <div class="what">
-        <h2><span id="alarm-title" role="alert">${ItemCard.title(page, item)}</span></h2>
+        <h2><span id="alarm-title" role="alert">${shortTitle.map(each -> page.text("message.from", each, Format.party(message.from()))).orElseGet(() -> ItemCard.title(page, item))}</span></h2>
         <p>
           @if(items.size() > 1)<b>${page.text("frame.banner.more", items.size() - 1)}</b> ·@endif
           @if(message.late())<b>${page.text("message.late")}</b> ·@endif

@@ -15,7 +15,7 @@
     && page.line().parties().stream().anyMatch(each -> LineWarnings.isSuspending(page, each.party()));}
 !{boolean conditional = page.line().parties().stream().anyMatch(each -> each.condition() != null);}
 <main class="page two status" id="main">
-  <div class="page two wide" id="standing" data-live>
+  <div class="page ${page.line().parties().size() > 2 ? "three" : "two"} wide" id="standing" data-live>
     @for(var party : page.line().parties())
       @template.status.party(page, party, words)
     @endfor

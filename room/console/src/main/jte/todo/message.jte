@@ -10,9 +10,6 @@
 !{var warning = text.trafficWarning();}
 !{boolean answerable = text.canBeAnswered() && (text.kind().raisesAlarm() || message.replyBy() != null);}
 <p>@template.message.state(page, text, brief = true)</p>
-@if(text.needsAddressees() && message.understood().keepOut() == null)
-  <dl class="facts whole" data-key="to">@template.part.fact(page.text("field.to"), page.localise(text.addressees()))</dl>
-@endif
 @if(warning != null)
   @template.traffic.warning(page, message, warning)
 @elseif(message.understood().keepOut() != null)
@@ -21,6 +18,9 @@
   @if(!text.isCallSummary() && !message.own())<p>@template.language.brief(message)</p>@endif
   @template.message.fields(page, text)
   @if(text.claimsAdvice())<p>${page.text("traffic.advice.claim", Format.party(message.from()))}</p>@endif
+@endif
+@if(text.needsAddressees() && message.understood().keepOut() == null)
+  <dl class="facts whole" data-key="to">@template.part.fact(page.text("field.to"), page.localise(text.addressees()))</dl>
 @endif
 @if(answerable && text.asksAboutAircraft())<p><b>${page.text("todo.aircraft-question")}</b></p>@endif
 @if(answerable && text.asksWhose())
