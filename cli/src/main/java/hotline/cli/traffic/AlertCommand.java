@@ -193,11 +193,12 @@ public final class AlertCommand {
           QuantityText.toLowerCaseWords(each.effect()),
           each.solvesWithoutSideEffects() ? "none found" : sideEffects(each));
     }
-    output.printLine(
-        "Other manoeuvres, which the officer must first agree with the other party. Advice is not an instruction to a"
-            + " pilot:");
-    output.printTable(
-        table, "None: the alert has ended, or there is too little data on one of the aircraft.");
+    if (!detail.adviceOff()) {
+      output.printLine(
+          "Other manoeuvres, which the officer must first agree with the other party:");
+      output.printTable(
+          table, "None: the alert has ended, or there is too little data on one of the aircraft.");
+    }
     if (!detail.frequencies().isEmpty()) {
       output.printLine(
           "The pilots can be called by " + String.join(", ", detail.frequencies()) + ".");

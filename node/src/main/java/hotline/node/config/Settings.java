@@ -201,11 +201,14 @@ record Settings(
               defaultValue = "'officer'")
           String warn,
       @Setting(help = "Whether a WARNING includes call signs.", defaultValue = "false")
-          Boolean callsigns) {
+          Boolean callsigns,
+      @Setting(help = "Whether alerts propose manoeuvres (on) or not (off).", defaultValue = "'on'")
+          String advice) {
     AlertConfig toAlertConfig() {
       return new AlertConfig(
           SettingValues.parseEnum("alerts: warn", warn, AlertConfig.WarningSender.values()),
-          callsigns);
+          callsigns,
+          SettingValues.parseEnum("alerts: advice", advice, AlertConfig.AdviceSwitch.values()));
     }
   }
 

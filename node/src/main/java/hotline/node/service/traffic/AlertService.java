@@ -107,7 +107,9 @@ public final class AlertService implements AlertApi {
     }
     TrafficPicture picture = traffic.picture();
     AlertAdvisor advisor = traffic.net().advisor();
-    advisor.review(advisor::hasAdvised, picture.scene(), picture.nowUs());
+    if (alertConfig.advises()) {
+      advisor.review(advisor::hasAdvised, picture.scene(), picture.nowUs());
+    }
     return ATTENTION_INTERVAL;
   }
 
@@ -218,10 +220,12 @@ public final class AlertService implements AlertApi {
     Track first = tracks.get(situation.first());
     Track second = tracks.get(situation.second());
     Scene scene = snapshot.scene();
-    boolean ended = situation.state() == Situation.State.PAST;
+    boolean isUnadvised = !known.get().isOpen() || !alertConfig.advises();
     Optional<Approach> approach = scene.approach(situation.first(), situation.second());
     List<AircraftAdvice> coordinated =
-        ended ? List.of() : traffic.net().advisor().adviceFor(known.get(), scene, snapshot.nowUs());
+        isUnadvised
+            ? List.of()
+            : traffic.net().advisor().adviceFor(known.get(), scene, snapshot.nowUs());
     List<AircraftAdvice> forOwnAircraft =
         coordinated.stream()
             .filter(each -> snapshot.isOwn(each.aircraft()))
@@ -240,7 +244,7 @@ public final class AlertService implements AlertApi {
             describePosition(first),
             second == null ? null : TrafficService.toTrackView(second, snapshot.nowUs()),
             describePosition(second),
-            ended
+            isUnadvised
                 ? List.of()
                 : scene.advice(situation.first(), situation.second()).stream()
                     .filter(each ->
@@ -260,16 +264,19 @@ public final class AlertService implements AlertApi {
                 .orElse(null),
             AlertText.radioFrequencies(context.terms()),
             AlertTimeline.of(alert, known.get()),
-            coordinated.stream()
-                .filter(each -> !isInCockpit || snapshot.isOwn(each.aircraft()))
-                .map(each ->
-                    toView(
-                        each,
-                        scene,
-                        tracks.get(each.aircraft()),
-                        each.aircraft().equals(situation.first()) ? second : first))
-                .toList(),
-            AlertText.minimaBetween(first, second, context.terms(), context.config().traffic())));
+            isUnadvised
+                ? UnadvisedAlerts.cautionsFor(known.get(), scene, tracks)
+                : coordinated.stream()
+                    .filter(each -> !isInCockpit || snapshot.isOwn(each.aircraft()))
+                    .map(each ->
+                        toView(
+                            each,
+                            scene,
+                            tracks.get(each.aircraft()),
+                            each.aircraft().equals(situation.first()) ? second : first))
+                    .toList(),
+            AlertText.minimaBetween(first, second, context.terms(), context.config().traffic()),
+            !alertConfig.advises()));
   }
 
   private AlertViews.Coordinated toView(

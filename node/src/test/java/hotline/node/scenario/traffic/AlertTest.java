@@ -258,7 +258,9 @@ class AlertTest {
 
   @Test
   void automaticWarningIsSentOnce() throws IOException {
-    try (TwoNodes line = startLine(new AlertConfig(WarningSender.AUTOMATIC, true), 240, 20)) {
+    try (TwoNodes line =
+        startLine(
+            new AlertConfig(WarningSender.AUTOMATIC, true, AlertConfig.AdviceSwitch.ON), 240, 20)) {
       replayFeedUntilAlertIsRaised(line);
       line.waitUntil(
           () -> !line.south().messages().alarms().isEmpty(), "the alarm sounds at South");
