@@ -151,4 +151,33 @@ class FeedReplayTest {
         .contains("--declared applies only to tables");
     assertThat(Cli.run("replay", temp).err()).contains("no copies of aircraft.json");
   }
+
+  @Test
+  void feedsAndTablesYieldTheLogOfEncounters() throws IOException {
+    List<String> joined = sky();
+    joined.addAll(sky());
+    Path feed = Files.write(temp.resolve("sky.jsonl"), joined);
+    List<String> rows =
+        new ArrayList<>(
+            List.of(
+                "time_s,icao24,callsign,lat_deg,lon_deg,baro_alt_ft,ground_speed_kt,track_deg"));
+    for (int t = 0; t < 150; t++) {
+      rows.add((START_S + t) + ",000001,TEST1,0," + (10 + (t - 140) / 600.0) + ",30000,360,90");
+      rows.add((START_S + t) + ",000002,TEST2,0," + (10 + (140 - t) / 600.0) + ",30000,360,270");
+    }
+    Path out = temp.resolve("log.csv");
+    for (Path each : List.of(feed, Files.write(temp.resolve("sky.csv"), rows))) {
+      Cli.runSuccessfully("replay", each, "--encounters", out);
+
+      assertThat(Files.readAllLines(out).stream().skip(1))
+          .hasSize(each.equals(feed) ? 2 : 1)
+          .allSatisfy(row ->
+              assertThat(row)
+                  .startsWith("2023-11-14T")
+                  .contains(",TEST1 | TEST2,'000001 | 000002,")
+                  .containsPattern(",0\\.0\\d\\d,0,infringed"));
+    }
+    assertThat(Cli.run("replay", feed, "--encounters", feed).err())
+        .contains("the recording itself");
+  }
 }

@@ -245,7 +245,7 @@ final class NodeWiring implements Closeable {
       urgentWiring.setFullNodeTest(party -> baseWiring.config().runsFullNode(party));
       api =
           new NodeApi(
-              () -> recordState instanceof Open open ? open.services().requestService() : null,
+              () -> servedState() instanceof Open open ? open.services().requestService() : null,
               () -> urgentOnlyService,
               connectorWiring.layers(),
               calls,
@@ -259,13 +259,7 @@ final class NodeWiring implements Closeable {
       liveTraffic = new LiveTraffic(feeds, clock, threads, warnings, changes::increment);
       dangers =
           new DangerRecorder(
-              data,
-              environment.databaseOpener(),
-              clock,
-              threads,
-              warnings,
-              liveTraffic.net(),
-              todo);
+              data, environment.databaseOpener(), clock, threads, warnings, liveTraffic, todo);
       urgentOnlyPeerEndpoints = createUrgentOnlyEndpoints();
       peerEndpoints = new SwitchedEndpoints(urgentOnlyPeerEndpoints, calls::receiveBatch);
       peerMonitor =
@@ -309,8 +303,18 @@ final class NodeWiring implements Closeable {
     }
   }
 
+  /**
+   * Returns the state in which the API is served. A stalled record counts as unavailable, because
+   * no STOP could be shown while every query waits for it.
+   */
+  private RecordState servedState() {
+    return recordState instanceof Open open && open.record().context().record().isStalled()
+        ? new Unavailable(Sentence.of("warning.record-stalled"))
+        : recordState;
+  }
+
   private Sentence recordUnavailableReason() {
-    return recordState instanceof Unavailable(Sentence reason) ? reason : NOT_OPENED.reason();
+    return servedState() instanceof Unavailable(Sentence reason) ? reason : NOT_OPENED.reason();
   }
 
   private UrgentOnlyService createUrgentOnlyService() throws IOException {
@@ -325,11 +329,13 @@ final class NodeWiring implements Closeable {
    * the urgent-only service.
    */
   private ServiceContext currentServiceContext() {
-    return recordState instanceof Open open ? open.record().context() : urgentOnlyService.context();
+    return servedState() instanceof Open open
+        ? open.record().context()
+        : urgentOnlyService.context();
   }
 
   private KeepOutService.Services currentKeepOutServices() {
-    return recordState instanceof Open open
+    return servedState() instanceof Open open
         ? open.services().requestService().keepOutServices()
         : urgentOnlyService.keepOutServices();
   }

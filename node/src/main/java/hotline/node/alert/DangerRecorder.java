@@ -10,10 +10,14 @@ import hotline.node.base.Loop;
 import hotline.node.base.Micros;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
+import hotline.node.encounter.EncounterStore;
+import hotline.node.feed.Feeds;
+import hotline.node.feed.LiveTraffic;
 import hotline.node.store.NodeDatabase;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.Dangers;
+import hotline.safetynet.picture.TrafficPicture;
 import hotline.text.Sentence;
 import java.io.Closeable;
 import java.io.IOException;
@@ -42,6 +46,7 @@ public final class DangerRecorder implements Closeable {
   private final InstantSource clock;
   private final Warnings warnings;
   private final SafetyNet net;
+  private final Feeds feeds;
   private final DangerItems items;
   private final Loop loop;
   private volatile Supplier<Optional<Terms>> terms = Optional::empty;
@@ -53,9 +58,10 @@ public final class DangerRecorder implements Closeable {
   private boolean isRestored;
   private final AtomicBoolean isStarted = new AtomicBoolean();
 
-  // These two fields are accessed only by the writing thread.
+  // These three fields are accessed only by the writing thread.
   private List<?> savedSummary = List.of();
   private long round;
+  private long lastPictureUs;
 
   public DangerRecorder(
       Path data,
@@ -63,13 +69,14 @@ public final class DangerRecorder implements Closeable {
       InstantSource clock,
       Threads threads,
       Warnings warnings,
-      SafetyNet net,
+      LiveTraffic traffic,
       TodoApi todo) {
     this.file = data.resolve("alerts.db");
     this.opener = opener;
     this.clock = clock;
     this.warnings = warnings;
-    this.net = net;
+    net = traffic.net();
+    feeds = traffic.feeds();
     items = new DangerItems(todo);
     loop = threads.newDiskWriterLoop("dangers", Duration.ZERO, this::write);
   }
@@ -126,11 +133,16 @@ public final class DangerRecorder implements Closeable {
       for (Dangers each : net.dangers().all()) {
         List<Danger> changed = each.unsaved();
         if (!changed.isEmpty()) {
-          opened.save(changed, nowUs);
+          opened.save(changed, nowUs, feeds::toNodeTime);
           each.onSaved(changed);
         }
       }
-      opened.save(net.crossings(), nowUs);
+      opened.save(net.crossings(), nowUs, feeds::toNodeTime);
+      TrafficPicture picture = net.picture();
+      if (picture.nowUs() != lastPictureUs && feeds.isAnyWorking(picture.outages())) {
+        opened.encounters().noteWatching(nowUs, feeds.playbackSpeed());
+      }
+      lastPictureUs = picture.nowUs();
       SafetyNet.Carried carried = net.carried();
       List<?> summary =
           List.of(
@@ -172,6 +184,11 @@ public final class DangerRecorder implements Closeable {
     } catch (IOException _) {
       return none;
     }
+  }
+
+  /** Returns the log of encounters, or empty if the node has never had a source of positions. */
+  public Optional<EncounterStore> encounters() throws IOException {
+    return isStarted.get() ? Optional.of(store().encounters()) : Optional.empty();
   }
 
   /** Stores what has changed without waiting for the next round. */

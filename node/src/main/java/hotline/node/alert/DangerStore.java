@@ -2,6 +2,7 @@ package hotline.node.alert;
 
 import hotline.api.view.traffic.AlertViews;
 import hotline.node.base.Micros;
+import hotline.node.encounter.EncounterStore;
 import hotline.node.store.NodeDatabase;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.boundary.CrossingLog;
@@ -17,17 +18,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Stores the dangers and the doubts in {@code alerts.db}. The table {@code alert}, which earlier
- * releases use too, has the numbers and the statistics of the alerts. This class is thread-safe.
+ * Stores the dangers, the doubts and the log of encounters in {@code alerts.db}. The table {@code
+ * alert}, which earlier releases use too, has the numbers and the statistics of the alerts. This
+ * class is thread-safe.
  */
 final class DangerStore implements Closeable {
-  /** The number of alerts that the statistics count, and of crossings. It normally covers years. */
+  /** The number of alerts that the statistics count. It normally covers years. */
   private static final int STORED_MAX = 100_000;
 
-  private static final long FILE_BYTES_MAX = 512L << 20;
+  private static final int ENCOUNTERS_MAX = 500_000;
+  private static final long FILE_BYTES_MAX = 1L << 30;
 
   private static final List<String> SCHEMA =
       List.of(
@@ -47,9 +52,17 @@ final class DangerStore implements Closeable {
   private record LastNumber(DangerKind kind, String party, long number) {}
 
   private final NodeDatabase database;
+  private final EncounterStore encounters;
 
   DangerStore(Path file, NodeDatabase.Opener opener) throws IOException {
-    database = NodeDatabase.openOrSetAside(file, opener, SCHEMA);
+    database =
+        NodeDatabase.openOrSetAside(
+            file, opener, Stream.concat(SCHEMA.stream(), EncounterStore.SCHEMA.stream()).toList());
+    encounters = new EncounterStore(database);
+  }
+
+  EncounterStore encounters() {
+    return encounters;
   }
 
   private void restoreNumbers(DangerRegister dangers) throws IOException {
@@ -89,8 +102,11 @@ final class DangerStore implements Closeable {
         "REPLACE INTO carried VALUES (1, ?)", JsonMapper.shared().writeValueAsString(carried));
   }
 
-  /** Stores dangers in one transaction, given the time on the node's clock. */
-  void save(List<Danger> dangers, long nowUs) throws IOException {
+  /**
+   * Stores dangers in one transaction, given the time on the node's clock and a function that
+   * converts times of the traffic to that clock.
+   */
+  void save(List<Danger> dangers, long nowUs, LongFunction<Instant> toNodeTime) throws IOException {
     database.inTransaction(() -> {
       for (Danger each : dangers) {
         boolean isSettled =
@@ -104,6 +120,7 @@ final class DangerStore implements Closeable {
             nowUs,
             isSettled ? 0 : 1,
             JsonMapper.shared().writeValueAsString(each));
+        encounters.save(each, toNodeTime.apply(each.raisedUs()));
         if (each.kind() == DangerKind.ALERT) {
           saveStatistics(each, nowUs);
         }
@@ -111,11 +128,12 @@ final class DangerStore implements Closeable {
     });
   }
 
-  void save(CrossingLog log, long nowUs) throws IOException {
+  void save(CrossingLog log, long nowUs, LongFunction<Instant> toNodeTime) throws IOException {
     List<SeenCrossing> added = log.unsaved();
     if (!added.isEmpty()) {
       database.inTransaction(() -> {
         for (SeenCrossing each : added) {
+          encounters.save(each, toNodeTime.apply(each.atUs()));
           database.executeUpdate(
               "REPLACE INTO crossing VALUES (?, ?, ?)",
               each.number(),
@@ -154,7 +172,8 @@ final class DangerStore implements Closeable {
     database.executeUpdate(
         "DELETE FROM crossing WHERE at_us < ? OR number <= (SELECT MAX(number) FROM crossing) - ?",
         expiryUs,
-        STORED_MAX);
+        CrossingLog.CROSSINGS_MAX);
+    encounters.prune(expiryUs, ENCOUNTERS_MAX);
     if (database.usedBytes() > FILE_BYTES_MAX) {
       database.executeUpdate(
           """
@@ -186,6 +205,8 @@ final class DangerStore implements Closeable {
 
   @Override
   public void close() throws IOException {
-    database.close();
+    try (database) {
+      encounters.saveWatchedPeriod();
+    }
   }
 }

@@ -5,15 +5,19 @@ import hotline.api.Reply;
 import hotline.api.view.traffic.FeedState;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.connectors.spi.TrackRelay;
+import hotline.node.base.Micros;
 import hotline.node.base.Threads;
 import hotline.node.config.FeedConfig;
 import hotline.text.Sentence;
 import hotline.traffic.report.TargetReport;
+import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.SilenceLimits;
 import hotline.traffic.track.Tracks;
 import java.io.Closeable;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -130,6 +134,26 @@ public final class Feeds implements Closeable {
   public SilenceLimits limitsOf(String feedName) {
     Feed feed = feedsByName.get(feedName);
     return feed == null ? SilenceLimits.DEFAULT : feed.config().limits();
+  }
+
+  /**
+   * Converts a recent UTC time of the traffic to the node's clock. They differ while a recording is
+   * played at increased speed.
+   */
+  public Instant toNodeTime(long utcUs) {
+    int speed = playbackSpeed();
+    long agoUs = nowUs() + trafficClock.offsetFromMonotonicUs() - utcUs;
+    return speed == 1
+        ? Micros.toInstant(utcUs)
+        : clock.instant().minus(agoUs / speed, ChronoUnit.MICROS);
+  }
+
+  /** Returns whether a feed is running, and has not been found to have failed. */
+  public boolean isAnyWorking(FeedOutages outages) {
+    return feedsByName.values().stream()
+        .anyMatch(each ->
+            each.state() == FeedState.RUNNING
+                && !outages.failedSinceUs().containsKey(each.config().name()));
   }
 
   /** Returns whether no feed is configured. */

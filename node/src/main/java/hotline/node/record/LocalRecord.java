@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * guards all three. A single thread applies entries, and any number of threads may read.
  */
 public final class LocalRecord implements Closeable {
+  private static final long STALL_NS = 5_000_000_000L;
+
   private final Path dataFolder;
   private final LineId line;
   private final InstantSource clock;
@@ -65,6 +67,9 @@ public final class LocalRecord implements Closeable {
    * leaves this flag set, no further entries are applied.
    */
   private boolean entryPartlyApplied;
+
+  /** When the entry that is being applied asked for the lock; null between entries. */
+  private volatile @Nullable Long applyingSinceNs;
 
   LocalRecord(
       Path dataFolder,
@@ -160,6 +165,7 @@ public final class LocalRecord implements Closeable {
    */
   public ApplyResult apply(byte[] entry, @Nullable CheckedEntry previouslyChecked) {
     ApplyResult applied;
+    applyingSinceNs = System.nanoTime();
     lock.writeLock().lock();
     try {
       applied = admitAndRecord(entry, CheckedEntry.ifMatching(entry, previouslyChecked));
@@ -169,6 +175,7 @@ public final class LocalRecord implements Closeable {
     } catch (IOException e) {
       throw new UncheckedIOException("the record cannot be read or written", e);
     } finally {
+      applyingSinceNs = null;
       lock.writeLock().unlock();
     }
     if (applied instanceof ApplyResult.Recorded recorded) {
@@ -177,6 +184,12 @@ public final class LocalRecord implements Closeable {
       replayer.saveCacheIfDue(computedState);
     }
     return applied;
+  }
+
+  /** Returns, without waiting, whether one entry has blocked all readers for several seconds. */
+  public boolean isStalled() {
+    Long sinceNs = applyingSinceNs;
+    return sinceNs != null && System.nanoTime() - sinceNs > STALL_NS;
   }
 
   private ApplyResult admitAndRecord(byte[] entry, Optional<CheckedEntry> checked)

@@ -11,6 +11,7 @@ import hotline.api.query.CallApi;
 import hotline.api.query.CaseworkApi;
 import hotline.api.query.ConformanceApi;
 import hotline.api.query.ConnectorApi;
+import hotline.api.query.EncounterApi;
 import hotline.api.query.FlightAttentionApi;
 import hotline.api.query.GuidanceApi;
 import hotline.api.query.HealthApi;
@@ -419,6 +420,11 @@ public final class NodeApi implements LineApi {
   @Override
   public BoundaryApi boundaries() {
     return requireRequestService().boundaries;
+  }
+
+  @Override
+  public EncounterApi encounters() {
+    return requireRequestService().encounters;
   }
 
   @Override

@@ -34,6 +34,7 @@ import hotline.node.alert.DangerRecorder;
 import hotline.node.base.Loop;
 import hotline.node.base.RunningTasks;
 import hotline.node.details.DetailExchange;
+import hotline.node.encounter.EncounterService;
 import hotline.node.feed.LiveTraffic;
 import hotline.node.proximity.ProximityMonitor;
 import hotline.node.record.snapshot.PastStates;
@@ -120,6 +121,7 @@ public final class RequestService implements Closeable {
   final CaseworkService casework;
   final ProximityService proximity;
   final BoundaryService boundaries;
+  final EncounterService encounters;
   final PositionService positions;
   final OfflineTransferService offlineTransfer;
   final UnrecordedStatementService unrecordedStatements;
@@ -285,6 +287,9 @@ public final class RequestService implements Closeable {
                 services.messageViews,
                 flightAttention::flightCoverage),
             casework.eventIncidents());
+    encounters =
+        new EncounterService(
+            context.clock(), dangers::encounters, trafficRecorder::oldestSnapshotTime);
     this.offlineTransfer = offlineTransfer;
     this.unrecordedStatements = unrecordedStatements;
   }

@@ -2,6 +2,8 @@ package hotline.node.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.node.base.Micros;
+import hotline.node.encounter.EncounterService;
 import hotline.node.store.NodeDatabase;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.danger.Danger;
@@ -9,9 +11,12 @@ import hotline.safetynet.danger.DangerEvent;
 import hotline.safetynet.danger.DangerKind;
 import hotline.testkit.ProjectRoot;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +37,18 @@ class StoredDangersTest {
     SafetyNet net = new SafetyNet(() -> {});
     try (var store = new DangerStore(file, NodeDatabase.Opener.FILE_OPENER)) {
       store.restore(net, STORED_US);
+      store.save(net.dangers().stream().toList(), STORED_US, Micros::toInstant);
+      var log =
+          new EncounterService(
+              () -> Instant.parse("2027-01-01T00:00:00Z"),
+              () -> Optional.of(store.encounters()),
+              Optional::empty);
+      assertThat(new String(log.exportEncounters("", "", "", false, ""), StandardCharsets.UTF_8))
+          .contains(
+              ",area,1,,LOST1,a10001,yes,The River,", ",6.258,,collision-course | contact-lost,")
+          .contains(
+              ",alert,39,,AEA1516 | RYR8809,'341583 | fca37c,no,,47.13286,7.39957,1.031,0,infringed",
+              ",73,\"AEA1516 after 27 s: DESCEND TO FL360");
     }
     assertThat(net.dangers().stream())
         .hasSize(3)

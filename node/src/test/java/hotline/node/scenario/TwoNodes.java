@@ -1,5 +1,7 @@
 package hotline.node.scenario;
 
+import static hotline.node.scenario.TwoNodes.assertSucceeded;
+
 import hotline.airspace.Cells;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
@@ -43,6 +45,7 @@ import hotline.node.order.Sequencer;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerTransport;
 import hotline.node.store.NodeDatabase;
+import hotline.oidc.SsoConfig;
 import hotline.record.statement.Mode;
 import java.io.IOException;
 import java.net.URI;
@@ -62,6 +65,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A test line of two real nodes in one process: North hosts and South follows. They use real
@@ -185,6 +189,8 @@ public final class TwoNodes implements AutoCloseable {
   /** North's connectors, which apply from its next start or reload. */
   public volatile ConnectorsConfig northConnectors = ConnectorsConfig.NONE;
 
+  public volatile @Nullable SsoConfig northSso;
+
   /** The mode in which the node of South starts. */
   public volatile Mode southMode = Mode.LIVE;
 
@@ -218,7 +224,7 @@ public final class TwoNodes implements AutoCloseable {
         terrainConfig,
         party.equals(NORTH) ? northConnectors : ConnectorsConfig.NONE,
         SiteConfig.DIRECT,
-        null,
+        party.equals(NORTH) ? northSso : null,
         party.equals(NORTH) && southHasUrgentProfile ? SOUTH : null);
   }
 

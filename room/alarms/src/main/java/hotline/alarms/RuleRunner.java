@@ -51,6 +51,10 @@ final class RuleRunner {
   private boolean running;
   private long startedNs;
   private long lastDurationNs;
+  private boolean hadRecord;
+
+  /** Identifies the current thread of evaluations. The result of an earlier one is discarded. */
+  private long generation;
 
   RuleRunner(Rule rule, Executor executor, LongSupplier nanoTime) {
     this.rule = rule;
@@ -70,7 +74,17 @@ final class RuleRunner {
     Request request;
     boolean slow;
     boolean start;
+    long current;
+    boolean hasRecord = context.api().urgentOnly().isEmpty();
     synchronized (this) {
+      if (running && hadRecord && !hasRecord) {
+        // The evaluation may be waiting for a record that has stalled.
+        generation++;
+        running = false;
+        lastDurationNs = 0;
+      }
+      hadRecord = hasRecord;
+      current = generation;
       long elapsedNs = nanoTime.getAsLong() - startedNs;
       slow = lastDurationNs > patienceNs || (running && elapsedNs > patienceNs);
       long pauseNs = Math.min(lastDurationNs * PAUSE_TO_DURATION_RATIO, PAUSE_MAX_NS);
@@ -86,23 +100,26 @@ final class RuleRunner {
       }
     }
     if (start) {
-      executor.execute(this::serveRequests);
+      executor.execute(() -> serveRequests(current));
     }
     return slow ? Optional.empty() : Optional.of(request.done());
   }
 
-  private void serveRequests() {
-    Request request = takeNextRequest(null, null);
+  private void serveRequests(long ofGeneration) {
+    Request request = takeNextRequest(ofGeneration, null, null);
     while (request != null) {
       Request served = request;
-      request = takeNextRequest(evaluate(served.context()), served.context().now());
+      request = takeNextRequest(ofGeneration, evaluate(served.context()), served.context().now());
       served.done().complete(true);
     }
   }
 
   /** Stores a result, if there is one, and begins the evaluation that has been requested next. */
   private synchronized @Nullable Request takeNextRequest(
-      @Nullable Result result, @Nullable Instant evaluatedAt) {
+      long ofGeneration, @Nullable Result result, @Nullable Instant evaluatedAt) {
+    if (ofGeneration != generation) {
+      return null;
+    }
     long nowNs = nanoTime.getAsLong();
     if (result != null && evaluatedAt != null) {
       latest = new Result(withStartTimes(result.items(), evaluatedAt), result.complete());

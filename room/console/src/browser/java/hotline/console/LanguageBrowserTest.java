@@ -64,6 +64,7 @@ class LanguageBrowserTest extends BrowserTest {
             "/status",
             "/terms",
             "/traffic",
+            "/encounters",
             "/incidents/I-KQWM",
             "/record",
             "/replay",

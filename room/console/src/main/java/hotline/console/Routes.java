@@ -14,6 +14,7 @@ import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.casefile.WorkingGroupViews;
 import hotline.console.call.CallDescription;
 import hotline.console.call.CallPages;
+import hotline.console.encounter.EncounterPage;
 import hotline.console.help.HelpPage;
 import hotline.console.keepout.KeepOutDisplay;
 import hotline.console.keepout.KeepOutForm;
@@ -138,6 +139,7 @@ final class Routes {
           new RouteResult.Download(
               SpreadsheetViews.WORKBOOK_MEDIA_TYPE, page.api().imports().spreadsheetTemplate());
       case "/notices/import/flights.xlsx" -> exportFlights();
+      case EncounterPage.CSV_PATH -> EncounterPage.export(page);
       case "/notices/new" -> noticeFormPage(null);
       case KeepOutForm.PATH -> keepOutFormPage(null);
 

@@ -7,6 +7,7 @@ import hotline.api.query.AlertApi;
 import hotline.api.query.BoundaryApi;
 import hotline.api.query.CallApi;
 import hotline.api.query.ConformanceApi;
+import hotline.api.query.EncounterApi;
 import hotline.api.query.ImportApi;
 import hotline.api.query.KeepOutApi;
 import hotline.api.query.KeyApi;
@@ -285,6 +286,11 @@ public abstract class FakeFeatures
   @Override
   public OfflineTransferApi offlineTransfer() {
     return requireRecordOpen();
+  }
+
+  @Override
+  public EncounterApi encounters() {
+    return new FakeEncounters();
   }
 
   @Override

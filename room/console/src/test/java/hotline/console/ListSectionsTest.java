@@ -118,7 +118,8 @@ class ListSectionsTest {
                     new AlertViews.Coordinated(
                         each.aircraft(), each, Samples.NOW, null, null, null, null))
                 .toList(),
-            null);
+            null,
+            false);
     assertThat(AlertAdvice.coordinated(detail))
         .extracting(AlertViews.Coordinated::advice)
         .containsExactly(ours, theirs);

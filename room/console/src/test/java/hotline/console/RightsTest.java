@@ -97,6 +97,7 @@ class RightsTest {
           "/messages/new",
           "/keep-out",
           "/traffic",
+          "/encounters",
           "/incidents",
           "/incidents/I-KQWM",
           "/group",

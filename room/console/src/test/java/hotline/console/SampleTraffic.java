@@ -214,7 +214,8 @@ final class SampleTraffic {
                         Sentence.of("say.now.descend", 370),
                         Sentence.of("say.traffic", 2, 8)),
                     Sentence.of("say.plain.descend", 370)))),
-        null);
+        null,
+        false);
   }
 
   static List<TrafficViews.Feed> feeds() {

@@ -98,7 +98,8 @@ class TrafficTest {
             List.of(),
             List.of(),
             List.of(),
-            null);
+            null,
+            false);
     assertThat(
             AlertAdvice.advisedAlertOf(
                 List.of(unreported, reported),

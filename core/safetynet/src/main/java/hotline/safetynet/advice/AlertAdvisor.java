@@ -69,7 +69,12 @@ public final class AlertAdvisor {
       Reviewed earlier = byNumber.get(alert.number());
       Map<String, Long> recorded = earlier == null ? new HashMap<>() : earlier.recorded();
       byNumber.put(alert.number(), new Reviewed(nowUs, advice, recorded));
+      // While our aircraft has a resolution advisory, a card shows nothing for the other one.
+      boolean isInCockpit =
+          alert.facts().aircraft().stream()
+              .anyMatch(each -> each.own() && scene.hasResolutionAdvisory(each.id()));
       advice.stream()
+          .filter(each -> !isInCockpit || alert.aircraft(each.aircraft()).own())
           .filter(each -> scene.mayBeAdvised(each.aircraft()))
           .forEach(each -> record(alert, each, recorded, earlier != null));
     }

@@ -13,6 +13,7 @@ import hotline.cli.print.Table;
 import hotline.demo.replay.FeedReplay;
 import hotline.demo.replay.RecordedFeed;
 import hotline.demo.replay.RecordedJsonFolder;
+import hotline.demo.replay.ReplayedEncounters;
 import hotline.node.feed.RecordingFile;
 import hotline.traffic.csv.CsvColumns;
 import hotline.traffic.csv.RecordingReader;
@@ -38,6 +39,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -76,7 +78,7 @@ public final class ReplayCommand implements Callable<Integer> {
   private static final int ROWS_MAX = 200_000_000;
 
   private static final Set<String> FEED_OPTIONS =
-      Set.of("--format", "--ours", "--minima", "--lookahead", "--json");
+      Set.of("--format", "--ours", "--minima", "--lookahead", "--encounters", "--json");
 
   @Spec private CommandSpec spec;
 
@@ -151,6 +153,12 @@ public final class ReplayCommand implements Callable<Integer> {
   @Option(names = "--alerts", paramLabel = "OUT.csv", description = "Where to write the alerts.")
   private @Nullable Path alertsFile;
 
+  @Option(
+      names = "--encounters",
+      paramLabel = "OUT.csv",
+      description = "Where to write the log of encounters that a node would have made.")
+  private @Nullable Path encountersFile;
+
   @Mixin private ProximityOptions proximity = new ProximityOptions();
 
   @Option(names = "--json", description = "Print JSON, for use by programs.")
@@ -181,6 +189,12 @@ public final class ReplayCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try {
+      if (encountersFile != null
+          && Files.exists(encountersFile)
+          && Files.isSameFile(file, encountersFile)) {
+        throw new CommandLine.ParameterException(
+            spec.commandLine(), "--encounters names the recording itself. Give another file.");
+      }
       return Files.isDirectory(file)
           ? replayFeed(RecordedJsonFolder.open(file))
           : TrafficFiles.read(file, this::replayFile);
@@ -212,13 +226,30 @@ public final class ReplayCommand implements Callable<Integer> {
                 + " applies only to tables, and this recording is a feed. Leave it out.");
       }
     }
-    boolean hasMinima = command.getParseResult().hasMatchedOption("--minima");
+
     FeedReplay.run(
         feed,
-        new FeedReplay.Options(hasMinima ? minima : null, lookAheadS, ours, json),
+        new FeedReplay.Options(givenMinima(), lookAheadS, ours, json, encountersFile),
         command.getOut(),
         command.getErr());
     return 0;
+  }
+
+  private @Nullable Minima givenMinima() {
+    return spec.commandLine().getParseResult().hasMatchedOption("--minima") ? minima : null;
+  }
+
+  private void writeEncountersOfTable(Path out) {
+    if (!Files.isRegularFile(file)
+        || Stream.of("--above", "--fold", "--declared")
+            .anyMatch(spec.commandLine().getParseResult()::hasMatchedOption)) {
+      throw new CommandLine.ParameterException(
+          spec.commandLine(),
+          "--encounters plays a table again as it was recorded. Give a file rather than a pipe,"
+              + " and leave out --above, --fold and --declared.");
+    }
+    TrafficFiles.read(file, open -> ReplayedEncounters.ofTable(open, givenMinima(), lookAheadS))
+        .writeTo(out);
   }
 
   private int replayTable(Recording recording) {
@@ -228,6 +259,7 @@ public final class ReplayCommand implements Callable<Integer> {
           "--ours applies only to feeds, and this recording is a table. Leave it out.");
     }
     ReplayCoverage coverage = requireSufficientCoverage(recording);
+    Optional.ofNullable(encountersFile).ifPresent(this::writeEncountersOfTable);
     Replay replay =
         Replay.of(recording, new Replay.Settings(minima, lookAheadS, aboveFt, useDeclarations));
     TrafficFiles.write(

@@ -10,10 +10,12 @@ import hotline.simulator.Simulator;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,8 +32,14 @@ public final class FeedReplay {
    *
    * @param minima null for those of a node without agreed terms
    * @param ours the call signs, addresses or squawks of our aircraft
+   * @param encounters where to write the log of encounters; null for nowhere
    */
-  public record Options(@Nullable Minima minima, int lookAheadS, List<String> ours, boolean json) {}
+  public record Options(
+      @Nullable Minima minima,
+      int lookAheadS,
+      List<String> ours,
+      boolean json,
+      @Nullable Path encounters) {}
 
   private final Set<String> formats = new TreeSet<>();
   private final Map<String, Long> rejects = new TreeMap<>();
@@ -40,6 +48,8 @@ public final class FeedReplay {
   private final AssumedFlights ours;
   private final Runnable onUpdate;
   private final ReplayObserver observer;
+  private final ReplayedEncounters encounters = new ReplayedEncounters();
+  private final FeedKind kind;
   private ReplayedNode node;
   private long reports;
   private boolean wasCrowded;
@@ -48,7 +58,8 @@ public final class FeedReplay {
     this.options = options;
     clock = new ReplayClock(first.timeUs());
     ours = new AssumedFlights(options.ours());
-    observer = new ReplayObserver(report, () -> formatTime(first.kind()));
+    kind = first.kind();
+    observer = new ReplayObserver(report, this::formatTime);
     this.onUpdate = onUpdate;
     node = new ReplayedNode(clock, options, ours.plans(), this::observe);
   }
@@ -91,12 +102,17 @@ public final class FeedReplay {
       // jump.
       stopNode();
       node = new ReplayedNode(clock, options, ours.plans(), this::observe);
+      encounters.continueWith(node.net());
     }
     node.receive(input);
   }
 
   private void observe(SafetyNet net, List<Views.Trouble> warnings) {
     observer.observe(net, warnings, clock.elapsedUs() / 1e6);
+    if (options.encounters() != null) {
+      // A spreadsheet would read the sign of an elapsed time as the start of a formula.
+      encounters.observe(net, () -> formatTime().replace("+", ""));
+    }
     ours.noteMatches(net.picture().flights());
     wasCrowded |= !net.picture().totals().isComplete();
     onUpdate.run();
@@ -119,6 +135,7 @@ public final class FeedReplay {
     if (reports == 0) {
       throw noReports(rejects);
     }
+    Optional.ofNullable(options.encounters()).ifPresent(encounters::writeTo);
     List<String> notes = new ArrayList<>();
     if (options.ours().isEmpty()) {
       notes.add("Some alarms concern only our own aircraft. Name them with --ours.");
@@ -151,7 +168,7 @@ public final class FeedReplay {
         "The recording has no report of an aircraft." + reasons + " Check its format.");
   }
 
-  private String formatTime(FeedKind kind) {
+  private String formatTime() {
     if (kind == FeedKind.BEAST) {
       return "+" + ReplayReport.formatDuration(clock.elapsedUs() / 1e6);
     }

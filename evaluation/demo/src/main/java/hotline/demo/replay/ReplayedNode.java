@@ -73,6 +73,10 @@ final class ReplayedNode {
     Objects.requireNonNull(sessions.get(name)).onBytesReceived(input.bytes());
   }
 
+  SafetyNet net() {
+    return traffic.net();
+  }
+
   /** Stops the node, and returns what its feeds have counted. */
   List<TrafficViews.Feed> stop() {
     traffic.close();

@@ -108,7 +108,9 @@ final class ReportMonitor {
             .applyTo(check.pairWatch(), context.node().terms());
         check.update(reported.values(), own, picture.outages(), offsetUs);
         Set<String> contested = net.alertedApartFrom(party);
-        check.advise(id -> picture.isOwn(id) && !contested.contains(id), surroundings, nowUs);
+        if (context.node().config().traffic().alerts().advises()) {
+          check.advise(id -> picture.isOwn(id) && !contested.contains(id), surroundings, nowUs);
+        }
         results.put(party, describe(party, reported, nowUs));
       }
     }

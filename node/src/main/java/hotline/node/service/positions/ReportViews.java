@@ -14,6 +14,7 @@ import hotline.node.service.traffic.AdviceText;
 import hotline.node.service.traffic.DangerViews;
 import hotline.node.service.traffic.PilotCalls;
 import hotline.node.service.traffic.TrafficService;
+import hotline.node.service.traffic.UnadvisedAlerts;
 import hotline.positions.ReportWatch;
 import hotline.positions.ReportedTracks;
 import hotline.safetynet.ReportCheck;
@@ -143,7 +144,8 @@ final class ReportViews {
 
   private Optional<AircraftAdvice> manoeuvreFor(Danger alert, TrafficViews.Aircraft aircraft) {
     boolean mayBeAdvised =
-        alert.isOpen()
+        context.node().config().traffic().alerts().advises()
+            && alert.isOpen()
             && aircraft.own()
             && aircraft.doubt() == null
             && !contested.contains(aircraft.id())
@@ -185,6 +187,9 @@ final class ReportViews {
     }
     if (!aircraft.own() || !alert.isOpen()) {
       return null;
+    }
+    if (!context.node().config().traffic().alerts().advises()) {
+      return UnadvisedAlerts.describe(alert, scene, seenById);
     }
     return contested.contains(aircraft.id())
         ? Sentence.of("positions.advice.other-alert", name)

@@ -160,6 +160,11 @@ final class TrafficHistory implements Closeable {
     }
   }
 
+  Optional<Instant> oldestSnapshotTime() throws IOException {
+    return database.readFirst(
+        "SELECT at FROM picture ORDER BY at LIMIT 1", row -> Instant.ofEpochMilli(row.getLong(1)));
+  }
+
   private static Traffic decodeSnapshot(byte[] compressed) throws IOException {
     try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
       return JSON_MAPPER.readValue(in, Traffic.class);

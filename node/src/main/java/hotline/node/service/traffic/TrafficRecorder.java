@@ -146,6 +146,19 @@ public final class TrafficRecorder implements Closeable {
     }
   }
 
+  /**
+   * Returns since when traffic can be replayed, or empty if none is stored or it cannot be read.
+   */
+  public Optional<Instant> oldestSnapshotTime() {
+    TrafficHistory currentHistory = trafficHistory;
+    try {
+      return currentHistory == null ? Optional.empty() : currentHistory.oldestSnapshotTime();
+    } catch (IOException e) {
+      reportFailure(e);
+      return Optional.empty();
+    }
+  }
+
   private void reportFailure(IOException e) {
     warnings.raise(
         WarningKind.TRAFFIC_NOT_RECORDED, Sentence.of("replay.failed", Sentence.from(e)));

@@ -37,6 +37,7 @@ final class ScopeTable {
       /feeds /traffic /unreliable-traffic /emergencies /tracks
       /conformance /proximity /proximity/exclusions /crossings /crossings/counts /crossings/late
       /boundary-switches /question-drafts /messages/*/own-aircraft /event-draft
+      /encounters /encounters/csv
       /alerts /alerts/counts /alerts/* /alerts/*/incident /formations
       /incidents /incidents/* /incidents/*/bundle /unattached /items/* /evidence/*/bytes
       /sealed-files/* /breaches /statistics /cases /cases/* /handed-off /waiting-items

@@ -66,6 +66,8 @@ public interface LineApi
 
   BoundaryApi boundaries();
 
+  EncounterApi encounters();
+
   PositionApi positions();
 
   UnrecordedStatementApi unrecordedStatements();

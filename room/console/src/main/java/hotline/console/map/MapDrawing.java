@@ -174,12 +174,19 @@ public final class MapDrawing {
 
   /** Returns a map of arbitrary outlines, keyed by their labels. */
   public static MapDrawing ofOutlines(PageContext page, Map<String, List<Long>> outlines) {
-    MapDrawing map = new MapDrawing(page, false, List.copyOf(outlines.values()));
-    outlines.forEach((label, outline) -> {
-      map.drawFilledOutlines("vec drafted", List.of(outline));
-      map.drawLabelNearCorner("strong", outline, label);
-      map.figure.addOutline(label, outline);
-    });
+    return ofOutlines(page, List.copyOf(outlines.entrySet()));
+  }
+
+  /** Returns a map of outlines whose labels may be empty or repeated. */
+  public static MapDrawing ofOutlines(
+      PageContext page, List<Map.Entry<String, List<Long>>> outlines) {
+    MapDrawing map =
+        new MapDrawing(page, false, outlines.stream().map(Map.Entry::getValue).toList());
+    for (var each : outlines) {
+      map.drawFilledOutlines("vec drafted", List.of(each.getValue()));
+      map.drawLabelNearCorner("strong", each.getValue(), each.getKey());
+      map.figure.addOutline(each.getKey(), each.getValue());
+    }
     return map.withTermsAndGrid();
   }
 

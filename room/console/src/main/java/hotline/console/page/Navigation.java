@@ -61,7 +61,10 @@ public final class Navigation {
               new Entry("/calls", "calls.title"),
               new Entry("/third", "menu.third"),
               new Entry("/paper", "menu.paper")),
-          new Tab("menu.traffic", new Entry("/traffic", "menu.traffic")),
+          new Tab(
+              "menu.traffic",
+              new Entry("/traffic", "menu.traffic"),
+              new Entry("/encounters", "encounters.title")),
           new Tab(
               "menu.status",
               new Entry("/status", "menu.status"),

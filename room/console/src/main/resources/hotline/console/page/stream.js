@@ -4,14 +4,16 @@
 "use strict";
 const AGAIN_MS = 2000;
 const QUICK_MS = 200;
+const SILENT_MS = 8000; // By then, a node whose record has stalled serves urgent messages without it.
 const pages = new Set();
 let source = null;
 let latest = {}; // what a page that has just come may have missed
 let tried = 0;
+let receivedAt = 0;
 let brokenAt = 0; // When a stream that had been working ended.
 
 const tell = (name, data) => { for (const page of pages) page.postMessage({ name, data }); };
-const pass = (event) => { latest[event.type] = event.data; tell(event.type, event.data); };
+const pass = (event) => { receivedAt = Date.now(); latest[event.type] = event.data; tell(event.type, event.data); };
 
 function listen() {
   tried = Date.now();
@@ -40,6 +42,11 @@ function comes(page) {
 }
 
 setInterval(() => {
+  if ("change" in latest && Date.now() - receivedAt > SILENT_MS) {
+    source.close();
+    latest = {};
+    tell("lost");
+  }
   if (source?.readyState === EventSource.CLOSED && Math.abs(Date.now() - tried) >= AGAIN_MS) listen();
   tell("tick");
 }, 1000);

@@ -3,6 +3,7 @@ package hotline.api.view.traffic;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Detailed views of a traffic alert. */
@@ -28,6 +29,7 @@ public final class AlertViews {
    * @param coordinated the advice that both aircraft can follow at once; empty if the alert has
    *     ended or a track is too poor
    * @param minima the minima where the two aircraft are now; null if a position is unknown
+   * @param adviceOff whether advice is switched off. {@code coordinated} then has only cautions.
    */
   public record Detail(
       TrafficViews.Alert alert,
@@ -42,7 +44,13 @@ public final class AlertViews {
       List<String> frequencies,
       List<Event> life,
       List<Coordinated> coordinated,
-      @Nullable SeparationMinima minima) {}
+      @Nullable SeparationMinima minima,
+      Boolean adviceOff) {
+    /** Supplies the value that a node of an earlier release omits. */
+    public Detail {
+      adviceOff = Objects.requireNonNullElse(adviceOff, false);
+    }
+  }
 
   /**
    * The advice for one aircraft that is safe whether or not the other aircraft follows its own.

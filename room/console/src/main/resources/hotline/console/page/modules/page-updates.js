@@ -37,7 +37,10 @@ export async function refresh() {
     page: hotline.page,
   };
   try {
-    const address = document.querySelector(".frame")?.getAttribute("data-page") ?? location.href;
+    const address =
+      document.querySelector("main")?.getAttribute("data-updates") ??
+      document.querySelector(".frame")?.getAttribute("data-page") ??
+      location.href;
     const answer = await fetch(address, { credentials: "same-origin", cache: "no-store" });
     isSignedOut = answer.status === 401;
     if (!answer.ok && !FRAMED_STATUSES.includes(answer.status)) return;

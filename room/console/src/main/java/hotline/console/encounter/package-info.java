@@ -1,0 +1,5 @@
+/** The page of the log of encounters. */
+@NullMarked
+package hotline.console.encounter;
+
+import org.jspecify.annotations.NullMarked;
