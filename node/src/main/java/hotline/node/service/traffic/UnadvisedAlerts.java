@@ -39,6 +39,7 @@ public final class UnadvisedAlerts {
             AircraftText.toInstant(alert.raisedUs()),
             null,
             describe(alert, scene, tracks),
+            null,
             null));
   }
 
