@@ -1,5 +1,6 @@
 package hotline.api.view.traffic;
 
+import hotline.api.view.traffic.TrafficViews.Track;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
@@ -35,9 +36,9 @@ public final class AlertViews {
       TrafficViews.Alert alert,
       Instant at,
       @Nullable Approach approach,
-      TrafficViews.@Nullable Track first,
+      @Nullable Track first,
       @Nullable Sentence firstPlace,
-      TrafficViews.@Nullable Track second,
+      @Nullable Track second,
       @Nullable Sentence secondPlace,
       List<Advice> advice,
       @Nullable Draft warning,
