@@ -114,9 +114,7 @@ class KeepOutBrowserTest {
   }
 
   private static void findWayAround(OfficerBrowser north) {
-    north
-        .pressButton("Keep-out", "Details")
-        .awaitText("#affected", "The suspension will refuse");
+    north.pressButton("Keep-out", "Details").awaitText("#affected", "The suspension will refuse");
     north.screenshot("keep-out-page");
     assertThat(north.locateAll("#affected a[href*=amend]").count()).isZero();
     String id = north.page().url().replaceFirst(".*/", "");
