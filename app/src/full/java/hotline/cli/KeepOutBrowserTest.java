@@ -98,7 +98,10 @@ class KeepOutBrowserTest {
   }
 
   private static void receive(OfficerBrowser north) {
-    north.awaitText("#alarm-title", TITLE).awaitText("#todo .affected", "NOR3");
+    north
+        .awaitText("#alarm-title", "from South")
+        .awaitText(".alarm-banner", "near Luzern")
+        .awaitText("#todo .affected", "NOR3");
     awaitKeepOutsOnMap(north, 1);
     north.page().waitForFunction("() => " + MAP_VIEW + ".getCenter()[0] > 0");
     north.screenshot("keep-out-received");

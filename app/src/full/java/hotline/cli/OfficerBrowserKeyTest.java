@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.FilePayload;
 import hotline.api.auth.Role;
@@ -16,6 +17,7 @@ import hotline.node.account.PasswordHash;
 import hotline.testkit.InBrowser;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,11 +77,17 @@ class OfficerBrowserKeyTest {
       OfficerBrowser north, Runnable action, String selector, String expectedText) {
     for (int tries = 0; tries < SIGNING_ATTEMPTS_MAX; tries++) {
       action.run();
-      north.awaitText(selector, "Signed by");
+      north
+          .locateAll(selector)
+          .filter(
+              new Locator.FilterOptions()
+                  .setHasText(Pattern.compile("Signed by|party’s signature")))
+          .first()
+          .waitFor();
       if (north.textOf(selector).contains(expectedText)) {
         return;
       }
-      assertThat(north.textOf(selector)).contains("Signed by the node only");
+      assertThat(north.textOf(selector)).contains("party’s signature");
     }
     throw new AssertionError("the browser never signed in time");
   }
@@ -172,7 +180,7 @@ class OfficerBrowserKeyTest {
       }
       north.navigateTo("/").awaitText("#signs", "was revoked");
       north.pressKey("F8").page().waitForURL("**/messages/**");
-      assertThat(north.textOf("main")).contains("Signed by the node only.");
+      assertThat(north.textOf("main")).contains("party’s signature");
       south
           .navigateTo("/")
           .awaitText("body", "has revoked the key " + id + " of its officer Ivanova");
@@ -211,7 +219,7 @@ class OfficerBrowserKeyTest {
       assertThat(plain.navigateTo("/watch").page().content())
           .contains("JavaScript is off, so only the node signs.");
       plain.navigateTo("/").page().locator(".urgent .stop").click();
-      plain.awaitText("main", "Signed by the node only.");
+      plain.awaitText("main", "party’s signature");
     }
   }
 }

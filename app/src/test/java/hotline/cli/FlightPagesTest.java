@@ -187,7 +187,7 @@ class FlightPagesTest {
     assertThat(south.notices().enteredFlight(flight.entity(), 1)).isEmpty();
     for (String address : List.of(pathOf(flight), "/flights", "/search?q=" + flight.reference())) {
       assertThat(get(new Console(south), address))
-          .contains(flight.reference(), "within FL190–FL210")
+          .contains("North " + flight.reference().substring(2), "within FL190–FL210")
           .doesNotContain("NOR1", ROUTE, "250 kt");
     }
   }

@@ -209,7 +209,7 @@ class FormsTest {
                 requestPage(
                     northApi,
                     "/act/status",
-                    "page=/status&form=status&state=SUSPENDED&effective=x&condition=only words")))
+                    "page=/status&form=other-status&state=SUSPENDED&effective=x&condition=only words")))
         .containsExactly("effective", "condition");
     assertThat(
             invalidFields(
@@ -250,16 +250,14 @@ class FormsTest {
   }
 
   @Test
-  void suspensionNeedsConfirmationAndAStaleFormCannotUndoIt() {
-    String form = "page=/status&form=status&after=none&scope-category=transit&zone1=east&state=";
-    assertThat(requestPage(northApi, "/act/status", form + "SUSPENDED"))
-        .contains(
-            "Suspend transit anywhere?",
-            "Refused while suspended",
-            "Still works",
-            "Allowed: all flights in zone east");
+  void staleFormCannotUndoASuspension() {
+    String form =
+        "page=/status&form=other-status&after=none&scope-category=transit&zone1=east&state=";
+    assertThat(requestPage(northApi, "/act/status", form))
+        .as("no state is chosen")
+        .contains("Refused");
     assertThat(northApi.partyStatus().statusDeclarations()).isEmpty();
-    assertThat(requestPage(northApi, "/act/status", form + "SUSPENDED&do=confirm")).isEmpty();
+    assertThat(requestPage(northApi, "/act/status", form + "SUSPENDED")).isEmpty();
     assertThat(northApi.partyStatus().statusDeclarations().getFirst().condition())
         .isEqualTo(new Views.Condition("", List.of(new Views.Condition.Rule(null, "east"))));
     assertThat(requestPage(northApi, "/act/status", form + "IN_FORCE"))

@@ -60,7 +60,7 @@
         <p>${page.text(message.replyBy().isBefore(page.now()) ? "message.reply-late" : "message.reply-by",
             message.replyBy())}</p>
       @endif
-      @if(!message.by().equals(SignedBy.NODE))@template.signing.signedBy(message.by())@endif
+      @if(alone || !message.by().equals(SignedBy.NODE))@template.signing.signedBy(message.by())@endif
     </div>
     !{var track = DeliveryProgress.render(message.delivery(), conflictClosed ? null : message.replyBy(), page.now(),
         !page.hasUrgentProfile());}
@@ -69,7 +69,6 @@
       @if(!alone)${track}@endif
       @if(message.understood().keepOut() != null)<p lang="en" dir="ltr">${Format.userText(text.freeText())}</p>@endif
       <p>${page.text("message.to", message.to())} ${text.way()}</p>
-      @if(message.by().equals(SignedBy.NODE))@template.signing.signedBy(message.by())@endif
       <p>${Format.isolateValue(message.kind() + " " + Format.abbreviateDigest(message.id()))}</p>
     `)
   </article>

@@ -25,7 +25,12 @@
 !{var form = page.form(NoticeRequest.Declare.class).withFields("do");}
 <main class="watch2 flight" id="main">
   @template.part.form(form, css = "say", id = "flight", body = @`
-    @template.part.refused(page, LineAction.DECLARE, page.permissions())
+    !{var permissions = amended == null ? page.permissions() : page.permissionsFor(amended.entity());}
+    @if(amended != null && permissions.grantOf(LineAction.MOVE) == hotline.api.view.Permissions.Grant.LIMITED)
+      <p><b>${page.text("todo.conflict.suspended.limited", permissions.moveLimits())}</b></p>
+    @else
+      @template.part.refused(page, LineAction.DECLARE, page.permissions())
+    @endif
     @if(!typed.formField("repeats").isEmpty())<input type="hidden" name="repeats" value="${typed.formField("repeats")}">@endif
     @if(amended != null)
       @if(choice != null)

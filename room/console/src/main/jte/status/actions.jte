@@ -45,6 +45,8 @@
     <details id="other-status" data-kept open="${other.isRedisplayed()}">
       <summary>${page.text("status.other")}</summary>
       @template.part.form(other, body = @`
+        <%-- A disabled first button prevents Enter from sending a suspension whose scope has not been chosen yet. --%>
+        <button disabled hidden></button>
         @template.part.hidden(other, "after", newest)
         @template.part.choice(other, "state", page.text("status.form"),
             hotline.console.page.Option.of(java.util.List.of(PartyState.IN_FORCE, PartyState.SUSPENDED), each -> page.word("status.state", each)))

@@ -7,7 +7,7 @@
 @for(var change : changes)
   !{var diff = WordDiff.of(page.localise(change.before()).toPlainText(), page.localise(change.after()).toPlainText());}
   <article class="motion">
-    <h3>${page.localise(change.what())}</h3>
+    <h3>${page.localise(hotline.console.terms.AgreementText.withoutJargon(change.what()))}</h3>
     <dl class="facts">
       <dt>${page.text("terms.before")}</dt>
       <dd dir="auto">${change.before() == null ? page.text("page.none") : diff.before()}</dd>

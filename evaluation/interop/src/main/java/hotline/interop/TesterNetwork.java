@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -43,6 +44,8 @@ import org.jspecify.annotations.Nullable;
 final class TesterNetwork implements Closeable {
   private static final InstantSource CLOCK = InstantSource.system();
   private static final int IMPOSTOR_READ_TIMEOUT_MS = 10_000;
+  private static final int BIND_ATTEMPTS_MAX = 20;
+  private static final Duration BIND_PAUSE = Duration.ofMillis(100);
 
   /** A TLS identity that the peer must refuse, and what is wrong with its certificate. */
   private record Impostor(NodeTls tls, String defect) {}
@@ -159,7 +162,18 @@ final class TesterNetwork implements Closeable {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    server = PeerServer.start(address, tls, endpoints, _ -> PeerRole.MEMBER, new PeerCallLimiter());
+    for (int attempt = 1; server == null; attempt++) {
+      try {
+        server =
+            PeerServer.start(address, tls, endpoints, _ -> PeerRole.MEMBER, new PeerCallLimiter());
+      } catch (IOException e) {
+        // A child process that is just starting can briefly hold a copy of the closed socket.
+        if (attempt == BIND_ATTEMPTS_MAX) {
+          throw e;
+        }
+        LockSupport.parkNanos(BIND_PAUSE.toNanos());
+      }
+    }
   }
 
   /** Makes the call {@code urgent} as the host. */

@@ -1,7 +1,9 @@
 package hotline.node.service.message;
 
 import hotline.airspace.Position;
+import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedPosition;
+import hotline.api.input.Distances;
 import hotline.api.view.KeepOutViews.KeepOutArea;
 import hotline.api.view.KeepOutViews.KeepOutLabel;
 import hotline.api.view.KeepOutViews.KeepOutShape;
@@ -71,14 +73,13 @@ public final class KeepOutMessages {
         Sentence.join(" – ", points.stream().map(KeepOutMessages::formatExactly).toList());
     Sentence where =
         switch (shape) {
-          case CIRCLE ->
-              Sentence.of("keep-out.circle", KeepOutText.formatRadius(area.radiusMm()), positions);
+          case CIRCLE -> Sentence.of("keep-out.circle", formatRadius(area.radiusMm()), positions);
           case CORRIDOR ->
-              Sentence.of(
-                  "keep-out.corridor", KeepOutText.formatRadius(area.radiusMm()), positions);
+              Sentence.of("keep-out.corridor", formatRadius(area.radiusMm()), positions);
           case POLYGON -> Sentence.of("keep-out.polygon", positions);
         };
-    String levels = label.levels();
+    String levels =
+        KeepOutText.formatFloor(area.heights()) + "–" + KeepOutText.formatCeiling(area.heights());
     Instant start = Micros.toInstant(area.times().startUs());
     Instant end = area.hasEnd() ? Micros.toInstant(area.times().endUs()) : null;
     return new KeepOutArea(
@@ -108,5 +109,15 @@ public final class KeepOutMessages {
     return TypedPosition.read(readable).asOptional().equals(Optional.of(point))
         ? readable
         : KeepOutText.formatPoint(point);
+  }
+
+  /**
+   * Keeps the released wording where it is exact. Its rounding could otherwise understate the
+   * radius.
+   */
+  private static String formatRadius(long mm) {
+    return mm % (TypedDistance.NAUTICAL_MILE_MM / 10) == 0
+        ? Distances.formatSeparation(mm)
+        : KeepOutText.formatRadius(mm);
   }
 }

@@ -61,7 +61,13 @@ public record AgreementText(TermsViews.Terms terms) {
   public List<Sentence> clausesIn(Section section) {
     return terms.clauses().stream()
         .filter(clause -> Section.of(clause.values().getFirst().toString()) == section)
+        .map(AgreementText::withoutJargon)
         .toList();
+  }
+
+  /** Replaces the heading "Epoch", which the API and the commands retain. */
+  public static Sentence withoutJargon(Sentence clause) {
+    return clause.replace(Sentence.of("clause.heading.epoch"), Sentence.of("clause.label.epoch"));
   }
 
   /** Returns the plain sentences of a section. */
