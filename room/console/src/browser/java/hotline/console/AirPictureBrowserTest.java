@@ -7,6 +7,7 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
 import hotline.api.view.traffic.TrackState;
 import hotline.api.view.traffic.TrafficViews;
+import hotline.console.conflict.ConflictText;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -189,9 +190,14 @@ class AirPictureBrowserTest extends BrowserTest {
 
   @Test
   void selectedFlightShowsItsConflictEvenIfThatIsNotImminent() {
+    var distant = SampleConflicts.create(61, "S-61");
+    line.conflicts.add(distant);
     Page page = openPicture();
-    String hasMarker =
-        "chart.airPicture.scene().markers.some(({ key }) => key === '" + CONFLICT_KEY + "')";
+    String markerOf = "chart.airPicture.scene().markers.some(({ key }) => key === 'KEY')";
+    String hasMarker = markerOf.replace("KEY", ConflictText.selectionKey(distant));
+    assertThat(page.evaluate(markerOf.replace("KEY", CONFLICT_KEY)))
+        .as("a conflict with a card")
+        .isEqualTo(true);
     assertThat(page.evaluate(hasMarker)).isEqualTo(false);
 
     page.evaluate("key => hotline.selection.set(key)", "flight:" + Samples.entityId(412));

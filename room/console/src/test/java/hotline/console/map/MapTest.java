@@ -229,8 +229,8 @@ class MapTest {
   void coarseCellsAreSentOnlyForTheNextMinutesAndTheSelection() {
     assertThat(flightsWithCells("/map.json")).containsExactly("South S-0287");
     assertThat(flightsWithCells("/map.json?select=flight:" + Samples.entityId(288)))
-        .contains("S-0288");
-    assertThat(flightsWithCells("/map.json?cells=all&ahead=60")).containsExactly("S-0288");
+        .contains("South S-0288");
+    assertThat(flightsWithCells("/map.json?cells=all&ahead=60")).containsExactly("South S-0288");
     assertThat(flightsWithCells("/map.json?cells=x&ahead=-1&select=flight:/"))
         .containsExactly("South S-0287");
   }

@@ -224,7 +224,7 @@ class StatusAndTermsPagesTest {
     assertThat(line.receivedRequests.getLast())
         .endsWith(
             "release=[centre, redcross], version=null, enteredLater=false, route=null, members=null]");
-    assertThat(screen.fetchHtml("/notices/N-0412")).contains("May be passed on to</dt><dd>nobody");
+    assertThat(screen.fetchHtml("/notices/N-0412")).contains("May be passed on to</dt> <dd>nobody");
   }
 
   @Test

@@ -110,7 +110,7 @@ class HealthItemsTest {
     TodoItem item = itemsWithKeyContaining(entity).getFirst();
     assertThat(item.state()).isEqualTo(State.UNACCEPTED);
     assertThat(titleOf(item)).contains("Flight E37R3", "South", "has left its plan");
-    assertThat(bodyOf(item)).contains("no longer covers");
+    assertThat(bodyOf(item)).contains("Not checked for conflicts");
 
     var _ = AcknowledgeForm.acknowledgeItem(contextForItem(item.key()));
     assertThat(itemsWithKeyContaining(entity))
