@@ -47,7 +47,7 @@ class DemoBrowserTest {
           "NOR3 climbs to FL160",
           "offers to restore the line",
           "south presses Lift",
-          "south presses Offer to restore",
+          "south presses Send the offer",
           "north presses Accept the offer",
           "The line is open again",
           "wants the record to say",
