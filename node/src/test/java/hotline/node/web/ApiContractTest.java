@@ -137,6 +137,8 @@ class ApiContractTest {
       reached.addAll(List.of("readList", "acknowledgeItems", "findAcknowledgement"));
       reached.addAll(List.of("displayImport", "noticeDeclaredAt", "enteredFlight"));
       reached.addAll(List.of("pastSharedTraffic", "flightEvents", "ownTrackIds", "updateReply"));
+      reached.addAll(
+          List.of("onLine", "forFlight", "ifSuspended", "responsesTo", "departedParties"));
       // The node calls this method when it executes a TodoRequest.
       reached.add("acknowledge");
       // Only the rules of the to-do list use this method.

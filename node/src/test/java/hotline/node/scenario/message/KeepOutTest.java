@@ -123,7 +123,7 @@ class KeepOutTest {
       assertThat(keepOuts(line.north()).getFirst())
           .returns(KeepOutCheck.STOPPED, KeepOut::check)
           .returns(null, KeepOut::flights)
-          .matches(each -> each.summary().toString().contains("Ann has switched"));
+          .matches(each -> each.summary().toString().contains("Ann has stopped"));
       assertSucceeded(line.north().submit(new KeepOutRequest.CheckKeepOut(id, true, "Ann")));
       assertThat(keepOuts(line.north()).getFirst().flights()).containsExactly("INSIDE");
 

@@ -10,6 +10,7 @@ import hotline.api.query.TodoApi;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.StatusRequest;
 import hotline.api.view.FlightObstacle;
+import hotline.api.view.NoticeStatus;
 import hotline.api.view.PartyState;
 import hotline.node.scenario.PlannerFixture;
 import hotline.node.scenario.TwoNodes;
@@ -106,11 +107,20 @@ class GuidanceTest {
       assertSucceeded(line.north().submit(new NoticeRequest.Shift(later, 2_000L, null, null)));
       assertSucceeded(line.north().submit(new NoticeRequest.Shift(soon, 2_000L, null, null)));
       line.waitUntil(
-          () -> pilotTitles(line.north()).equals(List.of("Tell NOR2: climb to FL320")),
+          () -> pilotTitles(line.north()).equals(List.of("Tell NOR2: fly at FL320")),
           "the reminder");
       String outdated = line.north().guidance().pilotInstructions().getFirst().id();
 
-      // The pilot may have been told of the climb, so its reversal is an instruction too.
+      // Only an aircraft that is in the air is told to climb.
+      assertSucceeded(
+          line.north().submit(new NoticeRequest.ChangeState(later, NoticeStatus.ACTIVATED)));
+      assertSucceeded(line.north().submit(new NoticeRequest.Shift(later, 2_000L, null, null)));
+      assertThat(line.north().guidance().pilotInstructions().getLast().phrase())
+          .hasToString("NOR3, climb to flight level 340");
+      assertSucceeded(
+          line.north().submit(new NoticeRequest.ChangeState(later, NoticeStatus.ENDED)));
+
+      // The pilot may have been told of the new level, so its reversal is an instruction too.
       assertSucceeded(line.north().submit(new NoticeRequest.Shift(soon, -2_000L, 300L, null)));
       assertThat(
               line.north().submit(new NoticeRequest.ConfirmInstructions(List.of(outdated))).done())
@@ -121,7 +131,7 @@ class GuidanceTest {
           () ->
               pilotTitles(line.north())
                   .toString()
-                  .startsWith("[Tell NOR2: descend to FL300, start at "),
+                  .startsWith("[Tell NOR2: fly at FL300, start at "),
           "the reminder after a restart");
 
       String id = line.north().guidance().pilotInstructions().getFirst().id();
