@@ -31,6 +31,8 @@ class RingingBrowserTest extends CallPageTest {
 
   @Test
   void f2SilencesTheStopFirstAndThenTheRingWithoutOpeningTheMicrophone() {
+    line.alerts.clear(); // A traffic alert would rank above the ring.
+
     setCall(false, CallState.RINGING, null);
     Page page = openPage();
     press(page, "F2");
