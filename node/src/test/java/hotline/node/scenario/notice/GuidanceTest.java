@@ -111,12 +111,12 @@ class GuidanceTest {
           "the reminder");
       String outdated = line.north().guidance().pilotInstructions().getFirst().id();
 
-      // Only an aircraft that is in the air is told to climb.
+      // Only an aircraft that is in the air is told to climb or descend.
       assertSucceeded(
           line.north().submit(new NoticeRequest.ChangeState(later, NoticeStatus.ACTIVATED)));
-      assertSucceeded(line.north().submit(new NoticeRequest.Shift(later, 2_000L, null, null)));
+      assertSucceeded(line.north().submit(new NoticeRequest.Shift(later, -2_000L, null, null)));
       assertThat(line.north().guidance().pilotInstructions().getLast().phrase())
-          .hasToString("NOR3, climb to flight level 340");
+          .hasToString("NOR3, descend to flight level 300");
       assertSucceeded(
           line.north().submit(new NoticeRequest.ChangeState(later, NoticeStatus.ENDED)));
 
