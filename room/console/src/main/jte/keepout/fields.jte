@@ -1,5 +1,4 @@
 <%-- The facts of a keep-out. "ours" states what it means for this party; a preview has no message. --%>
-@import hotline.console.keepout.KeepOutDisplay
 @import hotline.console.page.Format
 @import hotline.console.present.KeepOutPhrases
 @param hotline.console.page.PageContext page

@@ -4,9 +4,10 @@
  * <p>A node stores {@link hotline.safetynet.danger.Danger} by the names of its components. Later
  * versions may add components that can be null, but must not rename any.
  *
- * <p>A danger sounds again at a level that has been absent for 15 s. False positions can cause
- * dangers in bulk, so some share one sound a minute: a danger with two strangers that have jumped,
- * a danger with one while more than 16 have jumped, and a reported aircraft that has jumped.
+ * <p>A danger sounds again at a level that has been absent for 15 s. False positions can cause many
+ * dangers at once, so three kinds share one sound a minute: those between two foreign aircraft
+ * whose positions have jumped, those that involve one such aircraft while more than 16 have jumped,
+ * and those that involve a shared position that has jumped.
  */
 @NullMarked
 package hotline.safetynet.danger;

@@ -5,8 +5,8 @@
  * and the others must have their documented type and range. The package uses no clock or I/O.
  *
  * <p>The members {@code lastPosition}, {@code rr_lat} and {@code rr_lon} are ignored, because these
- * positions are stale or estimated. By {@code seen} and {@code seen_pos}, a repeated position keeps
- * its age while the height stays current.
+ * positions are stale or estimated. The position is dated by {@code seen_pos} and the height by
+ * {@code seen}, so a repeated position grows old while the height stays current.
  */
 @NullMarked
 package hotline.traffic.readsb;

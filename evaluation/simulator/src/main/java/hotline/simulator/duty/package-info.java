@@ -14,8 +14,8 @@
  * <p>The model covers open messages, conflicts, flights that are off their plan or withdrawn, a
  * node that lacks a recorded flight, a dead peer, a silent receiver and a stopped sequencer. The
  * grace period is 6 s of a working link for an urgent statement, and 12 s for a recorded one; after
- * that, no fault excuses a missing item. The row of a flood counts for each message that the
- * officer can read behind it.
+ * that, a missing item is a violation, whatever faults have been injected. A message counts as
+ * listed if the officer can open it from the row that summarises a flood.
  */
 @NullMarked
 package hotline.simulator.duty;
