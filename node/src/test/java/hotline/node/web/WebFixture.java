@@ -36,6 +36,9 @@ import java.util.stream.Stream;
  * can act as a browser or use the API token.
  */
 public final class WebFixture implements AutoCloseable {
+  /** The time allowed for a request to arrive, which no pause of the test's process reaches. */
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
+
   public final RandomLineApi fakeNode;
   public final LineServer server;
   final Path tokenFile;
@@ -48,22 +51,23 @@ public final class WebFixture implements AutoCloseable {
         folder,
         seed,
         HttpClient.newBuilder().cookieHandler(new CookieManager()).build(),
-        SiteConfig.DIRECT);
+        SiteConfig.DIRECT,
+        REQUEST_TIMEOUT);
   }
 
   /** Starts a server that is configured for a reverse proxy. */
   WebFixture(Path folder, SiteConfig site) throws IOException {
-    this(folder, 1, HttpClient.newHttpClient(), site);
+    this(folder, 1, HttpClient.newHttpClient(), site, REQUEST_TIMEOUT);
   }
 
-  private WebFixture(Path folder, long seed, HttpClient browser, SiteConfig site)
+  private WebFixture(
+      Path folder, long seed, HttpClient browser, SiteConfig site, Duration requestTimeout)
       throws IOException {
     client = browser;
     fakeNode = new RandomLineApi(seed);
     tokenFile = folder.resolve("api.token");
     ServerConfig settings =
-        new ServerConfig("127.0.0.1", 0, tokenFile, "north", "a", Duration.ofMillis(300))
-            .withSite(site);
+        new ServerConfig("127.0.0.1", 0, tokenFile, "north", "a", requestTimeout).withSite(site);
     server =
         LineServer.start(
             settings, fakeNode.api(), new RandomLineApi.EchoPeers(), pages, () -> "up 1\n");
@@ -71,8 +75,18 @@ public final class WebFixture implements AutoCloseable {
 
   /** Restarts the server, and returns a fixture that uses the same client and cookies. */
   WebFixture restartServer() throws IOException {
+    return restart(REQUEST_TIMEOUT);
+  }
+
+  /** Restarts the server for a test that waits until an incomplete request is cut off. */
+  public WebFixture restartWithShortTimeout() throws IOException {
+    return restart(Duration.ofSeconds(2));
+  }
+
+  private WebFixture restart(Duration requestTimeout) throws IOException {
     server.close();
-    return new WebFixture(tokenFile.resolveSibling(""), 1, client, SiteConfig.DIRECT);
+    return new WebFixture(
+        tokenFile.resolveSibling(""), 1, client, SiteConfig.DIRECT, requestTimeout);
   }
 
   /** Fake pages that echo the request. */

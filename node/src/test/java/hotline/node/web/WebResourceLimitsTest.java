@@ -74,6 +74,7 @@ class WebResourceLimitsTest {
   @GateTest
   @Test
   void accessIsCheckedBeforeTheBodyIsRead() throws Exception {
+    web = web.restartWithShortTimeout();
     String viewer = signInAndGetCookieHeader("vera");
     String file = "Content-Type: multipart/form-data; boundary=x";
     String large = "Content-Length: 67108864";
@@ -99,6 +100,7 @@ class WebResourceLimitsTest {
   @GateTest
   @Test
   void endlessOrStalledRequestsAreCutOff() throws Exception {
+    web = web.restartWithShortTimeout();
     String chunked =
         formatRequestHead("POST /sign-in", FORM_CONTENT_TYPE_HEADER, "Transfer-Encoding: chunked");
     assertThat(web.sendRawAndReadUntilClosed(chunked + "0".repeat(120_000)))

@@ -115,6 +115,7 @@ class UntrustedWebRequestsTest {
   @GateTest
   @Test
   void unreadBodyIsNotParsedAsAnotherRequest() throws Exception {
+    web = web.restartWithShortTimeout();
     String host = "Host: 127.0.0.1:" + web.server.port() + "\r\n";
     String inner = "GET /line/v1/openapi.json HTTP/1.1\r\n" + host + "\r\n";
     String urgent = "POST /peer/v1/urgent HTTP/1.1\r\n" + host;
@@ -133,6 +134,7 @@ class UntrustedWebRequestsTest {
   @GateTest
   @Test
   void malformedHttpGetsAProblemResponse() throws Exception {
+    web = web.restartWithShortTimeout();
     for (String bytes :
         List.of(
             "GET / HTTP/1.1\r\n\r\n",
@@ -148,6 +150,7 @@ class UntrustedWebRequestsTest {
   @GateTest
   @Test
   void stalledRequestBodyTimesOut() throws Exception {
+    web = web.restartWithShortTimeout();
     String response =
         web.sendRawRequest(
             List.of(
