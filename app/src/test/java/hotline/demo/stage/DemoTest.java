@@ -41,7 +41,7 @@ class DemoTest {
     ChildProgram.ProcessResult result =
         new ChildProgram.ProcessResult(demo.onExit().join().exitValue(), output);
     assertThat(result.exitCode()).as(result.output()).isZero();
-    assertThat(result.output()).doesNotContain("FAILED").contains("50 of 50 checks passed");
+    assertThat(result.output()).doesNotContain("FAILED").contains("51 of 51 checks passed");
     assertThat(result.output())
         .containsSubsequence(
             "Open both duty rooms:  http://127.0.0.1:",
@@ -56,6 +56,7 @@ class DemoTest {
             "The call from North rings",
             "An aircraft without a transponder",
             "NOR7 is not reliably checked",
+            "counts the crossing",
             "declare 270 real flights",
             "The planners resolve",
             "An undeclared aircraft converges",
