@@ -9,12 +9,12 @@ import hotline.api.view.MessageKind;
 import hotline.api.view.OwnershipQuestion;
 import hotline.api.view.traffic.FlightCoverage;
 import hotline.api.view.traffic.TrafficViews;
-import hotline.line.body.Kind;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.service.common.AircraftText;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.message.MessageViews;
+import hotline.node.service.status.PermissionService;
 import hotline.node.service.traffic.TrafficRecorder;
 import hotline.node.service.traffic.TrafficService;
 import hotline.safetynet.SafetyNet;
@@ -102,10 +102,14 @@ public final class OwnershipQuestions {
     String place =
         OwnershipQuestion.formatPlace(position.latNanodegrees(), position.lngNanodegrees());
     Sentence motion = AircraftText.describeMotion(place, pressureFt, trackMillidegrees, null);
+    // A WARNING passes a suspension and the urgent profile, either of which can refuse a QUERY.
+    MessageKind kind =
+        new PermissionService(context).onLine().allows(MessageKind.QUERY)
+            ? MessageKind.QUERY
+            : MessageKind.WARNING;
     List<QuestionDraft> drafts = new ArrayList<>();
     for (String party : context.terms().map(Terms::partyNames).orElse(List.of())) {
       if (!party.equals(context.party())) {
-        MessageKind kind = kindFor(party);
         drafts.add(
             new QuestionDraft(
                 party,
@@ -115,20 +119,6 @@ public final class OwnershipQuestions {
       }
     }
     return drafts;
-  }
-
-  private MessageKind kindFor(String party) {
-    long nowUs = Micros.fromInstant(context.clock().instant());
-    boolean isSuspended =
-        context.read(state ->
-            state.statuses().isSuspended(context.party(), nowUs)
-                || state.statuses().isSuspended(party, nowUs));
-    boolean isRefused =
-        isSuspended
-            && context.terms().filter(each -> each.isAllowedWhileSuspended(Kind.QUERY)).isEmpty();
-    return (isRefused || context.config().urgentProfile().isPresent())
-        ? MessageKind.WARNING
-        : MessageKind.QUERY;
   }
 
   Optional<QuestionContext> contextOf(String id) {
