@@ -64,7 +64,7 @@ final class FlightItems {
     Sentence title = title(alert.state(), loss, first, second);
     ItemKind ended = loss == null ? ItemKind.PAST_SEPARATION_LOSS : ItemKind.CONTACT_LOST;
     TodoItem item =
-        TodoItem.of(past ? ended : live, "traffic:" + alert.number(), alert, title)
+        TodoItem.of(past ? ended : live, alert.itemKey(), alert, title)
             .withRaised(alert.raised())
             .withTime(past ? null : alert.begins().plus(timeOffset));
     // Two false positions at one place are typical of spoofing, and must not sound like a STOP.

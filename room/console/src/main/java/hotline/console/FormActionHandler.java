@@ -8,7 +8,6 @@ import hotline.api.access.Rights;
 import hotline.api.auth.PageAct;
 import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
-import hotline.api.request.AlertRequest;
 import hotline.api.request.BoundaryRequest;
 import hotline.api.request.CallRequest;
 import hotline.api.request.IncidentRequest;
@@ -19,6 +18,7 @@ import hotline.api.request.PlanRequest;
 import hotline.api.request.Request;
 import hotline.api.request.StatusRequest;
 import hotline.api.request.TermsRequest;
+import hotline.api.request.TodoRequest;
 import hotline.api.request.TrafficRequest;
 import hotline.api.request.WatchRequest;
 import hotline.api.view.MessageKind;
@@ -201,7 +201,7 @@ final class FormActionHandler {
   private String nextPage(Request request, Reply reply, String page) {
     return switch (request) {
       case MessageRequest.Accept accept -> "/messages/" + accept.message();
-      case AlertRequest.Accept _ -> "/traffic";
+      case TodoRequest.AcknowledgeItems _ -> "/traffic";
       case Request _ when !reply.done() -> page;
       case MessageRequest.Send _, MessageRequest.AddDetails _ ->
           reply.id() == null ? "/" : "/messages/" + reply.id();

@@ -6,6 +6,7 @@ import hotline.api.view.traffic.AlertCause;
 import hotline.api.view.traffic.AlertHeights;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.AlertViews;
+import hotline.api.view.traffic.DangerOccurrence;
 import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.FeedState;
 import hotline.api.view.traffic.PilotCall;
@@ -13,6 +14,7 @@ import hotline.api.view.traffic.TrackState;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.text.Sentence;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Sample tracks, alerts and feeds. */
 final class SampleTraffic {
@@ -131,6 +133,11 @@ final class SampleTraffic {
 
   /** Returns the sample alert with the given number, state and alarm state. */
   static TrafficViews.Alert alert(long number, String state, String alarm) {
+    return alert(number, state, alarm, null);
+  }
+
+  static TrafficViews.Alert alert(
+      long number, String state, String alarm, @Nullable DangerOccurrence occurrence) {
     TrafficViews.Alert one = alerts().getFirst();
     return new TrafficViews.Alert(
         number,
@@ -148,7 +155,7 @@ final class SampleTraffic {
         null,
         null,
         null,
-        null);
+        occurrence);
   }
 
   static AlertViews.Detail alertDetail(TrafficViews.Alert alert) {

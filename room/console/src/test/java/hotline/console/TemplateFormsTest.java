@@ -114,7 +114,7 @@ class TemplateFormsTest {
             "Ask",
             "Tell",
             "AcknowledgeUndeclared",
-            "AcknowledgeItems",
+            "Accept",
             "RunFeed",
             "Sequencer");
   }

@@ -3,6 +3,7 @@ package hotline.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.view.traffic.AlertViews.Detail;
+import hotline.api.view.traffic.DangerOccurrence;
 import hotline.api.view.traffic.TrackDoubt;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.console.page.Format;
@@ -126,7 +127,8 @@ class TrafficTest {
             "/alerts/5");
     var _ = screen.postForm("/act/todo/accept", "item=traffic:9");
     assertThat(screen.fetchHtml("/")).containsPattern("\"accepted\"\\s+data-key=\"traffic:9\"");
-    assertThat(screen.fetchHtml("/traffic")).contains("Acknowledge 3 alerts", "value=\"8 9 5\"");
+    assertThat(screen.fetchHtml("/traffic"))
+        .contains("Acknowledge 3 alerts", "value=\"traffic:8 traffic:9 traffic:5\"");
   }
 
   @Test
@@ -185,10 +187,28 @@ class TrafficTest {
             "enters the airspace of south KQWM4",
             "may enter the airspace of north TRBD2")
         .contains("045° 12.0 NM from Zurich", "Two aircraft are predicted to lose separation")
-        .contains("/act/alerts/8/warn", "/act/alerts/8/nuisance", "/act/alerts/accept");
+        .contains("/act/alerts/8/warn", "/act/alerts/8/nuisance", "/act/todo/acknowledge");
     assertThat(screen.getPage("/alerts/77").status()).isEqualTo(404);
     line.becomeObserver();
     assertThat(screen.fetchHtml("/alerts/8")).doesNotContain("/act/alerts");
+  }
+
+  @Test
+  void trafficPageDoesNotSilenceAnAlertThatHasWorsenedSinceItWasShown() {
+    line.alerts.clear();
+    line.alerts.add(SampleTraffic.alert(8, "PREDICTED", "UNACCEPTED"));
+    line.alerts.add(SampleTraffic.alert(9, "PREDICTED", "UNACCEPTED"));
+    assertThat(screen.fetchHtml("/traffic"))
+        .contains("name=\"items\" value=\"traffic:8 traffic:9\"");
+    line.alerts.set(
+        1,
+        SampleTraffic.alert(9, "CURRENT", "UNACCEPTED", new DangerOccurrence("traffic:9.2", null)));
+    var _ =
+        screen.postForm("/act/todo/acknowledge", "items=traffic:8 traffic:9&post=duty&officer=Ann");
+    assertThat(screen.fetchHtml("/todo"))
+        .containsPattern("\"accepted\"\\s+data-key=\"traffic:8\"")
+        .containsPattern("\"unaccepted\"\\s+data-key=\"traffic:9.2\"");
+    assertThat(screen.fetchHtml("/alerts/9")).contains("name=\"items\" value=\"traffic:9.2\"");
   }
 
   @Test

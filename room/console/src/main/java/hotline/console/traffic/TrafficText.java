@@ -172,10 +172,10 @@ public final class TrafficText {
         .toList();
   }
 
-  public static List<String> unacknowledgedAlertNumbers(List<Alert> alerts) {
+  public static List<String> unacknowledgedAlertKeys(List<Alert> alerts) {
     return alerts.stream()
         .filter(alert -> alert.life().alarm() != AlertAlarm.ACCEPTED)
-        .map(alert -> Long.toString(alert.number()))
+        .map(Alert::itemKey)
         .toList();
   }
 

@@ -150,7 +150,12 @@ public final class TrafficViews {
       @Nullable Instant closestApproach,
       @Nullable ContactLoss contactLost,
       @Nullable String joinable,
-      @Nullable DangerOccurrence occurrence) {}
+      @Nullable DangerOccurrence occurrence) {
+    /** Returns the key of the alert's item in the to-do list, which names this revision only. */
+    public String itemKey() {
+      return occurrence == null ? "traffic:" + number : occurrence.key();
+    }
+  }
 
   /**
    * The end of an alert whose aircraft were not seen to part or land. The danger may still exist.
