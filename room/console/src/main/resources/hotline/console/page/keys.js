@@ -107,7 +107,7 @@
   // Signs the statements that the node prepares for these fields. This function never throws.
   hotline.sign = async (path, fields) => {
     if (!own || signs()?.dataset.state !== "own") return;
-    const most = /^\/act\/(urgent|calls(\/\w+\/(answer|decline|hang-up))?)$|\/accept$/.test(path) && !path.startsWith("/act/offers/") ? URGENT_MS : ROUTINE_MS;
+    const most = /^\/act\/(urgent|calls(\/\w+\/(answer|decline|hang-up))?)$|\/(accept|acknowledge)$/.test(path) && !path.startsWith("/act/offers/") ? URGENT_MS : ROUTINE_MS;
     const stop = new AbortController();
     const late = new Promise((done) => setTimeout(done, most));
     await Promise.race([late, signRounds(path, fields, stop.signal).catch(() => {})]);
