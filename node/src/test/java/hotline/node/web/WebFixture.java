@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * can act as a browser or use the API token.
  */
 public final class WebFixture implements AutoCloseable {
-  /** The time allowed for a request to arrive, which no pause of the test's process reaches. */
+  /** The time allowed for a request to arrive. It is long enough to outlast a pause of the JVM. */
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
 
   public final RandomLineApi fakeNode;

@@ -102,7 +102,7 @@ public final class OwnershipQuestions {
     String place =
         OwnershipQuestion.formatPlace(position.latNanodegrees(), position.lngNanodegrees());
     Sentence motion = AircraftText.describeMotion(place, pressureFt, trackMillidegrees, null);
-    // A WARNING passes a suspension and the urgent profile, either of which can refuse a QUERY.
+    // A suspension or the urgent profile can forbid a QUERY, but a WARNING is always allowed.
     MessageKind kind =
         new PermissionService(context).onLine().allows(MessageKind.QUERY)
             ? MessageKind.QUERY

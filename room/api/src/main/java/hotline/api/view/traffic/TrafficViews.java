@@ -151,7 +151,9 @@ public final class TrafficViews {
       @Nullable ContactLoss contactLost,
       @Nullable String joinable,
       @Nullable DangerOccurrence occurrence) {
-    /** Returns the key of the alert's item in the to-do list, which names this revision only. */
+    /**
+     * Returns the alert's key in the to-do list. The key changes whenever the alert sounds again.
+     */
     public String itemKey() {
       return occurrence == null ? "traffic:" + number : occurrence.key();
     }
