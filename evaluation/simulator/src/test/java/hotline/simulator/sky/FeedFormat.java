@@ -245,7 +245,9 @@ enum FeedFormat {
     Fix fix = plot.fix();
     boolean hasAddress = plot.sensor() == Sensor.MODE_S_RADAR;
     Bytes record = new Bytes().put(0x9B, 1);
-    record.put(0x0D | (plot.squawk() == 0 ? 0 : 0x40) | (hasAddress ? 0x10 : 0), 1).put(0x24, 1);
+    record.put(0x0D | (plot.squawk() == 0 ? 0 : 0x40) | (hasAddress ? 0x10 : 0), 1);
+    boolean hasHeight = !Double.isNaN(fix.feet());
+    record.put(hasHeight ? 0x24 : 0x04, 1);
     record.put(0x0101, 2).put(timeOfDay(stamp), 3); // I062/010 and 070
     record.angle(fix.lat(), 25, 4).angle(fix.lng(), 25, 4); // I062/105
     record.put(Math.round(fix.eastKnots() * MPS_PER_KNOT * 4), 2); // I062/185
@@ -257,7 +259,10 @@ enum FeedFormat {
       record.put(0x80, 1).put(plot.number(), 3); // I062/380
     }
     record.put(plot.number() & 0xfff, 2).put(0, 1); // I062/040 and 080
-    return record.put(roundedFeet(plot) / 25, 2).put(Math.round(fix.climbFpm() / 6.25), 2);
+    if (hasHeight) {
+      record.put(roundedFeet(plot) / 25, 2); // I062/136
+    }
+    return record.put(Math.round(fix.climbFpm() / 6.25), 2); // I062/220
   }
 
   /** A buffer for big-endian fields. */

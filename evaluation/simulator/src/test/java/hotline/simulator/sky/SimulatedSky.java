@@ -1,5 +1,6 @@
 package hotline.simulator.sky;
 
+import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.query.TodoApi;
 import hotline.api.query.TodoItem;
@@ -168,11 +169,12 @@ final class SimulatedSky implements AutoCloseable {
     }
   }
 
-  void submit(String party, Request request) {
+  Reply submit(String party, Request request) {
     var reply = world.machine(party).api().submit(request);
     if (!reply.done()) {
       throw new IllegalStateException(request + " was refused: " + reply);
     }
+    return reply;
   }
 
   private void awaitRecorded() {
@@ -188,7 +190,8 @@ final class SimulatedSky implements AutoCloseable {
     return machine.api().line().outbox().waiting() > 0;
   }
 
-  private void pause(Duration duration) {
+  /** Runs the nodes without sending them any plot. */
+  void pause(Duration duration) {
     boolean _ = world.runUntil(duration, () -> false, _ -> {});
     if (!world.violations().isEmpty()) {
       throw new IllegalStateException(world.violations().toString());
@@ -218,9 +221,17 @@ final class SimulatedSky implements AutoCloseable {
     if (!plots.isEmpty()) {
       Instant now = world.machine(feed.party()).clock().instant();
       Instant stamp = now.plusMillis(Math.round(1_000 * (feed.clockErrorS() - feed.delayS())));
-      Objects.requireNonNull(sessions.get(feed.party() + feed.name()))
+      session(feed.party(), feed.name())
           .onBytesReceived(feed.format().encode(plots, stamp, tick % 2 == 1));
     }
+  }
+
+  FeedDriver.Session session(String party, String feedName) {
+    return Objects.requireNonNull(sessions.get(party + feedName));
+  }
+
+  Machine machine(String party) {
+    return world.machine(party);
   }
 
   /** Makes aircraft the members of the flight that another one leads. */
