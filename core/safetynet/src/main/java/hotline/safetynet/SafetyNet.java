@@ -102,6 +102,7 @@ public final class SafetyNet {
       tracks.setLimits(settings.limitsByFeed());
       applied = current;
     }
+    tracks.expire(nowUs, picture.flights().trackIds());
     List<Track> all = tracks.at(nowUs);
     MatchedFlights flights = picture.flights();
     try {

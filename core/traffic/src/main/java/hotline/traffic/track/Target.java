@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -455,6 +456,17 @@ final class Target {
 
   boolean isLive(long nowUs) {
     return allTracks().stream().anyMatch(each -> each.state(nowUs) == Track.State.LIVE);
+  }
+
+  /** Returns whether every source has long been silent, and none shows one of the given tracks. */
+  boolean hasExpired(long nowUs, Set<String> retainedIds) {
+    for (SourceTrack each : guests.isEmpty() ? tracks : allTracks()) {
+      if (nowUs - each.values.lastReportUs <= each.limits.lostUs() + Tracks.LOST_RETENTION_US
+          || retainedIds.contains(Objects.requireNonNullElse(each.shownId, key))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   long lastSeenUs() {

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>An unreachable position or height is discarded until further reports confirm the jump. An
  *       impossible height is always discarded, as is an exactly repeated position of a moving
  *       aircraft.
+ *   <li>A lost track remains until {@link #expire} removes it.
  *   <li>At most {@link #LIMIT} tracks are retained. When the table is full, the tracks that have
  *       been silent longest are evicted and counted. Live tracks are never evicted; the new track
  *       is refused instead.
@@ -46,6 +47,11 @@ public final class Tracks {
 
   /** How long an aircraft must be silent to count as lost, unless its feed has other limits. */
   public static final long LOST_US = 60_000_000;
+
+  /** How long a lost track is retained. It outlasts every doubt about the aircraft. */
+  static final long LOST_RETENTION_US = 600_000_000;
+
+  private static final long EXPIRY_INTERVAL_US = 10_000_000;
 
   /**
    * One eviction removes at most the table's capacity divided by this number. Tracks are evicted in
@@ -105,6 +111,7 @@ public final class Tracks {
 
   private int sourceTrackCount;
   private long lastFailedEvictionUs = Long.MIN_VALUE / 2;
+  private long lastExpiryUs = Long.MIN_VALUE / 2;
   private long evictedTrackCount;
   private long refusedReportCount;
   private long unidentifiedReportCount;
@@ -150,6 +157,22 @@ public final class Tracks {
         .filter(target -> target.ownTracks().stream().allMatch(each -> each.feed.equals(feed)))
         .toList()
         .forEach(target -> remove(target.key));
+  }
+
+  /**
+   * Removes the aircraft that have been lost, and have sent nothing, for ten minutes. This method
+   * may be called in every update, because it searches only every ten seconds.
+   *
+   * @param retainedIds the tracks that the caller still needs, however old they are
+   */
+  public void expire(long nowUs, Set<String> retainedIds) {
+    if (Math.abs(nowUs - lastExpiryUs) >= EXPIRY_INTERVAL_US) {
+      lastExpiryUs = nowUs;
+      targetsByKey.values().stream()
+          .filter(each -> each.root().hasExpired(nowUs, retainedIds))
+          .toList()
+          .forEach(each -> remove(each.key));
+    }
   }
 
   /**

@@ -256,6 +256,10 @@ final class Scene implements AutoCloseable {
         .as("items /%s/ among %s", pattern, items);
   }
 
+  List<ItemKind> listedKinds() {
+    return sky().northsList().stream().map(TodoItem::kind).toList();
+  }
+
   void mustList(String pattern) {
     assertListed(pattern).isNotEmpty();
   }

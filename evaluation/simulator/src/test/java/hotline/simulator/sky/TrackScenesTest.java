@@ -5,8 +5,10 @@ import static hotline.simulator.sky.SceneFeed.ADSB;
 import static hotline.simulator.sky.SceneFeed.RADAR;
 import static hotline.simulator.sky.SceneFeed.SECOND_RADAR;
 import static hotline.simulator.sky.SceneFeed.SLOW_RADAR;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.GateTest;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -63,5 +65,27 @@ class TrackScenesTest {
     scene.north.entersSquawk(ours);
     scene.playUntil(150);
     scene.mustNotHaveSounded(0, 150, ALERT);
+  }
+
+  @Test
+  void lostTracksExpireWithoutEndingTheirDangers() {
+    var ours = scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000).at(30).vanishes();
+    var other = scene.aircraft("OTHER", 0, 16).flies(180, 300, 15_000).at(30).vanishes();
+    var jammed = scene.aircraft("JAMMED", 90, 0).flies(0, 300, 30_000).at(30).sendsPosition(false);
+    scene.north.launches(ours);
+    scene.playUntil(680);
+    assertThat(trackIds()).contains(other.address());
+    var listed = scene.listedKinds();
+    scene.playUntil(720);
+    assertThat(trackIds())
+        .contains(ours.address(), jammed.address())
+        .doesNotContain(other.address());
+    assertThat(scene.listedKinds()).isEqualTo(listed);
+    assertThat(scene.north.api().alerts().alert(1).orElseThrow().alert().contactLost()).isNotNull();
+    scene.mustNotHaveSounded(150, 720, "");
+  }
+
+  private List<String> trackIds() {
+    return scene.north.api().traffic().tracks(100).stream().map(each -> each.id()).toList();
   }
 }

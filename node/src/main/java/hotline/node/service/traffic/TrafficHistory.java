@@ -1,6 +1,7 @@
 package hotline.node.service.traffic;
 
 import hotline.api.query.Past.Traffic;
+import hotline.api.view.traffic.TrackState;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.node.store.NodeDatabase;
 import java.io.ByteArrayInputStream;
@@ -65,6 +66,9 @@ final class TrafficHistory implements Closeable {
    */
   private Set<List<Object>> lastAlertStates = Set.of();
 
+  /** The tracks that were not lost in the latest snapshot. A lost track is stored only once. */
+  private Set<String> flyingIds = Set.of();
+
   /** The time of the most recently deleted snapshot. */
   private long lastDeletedSnapshotTimeMs = Long.MIN_VALUE;
 
@@ -99,8 +103,16 @@ final class TrafficHistory implements Closeable {
       lastAlertStates = current;
     }
     if (trackSeries.isSnapshotDue(now, SNAPSHOT_INTERVAL_MS)) {
-      trackSeries.writeSnapshot(
-          new Traffic(now, tracksUpToLimit.apply(TRACKS_PER_SNAPSHOT_MAX), List.of()), false);
+      List<TrafficViews.Track> tracks =
+          tracksUpToLimit.apply(TRACKS_PER_SNAPSHOT_MAX).stream()
+              .filter(each -> each.state() != TrackState.LOST || flyingIds.contains(each.id()))
+              .toList();
+      trackSeries.writeSnapshot(new Traffic(now, tracks, List.of()), false);
+      flyingIds =
+          tracks.stream()
+              .filter(each -> each.state() != TrackState.LOST)
+              .map(TrafficViews.Track::id)
+              .collect(Collectors.toSet());
     }
   }
 

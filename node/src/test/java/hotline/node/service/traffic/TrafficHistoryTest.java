@@ -42,13 +42,16 @@ class TrafficHistoryTest {
   }
 
   private TrafficViews.Track randomTrack() {
-    long lat = random.nextLong(80_000_000_000L);
+    return track(random.nextLong(80_000_000_000L), TrackState.LIVE);
+  }
+
+  private TrafficViews.Track track(long lat, TrackState state) {
     return new TrafficViews.Track(
         Long.toHexString(lat),
         null,
         null,
         "feed",
-        TrackState.LIVE,
+        state,
         0,
         lat,
         lat / 3,
@@ -126,6 +129,26 @@ class TrafficHistoryTest {
       assertThat(history.deleteOldestSnapshots(START_TIME.plusSeconds(100), 1_000_000))
           .as("a larger disk")
           .isTrue();
+    }
+  }
+
+  @Test
+  void lostTrackIsStoredOnlyOnce() throws IOException {
+    try (TrafficHistory history = openHistory(1_000_000)) {
+      for (int second = 0; second <= 10; second += 5) {
+        var tracks =
+            List.of(
+                track(1, TrackState.LIVE),
+                track(2, second == 0 ? TrackState.COASTING : TrackState.LOST),
+                track(3, TrackState.LOST));
+        history.writeDueSnapshots(START_TIME.plusSeconds(second), List.of(), _ -> tracks);
+      }
+      assertThat(tracksAt(history, 5).orElseThrow())
+          .extracting(TrafficViews.Track::state)
+          .containsExactly(TrackState.LIVE, TrackState.LOST);
+      assertThat(tracksAt(history, 10).orElseThrow())
+          .extracting(TrafficViews.Track::id)
+          .containsExactly("1");
     }
   }
 }
