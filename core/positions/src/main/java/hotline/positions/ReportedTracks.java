@@ -17,8 +17,10 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,6 +102,7 @@ public final class ReportedTracks {
   private final Map<EntityId, Received> receivedByFlight = new LinkedHashMap<>();
   private final Deque<Arrival> recentArrivals = new ArrayDeque<>();
   private @Nullable LastBatch lastBatch;
+  private Set<EntityId> flightsInLastBatch = Set.of();
   private long intervalStartUs;
   private int batchesInInterval;
 
@@ -144,6 +147,8 @@ public final class ReportedTracks {
     }
     batchesInInterval++;
     lastBatch = new LastBatch(arrival, batch.status());
+    flightsInLastBatch =
+        batch.reports().stream().map(Report::flight).collect(Collectors.toUnmodifiableSet());
     long signedUs = signingTimeOnTrafficClock(arrival);
     batch.reports().stream()
         .filter(each -> isSendersFlight.test(each.flight()))
@@ -259,10 +264,15 @@ public final class ReportedTracks {
     return Optional.ofNullable(lastBatch);
   }
 
+  public synchronized Set<EntityId> flightsInLastBatch() {
+    return flightsInLastBatch;
+  }
+
   /** Forgets everything that the party has reported. */
   public synchronized void clear() {
     receivedByFlight.clear();
     recentArrivals.clear();
     lastBatch = null;
+    flightsInLastBatch = Set.of();
   }
 }

@@ -5,23 +5,32 @@ import hotline.positions.ReportWatch;
 import hotline.positions.ReportedTracks;
 import hotline.safetynet.advice.AdviceMemory;
 import hotline.safetynet.advice.AlertAdvisor;
-import hotline.safetynet.danger.CheckFindings;
+import hotline.safetynet.danger.AreaFindings;
+import hotline.safetynet.danger.CheckedTraffic;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerKind;
 import hotline.safetynet.danger.DangerRegister;
 import hotline.safetynet.danger.Dangers;
+import hotline.safetynet.danger.PairFindings;
+import hotline.safetynet.danger.Sightings;
 import hotline.safetynet.picture.WatchSettings;
 import hotline.traffic.area.AreaWatch;
+import hotline.traffic.area.ProtectedArea;
 import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.AircraftAdvice;
 import hotline.traffic.watch.LiveWatch;
+import hotline.traffic.watch.Situation;
 import hotline.traffic.watch.Surroundings;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,28 +38,25 @@ import org.jspecify.annotations.Nullable;
  * that a report can only add dangers. Only {@link #tracks} may be called by several threads.
  */
 public final class ReportCheck {
-  /** How long positions may be lacking before that sounds. Time with positions makes up for it. */
-  private static final long LACK_MAX_US = 15_000_000;
-
-  private static final long SOUND_SPACING_US = 60_000_000;
-
-  /** The most that one update counts for, since a party is not to blame for this node's pauses. */
-  private static final long STEP_MAX_US = 2_000_000;
-
+  private final String party;
   private final ReportedTracks tracks;
   private final Dangers alerts;
   private final Dangers intrusions;
   private final AlertAdvisor advisor;
   private final LiveWatch pairWatch =
       new LiveWatch(WatchSettings.DEFAULT_MINIMA, WatchSettings.DEFAULT.lookAheadS());
+  private final Sightings pairSightings = new Sightings();
+  private final Sightings areaSightings = new Sightings();
   private final AreaWatch areaWatch = new AreaWatch();
   private final ReportWatch watch = new ReportWatch(pairWatch, areaWatch);
-  private long lackUs;
-  private long lastJudgedUs;
-  private long lastSoundUs;
-  private @Nullable Long missedSinceUs;
+
+  /** When the last of the party's reports became too old, in µs since 1970 UTC. */
+  private @Nullable Long silentSinceUs;
+
+  private final PositionLack lack = new PositionLack();
 
   ReportCheck(String party, DangerRegister dangers, AdviceMemory memory) {
+    this.party = party;
     tracks = new ReportedTracks(party);
     alerts = dangers.of(DangerKind.REPORTED_ALERT, party);
     intrusions = dangers.of(DangerKind.REPORTED_AREA, party);
@@ -87,17 +93,58 @@ public final class ReportCheck {
 
   /** Checks the reported tracks against what this node knows without them. */
   public void update(
-      Collection<Track> reported, OwnPicture own, FeedOutages outages, long clockOffsetUs) {
+      Collection<Track> reported, OwnPicture own, FeedOutages ofFeeds, long clockOffsetUs) {
+    long utcUs = own.nowUs() + clockOffsetUs;
+    FeedOutages outages = withSilence(ofFeeds, reported, utcUs);
     pairWatch.setOutages(outages);
+    areaWatch.setOutages(outages);
     pairWatch.setClockOffsetUs(clockOffsetUs);
     areaWatch.setClockOffsetUs(clockOffsetUs);
     ReportWatch.Result result = watch.update(reported, own);
-    Supplier<CheckFindings> findings =
-        () -> new CheckFindings(own.nowUs(), pairWatch.scene(), result.tracks(), own.ownTrackIds());
-    alerts.update(findings.get().ofPairs(result.alerts(), Set.of()), pairWatch.isWhole());
+    Function<Boolean, CheckedTraffic> traffic =
+        isComplete ->
+            new CheckedTraffic(
+                own.nowUs(),
+                pairWatch.scene(),
+                result.tracks(),
+                own.ownTrackIds(),
+                outages,
+                isComplete);
+    Set<Long> distinct =
+        result.alerts().stream().map(Situation::number).collect(Collectors.toSet());
+    alerts.update(
+        new PairFindings(
+            traffic.apply(pairWatch.isWhole()),
+            pairWatch.situations(),
+            Set.of(),
+            each -> !distinct.contains(each.number()),
+            alerts.list(),
+            pairSightings),
+        own.nowUs(),
+        utcUs);
+    Map<String, ProtectedArea> areas = new HashMap<>();
+    own.areas().forEach(each -> areas.put(each.id(), each));
     intrusions.update(
-        findings.get().ofAreas(areaWatch, _ -> null, _ -> false, (_, _) -> false),
-        areaWatch.isComplete());
+        new AreaFindings(
+            traffic.apply(areaWatch.isComplete()),
+            areaWatch,
+            areas::get,
+            intrusions.list(),
+            areaSightings),
+        own.nowUs(),
+        utcUs);
+  }
+
+  /** Adds the party to the outages if all of its reports have ceased. */
+  private FeedOutages withSilence(FeedOutages outages, Collection<Track> reported, long utcUs) {
+    if (reported.stream().anyMatch(each -> each.state() == Track.State.LIVE)) {
+      silentSinceUs = null;
+      return outages;
+    }
+    silentSinceUs = Objects.requireNonNullElse(silentSinceUs, utcUs);
+    Map<String, Long> silent = new HashMap<>(outages.silentSinceUs());
+    silent.putIfAbsent(party, silentSinceUs);
+    return new FeedOutages(outages.failedSinceUs(), silent, outages.finished());
   }
 
   /** Returns false if the last update reached a limit, so that dangers may be missing. */
@@ -105,29 +152,7 @@ public final class ReportCheck {
     return pairWatch.isWhole() && areaWatch.isComplete();
   }
 
-  /**
-   * Notes whether positions that this party needs are lacking. Returns when that began to sound, in
-   * µs since 1970 UTC, or null if it does not. It begins at most once a minute.
-   *
-   * @param lastedUs for how long the lack is known to have lasted, at most 15 s
-   */
-  public @Nullable Long judgeLack(boolean isLacking, long lastedUs, long nowUs, long utcUs) {
-    long stepUs = Math.min(nowUs - lastJudgedUs, STEP_MAX_US);
-    lastJudgedUs = nowUs;
-    lackUs =
-        Math.clamp(lackUs + (isLacking ? stepUs : -stepUs), isLacking ? lastedUs : 0, LACK_MAX_US);
-    if (!isLacking) {
-      missedSinceUs = null;
-    } else if (missedSinceUs == null
-        && lackUs == LACK_MAX_US
-        && nowUs - lastSoundUs >= SOUND_SPACING_US) {
-      missedSinceUs = utcUs;
-      lastSoundUs = nowUs;
-    }
-    return missedSinceUs;
-  }
-
-  public boolean isMissed() {
-    return missedSinceUs != null;
+  public PositionLack lack() {
+    return lack;
   }
 }

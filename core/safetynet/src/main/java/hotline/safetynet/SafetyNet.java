@@ -5,11 +5,13 @@ import hotline.safetynet.advice.AdviceMemory;
 import hotline.safetynet.advice.AlertAdvisor;
 import hotline.safetynet.area.AreaCheck;
 import hotline.safetynet.boundary.CrossingLog;
-import hotline.safetynet.danger.CheckFindings;
+import hotline.safetynet.danger.CheckedTraffic;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerKind;
 import hotline.safetynet.danger.DangerRegister;
 import hotline.safetynet.danger.Dangers;
+import hotline.safetynet.danger.PairFindings;
+import hotline.safetynet.danger.Sightings;
 import hotline.safetynet.flight.DeclaredPlans;
 import hotline.safetynet.flight.FlightWatch;
 import hotline.safetynet.flight.MatchedFlights;
@@ -53,6 +55,7 @@ public final class SafetyNet {
       new LiveWatch(WatchSettings.DEFAULT_MINIMA, WatchSettings.DEFAULT.lookAheadS());
   private final CheckedAircraft checkedAircraft = new CheckedAircraft();
   private final UnreliableTracks unreliableTracks = new UnreliableTracks(checkedAircraft);
+  private final Sightings sightings = new Sightings();
   private final AdviceMemory adviceMemory = new AdviceMemory();
   private final Map<String, ReportCheck> reportsByParty = new HashMap<>();
   private final DangerRegister dangers;
@@ -131,11 +134,17 @@ public final class SafetyNet {
             flights,
             outages,
             totals);
-    var findings = new CheckFindings(nowUs, picture.scene(), all, ownIds);
-    alerts()
-        .update(
-            findings.ofPairs(picture.situations(), pairWatch.trustedSituations()),
-            totals.isComplete());
+    var traffic =
+        new CheckedTraffic(nowUs, picture.scene(), all, ownIds, outages, totals.isComplete());
+    var findings =
+        new PairFindings(
+            traffic,
+            picture.situations(),
+            pairWatch.trustedSituations(),
+            _ -> false,
+            alerts().list(),
+            sightings);
+    alerts().update(findings, nowUs, picture.utcUs());
     reviewDoubts();
   }
 

@@ -14,6 +14,7 @@ import hotline.safetynet.danger.DangerKind;
 import hotline.safetynet.danger.Dangers;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,7 +32,11 @@ public final class DangerItems {
 
   /** Returns how the list knows the latest revision of a danger. */
   public static DangerOccurrence occurrenceOf(Danger danger) {
-    return new DangerOccurrence(keyOf(danger, danger.revision()), danger.cause());
+    return new DangerOccurrence(
+        keyOf(danger, danger.revision()),
+        danger.cause(),
+        danger.lossCause().orElse(null),
+        danger.soundsAfterItsEnd() || !danger.departed().isEmpty() ? danger.departed() : null);
   }
 
   /** Returns the id of a danger that rests on a report. It changes with the revision. */
@@ -47,6 +52,13 @@ public final class DangerItems {
           (danger.has(DangerEvent.Type.CONTACT_LOST, revision) ? "contact-lost:" : "traffic:")
               + danger.number()
               + (revision == 1 ? "" : "." + revision);
+      case AIRCRAFT_LOSS, DEVIATION, EMERGENCY ->
+          "aircraft-"
+              + danger.kind().name().toLowerCase(Locale.ROOT)
+              + ":"
+              + danger.number()
+              + "."
+              + revision;
       case AREA -> "proximity:" + danger.number() + "." + revision;
       case REPORTED_ALERT, REPORTED_AREA ->
           "reported-" + danger.party() + ":" + reportedIdOf(danger, revision);
@@ -60,7 +72,11 @@ public final class DangerItems {
 
   private Optional<Acknowledgement> find(Danger danger, int revision) {
     PagingTopic topic =
-        danger.kind() == DangerKind.AREA ? PagingTopic.PROXIMITY : PagingTopic.TRAFFIC;
+        switch (danger.kind()) {
+          case AREA -> PagingTopic.PROXIMITY;
+          case ALERT, REPORTED_ALERT, REPORTED_AREA -> PagingTopic.TRAFFIC;
+          case AIRCRAFT_LOSS, DEVIATION, EMERGENCY -> PagingTopic.OFF_PLAN;
+        };
     return todo.findAcknowledgement(TodoItem.occurrenceIdOf(topic, keyOf(danger, revision)));
   }
 

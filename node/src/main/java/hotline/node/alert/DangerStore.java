@@ -24,7 +24,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores the dangers, the doubts and the log of encounters in {@code alerts.db}. The table {@code
- * alert}, which earlier releases use too, has the numbers and the statistics of the alerts. This
+ * alert}, which earlier releases use too, has the numbers and the statistics of the alerts. Dangers
+ * of one aircraft have a table of their own, because release 0.6.0 cannot read their kinds. This
  * class is thread-safe.
  */
 final class DangerStore implements Closeable {
@@ -45,6 +46,8 @@ final class DangerStore implements Closeable {
           "CREATE TABLE IF NOT EXISTS danger (kind TEXT, party TEXT, number INTEGER, at_us INTEGER,"
               + " unsettled INTEGER, json TEXT, PRIMARY KEY (kind, party, number)) STRICT",
           "CREATE INDEX IF NOT EXISTS danger_by_time ON danger (unsettled, at_us)",
+          "CREATE TABLE IF NOT EXISTS aircraft_danger (kind TEXT, party TEXT, number INTEGER,"
+              + " at_us INTEGER, unsettled INTEGER, json TEXT, PRIMARY KEY (kind, party, number)) STRICT",
           "CREATE TABLE IF NOT EXISTS crossing (number INTEGER PRIMARY KEY, at_us INTEGER, json TEXT) STRICT",
           "CREATE INDEX IF NOT EXISTS crossing_by_time ON crossing (at_us)",
           "CREATE TABLE IF NOT EXISTS carried (id INTEGER PRIMARY KEY, json TEXT) STRICT");
@@ -69,6 +72,7 @@ final class DangerStore implements Closeable {
     database
         .read(
             "SELECT kind, party, MAX(number) FROM danger GROUP BY kind, party"
+                + " UNION SELECT kind, party, MAX(number) FROM aircraft_danger GROUP BY kind, party"
                 + " UNION SELECT 'ALERT', '', MAX(id) FROM alert",
             row ->
                 new LastNumber(
@@ -86,7 +90,11 @@ final class DangerStore implements Closeable {
                         + CrossingLog.CROSSINGS_MAX,
                     SeenCrossing.class)
                 .reversed());
-    for (Danger each : read("SELECT json FROM danger WHERE unsettled = 1", Danger.class)) {
+    for (Danger each :
+        read(
+            "SELECT json FROM danger WHERE unsettled = 1"
+                + " UNION ALL SELECT json FROM aircraft_danger WHERE unsettled = 1",
+            Danger.class)) {
       net.dangers().of(each.kind(), each.party()).restore(each, nowUs);
     }
     read("SELECT json FROM carried", SafetyNet.Carried.class)
@@ -112,15 +120,19 @@ final class DangerStore implements Closeable {
         boolean isSettled =
             each.hasEnded()
                 || (!each.isOpen() && each.has(DangerEvent.Type.ACKNOWLEDGED, each.revision()));
+        boolean isEncounter = !each.kind().concernsOneAircraft();
         database.executeUpdate(
-            "REPLACE INTO danger VALUES (?, ?, ?, ?, ?, ?)",
+            "REPLACE INTO %s VALUES (?, ?, ?, ?, ?, ?)"
+                .formatted(isEncounter ? "danger" : "aircraft_danger"),
             each.kind().name(),
             each.party(),
             each.number(),
             nowUs,
             isSettled ? 0 : 1,
             JsonMapper.shared().writeValueAsString(each));
-        encounters.save(each, toNodeTime.apply(each.raisedUs()));
+        if (isEncounter) {
+          encounters.save(each, toNodeTime.apply(each.raisedUs()));
+        }
         if (each.kind() == DangerKind.ALERT) {
           saveStatistics(each, nowUs);
         }
@@ -169,6 +181,8 @@ final class DangerStore implements Closeable {
     database.executeUpdate(
         "DELETE FROM alert WHERE id <= (SELECT MAX(id) FROM alert) - ?", STORED_MAX);
     database.executeUpdate("DELETE FROM danger WHERE unsettled = 0 AND at_us < ?", expiryUs);
+    database.executeUpdate(
+        "DELETE FROM aircraft_danger WHERE unsettled = 0 AND at_us < ?", expiryUs);
     database.executeUpdate(
         "DELETE FROM crossing WHERE at_us < ? OR number <= (SELECT MAX(number) FROM crossing) - ?",
         expiryUs,

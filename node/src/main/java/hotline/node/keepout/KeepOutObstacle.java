@@ -6,16 +6,24 @@ import hotline.airspace.Volume;
 import hotline.traffic.area.ProtectedArea;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A keep-out against which flights and aircraft are checked.
  *
  * @param id the id of its message
+ * @param replaces the id of its previous version, if it has one
  * @param own whether this party sent it
  * @param volumes its airspace, during its period by the clocks of both parties. They all have the
  *     same heights and times.
  */
-public record KeepOutObstacle(String id, String party, boolean own, List<Volume> volumes) {
+public record KeepOutObstacle(
+    String id, @Nullable String replaces, String party, boolean own, List<Volume> volumes) {
+  /** Creates the first version of a keep-out. */
+  public KeepOutObstacle(String id, String party, boolean own, List<Volume> volumes) {
+    this(id, null, party, own, volumes);
+  }
+
   public KeepOutObstacle {
     volumes = List.copyOf(volumes);
   }

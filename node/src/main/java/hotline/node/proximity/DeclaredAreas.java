@@ -91,9 +91,11 @@ final class DeclaredAreas {
       // Whoever has sent a keep-out, this party's aircraft are checked against it.
       areas.add(
           new DeclaredArea(
-              null, AreaTitle.ofKeepOut(each.id(), each.party(), false), each.toArea(false)));
+              null,
+              AreaTitle.ofKeepOut(each.id(), each.replaces(), each.party(), false),
+              each.toArea(false)));
       if (each.own()) {
-        AreaTitle title = AreaTitle.ofKeepOut(each.id(), each.party(), true);
+        AreaTitle title = AreaTitle.ofKeepOut(each.id(), each.replaces(), each.party(), true);
         areas.add(
             new DeclaredArea(
                 null,

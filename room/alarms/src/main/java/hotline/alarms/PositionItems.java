@@ -87,7 +87,15 @@ public final class PositionItems {
             "positions.item",
             direction(link),
             Sentence.displayNameOf("positions.state", link.state()));
-    // One lack sounds once, however often the party changes its form.
+    if (!link.droppedOut().isEmpty()) {
+      title =
+          Sentence.of(
+              "positions.dropped-out",
+              title,
+              ContactLossItems.names(
+                  link.droppedOut().stream().map(TitleNames::flightCode).toList()));
+    }
+    // A change of the party's state alone does not sound again.
     Object stage = Objects.requireNonNullElse(link.missedSince(), link.state());
     TodoItem item =
         TodoItem.of(

@@ -175,7 +175,8 @@ class RightsTest {
                     List.of(),
                     null,
                     0,
-                    null))
+                    null,
+                    List.of()))
             .toList();
     line.sharedTraffic =
         new PositionViews.SharedTraffic(Samples.NOW, links, List.of(), List.of(), null, 0);

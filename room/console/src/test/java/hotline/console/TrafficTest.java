@@ -202,7 +202,8 @@ class TrafficTest {
         .contains("name=\"items\" value=\"traffic:8 traffic:9\"");
     line.alerts.set(
         1,
-        SampleTraffic.alert(9, "CURRENT", "UNACCEPTED", new DangerOccurrence("traffic:9.2", null)));
+        SampleTraffic.alert(
+            9, "CURRENT", "UNACCEPTED", new DangerOccurrence("traffic:9.2", null, null, null)));
     var _ =
         screen.postForm("/act/todo/acknowledge", "items=traffic:8 traffic:9&post=duty&officer=Ann");
     assertThat(screen.fetchHtml("/todo"))

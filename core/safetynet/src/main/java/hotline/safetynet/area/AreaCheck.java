@@ -2,10 +2,12 @@ package hotline.safetynet.area;
 
 import hotline.line.base.EntityId;
 import hotline.safetynet.boundary.CrossingLog;
+import hotline.safetynet.danger.AreaFindings;
 import hotline.safetynet.danger.AreaTitle;
-import hotline.safetynet.danger.CheckFindings;
-import hotline.safetynet.danger.DangerFacts;
+import hotline.safetynet.danger.CheckedTraffic;
+import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.Dangers;
+import hotline.safetynet.danger.Sightings;
 import hotline.safetynet.flight.IdentifiedFlight;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.area.AreaWarning;
@@ -16,12 +18,12 @@ import hotline.traffic.watch.AircraftState;
 import hotline.traffic.watch.Situation;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +50,7 @@ public final class AreaCheck {
   private final AgreedLineAreas lines;
   private final ClosedAreas closedAreas = new ClosedAreas();
   private final AreaWatch watch = new AreaWatch();
+  private final Sightings sightings = new Sightings();
   private final CorridorWatch corridors = new CorridorWatch();
 
   public AreaCheck(Dangers dangers, CrossingLog crossings) {
@@ -58,8 +61,8 @@ public final class AreaCheck {
   /**
    * Checks a picture.
    *
-   * @param areas the areas within reach, and those of the dangers that have not ended. The warning
-   *     for an area that is omitted ends, because its plan is then taken to be over.
+   * @param areas the areas within reach, and those of the dangers that have not ended. If neither
+   *     an area nor a new version of it is given, its plan is over.
    */
   public Result update(
       TrafficPicture picture,
@@ -76,6 +79,7 @@ public final class AreaCheck {
         closedAreas.update(
             picture,
             areas.stream().filter(each -> each.title().forStrangers()).toList(),
+            dangers.list(),
             datumMarginFt));
     Map<String, Map<String, Intrusion>> intrusions = new HashMap<>();
     for (Searched each : searched) {
@@ -95,34 +99,73 @@ public final class AreaCheck {
         datumMarginFt,
         intrusions);
     Set<EntityId> offTheirPaths = corridors.update(picture, flights, source);
-    Map<Long, DangerFacts> earlier = new HashMap<>();
-    dangers.list().forEach(each -> earlier.put(each.warning().number(), each.facts()));
-    Function<AreaWarning, @Nullable AreaTitle> titles =
-        each -> {
-          DeclaredArea area = byId.get(each.area());
-          DangerFacts known = earlier.get(each.number());
-          return area != null ? area.title() : known == null ? null : known.title();
-        };
-    // A warning that has once sounded is never quiet again.
-    Predicate<AreaWarning> isQuiet =
-        each -> {
-          DeclaredArea area = byId.get(each.area());
-          DangerFacts known = earlier.get(each.number());
-          return (known == null || known.isQuiet())
-              && each.lostContact() == null
-              && (each.state() == Situation.State.PAST
-                  || area == null
-                  || each.intrusions().stream()
-                      .allMatch(one -> closedAreas.wasThereAtStart(each.area(), one.track()))
-                  || corridors.isSeparatedFromIntruders(area, each, source));
-        };
-    var findings =
-        new CheckFindings(
-            picture.nowUs(), picture.scene(), picture.tracks(), picture.flights().trackIds());
     boolean isComplete = watch.isComplete() && closedAreas.isComplete();
+    var traffic =
+        new CheckedTraffic(
+            picture.nowUs(),
+            picture.scene(),
+            picture.tracks(),
+            picture.flights().trackIds(),
+            picture.outages(),
+            isComplete);
     dangers.update(
-        findings.ofAreas(watch, titles, isQuiet, closedAreas::wasThereAtStart), isComplete);
+        new AreaFindings(traffic, watch, new CurrentAreas(byId, source), dangers.list(), sightings),
+        picture.nowUs(),
+        picture.utcUs());
     return new Result(offTheirPaths, isComplete);
+  }
+
+  /** The areas of one update. */
+  private final class CurrentAreas implements AreaFindings.Areas {
+    private final Map<String, DeclaredArea> byId;
+    private final CorridorSource source;
+
+    /** The numbers of the warnings that have sounded, and are therefore never quiet again. */
+    private final Set<Long> sounded = new HashSet<>();
+
+    CurrentAreas(Map<String, DeclaredArea> byId, CorridorSource source) {
+      this.byId = byId;
+      this.source = source;
+      dangers.list().stream()
+          .filter(each -> !each.facts().isQuiet())
+          .forEach(each -> sounded.add(each.warning().number()));
+    }
+
+    @Override
+    public @Nullable ProtectedArea find(String id) {
+      DeclaredArea found = byId.get(id);
+      return found == null ? null : found.area();
+    }
+
+    @Override
+    public @Nullable AreaTitle successorOf(Danger danger) {
+      return byId.values().stream()
+          .filter(each -> each.area().enabled())
+          .map(DeclaredArea::title)
+          .filter(each -> each.continues(danger.title()))
+          .findFirst()
+          .orElse(null);
+    }
+
+    @Override
+    public AreaTitle titleOf(AreaWarning warning) {
+      return Objects.requireNonNull(byId.get(warning.area())).title();
+    }
+
+    @Override
+    public boolean isQuiet(AreaWarning warning) {
+      return !sounded.contains(warning.number())
+          && (warning.state() == Situation.State.PAST
+              || warning.intrusions().stream()
+                  .allMatch(each -> wasThereWhenSent(warning.area(), each.track()))
+              || corridors.isSeparatedFromIntruders(
+                  Objects.requireNonNull(byId.get(warning.area())), warning, source));
+    }
+
+    @Override
+    public boolean wasThereWhenSent(String area, String track) {
+      return closedAreas.wasThereWhenSent(area, track);
+    }
   }
 
   /** Returns the warnings that some areas would raise now. Any thread may call this method. */

@@ -2,6 +2,7 @@ package hotline.safetynet.danger;
 
 import hotline.line.base.EntityId;
 import java.util.HexFormat;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     the area covers the whole flight
  * @param line the title of the agreed line that the flight must not cross; null for airspace
  * @param forStrangers whether other aircraft are checked against this party's keep-out
+ * @param replaces the ID of the previous version of a keep-out, if it has one
  */
 public record AreaTitle(
     String entity,
@@ -22,13 +24,35 @@ public record AreaTitle(
     @Nullable String label,
     int firstVolume,
     @Nullable String line,
-    boolean forStrangers) {
-  public static AreaTitle ofKeepOut(String id, String party, boolean forStrangers) {
-    return new AreaTitle(id, party, null, null, 0, null, forStrangers);
+    boolean forStrangers,
+    @Nullable String replaces) {
+  /** Creates the title of a flight's area. */
+  public AreaTitle(
+      String entity,
+      String party,
+      @Nullable String category,
+      @Nullable String label,
+      int firstVolume,
+      @Nullable String line,
+      boolean forStrangers) {
+    this(entity, party, category, label, firstVolume, line, forStrangers, null);
+  }
+
+  public static AreaTitle ofKeepOut(
+      String id, @Nullable String replaces, String party, boolean forStrangers) {
+    return new AreaTitle(id, party, null, null, 0, null, forStrangers, replaces);
   }
 
   public AreaTitle forLine(String title) {
     return new AreaTitle(entity, party, category, label, 0, title, false);
+  }
+
+  /** Returns whether this area continues another, in the same or the next version of its plan. */
+  public boolean continues(AreaTitle other) {
+    return (entity.equals(other.entity) || other.entity.equals(replaces))
+        && party.equals(other.party)
+        && Objects.equals(line, other.line)
+        && forStrangers == other.forStrangers;
   }
 
   /** Returns the flight of an area that is not a keep-out. */

@@ -6,7 +6,7 @@ package hotline.safetynet.danger;
  * @param subject the aircraft to which the aspect applies; empty if it applies to a pair
  * @param degree distinguishes the aspects of one type and subject
  */
-record Aspect(DangerEvent.Type type, String subject, int degree) {
+public record Aspect(DangerEvent.Type type, String subject, int degree) {
   /** How long a level must be absent to be news again, so that it does not sound at a threshold. */
   private static final long LEVEL_HOLD_US = 15_000_000;
 

@@ -44,12 +44,16 @@ public record Danger(
     return Objects.requireNonNull(facts.title());
   }
 
+  Danger withTitle(AreaTitle title) {
+    var next =
+        new DangerFacts(
+            null, warning(), title, facts.aircraft(), false, facts.isQuiet(), facts.place());
+    return new Danger(kind, party, number, revision, cause, next, place, events);
+  }
+
   /** Returns the aircraft that has the given track. */
   public DangerFacts.Involved aircraft(String id) {
-    return facts.aircraft().stream()
-        .filter(each -> each.id().equals(id))
-        .findFirst()
-        .orElseGet(() -> new DangerFacts.Involved(id, null, false, false));
+    return facts.aircraft(id);
   }
 
   public Stream<String> trackIds() {
@@ -74,6 +78,33 @@ public record Danger(
     return events.reversed().stream()
         .filter(each -> List.of(types).contains(each.type()))
         .findFirst();
+  }
+
+  /**
+   * Returns the cause that a lost contact shares with those of the same aircraft, or empty if it
+   * belongs to an outage.
+   */
+  public Optional<String> lossCause() {
+    return latest(DangerEvent.Type.CONTACT_LOST)
+        .map(DangerEvent::detail)
+        .filter(each -> facts.lostContact() != null && !each.isEmpty());
+  }
+
+  /** Returns whether the danger ended while its latest sound waited for a ration. */
+  public boolean soundsAfterItsEnd() {
+    return hasEnded()
+        && latest(DangerEvent.Type.ENDED).filter(each -> each.revision() < revision).isPresent();
+  }
+
+  /** Returns the names of the aircraft that left while the latest sound waited for a ration. */
+  public List<String> departed() {
+    return events.stream()
+        .filter(each -> each.revision() == revision && !each.detail().isEmpty())
+        .filter(each ->
+            each.type() == DangerEvent.Type.RAISED || each.type() == DangerEvent.Type.INFRINGED)
+        .map(DangerEvent::detail)
+        .distinct()
+        .toList();
   }
 
   /** Returns the event by which the danger is marked as a nuisance, if it is. */

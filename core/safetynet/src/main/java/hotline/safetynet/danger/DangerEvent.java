@@ -6,7 +6,9 @@ package hotline.safetynet.danger;
  * @param atUs the time, in µs since 1970 UTC
  * @param revision the revision that the event began, or to which it refers
  * @param name the officer who acted or the aircraft concerned; otherwise empty
- * @param detail the advised action or the ID of the WARNING; otherwise empty
+ * @param detail the advised action, the ID of the WARNING, the {@link Evidence} of an end, the
+ *     cause of a lost contact that is no outage, or the name of an aircraft that had left before
+ *     its sound; otherwise empty
  */
 public record DangerEvent(Type type, long atUs, int revision, String name, String detail) {
   /**

@@ -9,5 +9,16 @@ public enum DangerKind {
   /** An aircraft that another party reports is too close to one of the feeds. */
   REPORTED_ALERT,
   /** An aircraft that another party reports is in this party's airspace. */
-  REPORTED_AREA
+  REPORTED_AREA,
+  /** An aircraft of this party is no longer checked. */
+  AIRCRAFT_LOSS,
+  /** An aircraft of this party does not fly as declared. */
+  DEVIATION,
+  /** An aircraft of this party reports an emergency. */
+  EMERGENCY;
+
+  /** Returns whether the facts are an {@link AircraftCondition}, and not those of an encounter. */
+  public boolean concernsOneAircraft() {
+    return this == AIRCRAFT_LOSS || this == DEVIATION || this == EMERGENCY;
+  }
 }

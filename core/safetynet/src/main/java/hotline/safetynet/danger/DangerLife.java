@@ -5,8 +5,9 @@ import hotline.traffic.track.LostContact;
 import hotline.traffic.watch.Situation;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,16 +18,32 @@ import org.jspecify.annotations.Nullable;
 final class DangerLife {
   private static final int EVENTS_MAX = 100;
 
+  /** Limits the events of one sound, and the aspects that wait for a ration. */
+  private static final int NEWS_MAX = 32;
+
+  /**
+   * An aspect of which the officer has not been told yet.
+   *
+   * @param name the name of its aircraft, which may have left by the time of the sound
+   * @param detail the detail of its event
+   */
+  private record Waiting(String ration, long sinceUs, String name, String detail) {}
+
   DangerFacts facts;
 
   /** Whether the history or the state has changed since {@link Dangers} last looked. */
   boolean hasChanged;
 
-  /** For a restored danger, the last time at which one of its aircraft was still missing. */
-  long missedUs;
+  /** When the danger was last present or restored, or when it ended, on the tracks' clock. */
+  long lastUs;
 
   final long number;
   private final Map<Aspect, Long> lastPresentUs = new HashMap<>();
+  private final Map<Aspect, Waiting> waiting = new LinkedHashMap<>();
+
+  /** The ration under which each subject was last found. The loss of that subject shares it. */
+  private final Map<String, String> rationsBySubject = new HashMap<>();
+
   private List<DangerEvent> events = List.of();
   private int revision;
   private @Nullable String cause;
@@ -37,86 +54,134 @@ final class DangerLife {
     this.facts = facts;
   }
 
-  /** Continues a stored danger as a lost contact. */
+  /** Continues a stored danger as a lost contact. All restored dangers share one outage. */
   DangerLife(Danger stored, long nowUs) {
-    this(
-        stored.number(),
-        stored
-            .facts()
-            .asPast(-stored.number(), new LostContact(stored.trackIds().toList(), "", nowUs)));
+    var loss = new LostContact(stored.trackIds().toList(), "", nowUs);
+    this(stored.number(), stored.facts().asPast(-stored.number(), loss));
     events = stored.events();
-    revision = stored.revision();
+    revision = stored.revision() + 1;
     place = stored.place();
-    missedUs = nowUs;
-    sound(List.of(new Aspect(DangerEvent.Type.CONTACT_LOST, "", 0)), null, nowUs);
+    lastUs = nowUs;
+    aspectsOf(loss).forEach(each -> lastPresentUs.put(each, nowUs));
+    record(new DangerEvent(DangerEvent.Type.CONTACT_LOST, nowUs, revision, "", ""));
   }
 
-  /** Takes over a finding, and sounds if it has an aspect that the officer has not been told. */
-  void update(CheckFindings.Found found, SoundRations rations, long nowUs, long utcUs) {
-    setFacts(found.facts(), utcUs);
-    lastPresentUs.replaceAll((each, lastUs) ->
-        found.rations().containsKey(each) || found.unrefuted().contains(each) ? nowUs : lastUs);
-    boolean isPast = facts.state() == Situation.State.PAST;
-    lastPresentUs
-        .entrySet()
-        .removeIf(each -> nowUs - each.getValue() > (isPast ? 0 : each.getKey().holdUs()));
-    List<Aspect> news =
-        found.rations().keySet().stream().filter(each -> !lastPresentUs.containsKey(each)).toList();
-    if (news.isEmpty()) {
+  boolean hasEnded() {
+    return facts.state() == Situation.State.PAST && facts.lostContact() == null;
+  }
+
+  boolean awaitsSound() {
+    return !waiting.isEmpty();
+  }
+
+  /** Takes over an answer, and notes the aspects of which the officer has not been told. */
+  void apply(Answer answer, long nowUs, long utcUs) {
+    switch (answer) {
+      case Finding found -> {
+        setFacts(found.facts);
+        lastUs = nowUs;
+        lastPresentUs.replaceAll((each, seenUs) -> found.keeps(each) ? nowUs : seenUs);
+        lastPresentUs.entrySet().removeIf(each -> nowUs - each.getValue() > each.getKey().holdUs());
+        found.rations.forEach((each, ration) -> {
+          note(each, ration, "", nowUs);
+          if (each.type() == DangerEvent.Type.RAISED) {
+            rationsBySubject.put(each.subject(), ration);
+          }
+        });
+        if (rationsBySubject.size() > facts.aircraft().size() + 1) {
+          rationsBySubject.keySet().retainAll(facts.subjects());
+        }
+      }
+      case Answer.Unknown(DangerFacts last, LostContact loss, boolean isOutage) -> {
+        setFacts(last.asPast(last.checkNumber(), loss));
+        List<Aspect> lost = aspectsOf(loss);
+        lastPresentUs.keySet().retainAll(Set.copyOf(lost));
+        String detail = isOutage ? "" : "lost-" + loss.tracks() + loss.sinceUs() / 1_000_000;
+        lost.forEach(
+            each -> note(each, rationsBySubject.getOrDefault(each.subject(), ""), detail, nowUs));
+      }
+      case Answer.Clear(DangerFacts last, Evidence evidence) -> {
+        setFacts(last.asPast(last.checkNumber(), null));
+        lastUs = nowUs;
+        lastPresentUs.clear();
+        record(new DangerEvent(DangerEvent.Type.ENDED, utcUs, revision, "", evidence.name()));
+      }
+    }
+  }
+
+  /** An area loses each of its aircraft separately, whereas any other danger is lost as a whole. */
+  private List<Aspect> aspectsOf(LostContact loss) {
+    return (facts.area() == null ? List.of("") : loss.tracks())
+        .stream().map(id -> new Aspect(DangerEvent.Type.CONTACT_LOST, id, 0)).toList();
+  }
+
+  private void note(Aspect aspect, String ration, String detail, long nowUs) {
+    Waiting known = waiting.get(aspect);
+    boolean isNew = lastPresentUs.putIfAbsent(aspect, nowUs) == null;
+    if (known != null && !known.ration.equals(ration)) {
+      waiting.put(aspect, new Waiting(ration, nowUs, known.name, known.detail));
+    } else if (isNew && known == null && (waiting.size() < NEWS_MAX || ration.isEmpty())) {
+      String name = aspect.subject().isEmpty() ? "" : facts.aircraft(aspect.subject()).name();
+      waiting.put(aspect, new Waiting(ration, nowUs, name, detail));
+    }
+  }
+
+  /**
+   * Sounds for all waiting aspects as soon as one of them is due. A new danger that must wait is
+   * listed under its ration's latest sound.
+   */
+  void soundIfDue(SoundRations rations, long nowUs, long utcUs) {
+    if (waiting.isEmpty()) {
       return;
     }
-    List<String> names =
-        news.stream().map(each -> found.rations().getOrDefault(each, "")).distinct().toList();
     SoundRations.Turn turn =
-        names.contains("")
+        waiting.values().stream().anyMatch(each -> each.ration.isEmpty())
             ? null
-            : names.stream()
-                .map(each -> rations.take(each, nowUs))
+            : waiting.values().stream()
+                .map(each -> rations.take(each.ration, each.sinceUs, nowUs))
                 .max(Comparator.comparing(SoundRations.Turn::isOpen))
                 .orElseThrow();
     boolean isDue = turn == null || turn.isOpen();
-    if (isDue || revision == 0) {
-      sound(news, turn == null ? null : turn.cause(), utcUs);
+    if (!isDue && revision > 0) {
+      return;
     }
+    revision++;
+    cause = turn == null ? null : turn.cause();
+    Set<Object> recorded = new HashSet<>();
+    waiting.forEach((aspect, each) -> {
+      if (recorded.size() < NEWS_MAX && recorded.add(List.of(aspect.type(), aspect.subject()))) {
+        boolean hasLeft =
+            aspect.type() != DangerEvent.Type.CONTACT_LOST
+                && (hasEnded() || !facts.subjects().contains(aspect.subject()));
+        String detail = hasLeft ? each.name : each.detail;
+        record(new DangerEvent(aspect.type(), utcUs, revision, aspect.subject(), detail));
+      }
+    });
     if (isDue) {
-      news.forEach(each -> lastPresentUs.put(each, nowUs));
+      waiting.clear();
     }
   }
 
-  void setFacts(DangerFacts next, long utcUs) {
+  private void setFacts(DangerFacts next) {
     Situation before = facts.pair();
     Situation now = next.pair();
     if (place == null || (before != null && now != null && now.closestMm() < before.closestMm())) {
       place = next.place();
     }
-    boolean differs =
+    hasChanged |=
         next.state() != facts.state()
             || next.isQuiet() != facts.isQuiet()
+            || !Objects.equals(next.title(), facts.title())
+            || !Objects.equals(next.condition(), facts.condition())
             || !Objects.equals(next.lostContact(), facts.lostContact());
-    if (differs && next.state() == Situation.State.PAST && next.lostContact() == null) {
-      record(new DangerEvent(DangerEvent.Type.ENDED, utcUs, revision, "", ""));
-    }
-    hasChanged |= differs;
     facts = next;
   }
 
   /** Sounds because advice must be cancelled. The dangers of a flood share that sound. */
   void soundForAdvice(String aircraft, long sinceUs) {
-    sound(
-        List.of(new Aspect(DangerEvent.Type.ADVICE_CHANGED, aircraft, 0)),
-        cause == null ? null : "advice-" + sinceUs,
-        sinceUs);
-  }
-
-  private void sound(List<Aspect> news, @Nullable String sharedCause, long utcUs) {
     revision++;
-    cause = sharedCause;
-    Set<DangerEvent.Type> recorded = EnumSet.noneOf(DangerEvent.Type.class);
-    for (Aspect each : news) {
-      if (recorded.add(each.type())) {
-        record(new DangerEvent(each.type(), utcUs, revision, each.subject(), ""));
-      }
-    }
+    cause = cause == null ? null : "advice-" + sinceUs;
+    record(new DangerEvent(DangerEvent.Type.ADVICE_CHANGED, sinceUs, revision, aircraft, ""));
   }
 
   /**

@@ -1,12 +1,11 @@
 package hotline.safetynet.danger;
 
-import hotline.positions.ReportedTracks;
 import hotline.traffic.track.Contacts;
-import hotline.traffic.track.LostContact;
 import hotline.traffic.watch.LiveWatch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -14,20 +13,19 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
- * The dangers of one check. A danger stays as it is until the check reports otherwise, so a check
- * that is late, has failed or has reached a limit leaves its dangers open.
+ * The dangers of one check. A danger ends only when its check {@linkplain Answer.Clear answers that
+ * it is clear}, so a check that is late or has failed leaves its dangers open.
  *
  * <p>This class is thread-safe. Each check has its own instance, so that none waits for another.
  */
 public final class Dangers {
-  /** Limits the dangers that an overloaded check no longer reports, and those awaiting storage. */
+  /** Limits the dangers that are listed, and those awaiting storage. */
   private static final int RETAINED_MAX = 4_000;
 
-  /** How long aircraft must be seen again before the lack of a finding shows them to be clear. */
-  private static final long CLEAR_US = 5_000_000;
+  /** Ended dangers are listed only as far as this total allows. */
+  private static final int RETAINED_WITH_ENDED_MAX = 2_000;
 
   /** How often the distances of an open danger are stored. */
   private static final long STORE_INTERVAL_US = 10_000_000;
@@ -36,7 +34,7 @@ public final class Dangers {
   private final String party;
   private final SoundRations rations;
   private final Runnable onChange;
-  private final Contacts contacts = new Contacts();
+
   private final NavigableMap<Long, DangerLife> lives = new TreeMap<>();
   private final NavigableMap<Long, Danger> unsaved = new TreeMap<>();
   private long lastNumber;
@@ -64,95 +62,101 @@ public final class Dangers {
     lastNumber = Math.max(lastNumber, number);
   }
 
-  /** Lists a stored danger as a lost contact, until all of its aircraft are seen again. */
+  /** Lists a stored danger as a lost contact, until its check answers otherwise. */
   public synchronized void restore(Danger stored, long nowUs) {
     lives.put(stored.number(), new DangerLife(stored, nowUs));
     publish(false);
   }
 
   /**
-   * Applies an update of the check. A check reports each danger until well after its end, so a
-   * complete one omits a danger only if a plan or an officer has removed its reason.
+   * Applies an update of the check, which must answer for every danger that has not ended.
+   *
+   * @param nowUs the time on the clock of the tracks
    */
-  public synchronized void update(CheckFindings findings, boolean isComplete) {
-    long utcUs = findings.scene.nowUs();
-    Map<Long, DangerLife> unreported = new HashMap<>();
-    lives.values().forEach(each -> unreported.put(each.facts.checkNumber(), each));
-    List<CheckFindings.Found> added = new ArrayList<>();
-    for (CheckFindings.Found each : findings.all) {
-      DangerLife known = unreported.remove(each.facts().checkNumber());
+  public synchronized void update(Check check, long nowUs, long utcUs) {
+    Map<Object, DangerLife> notFound = new LinkedHashMap<>();
+    lives.values().forEach(each -> notFound.put(each.facts.key(), each));
+    List<Finding> added = new ArrayList<>();
+    for (Finding each : check.findings()) {
+      DangerLife known = notFound.remove(each.facts.key());
       if (known != null) {
-        known.update(each, rations, findings.nowUs, utcUs);
-      } else if (!each.rations().isEmpty()) {
+        known.apply(each, nowUs, utcUs);
+      } else if (!each.rations.isEmpty()) {
         added.add(each);
       }
     }
-    Map<Set<String>, DangerLife> resumable = new HashMap<>();
-    unreported.values().stream()
-        .filter(each -> !toDanger(each).hasEnded())
-        .forEach(each -> resumable.put(each.facts.subjects(), each));
-    added.sort(Comparator.comparingLong(each -> each.facts().checkNumber()));
-    for (CheckFindings.Found each : added) {
-      DangerLife life =
-          Objects.requireNonNullElseGet(
-              resumable.remove(each.facts().subjects()),
-              () -> new DangerLife(++lastNumber, each.facts()));
-      unreported.remove(life.facts.checkNumber());
-      lives.put(life.number, life);
-      life.update(each, rations, findings.nowUs, utcUs);
-    }
-    List<DangerLife> restored = new ArrayList<>();
-    for (DangerLife each : unreported.values()) {
-      if (each.facts.checkNumber() < 0) {
-        restored.add(each);
-      } else if (isComplete || toDanger(each).hasEnded() || lives.size() > RETAINED_MAX) {
-        remove(each, utcUs);
+    add(added, notFound, nowUs, utcUs);
+    for (DangerLife each : notFound.values()) {
+      if (!each.hasEnded()) {
+        apply(each, check.answerFor(toDanger(each)), nowUs, utcUs);
       }
     }
-    reviewRestored(restored, findings);
-    boolean storesOpen = findings.nowUs - lastStoredUs >= STORE_INTERVAL_US;
-    lastStoredUs = storesOpen ? findings.nowUs : lastStoredUs;
+    lives.values().forEach(each -> each.soundIfDue(rations, nowUs, utcUs));
+    expire(nowUs, utcUs);
+    boolean storesOpen = nowUs - lastStoredUs >= STORE_INTERVAL_US;
+    lastStoredUs = storesOpen ? nowUs : lastStoredUs;
     publish(storesOpen);
   }
 
-  /** A radar's track number is no sighting, because it may now belong to another aircraft. */
-  private void reviewRestored(List<DangerLife> restored, CheckFindings findings) {
-    long nowUs = findings.nowUs;
-    Set<String> ids =
-        restored.stream()
-            .flatMap(each -> toDanger(each).trackIds())
-            .filter(id -> !id.contains("/") || ReportedTracks.isReported(id))
-            .collect(Collectors.toSet());
-    contacts.update(
-        nowUs,
-        ids,
-        findings.tracks,
-        ids.stream().filter(findings.scene::isReliablyChecked).toList());
-    for (DangerLife each : restored) {
-      LostContact loss = each.facts.lostContact();
-      if (loss == null
-          ? nowUs - each.missedUs > LiveWatch.KEPT_US
-          : nowUs - loss.sinceUs() > Contacts.LOST_RETENTION_US) {
-        remove(each, findings.scene.nowUs());
-      } else if (loss != null) {
-        List<String> missing =
-            toDanger(each)
-                .trackIds()
-                .filter(id -> !contacts.isRegained(new LostContact(List.of(id), "", 0)))
-                .toList();
-        if (!missing.isEmpty()) {
-          each.missedUs = nowUs;
-          loss = new LostContact(missing, "", loss.sinceUs());
+  /**
+   * Adds the findings that are new to the check. One continues a danger with the same subjects that
+   * has not ended, and an area lists only its latest warning.
+   */
+  private void add(List<Finding> added, Map<Object, DangerLife> notFound, long nowUs, long utcUs) {
+    if (added.isEmpty()) {
+      return;
+    }
+    Map<Set<String>, DangerLife> resumable = new HashMap<>();
+    Map<String, DangerLife> endedByArea = new HashMap<>();
+    for (DangerLife each : notFound.values()) {
+      if (!each.hasEnded()) {
+        resumable.put(each.facts.subjects(), each);
+      } else if (each.facts.area() != null && !each.awaitsSound()) {
+        endedByArea.put(each.facts.area().area(), each);
+      }
+    }
+    for (Finding each : added) {
+      DangerLife life =
+          Objects.requireNonNullElseGet(
+              resumable.remove(each.facts.subjects()),
+              () -> new DangerLife(++lastNumber, each.facts));
+      notFound.remove(life.facts.key());
+      lives.put(life.number, life);
+      life.apply(each, nowUs, utcUs);
+      Optional.ofNullable(each.facts.area())
+          .map(warning -> endedByArea.remove(warning.area()))
+          .ifPresent(this::remove);
+    }
+  }
+
+  private void apply(DangerLife life, Answer answer, long nowUs, long utcUs) {
+    life.apply(answer, nowUs, utcUs);
+    if (answer instanceof Answer.Clear clear && clear.evidence().withdraws()) {
+      remove(life);
+    }
+  }
+
+  /** Removes the dangers whose retention has passed, and the least important of too many. */
+  private void expire(long nowUs, long utcUs) {
+    List<DangerLife> all = new ArrayList<>(lives.values());
+    if (all.size() > RETAINED_WITH_ENDED_MAX) {
+      all.sort(
+          Comparator.comparing((DangerLife each) -> !each.hasEnded())
+              .thenComparingLong(each -> each.lastUs));
+    }
+    for (DangerLife each : all) {
+      long ageUs = nowUs - each.lastUs;
+      if (each.hasEnded()) {
+        if (ageUs > LiveWatch.KEPT_US || lives.size() > RETAINED_WITH_ENDED_MAX) {
+          remove(each);
         }
-        each.setFacts(
-            each.facts.asPast(-each.number, nowUs - each.missedUs > CLEAR_US ? null : loss),
-            findings.scene.nowUs());
+      } else if (ageUs > Contacts.LOST_RETENTION_US || lives.size() > RETAINED_MAX) {
+        apply(each, new Answer.Clear(each.facts, Evidence.EXPIRED), nowUs, utcUs);
       }
     }
   }
 
-  private void remove(DangerLife life, long utcUs) {
-    life.setFacts(life.facts.asPast(0, null), utcUs);
+  private void remove(DangerLife life) {
     lives.remove(life.number);
     if (life.hasChanged) {
       unsaved.put(life.number, toDanger(life));
@@ -161,7 +165,12 @@ public final class Dangers {
 
   /** Ends all dangers, because an officer has switched their source off. */
   public synchronized void clear(long utcUs) {
-    List.copyOf(lives.values()).forEach(each -> remove(each, utcUs));
+    for (DangerLife each : List.copyOf(lives.values())) {
+      if (!each.hasEnded()) {
+        each.apply(new Answer.Clear(each.facts, Evidence.SWITCHED_OFF), each.lastUs, utcUs);
+      }
+      remove(each);
+    }
     publish(false);
   }
 

@@ -5,7 +5,8 @@ import java.util.Map;
 
 /**
  * Limits the dangers that share a ration to one sound a minute. Whatever arises in between is
- * listed at once, and sounds at the next turn. This class is thread-safe.
+ * listed at once, and sounds at the next turn, even if it is over by then. This class is
+ * thread-safe.
  */
 final class SoundRations {
   private static final long PERIOD_US = 60_000_000;
@@ -21,10 +22,17 @@ final class SoundRations {
 
   private final Map<String, Long> turnStartsUs = new HashMap<>();
 
-  /** Begins a turn if one is due, and returns the latest. */
-  synchronized Turn take(String ration, long nowUs) {
+  /**
+   * Begins a turn if one is due, and returns the latest. A check that was too slow for the turn for
+   * which it waited gets another, because that sound may have been acknowledged.
+   */
+  synchronized Turn take(String ration, long waitingSinceUs, long nowUs) {
     turnStartsUs.values().removeIf(each -> nowUs - each >= PERIOD_US);
     long startUs = turnStartsUs.computeIfAbsent(ration, _ -> nowUs);
+    if (startUs > waitingSinceUs && nowUs - startUs > TURN_US) {
+      startUs = nowUs;
+      turnStartsUs.put(ration, startUs);
+    }
     return new Turn(ration + "-" + startUs, nowUs - startUs <= TURN_US);
   }
 }

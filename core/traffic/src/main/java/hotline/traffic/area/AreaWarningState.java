@@ -55,13 +55,15 @@ final class AreaWarningState {
     return Stream.concat(unresolvedSinceUs.keySet().stream(), lossesByTrack.keySet().stream());
   }
 
-  /** Notes which intruders are lost or seen again, and returns those that are overdue. */
-  Set<String> reviewContacts(Contacts contacts, boolean atEveryLevel, long nowUs) {
+  /** Notes which intruders that were not found are lost or clear, and returns the overdue ones. */
+  Set<String> reviewContacts(
+      Contacts contacts, Set<String> found, boolean atEveryLevel, long nowUs) {
     lossesByTrack.values().removeIf(contacts::isRegained);
     lossesByTrack
         .keySet()
         .removeIf(
             track -> atEveryLevel && contacts.horizontalStatusOf(track, lastLossUs) == Status.SEEN);
+    unresolvedSinceUs.keySet().removeAll(found);
     Set<String> overdue = new HashSet<>();
     Map.copyOf(unresolvedSinceUs)
         .forEach((track, sinceUs) -> {

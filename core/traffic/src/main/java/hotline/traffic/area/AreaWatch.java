@@ -4,12 +4,14 @@ import hotline.traffic.track.Contacts;
 import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.AircraftState;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -114,15 +116,19 @@ public final class AreaWatch {
     IntrusionSearch search = new IntrusionSearch(current, nowUs, datumMarginFt);
     // Check this party's aircraft first, so that they are covered even if the search reaches its
     // limits.
+    List<String> searchedIds = new ArrayList<>();
     for (boolean own : new boolean[] {true, false}) {
       for (AircraftState each : traffic.aircraft()) {
         if (traffic.own().contains(each.id()) == own) {
           search.checkAircraft(each, own);
+          if (search.isComplete()) {
+            searchedIds.add(each.id());
+          }
         }
       }
     }
     lastUpdateComplete = search.isComplete();
-    updateContacts(traffic);
+    updateContacts(traffic, searchedIds);
     Map<String, ProtectedArea> byId = new HashMap<>();
     areas.forEach(each -> byId.put(each.id(), each));
     Map<String, Map<String, Intrusion>> found = new TreeMap<>(search.intrusionsByArea());
@@ -141,10 +147,16 @@ public final class AreaWatch {
               && found.containsKey(each.getKey())) {
             return true;
           }
-          Map<String, Intrusion> intrusions = found.remove(each.getKey());
+          Map<String, Intrusion> intrusions =
+              Objects.requireNonNullElse(found.remove(each.getKey()), Map.of());
           warning.update(
-              intrusions == null ? List.of() : intrusions.values(),
-              heldTracks(warning, traffic, area != null, searched.containsKey(each.getKey())),
+              intrusions.values(),
+              heldTracks(
+                  warning,
+                  intrusions.keySet(),
+                  traffic,
+                  area != null,
+                  searched.containsKey(each.getKey())),
               lastUpdateUs,
               nowUs);
           return nowUs - warning.lastUs()
@@ -182,24 +194,24 @@ public final class AreaWatch {
     return search.intrusionsByArea();
   }
 
-  private void updateContacts(Observation traffic) {
+  private void updateContacts(Observation traffic, List<String> searchedIds) {
     List<Track> tracks = traffic.tracks();
     if (tracks != null) {
       Set<String> followed = new HashSet<>();
       warningsByArea.values().forEach(each -> each.followedTracks().forEach(followed::add));
-      contacts.update(
-          traffic.nowUs(),
-          followed,
-          tracks,
-          traffic.aircraft().stream().map(AircraftState::id).toList());
+      contacts.update(traffic.nowUs(), followed, tracks, searchedIds);
     }
   }
 
   /** Returns the aircraft whose intrusions persist, although they may not have been found. */
   private Set<String> heldTracks(
-      AreaWarningState warning, Observation traffic, boolean areaExists, boolean atEveryLevel) {
+      AreaWarningState warning,
+      Set<String> found,
+      Observation traffic,
+      boolean areaExists,
+      boolean atEveryLevel) {
     if (areaExists && traffic.tracks() != null) {
-      return warning.reviewContacts(contacts, atEveryLevel, traffic.nowUs());
+      return warning.reviewContacts(contacts, found, atEveryLevel, traffic.nowUs());
     }
     warning.forgetContacts();
     return areaExists ? traffic.silent() : Set.of();

@@ -45,7 +45,10 @@ public final class Contacts {
   private final Set<String> doubtful = new HashSet<>();
 
   private final Set<String> succeeded = new HashSet<>();
-  private final Map<String, Long> outageStartUsBySource = new HashMap<>();
+
+  /** When aircraft were recently found to be lost, so that all of their alerts get one time. */
+  private final Map<List<String>, Long> lostSinceUs = new HashMap<>();
+
   private FeedOutages outages = FeedOutages.NONE;
   private long nowUs;
   private long clockOffsetUs;
@@ -63,7 +66,7 @@ public final class Contacts {
   /**
    * Records the state of the followed aircraft, and forgets all others.
    *
-   * @param checkedIds the tracks for which a prediction is possible now
+   * @param checkedIds the tracks that the watch examines for each of their alerts in this update
    */
   public void update(
       long timeUs, Set<String> followedIds, List<Track> tracks, Collection<String> checkedIds) {
@@ -100,7 +103,7 @@ public final class Contacts {
     succeeded.removeIf(id -> !followedIds.contains(id) || present.containsKey(id));
     lastKnown.keySet().retainAll(followedIds);
     lastKnown.putAll(present);
-    outageStartUsBySource.values().removeIf(each -> Math.abs(nowUs - each) > Tracks.HELD_US);
+    lostSinceUs.values().removeIf(each -> Math.abs(nowUs - each) > Tracks.HELD_US);
   }
 
   private static boolean isOnlyDoubtful(Track track) {
@@ -194,7 +197,7 @@ public final class Contacts {
     }
     String source = sources.isEmpty() ? "" : sources.getFirst();
     return new LostContact(
-        lost, source, outageStartUsBySource.computeIfAbsent(source, _ -> nowUs) + clockOffsetUs);
+        lost, source, lostSinceUs.computeIfAbsent(lost, _ -> nowUs) + clockOffsetUs);
   }
 
   /** Returns whether every aircraft of a loss is checked again, or is accounted for. */

@@ -312,18 +312,14 @@ public final class LiveWatch {
     followMergedTracks(tracks);
     reviewSituations(tracks, ids, silent, nowUs);
     expireSituations(nowUs);
-    CandidatePairFinder.CandidatePairs pairs =
-        HeightlessPairs.addTo(
-            candidateFinder.findPairs(withHeight, datumMarginFt), readings, withHeight.size(), own);
+    var pairs = candidateFinder.findPairs(withHeight, datumMarginFt);
+    pairs = HeightlessPairs.addTo(pairs, readings, withHeight.size(), own);
+    pairs = AlertedPairs.addTo(pairs, readings, openSituations);
     lastUpdateComplete &= pairs.isComplete();
     Formations formations = findFormations(readings, pairs, own, nowUs);
     checkPairs(readings, pairs, own, nowUs);
     expireSituations(nowUs);
-    List<TrackIdPair> alerted =
-        openSituations.entrySet().stream()
-            .filter(each -> each.getValue().alertState.isRaised() && !each.getValue().isPast())
-            .map(Map.Entry::getKey)
-            .toList();
+    List<TrackIdPair> alerted = AlertedPairs.activeIn(openSituations);
     rememberedFormations = formationTracker.rememberedFormations().separatedBy(alerted);
     scene =
         new Scene(

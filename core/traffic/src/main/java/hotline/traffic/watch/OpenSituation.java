@@ -63,6 +63,11 @@ final class OpenSituation {
     return state == Situation.State.PAST;
   }
 
+  /** Returns whether an alert was raised, and has not been seen to end. */
+  boolean isUnresolved() {
+    return alertState.isRaised() && (!isPast() || lostContact != null);
+  }
+
   /**
    * Ends the alert if its prediction has lapsed. The alert remains active while an aircraft is
    * overdue, because silence does not mean that the conflict has ended.

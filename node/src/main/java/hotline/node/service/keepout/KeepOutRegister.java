@@ -132,6 +132,7 @@ final class KeepOutRegister {
     Standing keepOut = entry.standing();
     return new KeepOutObstacle(
         keepOut.id(),
+        keepOut.meaning().replaces().map(Object::toString).orElse(null),
         keepOut.party(),
         keepOut.own(),
         volumesOf(keepOut.meaning().area(), entry.times()));

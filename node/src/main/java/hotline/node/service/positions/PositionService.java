@@ -205,7 +205,7 @@ public final class PositionService implements PositionApi, Closeable {
         sender == null ? PositionSender.Progress.NONE : sender.progress();
     if (!switches.isSending(party)) {
       return new SharingLink(
-          party, true, SharingState.SWITCHED_OFF, agreement, List.of(), null, 0, null);
+          party, true, SharingState.SWITCHED_OFF, agreement, List.of(), null, 0, null, List.of());
     }
     Map<String, SentFlight> flights = new LinkedHashMap<>();
     progress.flights().forEach(each -> flights.put(each.entity(), each));
@@ -224,7 +224,8 @@ public final class PositionService implements PositionApi, Closeable {
         List.copyOf(flights.values()),
         progress.lastBatch(),
         0,
-        null);
+        null,
+        List.of());
   }
 
   /** Returns the deviating flights whose positions are sent to every party as telemetry. */
@@ -259,7 +260,8 @@ public final class PositionService implements PositionApi, Closeable {
             .map(each -> Micros.toInstant(each.arrival().arrivedUs()))
             .orElse(null),
         receiver.skipped(party),
-        received.missedSince());
+        received.missedSince(),
+        received.droppedOut());
   }
 
   @Override

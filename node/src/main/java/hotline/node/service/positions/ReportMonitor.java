@@ -7,11 +7,13 @@ import hotline.line.base.EntityId;
 import hotline.line.body.NoticeState;
 import hotline.line.disclosure.PositionBatch;
 import hotline.node.base.Micros;
+import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.traffic.NodeSurroundings;
 import hotline.positions.OwnPicture;
 import hotline.positions.ReportedTracks;
 import hotline.positions.SharingPlan;
+import hotline.safetynet.PositionLack;
 import hotline.safetynet.ReportCheck;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.picture.TrafficPicture;
@@ -45,8 +47,10 @@ final class ReportMonitor {
       SharingState state,
       List<ReportedTrack> tracks,
       List<ReportedAlert> alerts,
-      @Nullable Instant missedSince) {
-    static final PartyResult NONE = new PartyResult(SharingState.IDLE, List.of(), List.of(), null);
+      @Nullable Instant missedSince,
+      List<String> droppedOut) {
+    static final PartyResult NONE =
+        new PartyResult(SharingState.IDLE, List.of(), List.of(), null, List.of());
   }
 
   private final SharingContext context;
@@ -76,7 +80,7 @@ final class ReportMonitor {
     PartyResult result = resultsByParty.getOrDefault(party, PartyResult.NONE);
     boolean stalled = context.node().threads().nanoTime() - checkedNs > Tracks.HELD_US * 1_000;
     return stalled && resultsByParty.containsKey(party)
-        ? new PartyResult(SharingState.INCOMPLETE, List.of(), result.alerts(), checkedAt)
+        ? new PartyResult(SharingState.INCOMPLETE, List.of(), result.alerts(), checkedAt, List.of())
         : result;
   }
 
@@ -144,13 +148,24 @@ final class ReportMonitor {
             && hasActiveFlight();
     // An interruption is only recognised when it has already lasted for a while.
     long lastedUs = state == SharingState.INTERRUPTED ? 2 * SILENCE_TOLERANCE_US : 0;
-    Long missedUs = check.judgeLack(isLacking, lastedUs, nowUs, context.nowUs());
+    Set<EntityId> arriving =
+        state == SharingState.INTERRUPTED ? Set.of() : check.tracks().flightsInLastBatch();
+    PositionLack lack = check.lack();
+    lack.update(
+        isLacking,
+        lastedUs,
+        arriving,
+        flight -> !receiver.liveFlightsOf(party, Set.of(flight)).isEmpty(),
+        nowUs,
+        context.nowUs());
+    Long missedUs = lack.soundedUs();
     ReportViews views = new ReportViews(context, surroundings, party, reported);
     return new PartyResult(
         state,
         views.tracks(nowUs),
         views.alerts(),
-        missedUs == null ? null : Micros.toInstant(missedUs));
+        missedUs == null ? null : Micros.toInstant(missedUs),
+        lack.droppedOut().stream().map(NoticeText::shortReference).toList());
   }
 
   private boolean hasActiveFlight() {
@@ -178,7 +193,7 @@ final class ReportMonitor {
     long sinceUs = expectedSinceUs.computeIfAbsent(party, _ -> nowUs);
     ReportedTracks.LastBatch last = receiver.tracksOf(party).lastBatch().orElse(null);
     if (last == null || nowUs - last.arrival().trafficUs() > patienceUs) {
-      return nowUs - sinceUs > patienceUs || check.isMissed()
+      return nowUs - sinceUs > patienceUs || check.lack().soundedUs() != null
           ? SharingState.INTERRUPTED
           : SharingState.IDLE;
     }
@@ -197,7 +212,7 @@ final class ReportMonitor {
     resultsByParty = results;
     List<Object> summary = new ArrayList<>();
     for (PartyResult result : results.values()) {
-      summary.add(result.state() + " " + result.missedSince());
+      summary.add(result.state() + " " + result.missedSince() + result.droppedOut());
       result.tracks().forEach(each -> summary.add(List.of(each.entity(), each.checked())));
       result
           .alerts()

@@ -163,7 +163,9 @@ public final class ProximityService implements ProximityApi {
             || track.assessment().address() != null)) {
       text = text.followedBy(Sentence.of("proximity.possible"));
     }
-    if (!hasEnded && track != null && !track.hasHeight()) {
+    if (!hasEnded && track != null && track.hasLanded()) {
+      text = text.followedBy(Sentence.of("proximity.landed"));
+    } else if (!hasEnded && track != null && !track.hasHeight()) {
       text = text.followedBy(Sentence.of("proximity.no-height"));
     }
     if (!intrusion.exact()) {

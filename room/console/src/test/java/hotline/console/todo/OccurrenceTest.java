@@ -307,7 +307,12 @@ class OccurrenceTest {
     node.answers.put(
         "alerts",
         List.of(
-            with(lost, "number", 1L, "occurrence", new DangerOccurrence("contact-lost:1", null)),
+            with(
+                lost,
+                "number",
+                1L,
+                "occurrence",
+                new DangerOccurrence("contact-lost:1", null, null, null)),
             with(lost, "number", 2L)));
     node.answers.put("line", ItemScenarios.warning(WarningKind.FEED_FAULT.about("mast")));
     assertThat(sounding()).extracting(TodoItem::key).containsExactly("contact-lost:1");
@@ -329,7 +334,7 @@ class OccurrenceTest {
                 "number",
                 3L,
                 "occurrence",
-                new DangerOccurrence("contact-lost:3", null),
+                new DangerOccurrence("contact-lost:3", null, null, null),
                 "contactLost",
                 later)));
     assertThat(sounding()).extracting(TodoItem::key).containsExactly("contact-lost:3");

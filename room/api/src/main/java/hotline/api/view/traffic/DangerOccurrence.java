@@ -1,5 +1,6 @@
 package hotline.api.view.traffic;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,5 +9,13 @@ import org.jspecify.annotations.Nullable;
  * @param key the key of its item, which changes whenever the danger must sound again
  * @param flood the same value for all dangers that rest on false positions and share one sound;
  *     otherwise null
+ * @param lossCause the same value for all dangers that have lost contact with one aircraft; null if
+ *     contact is not lost, or was lost in an outage
+ * @param delayed null unless the sound was delayed until after what it announces had passed. It
+ *     then names the aircraft that have left the area, if the danger concerns one.
  */
-public record DangerOccurrence(String key, @Nullable String flood) {}
+public record DangerOccurrence(
+    String key,
+    @Nullable String flood,
+    @Nullable String lossCause,
+    @Nullable List<String> delayed) {}

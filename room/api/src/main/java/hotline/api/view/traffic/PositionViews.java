@@ -55,7 +55,8 @@ public final class PositionViews {
    * @param flights the flights whose positions are being sent; empty for the incoming direction
    * @param lastBatch when a batch was last sent or accepted
    * @param skipped the number of the other party's reports that were stale, too frequent or invalid
-   * @param missedSince when the lack of the other party's positions began to sound; otherwise null
+   * @param missedSince when the lack of the other party's positions last sounded; otherwise null
+   * @param droppedOut the references of the flights whose positions have ceased during that lack
    */
   public record SharingLink(
       String party,
@@ -65,7 +66,8 @@ public final class PositionViews {
       List<SentFlight> flights,
       @Nullable Instant lastBatch,
       long skipped,
-      @Nullable Instant missedSince) {}
+      @Nullable Instant missedSince,
+      List<String> droppedOut) {}
 
   /**
    * One of this party's flights whose position is being sent.

@@ -1,0 +1,153 @@
+package hotline.safetynet.danger;
+
+import hotline.traffic.area.AreaWarning;
+import hotline.traffic.area.AreaWatch;
+import hotline.traffic.area.Intrusion;
+import hotline.traffic.area.ProtectedArea;
+import hotline.traffic.track.LostContact;
+import hotline.traffic.watch.Situation;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Answers for the warnings of areas after an update of their watch. It is not thread-safe. */
+public final class AreaFindings implements Check {
+  /** What the check knows about its areas. */
+  @FunctionalInterface
+  public interface Areas {
+    /** Returns an area that is checked now, or null if there is none with this ID. */
+    @Nullable ProtectedArea find(String id);
+
+    /** Returns the new version that has taken the place of a danger's area, if there is one. */
+    default @Nullable AreaTitle successorOf(Danger danger) {
+      return null;
+    }
+
+    default @Nullable AreaTitle titleOf(AreaWarning warning) {
+      return null;
+    }
+
+    /** Returns whether a warning is listed without a sound. */
+    default boolean isQuiet(AreaWarning warning) {
+      return false;
+    }
+
+    /** Returns whether an aircraft has been in this party's keep-out since that was sent. */
+    default boolean wasThereWhenSent(String area, String track) {
+      return false;
+    }
+  }
+
+  private final CheckedTraffic traffic;
+  private final AreaWatch watch;
+  private final Areas areas;
+  private final Sightings sightings;
+  private final Map<Long, AreaWarning> warnings = new TreeMap<>();
+
+  /** Takes the warnings of a watch, given the dangers of this check. */
+  public AreaFindings(
+      CheckedTraffic traffic,
+      AreaWatch watch,
+      Areas areas,
+      List<Danger> known,
+      Sightings sightings) {
+    this.traffic = traffic;
+    this.watch = watch;
+    this.areas = areas;
+    this.sightings = sightings;
+    watch.warnings().stream()
+        .filter(each -> areas.find(each.area()) != null)
+        .forEach(each -> warnings.put(each.number(), each));
+    List<Danger> open = known.stream().filter(each -> !each.hasEnded()).toList();
+    traffic.index(
+        Stream.concat(
+            warnings.values().stream().flatMap(each -> idsOf(each).stream()),
+            open.stream().flatMap(Danger::trackIds)));
+    sightings.follow(
+        open.stream().filter(each -> !warnings.containsKey(each.warning().number())).toList(),
+        traffic);
+  }
+
+  private static List<String> idsOf(AreaWarning warning) {
+    return warning.intrusions().stream().map(Intrusion::track).toList();
+  }
+
+  @Override
+  public List<Finding> findings() {
+    return warnings.values().stream()
+        .filter(each -> each.state() != Situation.State.PAST)
+        .map(this::judge)
+        .toList();
+  }
+
+  @Override
+  public Answer answerFor(Danger danger) {
+    AreaWarning warning = warnings.get(danger.warning().number());
+    if (warning != null) {
+      DangerFacts facts = factsOf(warning).withNamesOf(danger.facts());
+      LostContact loss = warning.lostContact();
+      return loss == null ? traffic.clear(facts) : traffic.unknown(facts, loss);
+    }
+    ProtectedArea area = areas.find(danger.warning().area());
+    if (area == null) {
+      AreaTitle successor = areas.successorOf(danger);
+      return successor == null
+          ? new Answer.Clear(danger.facts(), Evidence.PLAN_ENDED)
+          : sightings.answerFor(danger.withTitle(successor), traffic);
+    }
+    if (!area.enabled()) {
+      return new Answer.Clear(danger.facts(), Evidence.SWITCHED_OFF);
+    }
+    return danger.trackIds().allMatch(area.members()::contains)
+        ? new Answer.Clear(danger.facts(), Evidence.MISTAKEN)
+        : sightings.answerFor(danger, traffic);
+  }
+
+  private DangerFacts factsOf(AreaWarning warning) {
+    List<String> ids = idsOf(warning);
+    return traffic.inUtc(
+        new DangerFacts(
+            null,
+            warning,
+            areas.titleOf(warning),
+            traffic.involved(ids, watch.lostIntrudersOf(warning)),
+            false,
+            areas.isQuiet(warning),
+            traffic.placeOf(ids)));
+  }
+
+  private Finding judge(AreaWarning warning) {
+    var found = new Finding(factsOf(warning));
+    AreaTitle title = found.facts.title();
+    boolean isOwnKeepOut = title != null && title.forStrangers();
+    Set<String> lost = watch.lostIntrudersOf(warning);
+    long displaced = traffic.countDisplaced(idsOf(warning));
+    for (Intrusion each : warning.intrusions()) {
+      String id = each.track();
+      String ration = isOwnKeepOut ? warning.area() : traffic.rationOf(id, displaced);
+      if (lost.contains(id)) {
+        if (each.exact()) {
+          found.with(new Aspect(DangerEvent.Type.CONTACT_LOST, id, 0), ration);
+        }
+      } else if (!areas.wasThereWhenSent(warning.area(), id)) {
+        // An exact volume is worse than a coarse extent, and includes it.
+        for (int degree = 0; degree <= (each.exact() ? 1 : 0); degree++) {
+          found.with(new Aspect(DangerEvent.Type.RAISED, id, degree), ration);
+          if (each.inside()) {
+            // Aircraft that merely approach must not use up the sound for one that has entered.
+            found.with(
+                new Aspect(DangerEvent.Type.INFRINGED, id, degree),
+                isOwnKeepOut ? ration + "/inside" : ration);
+          }
+        }
+      } else if (found.facts.isQuiet()) {
+        // This only lists the danger, and leaves the sound for the first arrival.
+        found.with(new Aspect(DangerEvent.Type.RAISED, "", 0));
+      }
+    }
+    return found;
+  }
+}
