@@ -8,12 +8,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import hotline.api.request.Operations;
+import hotline.node.base.DiskThread;
 import hotline.testkit.GateTest;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,6 +140,55 @@ class ArchitectureTest {
         .orShould()
         .callMethod(Instant.class, "now")
         .check(MAIN_CLASSES);
+  }
+
+  /**
+   * Follows every call by which an urgent message is received, listed and acknowledged. {@code
+   * HangingDiskTest} checks that the page and the pager use nothing else.
+   */
+  @Test
+  void alarmsWaitForNoFileAndNoLockOfTheRecord() {
+    List<JavaCodeUnit> roots = new ArrayList<>();
+    for (String name :
+        List.of(
+            "service.message.OpenUrgentMessages#.*",
+            "urgent.UrgentLane#receive",
+            "service.message.WatchService#resolveOfficer",
+            "service.common.StatementService#submitUrgent")) {
+      roots.addAll(findMethods(name));
+    }
+
+    assertThat(findPathsToDisk(roots)).isEmpty();
+    assertThat(findPathsToDisk(findMethods("service.message.RecordArchive#.*"), _ -> false))
+        .as("the same search finds the calls of the class that does read the record")
+        .anyMatch(path -> path.contains("LocalRecord.indexOf"))
+        .anyMatch(path -> path.contains("NodeDatabase.read"));
+  }
+
+  private static List<JavaCodeUnit> findMethods(String classAndPattern) {
+    String[] parts = classAndPattern.split("#", -1);
+    List<JavaCodeUnit> methods =
+        MAIN_CLASSES.get("hotline.node." + parts[0]).getCodeUnits().stream()
+            .filter(method -> method.getName().matches(parts[1]))
+            .toList();
+    assertThat(methods).isNotEmpty();
+    return methods;
+  }
+
+  private static List<String> findPathsToDisk(List<JavaCodeUnit> roots) {
+    // The list has the other archive, the lane signs with the node's key, and the loops are real.
+    return findPathsToDisk(
+        roots,
+        type -> type.getName().matches(".*\\.(RecordArchive|RootKey)|hotline\\.simulator\\..*"));
+  }
+
+  private static List<String> findPathsToDisk(
+      List<JavaCodeUnit> roots, Predicate<JavaClass> isIgnored) {
+    String forbidden =
+        "java\\.(nio\\.file\\.Files|nio\\.channels|sql|io\\.File).*|.*\\.(NodeDatabase|LogStore)\\..*"
+            + "|.*\\.LocalRecord\\.(?!facts|recordedKeys).*";
+    return CallGraph.findPaths(
+        roots, target -> target.getFullName().matches(forbidden), isIgnored, DiskThread.class);
   }
 
   @Test

@@ -7,8 +7,10 @@ import hotline.node.config.NodeConfig;
 import hotline.node.keys.PartyKeys;
 import hotline.node.ledger.MessageLedger;
 import hotline.node.peer.PeerTransport;
+import hotline.node.record.LocalRecord;
 import hotline.node.record.keys.Keyring;
 import hotline.node.service.keepout.KeepOutService;
+import hotline.node.service.message.OpenUrgentMessages;
 import hotline.node.service.message.PeerClocks;
 import hotline.node.urgent.UrgentLane;
 
@@ -16,6 +18,8 @@ import hotline.node.urgent.UrgentLane;
  * The components of a node that work even while its copy of the record cannot be opened.
  *
  * @param keyring the parties' keys, as they were saved for use while the record is unavailable
+ * @param placeholder the empty record that stands in for the real one, which pushes its facts into
+ *     it
  */
 record BaseWiring(
     NodeConfig config,
@@ -29,6 +33,8 @@ record BaseWiring(
     PeerTransport transport,
     UrgentLane urgent,
     MessageLedger ledger,
+    LocalRecord placeholder,
+    OpenUrgentMessages urgentMessages,
     KeepOutService keepOuts) {
   BaseWiring withConfigAndKeyring(NodeConfig newConfig, Keyring newKeyring) {
     return new BaseWiring(
@@ -43,6 +49,8 @@ record BaseWiring(
         transport,
         urgent,
         ledger,
+        placeholder,
+        urgentMessages,
         keepOuts);
   }
 }

@@ -5,9 +5,14 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.jul.LevelChangePropagator;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import hotline.node.base.DiskThread;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.Arrays;
 import org.slf4j.Logger;
 
 /**
@@ -43,18 +48,41 @@ public final class LogConfig extends ContextAwareBase implements Configurator {
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 
-  private static ConsoleAppender<ILoggingEvent> createStandardErrorAppender(
+  private static OutputStreamAppender<ILoggingEvent> createStandardErrorAppender(
       LoggerContext loggerContext, LogLayout layout) {
     var encoder = new LayoutWrappingEncoder<ILoggingEvent>();
     encoder.setContext(loggerContext);
     encoder.setLayout(layout);
     encoder.start();
-    var appender = new ConsoleAppender<ILoggingEvent>();
+    var appender = new OutputStreamAppender<ILoggingEvent>();
     appender.setContext(loggerContext);
     appender.setName("STDERR");
-    appender.setTarget("System.err");
     appender.setEncoder(encoder);
+    appender.setOutputStream(new StandardError());
     appender.start();
     return appender;
+  }
+
+  /**
+   * Writes to standard error, but does not wait for it once it hangs. It usually leads to a file or
+   * to the journal, and nearly every thread logs, including those that handle a STOP.
+   */
+  private static final class StandardError extends OutputStream {
+    private final DiskThread writer = new DiskThread("log", Duration.ofSeconds(1));
+
+    @Override
+    public void write(int oneByte) {
+      write(new byte[] {(byte) oneByte}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) {
+      byte[] copy = Arrays.copyOfRange(bytes, offset, offset + length);
+      PrintStream target = System.err;
+      writer.run(() -> {
+        target.write(copy, 0, copy.length);
+        target.flush();
+      });
+    }
   }
 }

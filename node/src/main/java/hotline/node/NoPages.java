@@ -13,7 +13,7 @@ public final class NoPages implements Pages {
   }
 
   @Override
-  public Response renderAlarms(Request request) {
+  public Response renderAlarms(Request request, boolean fromMemory) {
     return renderPage(request);
   }
 

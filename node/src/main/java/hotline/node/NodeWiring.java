@@ -39,6 +39,7 @@ import hotline.node.service.call.CallService;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.keepout.KeepOutService;
 import hotline.node.service.message.LedgerWriter;
+import hotline.node.service.message.OpenUrgentMessages;
 import hotline.node.service.message.PeerClocks;
 import hotline.node.store.DataLock;
 import hotline.node.store.DiskReserve;
@@ -197,7 +198,10 @@ final class NodeWiring implements Closeable {
               placeholder, keyring, RecordWiring.UNAVAILABLE_SUBMITTER, false, () -> {});
       MessageLedger ledger =
           resources.register(
-              new MessageLedger(data.resolve("messages.db"), environment.databaseOpener()));
+              new MessageLedger(
+                  data.resolve("messages.db"),
+                  environment.databaseOpener(),
+                  environment.threads()::nanoTime));
       this.urgentWiring =
           new UrgentWiring(
               peerClocks, changes, warnings, environment.threads(), ledger, accessWithoutRecord);
@@ -231,7 +235,17 @@ final class NodeWiring implements Closeable {
               transport,
               urgent,
               ledger,
-              new KeepOutService(this::currentKeepOutServices, peerClocks, data));
+              placeholder,
+              new OpenUrgentMessages(
+                  config.party(),
+                  config.mode(),
+                  environment.clock(),
+                  urgentWiring::keyring,
+                  placeholder::facts,
+                  urgent,
+                  ledger),
+              new KeepOutService(
+                  this::currentKeepOutServices, peerClocks, data, environment.threads()));
       recordOpenLoop =
           environment
               .threads()
@@ -304,8 +318,8 @@ final class NodeWiring implements Closeable {
   }
 
   /**
-   * Returns the state in which the API is served. A stalled record counts as unavailable, because
-   * no STOP could be shown while every query waits for it.
+   * Returns the state in which the API is served. A stalled record counts as unavailable, so that
+   * routine queries are refused instead of waiting for it.
    */
   private RecordState servedState() {
     return recordState instanceof Open open && open.record().context().record().isStalled()
@@ -321,7 +335,10 @@ final class NodeWiring implements Closeable {
     RecordWiring placeholder =
         placeholderRecords.register(RecordWiring.createPlaceholder(baseWiring));
     return new UrgentOnlyService(
-        placeholder.context(), baseWiring.peerClocks(), this::recordUnavailableReason);
+        placeholder.context(),
+        baseWiring.urgentMessages(),
+        baseWiring.peerClocks(),
+        this::recordUnavailableReason);
   }
 
   /**

@@ -14,7 +14,6 @@ import hotline.node.outbox.VerifiedRecord;
 import hotline.node.record.Confirmations;
 import hotline.node.record.LocalRecord;
 import hotline.node.record.RecordCache;
-import hotline.node.record.UnavailableRecord;
 import hotline.node.record.follower.Follower;
 import hotline.node.record.follower.RemoteSubmitter;
 import hotline.node.record.host.Host;
@@ -28,7 +27,6 @@ import hotline.node.stick.OfflineTransferStore;
 import hotline.node.store.DiskFullException;
 import hotline.node.succession.SignedState;
 import hotline.record.note.NoteSigner;
-import hotline.record.statement.LineId;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.terrain.Terrain;
@@ -71,7 +69,9 @@ final class RecordWiring implements Closeable {
   /** Opens the record and the outbox in the data folder. */
   static RecordWiring open(BaseWiring base) throws IOException {
     requireFreeSpace(base.config().data());
-    return new RecordWiring(base, RecordWiring::openRecordComponents);
+    RecordWiring wiring = new RecordWiring(base, RecordWiring::openRecordComponents);
+    base.urgentMessages().onRecordOpened(wiring.confirmations, wiring.context.stick());
+    return wiring;
   }
 
   /**
@@ -134,6 +134,7 @@ final class RecordWiring implements Closeable {
     LocalRecord localRecord =
         resources.register(
             LocalRecord.open(dataFolder, base.genesis().lineId(), environment.clock(), cache));
+    localRecord.pushFactsTo(base.placeholder());
     Keyring recordKeyring = base.keyring().withRecord(localRecord);
     return new RecordComponents(
         localRecord,
@@ -146,10 +147,9 @@ final class RecordWiring implements Closeable {
 
   private RecordComponents createPlaceholderComponents() throws IOException {
     Path dataFolder = base.config().data();
-    LineId line = base.genesis().lineId();
+
     return new RecordComponents(
-        resources.register(
-            UnavailableRecord.of(line, base.environment().clock(), base.keys().outcome())),
+        base.placeholder(),
         base.keyring(),
         UNAVAILABLE_SUBMITTER,
         resources.register(Outbox.unavailable(dataFolder.resolve("outbox"))),
@@ -215,7 +215,7 @@ final class RecordWiring implements Closeable {
         stick,
         new Terrain(config.terrain().folder()),
         base.keepOuts(),
-        RecordView.live(record, confirmations, base.urgent(), directStore, environment.clock()));
+        RecordView.live(record, confirmations, directStore, environment.clock()));
   }
 
   /**

@@ -176,6 +176,7 @@ final class ServiceWiring implements Closeable {
           resources.register(
               new RequestService(
                   context,
+                  baseWiring.urgentMessages(),
                   baseWiring.peerClocks(),
                   detailExchange,
                   noticeFollowUp,

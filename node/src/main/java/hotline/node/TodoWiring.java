@@ -5,6 +5,7 @@ import hotline.alarms.TodoService;
 import hotline.api.query.LineApi;
 import hotline.api.query.TodoApi;
 import hotline.node.base.CloseStack;
+import hotline.node.base.DiskThread;
 import hotline.node.keys.OwnerOnlyJsonFile;
 import java.io.IOException;
 import java.util.List;
@@ -43,7 +44,9 @@ final class TodoWiring {
             Stored.class,
             "It is replaced at the next acknowledgement.");
     Environment environment = base.environment();
-    var acknowledged = new AcknowledgedItems(read(file), entries -> write(file, entries));
+    DiskThread writer = environment.threads().newDiskThread("acknowledgements");
+    var acknowledged =
+        new AcknowledgedItems(read(file), entries -> writer.run(() -> write(file, entries)));
     resources.register(acknowledged::persist);
     TodoService todo =
         new TodoService(

@@ -86,6 +86,10 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
     promptReceiptListener = listener;
   }
 
+  Keyring keyring() {
+    return recordAccess.keyring();
+  }
+
   /** Returns the role at the peer port of an organisation whose certificate has been verified. */
   PeerRole roleOf(String name) {
     return recordAccess.keyring().roleOf(name);

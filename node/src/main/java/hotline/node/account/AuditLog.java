@@ -1,5 +1,6 @@
 package hotline.node.account;
 
+import hotline.node.base.DiskThread;
 import hotline.node.keys.SecretFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -30,6 +32,7 @@ public final class AuditLog {
   private static final int DETAIL_LENGTH_MAX = 200;
   private static final String FILE_NAME = "audit.log";
 
+  private final DiskThread writer = new DiskThread("audit", Duration.ofMillis(500));
   private final Path folder;
 
   private AuditLog(Path folder) {
@@ -89,6 +92,15 @@ public final class AuditLog {
   public void append(
       Instant at, String eventType, String enteredAccountName, String clientAddress) {
     append(at, eventType, enteredAccountName, clientAddress, "");
+  }
+
+  /**
+   * Appends an event about a request that may be urgent. This method does not wait for a disk that
+   * hangs.
+   */
+  public void appendPromptly(
+      Instant at, String eventType, String accountName, String clientAddress, String detail) {
+    writer.run(() -> append(at, eventType, accountName, clientAddress, detail));
   }
 
   /**

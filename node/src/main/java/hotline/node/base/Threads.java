@@ -102,4 +102,9 @@ public interface Threads {
   static Threads system() {
     return new SystemThreads(null);
   }
+
+  /** Creates a thread for tasks that wait for the disk, whose callers wait at most 2 s. */
+  default DiskThread newDiskThread(String name) {
+    return new DiskThread(name, allowedBlockingTime(Duration.ofSeconds(2)));
+  }
 }

@@ -95,11 +95,11 @@ public final class Warnings {
               && existing.alarm() == warning.alarm()
               && warning.id().kind() == WarningKind.CATCHING_UP;
     }
+    onChange.run();
     (onlyProgressChanged ? LOG.atDebug() : LOG.atWarn())
         .addKeyValue("alarm", warning.alarm())
         .addKeyValue("code", warning.code())
         .log(warning.sentence().toString());
-    onChange.run();
   }
 
   /** Clears the given warning, if it is active. */

@@ -2,6 +2,7 @@ package hotline.node.ledger;
 
 import hotline.line.body.MessageBody;
 import hotline.node.urgent.UrgentLane;
+import hotline.record.statement.Lane;
 import hotline.record.statement.Statement;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,4 +24,8 @@ public record LedgerMessage(
     boolean late,
     List<String> addressed,
     @Nullable Long liftedUs,
-    List<UrgentLane.ReceivedReply> replies) {}
+    List<UrgentLane.ReceivedReply> replies) {
+  public Lane lane() {
+    return statement.header().chain().lane();
+  }
+}

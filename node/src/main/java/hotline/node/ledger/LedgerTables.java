@@ -19,6 +19,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -275,19 +276,25 @@ public final class LedgerTables implements Closeable {
     return selectMessages("lifts = ? ORDER BY arrival LIMIT 1000", liftedMessageId.bytes());
   }
 
-  /** Returns the liftings that are not recorded yet, newest first. At most 1,000 are returned. */
-  List<UnrecordedLifting> readUnrecordedLiftings() throws IOException {
+  /** Returns when each STOP was lifted whose lifting is not recorded yet, for the newest 1,000. */
+  List<Map.Entry<StatementId, Long>> readUnrecordedLiftTimesUs() throws IOException {
     return database.read(
         """
-        SELECT lifting.id, stop.id, stop.lifted
+        SELECT stop.id, stop.lifted
         FROM ledger_message lifting INDEXED BY ledger_lifts
           JOIN ledger_message stop ON stop.id = lifting.lifts
         WHERE lifting.lifts IS NOT NULL AND lifting.entry IS NULL AND stop.lifted IS NOT NULL
         ORDER BY lifting.arrival DESC LIMIT 1000\
         """,
-        row ->
-            new UnrecordedLifting(
-                StatementId.of(row.getBytes(1)), StatementId.of(row.getBytes(2)), row.getLong(3)));
+        row -> Map.entry(StatementId.of(row.getBytes(1)), row.getLong(2)));
+  }
+
+  /** Returns a message, unless it is unknown or has yet to be reviewed. */
+  Optional<LedgerMessage> findReviewed(StatementId id) throws IOException {
+    return selectMessages(
+            "id = ? AND stage IS NOT NULL AND (stale = 0 OR lifted IS NOT NULL)", id.bytes())
+        .stream()
+        .findFirst();
   }
 
   Optional<LedgerMessage> find(StatementId id) throws IOException {

@@ -1,6 +1,8 @@
 package hotline.node.ledger;
 
+import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
+import hotline.line.message.LiftText;
 import hotline.node.store.NodeDatabase;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.statement.Statement;
@@ -8,12 +10,15 @@ import hotline.record.statement.StatementId;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,29 +42,42 @@ public final class MessageLedger implements Closeable {
    */
   private static final long PENDING_BYTES_MAX = 8 << 20;
 
+  /** How long the writer may go without finishing an update before the summary is outdated. */
+  private static final long UPDATE_INTERVAL_MAX_NS = Duration.ofSeconds(4).toNanos();
+
   /**
-   * A summary of the messages that were open when the ledger was last updated.
+   * What the ledger held when it was last updated.
    *
+   * @param groups the open messages
    * @param samples the sample messages of all groups, by id
-   * @param liftings the liftings that are not recorded yet, which a flood can evict from memory
+   * @param reviewed the messages that the urgent lane also holds, open or not. The lane alone
+   *     cannot judge them, because it may have evicted their replies and liftings
+   * @param liftTimesUs when each of those was lifted, and each STOP whose lifting is not recorded
    * @param size the number of record entries that the summary reflects
    * @param current false while the ledger cannot be updated
    */
   public record Summary(
       List<OpenGroup> groups,
       Map<StatementId, LedgerMessage> samples,
-      List<UnrecordedLifting> liftings,
+      Map<StatementId, LedgerMessage> reviewed,
+      Map<StatementId, Long> liftTimesUs,
       long size,
       boolean current) {
-    public static final Summary EMPTY = new Summary(List.of(), Map.of(), List.of(), 0, false);
+    public static final Summary EMPTY =
+        new Summary(List.of(), Map.of(), Map.of(), Map.of(), 0, false);
 
     public boolean hasFlood() {
       return groups.stream().anyMatch(OpenGroup::isFlood);
+    }
+
+    public Optional<LedgerMessage> find(StatementId id) {
+      return Optional.ofNullable(samples.getOrDefault(id, reviewed.get(id)));
     }
   }
 
   private final Path file;
   private final NodeDatabase.Opener opener;
+  private final LongSupplier nanoTime;
 
   /**
    * The urgent statements that are queued for writing and are not yet included in the summary of
@@ -72,7 +90,10 @@ public final class MessageLedger implements Closeable {
   private volatile Summary summary = Summary.EMPTY;
   private volatile Runnable backlogListener = () -> {};
 
-  public MessageLedger(Path file, NodeDatabase.Opener opener) {
+  private volatile long updatedNs;
+
+  public MessageLedger(Path file, NodeDatabase.Opener opener, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.file = file;
     this.opener = opener;
   }
@@ -98,7 +119,12 @@ public final class MessageLedger implements Closeable {
       }
       hasLargeBacklog = pendingStatements.size() > 4 * OpenGroup.MAX_INDIVIDUALLY_LISTED_MESSAGES;
     }
-    if (summary.current() && (hasLargeBacklog || summary.hasFlood())) {
+    // A late STOP sounds only once the ledger has had a moment to recognise a replay.
+    boolean isStop =
+        Kind.ofCode(statement.header().kind())
+            .filter(LiftText::staysInEffectUntilLifted)
+            .isPresent();
+    if (summary.current() && (isStop || hasLargeBacklog || summary.hasFlood())) {
       backlogListener.run();
     }
   }
@@ -139,18 +165,39 @@ public final class MessageLedger implements Closeable {
   /**
    * Reads a new summary from the tables and publishes it. Only the background loop that writes the
    * tables may call this method.
+   *
+   * @param changedIds the messages that have been added or reviewed since the last summary
+   * @param isInLane tests whether the urgent lane holds a message
    */
-  public void publishSummary() throws IOException {
-    List<OpenGroup> groups = openTables().readOpenGroups();
+  public void publishSummary(Set<StatementId> changedIds, Predicate<StatementId> isInLane)
+      throws IOException {
+    LedgerTables open = openTables();
+    List<OpenGroup> groups = open.readOpenGroups();
     Map<StatementId, LedgerMessage> samples = new HashMap<>();
     groups.forEach(group -> group.samples().forEach(m -> samples.put(m.statement().id(), m)));
-    summary =
-        new Summary(
-            groups,
-            samples,
-            openTables().readUnrecordedLiftings(),
-            openTables().readPosition().size(),
-            true);
+    Map<StatementId, LedgerMessage> reviewed = new HashMap<>(summary.reviewed());
+    reviewed.keySet().removeIf(isInLane.negate());
+    for (StatementId id : changedIds) {
+      if (isInLane.test(id)) {
+        open.findReviewed(id).ifPresent(message -> reviewed.put(id, message));
+      }
+    }
+    Map<StatementId, Long> liftTimesUs = new HashMap<>();
+    reviewed.forEach((id, message) -> liftTimesUs.compute(id, (_, _) -> message.liftedUs()));
+    open.readUnrecordedLiftTimesUs()
+        .forEach(each -> liftTimesUs.put(each.getKey(), each.getValue()));
+    summary = new Summary(groups, samples, reviewed, liftTimesUs, open.readPosition().size(), true);
+    markUpdated();
+  }
+
+  /** Notes that the writer has finished an update, even if it found nothing to do. */
+  public void markUpdated() {
+    updatedNs = nanoTime.getAsLong();
+  }
+
+  /** Returns whether the summary follows the messages, which it cannot while the disk hangs. */
+  public boolean isUpToDate() {
+    return summary.current() && nanoTime.getAsLong() - updatedNs <= UPDATE_INTERVAL_MAX_NS;
   }
 
   /**
@@ -159,7 +206,9 @@ public final class MessageLedger implements Closeable {
    */
   public void markFailed() {
     Summary last = summary;
-    summary = new Summary(last.groups(), last.samples(), last.liftings(), last.size(), false);
+    summary =
+        new Summary(
+            last.groups(), last.samples(), last.reviewed(), last.liftTimesUs(), last.size(), false);
     try {
       close();
     } catch (IOException e) {

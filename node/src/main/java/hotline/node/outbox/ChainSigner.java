@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -82,10 +83,10 @@ public final class ChainSigner {
   /** Whether the chain cannot be continued, for example because the outbox lost a statement. */
   private boolean chainBroken;
 
-  private long lastStatementTimeUs;
+  private volatile long lastStatementTimeUs;
 
   /** The number of chains that were abandoned because the clock was set back. */
-  private int clockSetbackCount;
+  private final AtomicInteger clockSetbackCount = new AtomicInteger();
 
   /**
    * Creates a signer for {@code party}'s {@code node}.
@@ -195,8 +196,9 @@ public final class ChainSigner {
 
   /**
    * Returns the time that a statement signed now would have, in microseconds since the Unix epoch.
+   * This method takes no lock, because an urgent statement needs it.
    */
-  public synchronized long nowUs() {
+  public long nowUs() {
     long clockUs = clockUs();
     return isClockSetBack(clockUs) ? clockUs : Math.max(lastStatementTimeUs, clockUs);
   }
@@ -207,7 +209,7 @@ public final class ChainSigner {
 
   private boolean isClockSetBack(long clockUs) {
     return lastStatementTimeUs - clockUs > TOLERATED_CLOCK_SETBACK_US
-        && clockSetbackCount < MAX_NEW_CHAINS_FOR_CLOCK_SETBACK;
+        && clockSetbackCount.get() < MAX_NEW_CHAINS_FOR_CLOCK_SETBACK;
   }
 
   /** Returns the time for the next statement of the present chain. */
@@ -291,7 +293,7 @@ public final class ChainSigner {
 
   private void startNewChainIfBroken() {
     if (isClockSetBack(clockUs())) {
-      clockSetbackCount++;
+      clockSetbackCount.incrementAndGet();
       lastStatementTimeUs = 0;
       chainBroken = true;
     }

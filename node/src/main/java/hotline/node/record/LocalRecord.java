@@ -39,7 +39,6 @@ import org.jspecify.annotations.Nullable;
  * guards all three. A single thread applies entries, and any number of threads may read.
  */
 public final class LocalRecord implements Closeable {
-  private static final long STALL_NS = 5_000_000_000L;
 
   private final Path dataFolder;
   private final LineId line;
@@ -52,12 +51,16 @@ public final class LocalRecord implements Closeable {
 
   /**
    * Guards the state and the open logs. The lock is fair, so that a burst of new entries cannot
-   * delay the readers that raise alarms.
+   * delay readers.
    */
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock(true);
 
   private ComputedState computedState;
-  private volatile RecordedKeys recordedKeys;
+  private volatile RecordFacts facts;
+
+  /** The placeholder that receives a copy of the facts, if any. */
+  private volatile @Nullable LocalRecord placeholder;
+
   private RecordReplayer replayer;
   private LogStore entries;
   private LogStore outcomes;
@@ -68,8 +71,7 @@ public final class LocalRecord implements Closeable {
    */
   private boolean entryPartlyApplied;
 
-  /** When the entry that is being applied asked for the lock; null between entries. */
-  private volatile @Nullable Long applyingSinceNs;
+  private final StallDetector stallDetector = new StallDetector();
 
   LocalRecord(
       Path dataFolder,
@@ -83,7 +85,8 @@ public final class LocalRecord implements Closeable {
     this.line = line;
     this.clock = clock;
     this.computedState = new ComputedState(line);
-    this.recordedKeys = new RecordedKeys(computedState.state());
+    this.facts =
+        RecordFacts.of(computedState.state(), _ -> Optional.empty(), entries::publishedSize);
     this.entries = entries;
     this.outcomes = outcomes;
     this.receiveTimes = receiveTimes;
@@ -126,15 +129,15 @@ public final class LocalRecord implements Closeable {
    * @throws IOException if the outcomes on disk differ from those computed from the entries
    */
   public void replayTo(long size, boolean checkSignatures) throws IOException {
-    lock.writeLock().lock();
-    try {
-      if (computedState.size() == 0) {
-        computedState = replayer.loadStartupSnapshot(size).orElse(computedState);
+    try (var _ = lockForWriting()) {
+      try {
+        if (computedState.size() == 0) {
+          computedState = replayer.loadStartupSnapshot(size).orElse(computedState);
+        }
+        replayer.replayTo(computedState, size, checkSignatures);
+      } finally {
+        publishAllFacts();
       }
-      replayer.replayTo(computedState, size, checkSignatures);
-    } finally {
-      recordedKeys = new RecordedKeys(computedState.state());
-      lock.writeLock().unlock();
     }
   }
 
@@ -165,18 +168,13 @@ public final class LocalRecord implements Closeable {
    */
   public ApplyResult apply(byte[] entry, @Nullable CheckedEntry previouslyChecked) {
     ApplyResult applied;
-    applyingSinceNs = System.nanoTime();
-    lock.writeLock().lock();
-    try {
+    try (var _ = lockForWriting()) {
       applied = admitAndRecord(entry, CheckedEntry.ifMatching(entry, previouslyChecked));
     } catch (UnsupportedRulesException e) {
       entryPartlyApplied = false;
       throw e;
     } catch (IOException e) {
       throw new UncheckedIOException("the record cannot be read or written", e);
-    } finally {
-      applyingSinceNs = null;
-      lock.writeLock().unlock();
     }
     if (applied instanceof ApplyResult.Recorded recorded) {
       recordedListeners.forEach(listener -> listener.accept(recorded));
@@ -186,10 +184,41 @@ public final class LocalRecord implements Closeable {
     return applied;
   }
 
-  /** Returns, without waiting, whether one entry has blocked all readers for several seconds. */
+  private interface HeldLock extends AutoCloseable {
+    @Override
+    void close();
+  }
+
+  /** Takes the write lock, and times the operation from the moment at which it asks for it. */
+  private HeldLock lockForWriting() {
+    StallDetector.Operation operation = stallDetector.begin();
+    lock.writeLock().lock();
+    return () -> {
+      lock.writeLock().unlock();
+      operation.close();
+    };
+  }
+
+  /** Returns, without waiting, whether a change or a read from disk has taken several seconds. */
   public boolean isStalled() {
-    Long sinceNs = applyingSinceNs;
-    return sinceNs != null && System.nanoTime() - sinceNs > STALL_NS;
+    return stallDetector.isStalled();
+  }
+
+  /** Makes a placeholder show this record's facts, from the next replay or entry on. */
+  public void pushFactsTo(LocalRecord target) {
+    placeholder = target;
+  }
+
+  private void publishAllFacts() {
+    publish(RecordFacts.of(computedState.state(), this::receivedAt, entries::publishedSize));
+  }
+
+  private void publish(RecordFacts next) {
+    facts = next;
+    LocalRecord target = placeholder;
+    if (target != null) {
+      target.facts = next;
+    }
   }
 
   private ApplyResult admitAndRecord(byte[] entry, Optional<CheckedEntry> checked)
@@ -222,14 +251,15 @@ public final class LocalRecord implements Closeable {
     Entry next = replayer.buildEntry(statement, index, entry, verifiedSignature);
     entryPartlyApplied = true;
     Outcome outcome = computedState.apply(next, statement);
-    if (!recordedKeys.isCurrentAfter(outcome, computedState.state())) {
-      recordedKeys = new RecordedKeys(computedState.state());
+    try {
+      appendOrCompare(entries, index, entry);
+      appendOrCompare(outcomes, index, outcome.bytes());
+      replayer.idIndex.add(statement.id(), index);
+      entryPartlyApplied = false;
+      receiveTimes.recordReceived(index, clock.instant());
+    } finally {
+      publish(facts.after(outcome, computedState.state(), receivedAt(index)));
     }
-    appendOrCompare(entries, index, entry);
-    appendOrCompare(outcomes, index, outcome.bytes());
-    replayer.idIndex.add(statement.id(), index);
-    entryPartlyApplied = false;
-    receiveTimes.recordReceived(index, clock.instant());
     return new ApplyResult.Recorded(index, statement, outcome);
   }
 
@@ -290,9 +320,14 @@ public final class LocalRecord implements Closeable {
     }
   }
 
+  /** Returns what alarms need to know about the record, without taking the lock. */
+  public RecordFacts facts() {
+    return facts;
+  }
+
   /** Returns the parties, their terms and their keys, without taking the lock. */
   public RecordedKeys recordedKeys() {
-    return recordedKeys;
+    return facts.keys();
   }
 
   /**
@@ -301,7 +336,7 @@ public final class LocalRecord implements Closeable {
    */
   public OptionalLong indexOf(StatementId id) {
     return read(state -> {
-      try {
+      try (var _ = stallDetector.begin()) {
         return findIndex(id);
       } catch (IOException e) {
         return state.findRecentEntryIndex(id);
@@ -316,7 +351,7 @@ public final class LocalRecord implements Closeable {
   /** Returns the statement at the given index, or empty if there is none or it cannot be read. */
   public Optional<Statement> statement(long index) {
     lock.readLock().lock();
-    try {
+    try (var _ = stallDetector.begin()) {
       return index >= 0
               && index < Math.min(computedState.size(), entries.size())
               && Statements.parse(entries.entry(index)) instanceof Statement statement
@@ -390,7 +425,7 @@ public final class LocalRecord implements Closeable {
 
   /** Returns when this node received an entry, or empty if that time is unknown. */
   public Optional<Instant> receivedAt(long index) {
-    try {
+    try (var _ = stallDetector.begin()) {
       return receiveTimes.receiveTimeOf(index);
     } catch (IOException e) {
       return Optional.empty();
@@ -426,32 +461,29 @@ public final class LocalRecord implements Closeable {
    * {@code size} entries.
    */
   public void rollBack(long size) throws IOException {
-    lock.writeLock().lock();
-    try {
-      entries.close();
-      outcomes.close();
-      entries = LogStore.open(dataFolder.resolve("record"));
-      outcomes = LogStore.open(dataFolder.resolve("outcomes"));
-      replayer = new RecordReplayer(dataFolder, cache, entries, outcomes, stateTrust);
-      computedState = replayer.snapshotForRollback(size).orElseGet(() -> new ComputedState(line));
-      receiveTimes.truncate(entries.size());
-      replayer.replayTo(computedState, size, true);
-      entryPartlyApplied = false;
-    } finally {
-      recordedKeys = new RecordedKeys(computedState.state());
-      lock.writeLock().unlock();
+    try (var _ = lockForWriting()) {
+      try {
+        entries.close();
+        outcomes.close();
+        entries = LogStore.open(dataFolder.resolve("record"));
+        outcomes = LogStore.open(dataFolder.resolve("outcomes"));
+        replayer = new RecordReplayer(dataFolder, cache, entries, outcomes, stateTrust);
+        computedState = replayer.snapshotForRollback(size).orElseGet(() -> new ComputedState(line));
+        receiveTimes.truncate(entries.size());
+        replayer.replayTo(computedState, size, true);
+        entryPartlyApplied = false;
+      } finally {
+        publishAllFacts();
+      }
     }
   }
 
   @Override
   public void close() throws IOException {
-    lock.writeLock().lock();
-    try {
+    try (var _ = lockForWriting()) {
       receiveTimes.close();
       entries.close();
       outcomes.close();
-    } finally {
-      lock.writeLock().unlock();
     }
   }
 }

@@ -4,10 +4,14 @@ import hotline.line.LineState;
 import hotline.line.Outcome;
 import hotline.line.agreement.TermsInForce;
 import hotline.line.key.KeyEffect;
+import hotline.line.key.OfficerCheck;
+import hotline.line.key.OfficerKey;
+import hotline.line.key.Revocation;
 import hotline.line.party.PartyTerms;
 import hotline.line.terms.Terms;
 import hotline.record.signature.KeyId;
 import hotline.record.signature.PublicKey;
+import hotline.record.statement.Statement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,10 +31,14 @@ public final class RecordedKeys {
   private final List<String> parties;
   private final List<String> pastAndPresentParties;
   private final Map<NodeKeyId, PublicKey> validKeys = new HashMap<>();
-  private final Map<PartyKeyId, PublicKey> revokedKeys = new HashMap<>();
+  private final Map<PartyKeyId, Revocation> revocations = new HashMap<>();
+  private final Map<PartyKeyId, OfficerKey> officerKeys = new HashMap<>();
+  private final Optional<Terms> previousTerms;
 
   RecordedKeys(LineState state) {
     termsInForce = state.agreement().termsInForce();
+    previousTerms =
+        terms().flatMap(Terms::previousTermsHash).flatMap(state.agreement()::formerTerms);
     parties = List.copyOf(state.agreement().parties());
     pastAndPresentParties = state.agreement().currentAndFormerParties();
     for (String party :
@@ -49,7 +57,11 @@ public final class RecordedKeys {
       state
           .keys()
           .revocations(party)
-          .forEach(each -> revokedKeys.put(new PartyKeyId(party, each.key().id()), each.key()));
+          .forEach(each -> revocations.put(new PartyKeyId(party, each.key().id()), each));
+      state
+          .keys()
+          .officerKeys(party)
+          .forEach(each -> officerKeys.put(new PartyKeyId(party, each.key().id()), each));
     }
   }
 
@@ -66,7 +78,7 @@ public final class RecordedKeys {
         && parties.equals(state.agreement().parties())
         && outcome.effects().stream()
             .noneMatch(
-                each -> each instanceof KeyEffect.Enrolled || each instanceof KeyEffect.Revoked);
+                each -> each instanceof KeyEffect && !(each instanceof KeyEffect.OfficerSigned));
   }
 
   public Optional<TermsInForce> termsInForce() {
@@ -96,6 +108,26 @@ public final class RecordedKeys {
 
   /** Returns the key with the given ID if its party has revoked it. */
   public Optional<PublicKey> revokedKey(String party, KeyId keyId) {
-    return Optional.ofNullable(revokedKeys.get(new PartyKeyId(party, keyId)));
+    return Optional.ofNullable(revocations.get(new PartyKeyId(party, keyId))).map(Revocation::key);
+  }
+
+  /** Returns whether a party left the line before the given time, as far as is known. */
+  public boolean hasLeftBefore(String party, long timeUs) {
+    return hasLeft(party)
+        && (termsInForce.filter(terms -> terms.sinceUs() > timeUs).isEmpty()
+            || previousTerms.flatMap(terms -> terms.party(party)).isEmpty());
+  }
+
+  /** Returns the officer's key with the given ID, even if it has been revoked. */
+  public Optional<OfficerKey> officerKey(String party, KeyId keyId) {
+    return Optional.ofNullable(officerKeys.get(new PartyKeyId(party, keyId)));
+  }
+
+  /** Checks a statement as {@link OfficerCheck#ignoringReplays} does. */
+  public OfficerCheck checkOfficerSignature(Statement statement, long index) {
+    String party = statement.header().chain().party();
+    Optional<PartyKeyId> id = statement.officer().map(each -> new PartyKeyId(party, each.keyId()));
+    return OfficerCheck.ignoringReplays(
+        statement, index, id.map(officerKeys::get), id.map(revocations::get));
   }
 }

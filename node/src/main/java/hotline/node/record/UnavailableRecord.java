@@ -10,10 +10,11 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
 
 /**
- * Creates a placeholder for an unusable record. It is empty, rejects entries and never accesses the
- * disk.
+ * Creates a placeholder for an unusable record. Its state is empty, and it rejects entries and
+ * never accesses the disk. It shows the facts that the real record has last pushed into it.
  */
 public final class UnavailableRecord {
   private UnavailableRecord() {}

@@ -110,7 +110,7 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
         recordService.outboxView(),
         lineCheck.at(),
         lineCheck.by(),
-        messageViews.countUnacknowledgedAlarms(),
+        messageViews.urgent().countUnacknowledgedAlarms(),
         collectActiveWarnings(),
         context.config().urgentProfile().orElse(null));
   }
@@ -160,7 +160,7 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
     return context.isParty()
         ? Stream.of(
                 all,
-                messageViews.unacknowledgedAlarmWarnings(),
+                messageViews.urgent().unacknowledgedAlarmWarnings(),
                 missedLineCheckAlarms(),
                 profileWarnings())
             .flatMap(List::stream)

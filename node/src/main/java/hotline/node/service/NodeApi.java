@@ -46,9 +46,13 @@ import hotline.api.view.Views;
 import hotline.connectors.Connectors;
 import hotline.connectors.layer.MapLayers;
 import hotline.node.service.call.CallService;
+import hotline.node.service.common.ServiceContext;
 import hotline.node.service.keepout.KeepOutService;
+import hotline.node.service.message.MessageViews;
+import hotline.record.signature.PublicKey;
 import hotline.text.Sentence;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -68,6 +72,9 @@ public final class NodeApi implements LineApi {
   private final KeepOutService keepOuts;
   private final Connectors connectors;
   private final Supplier<TodoApi> todo;
+
+  /** The view that never uses the record; null in that view itself. */
+  private final @Nullable NodeApi memoryView;
 
   /**
    * Creates an API that delegates each call to whichever services are current.
@@ -91,6 +98,38 @@ public final class NodeApi implements LineApi {
     this.keepOuts = keepOuts;
     this.connectors = connectors;
     this.todo = todo;
+    memoryView = new NodeApi(this);
+  }
+
+  private NodeApi(NodeApi whole) {
+    requestServiceSupplier = () -> null;
+    urgentOnlyServiceSupplier = whole.urgentOnlyServiceSupplier;
+    layers = whole.layers;
+    calls = whole.calls;
+    keepOuts = whole.keepOuts;
+    connectors = whole.connectors;
+    todo = whole.todo;
+    memoryView = null;
+  }
+
+  @Override
+  public LineApi fromMemory() {
+    return memoryView == null ? this : memoryView;
+  }
+
+  @Override
+  public boolean isEnrolledOfficerKey(String officer, String keyHex) {
+    ServiceContext context = urgentOnlyServiceSupplier.get().context();
+    return PublicKey.decode(HexFormat.of().parseHex(keyHex))
+        .filter(key -> !context.keyring().isRevoked(context.party(), key))
+        .flatMap(key ->
+            context
+                .record()
+                .recordedKeys()
+                .officerKey(context.party(), key.id())
+                .filter(each -> each.key().equals(key)))
+        .filter(each -> each.officer().equals(officer))
+        .isPresent();
   }
 
   private RequestService requireRequestService() {
@@ -238,9 +277,11 @@ public final class NodeApi implements LineApi {
   @Override
   public NodeQueries.AlarmQueries messages() {
     RequestService current = requestServiceSupplier.get();
-    return current == null
-        ? urgentOnlyServiceSupplier.get().messageViews
-        : current.services.messageViews;
+    MessageViews views =
+        current == null
+            ? urgentOnlyServiceSupplier.get().messageViews
+            : current.services.messageViews;
+    return memoryView == null ? views.urgent() : views;
   }
 
   @Override

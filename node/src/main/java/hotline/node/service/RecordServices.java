@@ -17,6 +17,7 @@ import hotline.node.service.incident.SealedFiles;
 import hotline.node.service.incident.StatisticsViews;
 import hotline.node.service.incident.ThirdPartyService;
 import hotline.node.service.message.MessageViews;
+import hotline.node.service.message.OpenUrgentMessages;
 import hotline.node.service.message.WatchService;
 import hotline.node.service.notice.ConflictViews;
 import hotline.node.service.notice.ExcludedNoticeViews;
@@ -54,6 +55,7 @@ final class RecordServices {
 
   RecordServices(
       ServiceContext context,
+      OpenUrgentMessages urgentMessages,
       DetailExchange detailExchange,
       ConflictTracker conflictTracker,
       PastStates pastStates) {
@@ -86,7 +88,7 @@ final class RecordServices {
             context::confirmedCheckpoint,
             referenceResolver,
             sealedFiles);
-    messageViews = new MessageViews(context, context.stick(), notices::ownVolumes);
+    messageViews = new MessageViews(context, urgentMessages, notices::ownVolumes);
     conflicts = new ConflictViews(context, detailExchange, conflictTracker, messageViews);
     statuses = new StatusService(context);
     terms = new TermsService(context, context.record(), context.follower());

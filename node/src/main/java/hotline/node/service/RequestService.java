@@ -55,6 +55,7 @@ import hotline.node.service.keepout.KeepOutService;
 import hotline.node.service.keys.KeyService;
 import hotline.node.service.message.KeepOutMessages;
 import hotline.node.service.message.MessageService;
+import hotline.node.service.message.OpenUrgentMessages;
 import hotline.node.service.message.PeerClocks;
 import hotline.node.service.message.PhraseReviews;
 import hotline.node.service.message.PostMonitor;
@@ -128,6 +129,7 @@ public final class RequestService implements Closeable {
 
   public RequestService(
       ServiceContext context,
+      OpenUrgentMessages urgentMessages,
       PeerClocks peerClocks,
       DetailExchange detailExchange,
       NoticeFollowUp noticeFollowUp,
@@ -143,7 +145,8 @@ public final class RequestService implements Closeable {
     this.context = context;
     pastStates = new PastStates(context.record());
     services =
-        new RecordServices(context, detailExchange, noticeFollowUp.conflictTracker(), pastStates);
+        new RecordServices(
+            context, urgentMessages, detailExchange, noticeFollowUp.conflictTracker(), pastStates);
     this.detailExchange = detailExchange;
     this.noticeFollowUp = noticeFollowUp;
     runningTasks = noticeFollowUp.runningTasks();
@@ -160,7 +163,6 @@ public final class RequestService implements Closeable {
             context.threads(),
             context.changes(),
             context.urgent(),
-            context.ledger(),
             services.messageViews,
             services.watches,
             services.notices::findLatestNoticeRef);
@@ -296,7 +298,7 @@ public final class RequestService implements Closeable {
 
   public KeepOutService.Services keepOutServices() {
     return new KeepOutService.Services(
-        context, messages, new KeepOutMessages(context, services.messageViews), keepOutEffects);
+        context, messages, new KeepOutMessages(services.messageViews), keepOutEffects);
   }
 
   /** Starts recording aircraft tracks and alerts, so that they can be replayed later. */
@@ -403,7 +405,13 @@ public final class RequestService implements Closeable {
           noticeFollowUp
               .conflictTracker()
               .withPastState(noticeFollowUp.conflictJournal().readPairStatesAt(instant));
-      var pastServices = new RecordServices(past, detailExchange, pastConflictTracker, pastStates);
+      var pastServices =
+          new RecordServices(
+              past,
+              services.messageViews.urgent(),
+              detailExchange,
+              pastConflictTracker,
+              pastStates);
       return new PastService(
           past, past.record(), past.urgent(), instant, pastServices, trafficRecorder);
     } catch (IOException e) {

@@ -16,6 +16,7 @@ import hotline.node.service.keys.KeyService;
 import hotline.node.service.message.KeepOutMessages;
 import hotline.node.service.message.MessageService;
 import hotline.node.service.message.MessageViews;
+import hotline.node.service.message.OpenUrgentMessages;
 import hotline.node.service.message.PeerClocks;
 import hotline.node.service.message.WatchService;
 import hotline.node.service.notice.ExcludedNoticeViews;
@@ -34,6 +35,7 @@ public final class UrgentOnlyService implements LineQueries.WatchQueries {
 
   private final ServiceContext context;
   private final MessageService messages;
+  private final WatchService watches;
   private final Supplier<Sentence> unavailableReasonSupplier;
 
   final MessageViews messageViews;
@@ -46,18 +48,20 @@ public final class UrgentOnlyService implements LineQueries.WatchQueries {
    * for the record and the components that depend on it.
    */
   public UrgentOnlyService(
-      ServiceContext context, PeerClocks peerClocks, Supplier<Sentence> unavailableReasonSupplier) {
+      ServiceContext context,
+      OpenUrgentMessages urgentMessages,
+      PeerClocks peerClocks,
+      Supplier<Sentence> unavailableReasonSupplier) {
     this.unavailableReasonSupplier = unavailableReasonSupplier;
     this.context = context;
-    WatchService watches = new WatchService(context, context.record());
-    messageViews = new MessageViews(context, context.stick(), _ -> List.of());
+    watches = new WatchService(context, context.record());
+    messageViews = new MessageViews(context, urgentMessages, _ -> List.of());
     messages =
         new MessageService(
             context,
             context.threads(),
             context.changes(),
             context.urgent(),
-            context.ledger(),
             messageViews,
             watches,
             _ -> Optional.empty());
@@ -78,11 +82,14 @@ public final class UrgentOnlyService implements LineQueries.WatchQueries {
   }
 
   /**
-   * Returns this party's configured posts, each without an officer. Who has the watch is stored in
-   * the record, which is unavailable.
+   * Returns the last known watches. Until the record has supplied its terms, these are this party's
+   * configured posts, each without an officer.
    */
   @Override
   public List<MessagingViews.Watch> watch() {
+    if (context.terms().isPresent()) {
+      return watches.watch();
+    }
     return context.config().posts().stream()
         .map(post ->
             new MessagingViews.Watch(context.party(), post, null, null, null, null, List.of()))
@@ -94,8 +101,7 @@ public final class UrgentOnlyService implements LineQueries.WatchQueries {
   }
 
   public KeepOutService.Services keepOutServices() {
-    return new KeepOutService.Services(
-        context, messages, new KeepOutMessages(context, messageViews), null);
+    return new KeepOutService.Services(context, messages, new KeepOutMessages(messageViews), null);
   }
 
   ChangeCounter changeCounter() {

@@ -236,7 +236,7 @@ public final class FramedFile implements Closeable {
    *
    * @return false if that wait timed out
    */
-  public boolean awaitDurable(WriteTicket ticket, Duration timeout) throws IOException {
+  private boolean awaitDurable(WriteTicket ticket, Duration timeout) throws IOException {
     WaitOutcome outcome = awaitCompletionOrWriteTurn(ticket, timeout);
     if (outcome == WaitOutcome.TIMED_OUT) {
       return false;

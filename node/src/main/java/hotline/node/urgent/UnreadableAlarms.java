@@ -4,6 +4,7 @@ import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
 import hotline.api.view.Views;
 import hotline.line.body.Kind;
+import hotline.node.base.DiskThread;
 import hotline.node.base.Warnings;
 import hotline.node.keys.OwnerOnlyJsonFile;
 import hotline.record.statement.Mode;
@@ -78,6 +79,7 @@ final class UnreadableAlarms {
   }
 
   private final OwnerOnlyJsonFile<Stored> file;
+  private final DiskThread writer;
   private final Warnings warnings;
   private final Defect defect;
 
@@ -85,7 +87,8 @@ final class UnreadableAlarms {
   private final Map<String, Group> groupsByCode = new TreeMap<>();
 
   /** Reads the file, and raises the warnings that have not been dismissed. */
-  UnreadableAlarms(Path path, Defect defect, Warnings warnings) {
+  UnreadableAlarms(Path path, Defect defect, Warnings warnings, DiskThread writer) {
+    this.writer = writer;
     this.defect = defect;
     this.warnings = warnings;
     file = new OwnerOnlyJsonFile<>(path, Stored.class, "It is replaced when it is next needed.");
@@ -200,8 +203,13 @@ final class UnreadableAlarms {
   }
 
   private void save() {
+    Stored stored = new Stored(List.copyOf(groupsByCode.values()));
+    writer.run(() -> write(stored));
+  }
+
+  private void write(Stored stored) {
     try {
-      file.write(new Stored(List.copyOf(groupsByCode.values())));
+      file.write(stored);
     } catch (IOException e) {
       LOG.atError().setCause(e).log("the list of unreadable urgent messages cannot be saved");
     }

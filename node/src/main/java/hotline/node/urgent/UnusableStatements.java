@@ -3,6 +3,7 @@ package hotline.node.urgent;
 import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
 import hotline.line.body.Kind;
+import hotline.node.base.DiskThread;
 import hotline.node.base.Warnings;
 import hotline.node.urgent.UnreadableAlarms.Defect;
 import hotline.record.statement.Header;
@@ -30,14 +31,21 @@ public final class UnusableStatements {
   private final UrgentAdmission admission;
   private final Warnings warnings;
 
-  UnusableStatements(Path laneFile, Mode ownMode, UrgentAdmission admission, Warnings warnings) {
+  UnusableStatements(
+      Path laneFile,
+      Mode ownMode,
+      UrgentAdmission admission,
+      Warnings warnings,
+      DiskThread writer) {
     this.ownMode = ownMode;
     this.admission = admission;
     this.warnings = warnings;
     unreadableAlarms =
-        new UnreadableAlarms(laneFile.resolveSibling("unreadable.json"), Defect.CONTENT, warnings);
+        new UnreadableAlarms(
+            laneFile.resolveSibling("unreadable.json"), Defect.CONTENT, warnings, writer);
     otherModeAlarms =
-        new UnreadableAlarms(laneFile.resolveSibling("other-mode.json"), Defect.MODE, warnings);
+        new UnreadableAlarms(
+            laneFile.resolveSibling("other-mode.json"), Defect.MODE, warnings, writer);
     otherModeAlarms.dismissMode(ownMode);
   }
 

@@ -197,7 +197,12 @@ public final class UrgentLane implements Closeable {
     this.replyIndex = store.replyIndex;
     this.admission = new UrgentAdmission(identity, context);
     this.unusableStatements =
-        new UnusableStatements(path, identity.mode(), admission, context.warnings());
+        new UnusableStatements(
+            path,
+            identity.mode(),
+            admission,
+            context.warnings(),
+            context.threads().newDiskThread("unusable alarms"));
     byte[] incarnationBytes = new byte[Incarnation.BYTES];
     random.nextBytes(incarnationBytes);
     this.incarnation = Incarnation.of(incarnationBytes);
@@ -262,7 +267,12 @@ public final class UrgentLane implements Closeable {
       PeerTransport transport,
       Submitter submitter)
       throws IOException {
-    UrgentStore store = UrgentStore.open(path, clock.instant(), context.warnings());
+    UrgentStore store =
+        UrgentStore.open(
+            path,
+            clock.instant(),
+            context.warnings(),
+            context.threads().newDiskThread("urgent file"));
     return new UrgentLane(identity, context, clock, random, store, path, transport, submitter);
   }
 
@@ -337,12 +347,12 @@ public final class UrgentLane implements Closeable {
     indexStatement(statement);
     openAlarms.onSent(statement);
     senders.forEach(UrgentSender::wake);
+    context.onLaneStateChanged();
     boolean durable = store.awaitDurable(statement.id());
     if (!durable) {
       onWriteFailed();
     }
     recorder.wake();
-    context.onLaneStateChanged();
     return new SendResult(statement, durable);
   }
 
@@ -474,6 +484,10 @@ public final class UrgentLane implements Closeable {
         lateMessagesNeedReview.set(true);
       }
       openAlarms.onReceived(received);
+
+      indexStatement(statement);
+      context.onStatementArrived(statement);
+      senders.forEach(sender -> sender.onStatementArrived(statement));
       noteMode(statement);
       LOG.atInfo()
           .addKeyValue("id", statement.id())
@@ -481,9 +495,6 @@ public final class UrgentLane implements Closeable {
           .addKeyValue("kind", statement.header().kind())
           .addKeyValue("late", late)
           .log("an urgent statement arrived");
-      indexStatement(statement);
-      context.onStatementArrived(statement);
-      senders.forEach(sender -> sender.onStatementArrived(statement));
     }
     boolean durable = store.awaitDurable(statement.id());
     if (durable) {
@@ -532,6 +543,11 @@ public final class UrgentLane implements Closeable {
   /** Returns the received statement with the given ID, if any. */
   public Optional<ArrivedStatement> findReceived(StatementId id) {
     return store.findReceived(id).flatMap(UrgentStore.ReceivedStatement::toArrivedStatement);
+  }
+
+  /** Returns whether a sent or received statement is still in memory. */
+  public boolean holds(StatementId id) {
+    return store.findOwnStatement(id).isPresent() || store.findReceived(id).isPresent();
   }
 
   /** Returns this node's statements, oldest first. */

@@ -2,6 +2,7 @@ package hotline.node.urgent;
 
 import hotline.api.alarm.WarningKind;
 import hotline.line.body.MessageBody;
+import hotline.node.base.DiskThread;
 import hotline.node.base.Micros;
 import hotline.node.base.Warnings;
 import hotline.node.store.FramedFile;
@@ -47,9 +48,6 @@ final class UrgentStore implements Closeable {
    */
   static final Duration RETENTION_PERIOD = Duration.ofDays(30);
 
-  /** How long to wait for a write before reporting the statement as not durable. */
-  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(1);
-
   private static final Logger LOG = LoggerFactory.getLogger(UrgentStore.class);
 
   private static final byte FRAME_TYPE_OWN_STATEMENT = 1;
@@ -58,6 +56,7 @@ final class UrgentStore implements Closeable {
   private static final byte FRAME_TYPE_RECORDED_OR_ABANDONED = 4;
 
   private final FramedFile file;
+  private final DiskThread writer;
 
   /** The frames not yet known to be durable. Guarded by this, as are the maps below. */
   private final Map<StatementId, PendingWrite> pendingWrites = new LinkedHashMap<>();
@@ -96,26 +95,28 @@ final class UrgentStore implements Closeable {
   @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
   private record PendingWrite(byte[] frame, FramedFile.@Nullable WriteTicket ticket) {}
 
-  private UrgentStore(FramedFile file) {
+  private UrgentStore(FramedFile file, DiskThread writer) {
     this.file = file;
+    this.writer = writer;
   }
 
   /**
    * Opens or creates the file. If it is unusable, raises a warning and returns a memory-only store.
    */
-  static UrgentStore open(Path path, Instant now, Warnings warnings) throws IOException {
+  static UrgentStore open(Path path, Instant now, Warnings warnings, DiskThread writer)
+      throws IOException {
     try {
-      return open(path, now);
+      return open(path, now, writer);
     } catch (IOException e) {
       warnings.raise(
           WarningKind.URGENT_FILE_UNREADABLE, Sentence.of("warning.urgent-file", e.getMessage()));
-      return new UrgentStore(FramedFile.unavailable(path));
+      return new UrgentStore(FramedFile.unavailable(path), writer);
     }
   }
 
-  private static UrgentStore open(Path path, Instant now) throws IOException {
+  private static UrgentStore open(Path path, Instant now, DiskThread writer) throws IOException {
     FramedFile.OpenedFile opened = FramedFile.open(path);
-    UrgentStore store = new UrgentStore(opened.file());
+    UrgentStore store = new UrgentStore(opened.file(), writer);
     for (byte[] frame : opened.contents()) {
       if (!store.replayFrame(ByteBuffer.wrap(frame))) {
         opened.file().close();
@@ -321,16 +322,15 @@ final class UrgentStore implements Closeable {
     synchronized (this) {
       write = pendingWrites.get(id);
     }
-    if (write == null) {
-      return true;
-    }
+    return write == null || writer.call(() -> writeToDisk(id, write)).orElse(false);
+  }
+
+  private boolean writeToDisk(StatementId id, PendingWrite write) {
     if (write.ticket() == null) {
       return false;
     }
     try {
-      if (!file.awaitDurable(write.ticket(), WRITE_TIMEOUT)) {
-        return false;
-      }
+      file.awaitDurable(write.ticket());
     } catch (IOException e) {
       LOG.atError()
           .addKeyValue("id", id)

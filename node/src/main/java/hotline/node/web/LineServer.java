@@ -365,7 +365,7 @@ public final class LineServer implements AutoCloseable {
       subscriber =
           new EventStreams.Subscriber(user, mayAcknowledge, () -> isStillAuthorised(request), null);
     }
-    long next = eventStreams.firstIndexToSend(request.header().apply("Last-Event-ID"));
+    long next = EventStreams.firstIndexToSend(request.header().apply("Last-Event-ID"));
     HttpAdapter.addCommonHeaders(response);
     // Without this header, nginx would hold back alarms until its buffer is full.
     response.header("X-Accel-Buffering", "no");

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
+import hotline.node.base.DiskThread;
 import hotline.node.base.Warnings;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -43,7 +45,10 @@ class UrgentMemoryTest {
 
   private UrgentStore openStore() throws IOException {
     return UrgentStore.open(
-        folder.resolve("flooded"), Instant.now(), new Warnings(InstantSource.system(), () -> {}));
+        folder.resolve("flooded"),
+        Instant.now(),
+        new Warnings(InstantSource.system(), () -> {}),
+        new DiskThread("test", Duration.ZERO));
   }
 
   @AfterEach

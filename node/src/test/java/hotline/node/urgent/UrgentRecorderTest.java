@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.view.Views;
 import hotline.line.body.MessageBody;
+import hotline.node.base.DiskThread;
 import hotline.node.base.StepThreads;
 import hotline.node.base.Warnings;
 import hotline.node.outbox.Submitter;
@@ -75,7 +76,11 @@ class UrgentRecorderTest {
     List<StatementId> waiting = expectAbandoned ? List.of() : List.of(stop.id());
 
     try (UrgentStore store =
-            UrgentStore.open(folder.resolve("urgent"), Instant.EPOCH, context.warnings());
+            UrgentStore.open(
+                folder.resolve("urgent"),
+                Instant.EPOCH,
+                context.warnings(),
+                new DiskThread("test", Duration.ZERO));
         UrgentRecorder recorder = new UrgentRecorder(self, store, host, context, () -> {})) {
       store.addOwnStatement(stop);
       assertThat(store.awaitDurable(stop.id())).isTrue();

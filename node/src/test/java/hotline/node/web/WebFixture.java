@@ -141,7 +141,7 @@ public final class WebFixture implements AutoCloseable {
     }
 
     @Override
-    public Response renderAlarms(Request request) {
+    public Response renderAlarms(Request request, boolean fromMemory) {
       return Response.of(200, "text/html", "<p>none</p>".getBytes(StandardCharsets.UTF_8));
     }
 

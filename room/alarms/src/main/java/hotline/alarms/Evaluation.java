@@ -40,7 +40,9 @@ final class Evaluation {
   /** Returns the rules on which an item depends. Only merged faults have a key of no rule. */
   List<Rule> rulesOf(TodoItem item) {
     Rule rule = rulesByKey.get(item.key());
-    return rule == null ? List.of(Rule.WARNINGS, Rule.LINE, Rule.HEALTH) : List.of(rule);
+    return rule == null
+        ? List.of(Rule.WARNINGS, Rule.RECORD_WARNINGS, Rule.LINE, Rule.HEALTH)
+        : List.of(rule);
   }
 
   /** Returns whether a rule ran to its end while the record was open. */

@@ -16,6 +16,7 @@ import hotline.api.view.OpenItems.Flood;
 import hotline.api.view.OpenItems.FloodStage;
 import hotline.text.Sentence;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Creates the to-do items for messages: alarms, STOPs in effect, questions and unread texts. */
@@ -23,19 +24,20 @@ public final class MessageItems {
   private MessageItems() {}
 
   /**
-   * Returns the items for this party's messages, or for the other parties'. The latter depend on no
-   * query other than that for the open messages.
+   * Returns the items for the selected messages. Those of other parties depend on no query other
+   * than that for the open messages.
    */
-  static List<TodoItem> of(RuleContext context, boolean own) {
+  static List<TodoItem> of(RuleContext context, Predicate<MessagingViews.Message> selection) {
     OpenItems items = context.openItems();
     return Stream.concat(
             items.messages().stream()
-                .filter(message -> message.own() == own && !isObsoleteLineCheck(context, message))
+                .filter(
+                    message -> selection.test(message) && !isObsoleteLineCheck(context, message))
                 .filter(message -> !KeepOutItems.isSettled(message))
                 .map(message -> toMessageItem(context, message)),
             items.floods().stream()
-                .filter(
-                    flood -> flood.own() == own && !isObsoleteLineCheck(context, flood.newest()))
+                .filter(flood ->
+                    selection.test(flood.newest()) && !isObsoleteLineCheck(context, flood.newest()))
                 .filter(flood -> !isFloodOfSettledKeepOuts(flood))
                 .map(flood -> toFloodItem(context, flood)))
         .toList();

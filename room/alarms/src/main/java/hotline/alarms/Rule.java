@@ -9,6 +9,7 @@ enum Rule {
   INCOMING_MESSAGES(
       PagingTopic.STOP, PagingTopic.DISTRESS, PagingTopic.WARNING, PagingTopic.QUESTION),
   OWN_MESSAGES(PagingTopic.OTHER),
+  ROUTINE_MESSAGES(PagingTopic.QUESTION, PagingTopic.OTHER),
   KEEP_OUTS(PagingTopic.OTHER),
   CALLS(PagingTopic.CALL),
   UNRECORDED(PagingTopic.SUSPENSION, PagingTopic.OTHER),
@@ -30,6 +31,7 @@ enum Rule {
   POSITIONS(PagingTopic.TRAFFIC, PagingTopic.PROXIMITY, PagingTopic.OTHER),
   CASEWORK(PagingTopic.OTHER),
   WARNINGS(PagingTopic.FAULT),
+  RECORD_WARNINGS(PagingTopic.FAULT),
   LINE(PagingTopic.SUSPENSION, PagingTopic.OTHER),
   HEALTH(PagingTopic.FAULT);
 
@@ -46,8 +48,9 @@ enum Rule {
 
   List<TodoItem> evaluate(RuleContext context) {
     return switch (this) {
-      case INCOMING_MESSAGES -> MessageItems.of(context, false);
-      case OWN_MESSAGES -> MessageItems.of(context, true);
+      case INCOMING_MESSAGES -> MessageItems.of(context, each -> each.urgent() && !each.own());
+      case OWN_MESSAGES -> MessageItems.of(context, each -> each.urgent() && each.own());
+      case ROUTINE_MESSAGES -> MessageItems.of(context, each -> !each.urgent());
       case KEEP_OUTS -> KeepOutItems.of(context);
       case CALLS -> CallItems.of(context);
       case UNRECORDED -> UnrecordedItems.of(context);
@@ -68,7 +71,8 @@ enum Rule {
       case LATE_CROSSINGS -> CrossingItems.declared(context);
       case POSITIONS -> PositionItems.of(context);
       case CASEWORK -> CaseworkItems.of(context);
-      case WARNINGS -> WarningItems.of(context);
+      case WARNINGS -> WarningItems.ofNode(context);
+      case RECORD_WARNINGS -> WarningItems.ofRecord(context);
       case LINE -> LineItems.of(context);
       case HEALTH -> HealthItems.of(context);
     };
@@ -80,8 +84,20 @@ enum Rule {
         && !(this == CONFLICTS && ConflictItems.isRestoring(context));
   }
 
+  /** Returns whether the rule is given only {@link RuleContext#fromMemory}. */
+  boolean readsOnlyMemory() {
+    return switch (this) {
+      case INCOMING_MESSAGES, OWN_MESSAGES, KEEP_OUTS, CALLS, WARNINGS -> true;
+      default -> false;
+    };
+  }
+
   /** Returns whether a delay of seconds matters, so that the rule is never given a pause. */
   boolean isTimeCritical() {
-    return this == INCOMING_MESSAGES || this == CALLS || this == TRAFFIC || this == POSITIONS;
+    return this == INCOMING_MESSAGES
+        || this == ROUTINE_MESSAGES
+        || this == CALLS
+        || this == TRAFFIC
+        || this == POSITIONS;
   }
 }

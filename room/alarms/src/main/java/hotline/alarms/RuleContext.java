@@ -21,16 +21,39 @@ final class RuleContext {
   private final Instant now;
   private final Supplier<Views.Line> line;
   private final Supplier<OpenItems> openItems;
+  private final LineApi node;
+  private final RuleContext memory;
 
   RuleContext(LineApi api, Instant now, Supplier<Views.Line> line) {
+    this(
+        api,
+        api,
+        now,
+        line,
+        new RuleContext(api, api.fromMemory(), now, api.fromMemory()::line, null));
+  }
+
+  private RuleContext(
+      LineApi node,
+      LineApi api,
+      Instant now,
+      Supplier<Views.Line> line,
+      @Nullable RuleContext memory) {
+    this.node = node;
     this.api = api;
     this.now = now;
     this.line = memoize(line);
-    this.openItems = memoize(() -> queryOpenItems(api));
+    this.openItems = memoize(() -> api.messages().openItems());
+    this.memory = memory == null ? this : memory;
   }
 
-  private static OpenItems queryOpenItems(LineApi api) {
-    return api.messages().openItems();
+  /** Returns the context that reads {@link LineApi#fromMemory}, and so never waits. */
+  RuleContext fromMemory() {
+    return memory;
+  }
+
+  boolean isRecordOpen() {
+    return node.urgentOnly().isEmpty();
   }
 
   private static <T> Supplier<T> memoize(Supplier<T> query) {

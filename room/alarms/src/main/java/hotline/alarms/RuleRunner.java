@@ -31,6 +31,9 @@ final class RuleRunner {
   /** How long an evaluation may run before the rule is reported as failed. */
   static final Duration EVALUATION_TIMEOUT = Duration.ofSeconds(30);
 
+  /** How long an evaluation may run before the previous result counts as incomplete. */
+  private static final long RESULT_AGE_MAX_NS = Duration.ofSeconds(5).toNanos();
+
   // A slow rule pauses for a multiple of its duration, so that it cannot occupy a whole core.
   private static final int PAUSE_TO_DURATION_RATIO = 4;
   private static final long PAUSE_MAX_NS = Duration.ofSeconds(5).toNanos();
@@ -51,10 +54,6 @@ final class RuleRunner {
   private boolean running;
   private long startedNs;
   private long lastDurationNs;
-  private boolean hadRecord;
-
-  /** Identifies the current thread of evaluations. The result of an earlier one is discarded. */
-  private long generation;
 
   RuleRunner(Rule rule, Executor executor, LongSupplier nanoTime) {
     this.rule = rule;
@@ -74,17 +73,8 @@ final class RuleRunner {
     Request request;
     boolean slow;
     boolean start;
-    long current;
-    boolean hasRecord = context.api().urgentOnly().isEmpty();
+
     synchronized (this) {
-      if (running && hadRecord && !hasRecord) {
-        // The evaluation may be waiting for a record that has stalled.
-        generation++;
-        running = false;
-        lastDurationNs = 0;
-      }
-      hadRecord = hasRecord;
-      current = generation;
       long elapsedNs = nanoTime.getAsLong() - startedNs;
       slow = lastDurationNs > patienceNs || (running && elapsedNs > patienceNs);
       long pauseNs = Math.min(lastDurationNs * PAUSE_TO_DURATION_RATIO, PAUSE_MAX_NS);
@@ -100,26 +90,24 @@ final class RuleRunner {
       }
     }
     if (start) {
-      executor.execute(() -> serveRequests(current));
+      executor.execute(this::serveRequests);
     }
     return slow ? Optional.empty() : Optional.of(request.done());
   }
 
-  private void serveRequests(long ofGeneration) {
-    Request request = takeNextRequest(ofGeneration, null, null);
+  private void serveRequests() {
+    Request request = takeNextRequest(null, null);
     while (request != null) {
       Request served = request;
-      request = takeNextRequest(ofGeneration, evaluate(served.context()), served.context().now());
+      request = takeNextRequest(evaluate(served.context()), served.context().now());
       served.done().complete(true);
     }
   }
 
   /** Stores a result, if there is one, and begins the evaluation that has been requested next. */
   private synchronized @Nullable Request takeNextRequest(
-      long ofGeneration, @Nullable Result result, @Nullable Instant evaluatedAt) {
-    if (ofGeneration != generation) {
-      return null;
-    }
+      @Nullable Result result, @Nullable Instant evaluatedAt) {
+
     long nowNs = nanoTime.getAsLong();
     if (result != null && evaluatedAt != null) {
       latest = new Result(withStartTimes(result.items(), evaluatedAt), result.complete());
@@ -137,14 +125,14 @@ final class RuleRunner {
   private Result evaluate(RuleContext context) {
     try {
       boolean wasReady = rule.isReady(context);
-      List<TodoItem> items = rule.evaluate(context);
+      List<TodoItem> items = rule.evaluate(rule.readsOnlyMemory() ? context.fromMemory() : context);
       return new Result(items, wasReady && rule.isReady(context));
     } catch (RecordUnavailableException _) {
       // The item URGENT_ONLY reports this.
       return new Result(List.of(), false);
     } catch (RuntimeException | Error e) {
       logOnce(e);
-      return new Result(List.of(failureItem()), false);
+      return new Result(List.of(failureItem(rule)), false);
     }
   }
 
@@ -155,9 +143,9 @@ final class RuleRunner {
     }
   }
 
-  private TodoItem failureItem() {
+  private static TodoItem failureItem(Object cause) {
     return TodoItem.of(
-        ItemKind.RULE_FAILED, "fault:" + rule, null, Sentence.of("todo.rule-failed"));
+        ItemKind.RULE_FAILED, "fault:" + cause, null, Sentence.of("todo.rule-failed"));
   }
 
   /**
@@ -179,7 +167,8 @@ final class RuleRunner {
 
   /** Returns the latest result, without waiting for an evaluation that is in progress. */
   synchronized Result latestResult(Instant now) {
-    boolean stuck = running && nanoTime.getAsLong() - startedNs > EVALUATION_TIMEOUT.toNanos();
+    long runningNs = running ? nanoTime.getAsLong() - startedNs : 0;
+    boolean stuck = runningNs > EVALUATION_TIMEOUT.toNanos();
     Result result = latest;
     if (result == null) {
       Sentence title = Sentence.of("todo.rule-pending");
@@ -190,10 +179,11 @@ final class RuleRunner {
     }
     if (stuck && result.items().stream().noneMatch(item -> item.kind() == ItemKind.RULE_FAILED)) {
       List<TodoItem> items = new ArrayList<>(result.items());
-      items.add(failureItem().withRaised(now));
+      // Rules that hang usually wait for the same disk, so they share one item.
+      items.add(failureItem("timeout").withRaised(now));
       result = new Result(items, false);
       latest = result;
     }
-    return result;
+    return runningNs > RESULT_AGE_MAX_NS ? new Result(result.items(), false) : result;
   }
 }

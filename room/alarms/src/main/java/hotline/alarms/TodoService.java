@@ -240,7 +240,7 @@ public final class TodoService implements TodoApi {
           .mapToObj(Character::toString)
           .collect(Collectors.joining());
     }
-    return IfRecordOpen.queryOrEmptyList(() -> api.watches().watch()).stream()
+    return IfRecordOpen.queryOrEmptyList(() -> api.fromMemory().watches().watch()).stream()
         .filter(watch -> watch.post().equals(request.post()) && watch.party().equals(party))
         .flatMap(watch -> Stream.ofNullable(watch.officer()))
         .findFirst()

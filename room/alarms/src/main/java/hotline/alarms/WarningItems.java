@@ -19,17 +19,38 @@ import java.util.Objects;
 final class WarningItems {
   private WarningItems() {}
 
-  static List<TodoItem> of(RuleContext context) {
-    List<TodoItem> items = new ArrayList<>();
-    for (Views.Trouble warning : context.line().troubles()) {
-      if (!isReportedByAnotherRule(context, warning.id())) {
-        items.add(toItem(warning));
-      }
-    }
-    if (context.api().urgentOnly().isPresent()) {
+  /** Returns the items that need no record, which include the alarm for an unreadable STOP. */
+  static List<TodoItem> ofNode(RuleContext context) {
+    List<TodoItem> items = toItems(context, false);
+    if (!context.isRecordOpen()) {
       items.add(urgentOnlyItem(context));
     }
     return items;
+  }
+
+  static List<TodoItem> ofRecord(RuleContext context) {
+    return toItems(context, true);
+  }
+
+  private static List<TodoItem> toItems(RuleContext context, boolean ofRecord) {
+    List<TodoItem> items = new ArrayList<>();
+    for (Views.Trouble warning : context.line().troubles()) {
+      if (needsRecord(warning.id().kind()) == ofRecord
+          && !isReportedByAnotherRule(context, warning.id())) {
+        items.add(toItem(warning));
+      }
+    }
+    return items;
+  }
+
+  /** Returns whether the record is read to raise a warning, or to decide whether to list it. */
+  private static boolean needsRecord(WarningKind kind) {
+    return switch (kind) {
+      case HANDOVER_PENDING, LINE_CHECK_OVERDUE, PROFILE_EXCEEDED, NOTICES_OUTSIDE -> true;
+      case KEY_REVOKED, KEYS_LOW, TEXTS_LOW, STARTS_LOW -> true;
+      case NOTICE_WITHDRAWN, STATEMENT_REFUSED -> true;
+      default -> false;
+    };
   }
 
   private static boolean isReportedByAnotherRule(RuleContext context, WarningId id) {

@@ -6,8 +6,9 @@
  * <p>{@link hotline.alarms.TodoService} is the entry point, and {@code Rule} lists the rules.
  *
  * <p>Each rule runs on its own thread, and a reader that delivers alarms waits only 100 ms for any
- * rule except that for incoming messages. A slower rule is represented by its previous result, and
- * one that fails or runs for 30 s becomes an alarm itself.
+ * rule except that for incoming urgent messages. A slower rule is represented by its previous
+ * result, and one that fails or runs for 30 s becomes an alarm itself. The rules that must work
+ * while the disk hangs are given only the view {@link hotline.api.query.LineApi#fromMemory}.
  *
  * <p>{@code Occurrences} ends an acknowledgement when a complete evaluation no longer finds that
  * the item needs attention. A traffic danger also gets a new key with each revision, because it can

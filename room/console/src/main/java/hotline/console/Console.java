@@ -115,12 +115,12 @@ public final class Console implements Pages {
   }
 
   @Override
-  public Response renderAlarms(Request request) {
-    return inLanguage(request, () -> showAlarms(request));
+  public Response renderAlarms(Request request, boolean fromMemory) {
+    return inLanguage(request, () -> showAlarms(request, fromMemory ? api.fromMemory() : api));
   }
 
-  private Response showAlarms(Request request) {
-    PageContext page = PageContext.forPresent(api, request.forPage("/todo"), null, screenState);
+  private Response showAlarms(Request request, LineApi source) {
+    PageContext page = PageContext.forPresent(source, request.forPage("/todo"), null, screenState);
     TodoList list = TodoList.of(page, TodoApi.Patience.BRIEF).keepingAdvice();
     Html alarms = Html.concat(AlarmBanner.of(list).render(page), list.render(page));
     return respondAndReportDisplayed(

@@ -240,7 +240,8 @@ final class FormActionHandler {
       case LANGUAGE -> LanguageForms.selectLanguage(form);
       case OWN_KEY -> OfficerKeySigning.registerBrowserKey(api, form);
       case ACCEPT_ITEM ->
-          AcknowledgeForm.acknowledgeItem(PageContext.forPresent(api, form, null, screenState));
+          AcknowledgeForm.acknowledgeItem(
+              PageContext.forPresent(api.fromMemory(), form, null, screenState));
       case PHRASES -> LanguageForms.reviewTranslations(api, form);
       case TRANSLATE ->
           FormResponse.of(

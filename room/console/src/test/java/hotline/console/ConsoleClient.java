@@ -31,7 +31,7 @@ public final class ConsoleClient {
   String fetchAlarmFragment() {
     return bodyText(
         console.renderAlarms(
-            new Pages.Request("GET", "/events", Map.of(), Map.of(), "token", Map.of())));
+            new Pages.Request("GET", "/events", Map.of(), Map.of(), "token", Map.of()), false));
   }
 
   /** Sends a form, its fields written as {@code name=value&name=value}. */

@@ -194,7 +194,7 @@ class LapsedSignInTest {
   }
 
   private String listOf(Visitor visitor) {
-    return textOf(console.renderAlarms(request("GET", "/events", visitor, Map.of())));
+    return textOf(console.renderAlarms(request("GET", "/events", visitor, Map.of()), false));
   }
 
   @Test

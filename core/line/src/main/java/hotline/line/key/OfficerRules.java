@@ -44,31 +44,22 @@ final class OfficerRules {
       return new OfficerCheck.None();
     }
     KeyId keyId = officer.keyId();
-    OfficerKey key = officerKeysById(ordered.party()).get(keyId);
-    if (key == null || key.index() >= ordered.index()) {
-      return invalidSignatureResult(Refusals.OFFICER_UNKNOWN, ordered.party(), keyId);
+    OfficerCheck check =
+        OfficerCheck.ignoringReplays(
+            ordered.statement(),
+            ordered.index(),
+            Optional.ofNullable(officerKeysById(ordered.party()).get(keyId)),
+            keys.findRevocation(ordered.party(), keyId));
+    if (!(check instanceof OfficerCheck.Signed(OfficerKey key, OfficerUse use))) {
+      return check;
     }
-    Optional<Revocation> revocation =
-        keys.findRevocation(ordered.party(), keyId).filter(each -> each.index() < ordered.index());
-    if (revocation.isPresent()) {
-      return invalidSignatureResult(
-          Refusals.OFFICER_REVOKED, keyId, key.officer(), revocation.get().index());
-    }
-    if (!officer.signedBy(key.key(), ordered.statement().act())) {
-      return invalidSignatureResult(Refusals.OFFICER_SIGNATURE, key.officer());
-    }
-    long ageUs = ordered.signedAtUs() - officer.timeUs();
-    if (ageUs < 0 || ageUs > SIGNATURE_AGE_MAX_US) {
-      return invalidSignatureResult(Refusals.OFFICER_STALE, key.officer());
-    }
-    OfficerUse use = OfficerUse.of(officer, ordered.index());
     RecentOfficerSignatures recentSignatures =
         recentSignaturesByPartyAndKey.getOrDefault(ordered.party(), Map.of()).get(keyId);
     return recentSignatures != null
             && recentSignatures.findEntryIndexByNonce(use.nonce()).orElse(ordered.index())
                 != ordered.index()
         ? invalidSignatureResult(Refusals.OFFICER_REPLAYED, key.officer())
-        : new OfficerCheck.Signed(key, use);
+        : check;
   }
 
   /**

@@ -79,8 +79,8 @@ public final class FramedPages implements Pages {
   }
 
   @Override
-  public Response renderAlarms(Request request) {
-    return console.renderAlarms(request);
+  public Response renderAlarms(Request request, boolean fromMemory) {
+    return console.renderAlarms(request, fromMemory);
   }
 
   @Override

@@ -310,7 +310,8 @@ final class AlarmReader {
           // A STOP that cannot be read is a warning of the node, and not a message.
           !id.startsWith(MESSAGE_ALARM_ID_PREFIX)
               ? findListOutcome(id)
-              : api.messages()
+              : api.fromMemory()
+                  .messages()
                   .message(id.substring(MESSAGE_ALARM_ID_PREFIX.length()))
                   .flatMap(AlarmReader::outcomeOf);
       case TRAFFIC ->

@@ -81,7 +81,7 @@ final class Pager implements Connector {
   Pager(PagerSettings.Parsed settings, ConnectorContext context) {
     host = context.host();
     health = context.health();
-    Views.Line line = host.api().line();
+    Views.Line line = host.api().fromMemory().line();
     PagerText text =
         new PagerText(
             line.party(),

@@ -172,7 +172,7 @@ public final class Keyring {
    */
   public List<String> parties() {
     List<String> currentParties =
-        fallbackKeys != null ? fallbackKeys.parties() : record.recordedKeys().parties();
+        savedKeysInUse().map(SavedKeys::parties).orElseGet(record.recordedKeys()::parties);
     return currentParties.isEmpty() ? genesis.parties() : currentParties;
   }
 
@@ -220,8 +220,9 @@ public final class Keyring {
    * record.
    */
   private Optional<PublicKey> key(String party, String node, KeyId keyId) {
-    if (fallbackKeys != null) {
-      return fallbackKeys.findValidKey(party, node, keyId);
+    Optional<SavedKeys> saved = savedKeysInUse();
+    if (saved.isPresent()) {
+      return saved.get().findValidKey(party, node, keyId);
     }
     return terms().isPresent()
         ? record.recordedKeys().key(party, node, keyId)
@@ -248,9 +249,16 @@ public final class Keyring {
   }
 
   private boolean hasNode(String party, String node) {
-    return fallbackKeys != null
-        ? fallbackKeys.hasNode(party, node)
-        : party(party).flatMap(partyTerms -> partyTerms.key(node)).isPresent();
+    return savedKeysInUse()
+        .map(saved -> saved.hasNode(party, node))
+        .orElseGet(() -> party(party).flatMap(partyTerms -> partyTerms.key(node)).isPresent());
+  }
+
+  /**
+   * Returns the saved keys, unless the record is open or has supplied its terms since the start.
+   */
+  private Optional<SavedKeys> savedKeysInUse() {
+    return Optional.ofNullable(fallbackKeys).filter(_ -> terms().isEmpty());
   }
 
   /**

@@ -2,6 +2,7 @@ package hotline.node.service.common;
 
 import hotline.node.ledger.MessageLedger;
 import hotline.node.record.LocalRecord;
+import hotline.node.stick.OfflineTransferStore;
 import hotline.node.urgent.UrgentLane;
 
 /**
@@ -22,4 +23,7 @@ public interface MessageContext extends ViewContext {
 
   /** Returns the message ledger, which holds every message that has not been closed yet. */
   MessageLedger ledger();
+
+  /** Returns the statements that arrived by offline transfer. */
+  OfflineTransferStore stick();
 }

@@ -1,14 +1,13 @@
 package hotline.node.service.common;
 
 import hotline.line.LineState;
-import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.line.terms.Terms;
-import hotline.node.base.Micros;
 import hotline.node.direct.DirectStatement;
 import hotline.node.direct.DirectStore;
 import hotline.node.record.Confirmations;
 import hotline.node.record.LocalRecord;
+import hotline.node.record.RecordFacts;
 import hotline.node.record.snapshot.PastStates;
 import hotline.node.stick.OfflineTransferStore;
 import hotline.node.urgent.UrgentLane;
@@ -22,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,10 +31,11 @@ import org.jspecify.annotations.Nullable;
 public final class RecordView {
   private final LocalRecord record;
   private final Confirmations confirmations;
-  private final UrgentLane urgentLane;
   private final DirectStore directStore;
   private final InstantSource clock;
   private final @Nullable PastInstant past;
+
+  private volatile @Nullable RecordFacts pastFacts;
 
   /** A past instant, and the number of entries that this node had at that time. */
   private record PastInstant(Instant at, long size, PastStates history) {}
@@ -44,13 +43,11 @@ public final class RecordView {
   private RecordView(
       LocalRecord record,
       Confirmations confirmations,
-      UrgentLane urgentLane,
       DirectStore directStore,
       InstantSource clock,
       @Nullable PastInstant past) {
     this.record = record;
     this.confirmations = confirmations;
-    this.urgentLane = urgentLane;
     this.directStore = directStore;
     this.clock = clock;
     this.past = past;
@@ -60,10 +57,9 @@ public final class RecordView {
   public static RecordView live(
       LocalRecord record,
       Confirmations confirmations,
-      UrgentLane urgentLane,
       DirectStore directStore,
       InstantSource clock) {
-    return new RecordView(record, confirmations, urgentLane, directStore, clock, null);
+    return new RecordView(record, confirmations, directStore, clock, null);
   }
 
   /** Returns a view of the state at a past instant. */
@@ -71,7 +67,6 @@ public final class RecordView {
     return new RecordView(
         record,
         confirmations,
-        urgentLane,
         directStore,
         clock,
         new PastInstant(asOf, pastStates.sizeAt(asOf), pastStates));
@@ -108,6 +103,16 @@ public final class RecordView {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the record", e);
     }
+  }
+
+  /** Returns the facts of the record that this view shows. A live view does not wait for them. */
+  public RecordFacts facts() {
+    RecordFacts known = past == null ? record.facts() : pastFacts;
+    if (known == null) {
+      known = read(RecordFacts::of);
+      pastFacts = known;
+    }
+    return known;
   }
 
   /**
@@ -183,38 +188,6 @@ public final class RecordView {
   }
 
   /**
-   * Returns the messages that are in the urgent lane but not in the record. Each message is looked
-   * up in the record itself, because an entry that was once recorded may have been rolled back, or
-   * its file damaged.
-   *
-   * @param filter selects the messages of interest; it is applied first, because each lookup in the
-   *     record may read the disk
-   */
-  public Stream<Statement> messagesNotRecorded(Predicate<Statement> filter) {
-    Predicate<Statement> test = each -> isMessage(each) && filter.test(each);
-    List<Statement> inLane =
-        Stream.concat(
-                urgentLane.ownStatements().stream().filter(test).filter(this::wasSignedByViewTime),
-                urgentLane.findReceived(test).stream()
-                    .filter(each -> isAtOrBeforeViewTime(each.at()))
-                    .map(UrgentLane.ArrivedStatement::statement))
-            .toList();
-    // Check all messages in one read, because each read may wait for an entry to be applied.
-    List<Statement> unknown =
-        read(state ->
-            inLane.stream().filter(each -> state.messages().message(each.id()).isEmpty()).toList());
-    return unknown.stream().filter(each -> !isRecorded(each.id()));
-  }
-
-  private static boolean isMessage(Statement statement) {
-    return Kind.ofCode(statement.header().kind()).filter(Kind::isMessage).isPresent();
-  }
-
-  private boolean wasSignedByViewTime(Statement ownStatement) {
-    return isAtOrBeforeViewTime(Micros.toInstant(ownStatement.header().timeUs()));
-  }
-
-  /**
    * Returns the routine messages (questions) that were sent directly between nodes, bypassing the
    * host, and are still waiting to be recorded.
    */
@@ -250,45 +223,9 @@ public final class RecordView {
     return answers;
   }
 
-  /**
-   * Returns the statement with this ID if the urgent lane holds it, or if it is one of the
-   * unrecorded {@link #directQuestions}.
-   */
-  public Optional<Statement> findInUrgentOrDirectStore(StatementId id) {
-    return urgentLane
-        .findOwnStatement(id)
-        .filter(this::wasSignedByViewTime)
-        .or(() -> findUrgentArrival(id).map(UrgentLane.ArrivedStatement::statement))
-        .or(() ->
-            directStore.get(id).filter(this::isUnrecordedQuestion).map(DirectStatement::statement));
-  }
-
-  /**
-   * Returns the urgent statement with this ID that arrived from another party, together with its
-   * arrival time.
-   */
-  public Optional<UrgentLane.ArrivedStatement> findUrgentArrival(StatementId id) {
-    return urgentLane.findReceived(id).filter(each -> isAtOrBeforeViewTime(each.at()));
-  }
-
-  /** Returns the urgent receipts and answers for a message, oldest first. */
-  public List<UrgentLane.ReceivedReply> urgentRepliesTo(StatementId message) {
-    List<UrgentLane.ReceivedReply> all = urgentLane.repliesTo(message);
-    if (past == null || all.isEmpty()) {
-      return all;
-    }
-    List<UrgentLane.ReceivedReply> visible = new ArrayList<>();
-    for (UrgentLane.ReceivedReply each : all) {
-      Instant arrivedAt =
-          urgentLane
-              .findReceived(each.statement().id())
-              .map(UrgentLane.ArrivedStatement::at)
-              .orElseGet(() -> Micros.toInstant(each.statement().header().timeUs()));
-      if (isAtOrBeforeViewTime(arrivedAt)) {
-        visible.add(each);
-      }
-    }
-    return visible;
+  /** Returns the statement with this ID if it is one of the {@link #directQuestions}. */
+  public Optional<Statement> findDirectQuestion(StatementId id) {
+    return directStore.get(id).filter(this::isUnrecordedQuestion).map(DirectStatement::statement);
   }
 
   /** Returns whether a statement arrived by offline transfer. */
@@ -298,10 +235,5 @@ public final class RecordView {
         .find(id)
         .filter(imported -> isAtOrBeforeViewTime(imported.at()))
         .isPresent();
-  }
-
-  /** Returns whether any other party claims to have one of this node's urgent statements. */
-  public boolean hasReachedAnyParty(StatementId id) {
-    return !urgentLane.sentToParties(id).unverified().isEmpty();
   }
 }

@@ -2,9 +2,8 @@ package hotline.node.service.common;
 
 import hotline.airspace.typed.EarthSurface;
 import hotline.api.view.SignedBy;
-import hotline.line.Outcome;
-import hotline.line.key.OfficerCheck;
 import hotline.line.party.Genesis;
+import hotline.line.rule.OrderedStatement;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
@@ -95,19 +94,13 @@ public record ServiceContext(
 
   @Override
   public SignedBy signedBy(Statement statement, long index) {
-    if (statement.officer().isEmpty()) {
-      return SignedBy.NODE;
-    }
-    return switch (record.read(
-        state ->
-            state
-                .keys()
-                .checkOfficerSignature(
-                    new hotline.line.rule.OrderedStatement(
-                        index, statement, state.agreement().rules())))) {
-      case OfficerCheck.None _ -> SignedBy.NODE;
-      case OfficerCheck.Signed signed -> new SignedBy(signed.officerKey().officer(), Outcome.OK);
-      case OfficerCheck.Invalid bad -> new SignedBy(null, bad.refusal().refusal().code());
-    };
+    return statement.officer().isEmpty()
+        ? SignedBy.NODE
+        : AttributionViews.signedBy(
+            record.read(state ->
+                state
+                    .keys()
+                    .checkOfficerSignature(
+                        new OrderedStatement(index, statement, state.agreement().rules()))));
   }
 }

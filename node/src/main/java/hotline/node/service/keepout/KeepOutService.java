@@ -19,7 +19,9 @@ import hotline.line.body.MessageBody;
 import hotline.line.message.KeepOutText;
 import hotline.line.message.MessageMeaning;
 import hotline.node.base.BoundedMap;
+import hotline.node.base.DiskThread;
 import hotline.node.base.Micros;
+import hotline.node.base.Threads;
 import hotline.node.keepout.KeepOutObstacle;
 import hotline.node.keepout.KeepOutObstacles;
 import hotline.node.service.common.PlaceText;
@@ -38,6 +40,7 @@ import hotline.safetynet.picture.TermsMinima;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -73,6 +76,13 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
 
   private static final int KNOWN_NAMES_MAX = 2_000;
 
+  /** How long the list of keep-outs waits for their labels and their affected flights. */
+  private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(4);
+
+  private record Lookups(Map<String, KeepOutLabel> labels, Map<String, KeepOutEffect> effects) {}
+
+  private final DiskThread lookups;
+
   private final Map<String, Sentence> knownNames =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(KNOWN_NAMES_MAX));
   private final Supplier<Services> currentServices;
@@ -83,7 +93,8 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
   private volatile Function<Instant, List<String>> formerFlights = _ -> List.of();
 
   public KeepOutService(
-      Supplier<Services> currentServices, PeerClocks peerClocks, Path dataFolder) {
+      Supplier<Services> currentServices, PeerClocks peerClocks, Path dataFolder, Threads threads) {
+    lookups = new DiskThread("keep-outs", threads.allowedBlockingTime(LOOKUP_TIMEOUT));
     this.currentServices = currentServices;
     this.peerClocks = peerClocks;
     unchecked = new UncheckedKeepOuts(dataFolder);
@@ -274,13 +285,11 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
     if (entries.isEmpty()) {
       return List.of();
     }
-    Map<String, KeepOutLabel> labels = new HashMap<>();
-    entries.forEach(
-        each -> labels.put(each.standing().id(), lookUpLabel(services, each.standing())));
-    if (services.messages().labels().takeUpdated()) {
-      services.context().changes().increment();
-    }
-    Map<String, KeepOutEffect> effects = effectsOf(services, obstaclesAmong(entries), false);
+    Lookups found =
+        (lookups.isHanging()
+                ? Optional.<Lookups>empty()
+                : lookups.call(() -> lookUp(services, entries)))
+            .orElseGet(() -> new Lookups(Map.of(), Map.of()));
     Map<String, MessagingViews.Message> messages = new HashMap<>();
     services
         .messages()
@@ -291,11 +300,30 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
         .map(each ->
             toView(
                 each,
-                Objects.requireNonNull(labels.get(each.standing().id())),
+                Objects.requireNonNullElseGet(
+                    found.labels().get(each.standing().id()),
+                    () -> knownLabel(services, each.standing())),
                 messages.get(each.standing().id()),
-                effects.get(each.standing().id())))
+                found.effects().get(each.standing().id())))
         .sorted(Comparator.comparing(KeepOutViews.KeepOut::signed).reversed())
         .toList();
+  }
+
+  private Lookups lookUp(Services services, List<Entry> entries) {
+    Map<String, KeepOutLabel> labels = new HashMap<>();
+    entries.forEach(
+        each -> labels.put(each.standing().id(), lookUpLabel(services, each.standing())));
+    if (services.messages().labels().takeUpdated()) {
+      services.context().changes().increment();
+    }
+    return new Lookups(labels, effectsOf(services, obstaclesAmong(entries), false));
+  }
+
+  private static KeepOutLabel knownLabel(Services services, Standing keepOut) {
+    MessageStatus message = keepOut.message();
+    return message == null
+        ? KeepOutLabels.withoutLookups(keepOut.meaning().area())
+        : services.messages().labels().known(message);
   }
 
   /** Returns the effect of each keep-out by its id, or nothing while the record is closed. */

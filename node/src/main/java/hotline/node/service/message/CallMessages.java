@@ -46,7 +46,7 @@ public final class CallMessages {
    * that the state of the line retains, and those that are not yet recorded, are searched.
    */
   public static List<StatementId> findSummaryIds(MessageContext context, CallViews.VoiceCall call) {
-    MessageFinder finder = new MessageFinder(context);
+    MessageFinder finder = new MessageFinder(RecordArchive.sourcesOf(context));
     Optional<String> wanted = Optional.of(call.id());
     Stream<MessageStatus> unrecorded =
         context

@@ -62,7 +62,7 @@ final class DeliveryReport {
         Optional.ofNullable(reply.id())
             .flatMap(ViewContext::parseStatementId)
             .flatMap(messageViews::find)
-            .filter(MessageViews::isAlarm)
+            .filter(MessageViewBuilder::isAlarm)
             .map(MessageStatus::id);
     if (!reply.done() || alarmId.isEmpty()) {
       return reply;

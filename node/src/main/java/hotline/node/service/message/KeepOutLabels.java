@@ -6,15 +6,12 @@ import hotline.line.message.KeepOutArea;
 import hotline.line.message.KeepOutText;
 import hotline.line.message.StopNotes;
 import hotline.line.terms.Terms;
-import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.service.common.MessageContext;
 import hotline.record.statement.StatementId;
 import hotline.safetynet.picture.TermsMinima;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -32,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class KeepOutLabels {
   private static final Logger LOG = LoggerFactory.getLogger(KeepOutLabels.class);
-  private static final int CACHED_LABELS_MAX = 4_096;
+
   private static final int LOOKUPS_PER_LIST_MAX = 100;
 
   /** The number of earlier versions that one lookup reads. The next lookup continues from there. */
@@ -41,16 +38,13 @@ public final class KeepOutLabels {
   /** Limits how much of a gap in the period a sender can conceal by postdating its change. */
   private static final long CLOCK_LEAD_MAX_US = 60_000_000;
 
-  /** A label, with the oldest version that was reached and the named points that were in force. */
-  private record Cached(KeepOutLabel label, MessageStatus oldest, List<?> points) {}
-
   private final MessageContext context;
   private final StandingStops stops;
-  private final Map<StatementId, Cached> cache =
-      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_LABELS_MAX));
+  private final KnownKeepOutLabels known;
   private final AtomicBoolean updated = new AtomicBoolean();
 
-  KeepOutLabels(MessageContext context, StandingStops stops) {
+  KeepOutLabels(MessageContext context, StandingStops stops, KnownKeepOutLabels known) {
+    this.known = known;
     this.context = context;
     this.stops = stops;
   }
@@ -64,7 +58,7 @@ public final class KeepOutLabels {
   }
 
   /** Returns the name that a version gives to its successors, or null if an earlier one does. */
-  private static @Nullable String nameIfFirst(MessageStatus version) {
+  static @Nullable String nameIfFirst(MessageStatus version) {
     Optional<StatementId> replaces = StandingStops.keepOutOf(version).orElseThrow().replaces();
     Optional<StatementId> repeats = StopNotes.repetitionOf(version.body());
     // After a change of host, the earlier versions are on the former line.
@@ -73,18 +67,18 @@ public final class KeepOutLabels {
         : nameOf(replaces.or(() -> repeats).orElse(version.id()).toString());
   }
 
-  private static KeepOutArea areaOf(MessageStatus version) {
+  static KeepOutArea areaOf(MessageStatus version) {
     return StandingStops.keepOutOf(version).orElseThrow().area();
   }
 
-  /**
-   * Returns the result of the latest lookup or, if there was none, what the message itself states.
-   */
+  /** Returns the result of the latest lookup, as {@link KnownKeepOutLabels#of} does. */
   public KeepOutLabel known(MessageStatus keepOut) {
-    Cached cached = cache.get(keepOut.id());
-    return cached != null
-        ? cached.label()
-        : KeepOutWording.WITHOUT_LOOKUPS.label(areaOf(keepOut), nameIfFirst(keepOut), null);
+    return known.of(keepOut);
+  }
+
+  /** Describes an area by what its text states. */
+  public static KeepOutLabel withoutLookups(KeepOutArea area) {
+    return KeepOutWording.WITHOUT_LOOKUPS.label(area, null, null);
   }
 
   /** Returns whether a lookup has changed any label since the previous call. */
@@ -96,7 +90,7 @@ public final class KeepOutLabels {
   public KeepOutLabel lookUp(MessageStatus keepOut) {
     try {
       List<?> points = context.terms().map(Terms::referencePoints).orElse(List.of());
-      Cached cached = cache.get(keepOut.id());
+      KnownKeepOutLabels.Lookup cached = known.lookups.get(keepOut.id());
       MessageStatus oldest = oldestVersionOf(keepOut);
       if (cached == null
           || !cached.oldest().id().equals(oldest.id())
@@ -105,9 +99,10 @@ public final class KeepOutLabels {
             comparedVersionOf(keepOut)
                 .map(earlier -> describeChange(areaOf(earlier), keepOut))
                 .orElse(null);
-        cache.put(
+        known.lookups.put(
             keepOut.id(),
-            new Cached(describe(areaOf(keepOut), nameIfFirst(oldest), change), oldest, points));
+            new KnownKeepOutLabels.Lookup(
+                describe(areaOf(keepOut), nameIfFirst(oldest), change), oldest, points));
         updated.set(true);
       }
     } catch (RuntimeException e) {
@@ -139,7 +134,7 @@ public final class KeepOutLabels {
   private MessageStatus oldestVersionOf(MessageStatus keepOut) {
     MessageStatus oldest = keepOut;
     for (int i = 0; i < VERSIONS_PER_LOOKUP_MAX; i++) {
-      Cached cached = cache.get(oldest.id());
+      KnownKeepOutLabels.Lookup cached = known.lookups.get(oldest.id());
       MessageStatus reached = cached == null ? oldest : cached.oldest();
       Optional<MessageStatus> earlier = stops.predecessorOf(reached);
       if (earlier.isEmpty()) {

@@ -11,7 +11,6 @@ import hotline.api.view.MessagingViews;
 import hotline.line.message.KeepOutText;
 import hotline.line.message.MessageMeaning;
 import hotline.node.base.Micros;
-import hotline.node.service.common.MessageContext;
 import hotline.node.service.common.PlaceText;
 import hotline.node.service.common.ViewContext;
 import hotline.record.statement.StatementId;
@@ -19,16 +18,14 @@ import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the messages that carry a keep-out, and describes what they state. */
 public final class KeepOutMessages {
-  private final MessageContext context;
+
   private final MessageViews views;
 
-  public KeepOutMessages(MessageContext context, MessageViews views) {
-    this.context = context;
+  public KeepOutMessages(MessageViews views) {
     this.views = views;
   }
 
@@ -37,13 +34,7 @@ public final class KeepOutMessages {
    * neither lifted nor replaced, oldest first.
    */
   public List<MessageStatus> inEffect() {
-    MessageFinder finder = new MessageFinder(context);
-    List<MessageStatus> current = new StandingStops(finder).currentKeepOuts();
-    if (current.isEmpty()) {
-      return current;
-    }
-    OpenMessages open = new OpenMessages(context, finder, Set.of());
-    return current.stream().filter(open::isOpen).toList();
+    return views.urgent.keepOutsInEffect();
   }
 
   public KeepOutLabels labels() {
@@ -58,7 +49,7 @@ public final class KeepOutMessages {
   }
 
   public List<MessagingViews.Message> toViews(List<MessageStatus> messages) {
-    return views.toViews(messages);
+    return views.urgent.toViews(messages);
   }
 
   /** Returns the view of what a keep-out states. */

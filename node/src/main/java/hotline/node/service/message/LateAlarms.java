@@ -2,10 +2,9 @@ package hotline.node.service.message;
 
 import hotline.line.message.LiftText;
 import hotline.node.ledger.LedgerMessage;
-import hotline.node.ledger.MessageLedger;
-import hotline.node.record.LocalRecord;
-import hotline.node.service.common.MessageContext;
+import hotline.node.record.RecordFacts;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -13,22 +12,19 @@ import java.util.Optional;
  * because it is in effect until it is lifted. However, it may be a replay, or an old entry whose
  * lifting or acknowledgement this node has yet to copy.
  */
-final class LateAlarms {
+record LateAlarms(MessageSources sources) {
   /** How long copying the record may pause before the entries copied so far are judged. */
   private static final Duration COPY_PAUSE_MAX = Duration.ofSeconds(10);
 
-  private final MessageContext context;
-
-  LateAlarms(MessageContext context) {
-    this.context = context;
-  }
+  /** How long the ledger has to recognise a replay before the message sounds. */
+  private static final Duration LEDGER_WAIT_MAX = Duration.ofMillis(700);
 
   /** Returns whether a late message that is not known to be lifted raises an alarm. */
   boolean raisesAlarm(MessageStatus message) {
     return LiftText.staysInEffectUntilLifted(message.body().kind())
-        && (context.view().pastInstant().isPresent()
+        && (sources.past() != null
             || isAcknowledged(message)
-            || !(isBeingCopied(message) || isSettledInLedger(message)));
+            || !(isBeingCopied(message) || mayBeSettledInLedger(message)));
   }
 
   /**
@@ -37,37 +33,37 @@ final class LateAlarms {
    */
   private boolean isBeingCopied(MessageStatus message) {
     Long index = message.index();
-    LocalRecord record = context.record();
-    long size = record.size();
+    RecordFacts facts = sources.facts();
     return index != null
-        && index < size
-        && index >= record.entries().publishedSize()
-        && context.view().findUrgentArrival(message.id()).filter(each -> !each.byRecord()).isEmpty()
-        && record
-            .receivedAt(size - 1)
-            .map(last -> Duration.between(last, context.clock().instant()).abs())
-            .filter(pause -> pause.compareTo(COPY_PAUSE_MAX) < 0)
-            .isPresent();
+        && index >= facts.publishedSize().getAsLong()
+        && sources.findArrival(message.id()).filter(each -> !each.byRecord()).isEmpty()
+        && facts.lastReceivedAt().filter(last -> isWithin(COPY_PAUSE_MAX, last)).isPresent();
   }
 
   /**
-   * Returns whether the ledger has a lifting or an acknowledgement that is no longer in memory.
-   * During a flood, only the ledger's summary is consulted, so that no query delays an alarm.
+   * Returns whether the ledger has a lifting or an acknowledgement that is no longer in memory, or
+   * is about to say whether it has.
    */
-  private boolean isSettledInLedger(MessageStatus message) {
-    MessageLedger.Summary summary = context.ledger().summary();
-    Optional<LedgerMessage> stored =
-        Optional.ofNullable(summary.samples().get(message.id()))
-            .or(() -> summary.hasFlood() ? Optional.empty() : context.ledger().find(message.id()));
-    return stored
-        .filter(
-            each -> each.liftedUs() != null || isAcknowledged(message.withReplies(each.replies())))
-        .isPresent();
+  private boolean mayBeSettledInLedger(MessageStatus message) {
+    Optional<LedgerMessage> stored = sources.archive().findInLedger(message.id());
+    if (stored.isPresent()) {
+      return stored.get().liftedUs() != null
+          || isAcknowledged(message.withReplies(stored.get().replies()));
+    }
+    return sources.ledger().isUpToDate()
+        && sources
+            .findArrival(message.id())
+            .filter(each -> isWithin(LEDGER_WAIT_MAX, each.at()))
+            .isPresent();
+  }
+
+  private boolean isWithin(Duration limit, Instant time) {
+    return Duration.between(time, sources.clock().instant()).abs().compareTo(limit) < 0;
   }
 
   private boolean isAcknowledged(MessageStatus message) {
     return message
-        .progressOf(context.party())
+        .progressOf(sources.party())
         .filter(MessageStatus.PartyProgress::isAcknowledged)
         .isPresent();
   }

@@ -5,6 +5,7 @@ import hotline.api.view.OpenItems.FloodStage;
 import hotline.line.Outcome;
 import hotline.line.Verdict;
 import hotline.line.body.Body;
+import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.line.message.LiftText;
 import hotline.node.base.Loop;
@@ -28,6 +29,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,6 +61,9 @@ public final class LedgerWriter implements Closeable {
   /** Whether the ledger's tables may contain changes that are not in its published summary yet. */
   private boolean hasUnpublishedChanges = true;
 
+  /** The messages that have been added or reviewed since the summary was published. */
+  private final Set<StatementId> changedIds = new HashSet<>();
+
   /**
    * Creates the writer.
    *
@@ -79,10 +84,23 @@ public final class LedgerWriter implements Closeable {
   /** Loads the messages that were open when the node stopped. Call it before {@link #start}. */
   public void loadOpenMessages() {
     try {
-      ledger.publishSummary();
+      noteChanged(ledger.pendingStatements());
+      publishSummary();
     } catch (IOException e) {
       reportWriteFailure(e);
     }
+  }
+
+  private void noteChanged(List<Statement> statements) {
+    statements.stream()
+        .filter(each -> Kind.ofCode(each.header().kind()).filter(Kind::isMessage).isPresent())
+        .forEach(each -> changedIds.add(each.id()));
+  }
+
+  private void publishSummary() throws IOException {
+    UrgentLane lane = contextSupplier.get().urgent();
+    ledger.publishSummary(changedIds, lane::holds);
+    changedIds.clear();
   }
 
   public void start() {
@@ -93,6 +111,8 @@ public final class LedgerWriter implements Closeable {
     ServiceContext context = contextSupplier.get();
     try {
       List<Statement> pendingStatements = ledger.pendingStatements();
+      changedIds.removeIf(id -> !context.urgent().holds(id));
+      noteChanged(pendingStatements);
       // Decide which messages are still open only after the whole record has been copied, because a
       // later entry may answer or lift a message.
       if (!copyBatchIntoLedger(context, pendingStatements)) {
@@ -103,14 +123,23 @@ public final class LedgerWriter implements Closeable {
       boolean complete = !hasUnpublishedChanges || reviewNextMessageBatch(context);
       if (hasUnpublishedChanges) {
         boolean hadFlood = ledger.summary().hasFlood();
-        ledger.publishSummary();
+        boolean hasLateMessage =
+            changedIds.stream()
+                .anyMatch(id ->
+                    context
+                        .urgent()
+                        .findReceived(id)
+                        .filter(UrgentLane.ArrivedStatement::late)
+                        .isPresent());
+        publishSummary();
         ledger.markWritten(pendingStatements);
         hasUnpublishedChanges = !complete;
-        if (hadFlood || ledger.summary().hasFlood()) {
+        if (hasLateMessage || hadFlood || ledger.summary().hasFlood()) {
           context.changes().increment();
         }
         context.warnings().clear(WarningKind.MESSAGE_LEDGER_FAILED);
       }
+      ledger.markUpdated();
       return complete ? IDLE_POLL_DELAY : BACKLOG_POLL_DELAY;
     } catch (IOException e) {
       reportWriteFailure(e);
@@ -188,7 +217,8 @@ public final class LedgerWriter implements Closeable {
                     body,
                     entryIndex,
                     hasArrivedLate(context, statement, message),
-                    new MessageFinder(context).addressedParties(statement, message))
+                    new MessageFinder(RecordArchive.sourcesOf(context))
+                        .addressedParties(statement, message))
                 : new LedgerInput(statement, body, entryIndex, false, List.of()));
   }
 
@@ -231,7 +261,8 @@ public final class LedgerWriter implements Closeable {
    * Returns false if more messages may be waiting for this review.
    */
   private boolean reviewNextMessageBatch(ServiceContext context) throws IOException {
-    MessageFinder finder = new MessageFinder(context);
+    MessageSources sources = RecordArchive.sourcesOf(context);
+    MessageFinder finder = new MessageFinder(sources);
     List<ReviewResult> reviews = new ArrayList<>();
     List<LedgerMessage> batch = ledger.openTables().findAwaitingReview(LEDGER_BATCH_SIZE);
     List<MessageStatus> messages = batch.stream().map(finder::statusFromLedger).toList();
@@ -241,7 +272,7 @@ public final class LedgerWriter implements Closeable {
       MessageStatus message = messages.get(i);
       Long liftedUs = firstLiftTimeUs(finder, message);
       OpenMessages openMessages =
-          new OpenMessages(context, finder, liftedUs == null ? Set.of() : Set.of(message.id()));
+          new OpenMessages(sources, finder, liftedUs == null ? Set.of() : Set.of(message.id()));
       FloodStage stage = openMessages.floodStage(message, stored.late());
       String group =
           openMessages.isOpenIgnoringNodeMode(message, stored.late())
@@ -251,6 +282,7 @@ public final class LedgerWriter implements Closeable {
         group = OpenMessages.replacedGroupKey(message);
       }
       reviews.add(new ReviewResult(message.id(), group, stage, liftedUs));
+      changedIds.add(message.id());
     }
     if (!reviews.isEmpty()) {
       ledger.openTables().storeReviews(reviews);

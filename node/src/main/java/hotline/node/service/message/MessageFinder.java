@@ -1,6 +1,5 @@
 package hotline.node.service.message;
 
-import hotline.line.LineState;
 import hotline.line.body.Address;
 import hotline.line.body.Body;
 import hotline.line.body.Kind;
@@ -11,9 +10,7 @@ import hotline.line.message.LineMessage;
 import hotline.line.message.MessageMeaning;
 import hotline.node.base.Micros;
 import hotline.node.ledger.LedgerMessage;
-import hotline.node.ledger.MessageLedger;
-import hotline.node.ledger.UnrecordedLifting;
-import hotline.node.service.common.MessageContext;
+import hotline.node.record.RecordedMessages;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.statement.Chain;
 import hotline.record.statement.Header;
@@ -39,22 +36,22 @@ final class MessageFinder {
           .reversed()
           .thenComparing(MessageStatus::id);
 
-  private final MessageContext context;
+  private final MessageSources sources;
 
-  MessageFinder(MessageContext context) {
-    this.context = context;
+  MessageFinder(MessageSources sources) {
+    this.sources = sources;
   }
 
   /** Returns the latest messages, newest first. */
   List<MessageStatus> latestMessages(int limit) {
     Map<StatementId, MessageStatus> all = new HashMap<>();
-    context
-        .view()
+    sources
+        .archive()
         .directQuestions()
         .flatMap(each -> statusOfUnrecorded(each).stream())
         .forEach(each -> all.put(each.id(), each));
     mergeRecordedAndUrgentMessages(
-            state -> state.messages().latestMessages(limit),
+            recorded -> recorded.stream().toList().reversed().stream().limit(limit),
             _ -> true,
             statusConverterAddingJoinedParties())
         .forEach(each -> all.put(each.id(), each));
@@ -74,40 +71,33 @@ final class MessageFinder {
   Stream<MessageStatus> findMessages(
       Predicate<LineMessage> filter, Predicate<Statement> unrecordedFilter) {
     return mergeRecordedAndUrgentMessages(
-        state -> recordedMessagesMatching(state, filter),
-        unrecordedFilter,
-        statusConverterAddingJoinedParties());
+        matching(filter), unrecordedFilter, statusConverterAddingJoinedParties());
   }
 
-  private static List<LineMessage> recordedMessagesMatching(
-      LineState state, Predicate<LineMessage> filter) {
-    return Stream.concat(
-            state.messages().evictedStops().allRetainedStops().stream(),
-            state.messages().retainedMessages().stream())
-        .filter(filter)
-        .toList();
+  private static Function<RecordedMessages, Stream<LineMessage>> matching(
+      Predicate<LineMessage> filter) {
+    return recorded -> recorded.stream().filter(filter);
   }
 
   private Stream<MessageStatus> mergeRecordedAndUrgentMessages(
-      Function<LineState, List<LineMessage>> recordedMessagesQuery,
+      Function<RecordedMessages, Stream<LineMessage>> selection,
       Predicate<Statement> unrecordedFilter,
       Function<LineMessage, MessageStatus> statusConverter) {
     // Read the urgent lane before the record, so that a message that is recorded between the two
     // reads is not missed.
     Map<StatementId, MessageStatus> all = new HashMap<>();
-    context
-        .view()
-        .messagesNotRecorded(unrecordedFilter)
+    sources
+        .unrecordedUrgentMessages(unrecordedFilter)
         .forEach(
             each -> statusOfUnrecorded(each).ifPresent(message -> all.put(message.id(), message)));
-    for (LineMessage each : context.read(recordedMessagesQuery)) {
-      all.put(each.id(), statusConverter.apply(each));
-    }
+    selection
+        .apply(sources.facts().messages())
+        .forEach(each -> all.put(each.id(), statusConverter.apply(each)));
     return all.values().stream().sorted(NEWEST_FIRST);
   }
 
   private MessageStatus statusFromRecord(LineMessage message) {
-    return MessageStatus.ofRecorded(message, context.view().urgentRepliesTo(message.id()));
+    return MessageStatus.ofRecorded(message, sources.urgentRepliesTo(message.id()));
   }
 
   /**
@@ -117,7 +107,7 @@ final class MessageFinder {
    * was recorded, so the replies of newer parties are taken from the urgent lane.
    */
   private Function<LineMessage, MessageStatus> statusConverterAddingJoinedParties() {
-    List<String> parties = context.parties();
+    List<String> parties = sources.parties();
     return new Function<>() {
       private @Nullable Map<StatementId, Lifting> liftingsByStop;
 
@@ -137,7 +127,7 @@ final class MessageFinder {
         }
         Lifting end = liftingsByStop.get(message.id());
         return status.withAddedAddressees(
-            end == null ? others : end.addressed(), context.view().urgentRepliesTo(message.id()));
+            end == null ? others : end.addressed(), sources.urgentRepliesTo(message.id()));
       }
     };
   }
@@ -171,72 +161,34 @@ final class MessageFinder {
   private Map<StatementId, Lifting> findFirstLiftingsByStop(Predicate<StatementId> isWanted) {
     List<MessageStatus> liftings =
         mergeRecordedAndUrgentMessages(
-                state ->
-                    recordedMessagesMatching(
-                        state,
-                        each -> each.meaning().liftedMessageId().filter(isWanted).isPresent()),
+                matching(each -> each.meaning().liftedMessageId().filter(isWanted).isPresent()),
                 each -> claimedLiftedMessageId(each).filter(isWanted).isPresent(),
                 this::statusFromRecord)
             .toList();
+    // The ledger's verdict stands for a lifting that has left memory. One that is still there is
+    // judged afresh, with the keys that are valid now.
     Map<StatementId, Lifting> liftingsByStop = new HashMap<>();
-    for (MessageStatus each :
-        Stream.concat(messagesLiftingEvictedStops(isWanted), liftings.stream()).toList()) {
+    sources
+        .ledgerSummary()
+        .liftTimesUs()
+        .forEach((stop, liftedUs) -> liftingsByStop.put(stop, new Lifting(liftedUs, List.of())));
+    liftings.stream()
+        .filter(each -> each.index() == null)
+        .flatMap(each -> findMessageOfSameSenderNamedBy(each).stream())
+        .forEach(stop -> liftingsByStop.remove(stop.id()));
+    for (MessageStatus each : liftings) {
       findMessageLiftedBy(each)
           .ifPresent(
               stop -> liftingsByStop.put(stop, new Lifting(each.signedAtUs(), each.addressed())));
     }
-    // A lifting that is still in memory was judged above, with the keys that are valid now.
-    for (UnrecordedLifting each : ledgerSummary().liftings()) {
-      if (isWanted.test(each.stop())
-          && !liftingsByStop.containsKey(each.stop())
-          && context.view().findInUrgentOrDirectStore(each.id()).isEmpty()
-          && !context.view().isRecorded(each.id())) {
-        liftingsByStop.put(each.stop(), new Lifting(each.liftedUs(), List.of()));
-      }
-    }
-    // Read the lift times of evicted STOPs last, so that a lifting message that is evicted from
-    // memory during this method is not missed.
-    context
-        .read(state -> state.messages().evictedStops().liftTimesUsByStop())
+    // These are read last, so that a lifting that is evicted during this method is not missed.
+    sources
+        .facts()
+        .messages()
+        .evictedLiftTimesUs()
         .forEach((stop, signedUs) -> liftingsByStop.put(stop, new Lifting(signedUs, List.of())));
     liftingsByStop.keySet().removeIf(isWanted.negate());
     return liftingsByStop;
-  }
-
-  /**
-   * Returns the messages in the urgent lane that lift a STOP which has been dropped from the
-   * in-memory state of the line. The urgent lane may still hold such a STOP. Without these
-   * messages, its alarm would sound again after a restart.
-   */
-  private Stream<MessageStatus> messagesLiftingEvictedStops(Predicate<StatementId> isWanted) {
-    Predicate<Statement> filter =
-        each ->
-            claimedLiftedMessageId(each)
-                .filter(isWanted)
-                .filter(stop -> context.view().findInUrgentOrDirectStore(stop).isPresent())
-                .isPresent();
-    Predicate<Statement> isWarning = each -> each.header().kind() == Kind.WARNING.code();
-    List<Statement> inLane =
-        Stream.concat(
-                context.urgent().ownStatements().stream().filter(isWarning),
-                context.urgent().findReceived(isWarning).stream()
-                    .map(UrgentLane.ArrivedStatement::statement))
-            .filter(filter)
-            .filter(each -> context.view().findInUrgentOrDirectStore(each.id()).isPresent())
-            .toList();
-    return context
-        .read(state ->
-            inLane.stream()
-                .filter(each -> state.messages().message(each.id()).isEmpty())
-                .filter(each ->
-                    claimedLiftedMessageId(each)
-                        .flatMap(stop -> findMessageInLineState(state, stop))
-                        .isEmpty())
-                .toList())
-        .stream()
-        .filter(each ->
-            context.record().indexOf(claimedLiftedMessageId(each).orElseThrow()).isPresent())
-        .flatMap(each -> statusOfUnrecorded(each).stream());
   }
 
   private static Optional<StatementId> claimedLiftedMessageId(Statement statement) {
@@ -253,15 +205,18 @@ final class MessageFinder {
    * and be addressed to every addressee of the original.
    */
   Optional<StatementId> findMessageLiftedBy(MessageStatus liftingMessage) {
-    return MessageMeaning.of(liftingMessage.body())
-        .liftedMessageId()
-        .flatMap(stop -> find(stop, this::statusFromRecord))
+    return findMessageOfSameSenderNamedBy(liftingMessage)
         .filter(stop -> LiftText.staysInEffectUntilLifted(stop.body().kind()))
-        .filter(stop ->
-            stop.party().equals(liftingMessage.party()) && stop.mode() == liftingMessage.mode())
         .filter(stop ->
             reachesAllAddressees(liftingMessage, stop) && isSignatureVerified(liftingMessage))
         .map(MessageStatus::id);
+  }
+
+  private Optional<MessageStatus> findMessageOfSameSenderNamedBy(MessageStatus lifting) {
+    return MessageMeaning.of(lifting.body())
+        .liftedMessageId()
+        .flatMap(stop -> find(stop, this::statusFromRecord))
+        .filter(stop -> stop.party().equals(lifting.party()) && stop.mode() == lifting.mode());
   }
 
   /**
@@ -279,8 +234,8 @@ final class MessageFinder {
     // must not close the question until it is recorded.
     List<UrgentLane.ReceivedReply> replies =
         statement.header().chain().lane() == Lane.URGENT
-            ? context.view().urgentRepliesTo(statement.id())
-            : context.view().answersToUnrecordedQuestion(statement.id(), context.party());
+            ? sources.urgentRepliesTo(statement.id())
+            : sources.archive().ownAnswersToDirectQuestion(statement.id());
     return Body.of(statement, MessageBody.Message.class)
         .map(message ->
             MessageStatus.ofUnrecorded(
@@ -295,7 +250,7 @@ final class MessageFinder {
    * Uses the terms that are in force at the instant that the view shows, which may be in the past.
    */
   private Addressees resolveAddressees(Chain senderChain, List<Address> addresses) {
-    return context
+    return sources
         .terms()
         .map(terms ->
             Addressees.of(
@@ -304,7 +259,7 @@ final class MessageFinder {
                 senderChain.lane(),
                 Addressees.postsByParty(terms.parties())))
         .orElseGet(() ->
-            context
+            sources
                 .keyring()
                 .resolveAddressees(senderChain.party(), addresses, senderChain.lane()));
   }
@@ -316,23 +271,21 @@ final class MessageFinder {
 
   private Optional<MessageStatus> find(
       StatementId id, Function<LineMessage, MessageStatus> statusConverter) {
-    // Read the urgent lane before the record, so that a message that is recorded between the two
-    // reads is not missed.
-    Optional<Statement> inLane = context.view().findInUrgentOrDirectStore(id);
-    return context
-        .read(state -> findMessageInLineState(state, id))
+    return findRecorded(id)
         .map(statusConverter)
-        .or(() ->
-            Optional.ofNullable(ledgerSummary().samples().get(id)).map(this::statusFromLedger))
-        .or(() -> inLane.flatMap(this::statusOfUnrecorded))
-        .or(() ->
-            isPastView()
-                ? Optional.empty()
-                : context.ledger().find(id).map(this::statusFromLedger));
+        .or(() -> sources.ledgerSummary().find(id).map(this::statusFromLedger))
+        .or(() -> findUnrecorded(id).flatMap(this::statusOfUnrecorded))
+        // A direct question is no longer found once it is recorded, which may have just happened.
+        .or(() -> findRecorded(id).map(statusConverter))
+        .or(() -> sources.archive().findInLedger(id).map(this::statusFromLedger));
   }
 
-  private static Optional<LineMessage> findMessageInLineState(LineState state, StatementId id) {
-    return state.messages().message(id).or(() -> state.messages().evictedStops().find(id));
+  private Optional<LineMessage> findRecorded(StatementId id) {
+    return sources.facts().messages().find(id);
+  }
+
+  private Optional<Statement> findUnrecorded(StatementId id) {
+    return sources.findInLane(id).or(() -> sources.archive().findDirectQuestion(id));
   }
 
   /**
@@ -341,35 +294,22 @@ final class MessageFinder {
    */
   @Nullable Instant liftTimeFromLedger(MessageStatus stop) {
     if (!LiftText.staysInEffectUntilLifted(stop.body().kind())
-        || isPastView()
-        || (stop.index() == null && context.view().findInUrgentOrDirectStore(stop.id()).isPresent())
-        || ledgerSummary().samples().containsKey(stop.id())
-        || context.read(state -> state.messages().message(stop.id())).isPresent()) {
+        || (stop.index() == null && sources.findInLane(stop.id()).isPresent())
+        || sources.ledgerSummary().find(stop.id()).isPresent()
+        || findRecorded(stop.id()).isPresent()) {
       return null;
     }
-    return context
-        .ledger()
-        .find(stop.id())
+    return sources
+        .archive()
+        .findInLedger(stop.id())
         .map(LedgerMessage::liftedUs)
         .map(Micros::toInstant)
         .orElse(null);
   }
 
-  private boolean isPastView() {
-    return context.view().pastInstant().isPresent();
-  }
-
-  /**
-   * Returns the message ledger's summary of open messages. The summary is empty if the view shows a
-   * past instant, because the ledger stores only the current state.
-   */
-  MessageLedger.Summary ledgerSummary() {
-    return isPastView() ? MessageLedger.Summary.EMPTY : context.ledger().summary();
-  }
-
   /** Returns the open messages that the ledger's summary holds as samples of each message group. */
   Stream<LedgerMessage> sampleMessagesFromLedger() {
-    return ledgerSummary().groups().stream().flatMap(group -> group.samples().stream());
+    return sources.ledgerSummary().groups().stream().flatMap(group -> group.samples().stream());
   }
 
   /**
@@ -379,16 +319,17 @@ final class MessageFinder {
   MessageStatus statusFromLedger(LedgerMessage stored) {
     Statement statement = stored.statement();
     StatementId id = statement.id();
-    Optional<LineMessage> recorded = context.read(state -> findMessageInLineState(state, id));
+    Optional<LineMessage> recorded = findRecorded(id);
     if (recorded.isPresent()) {
-      return statusConverterAddingJoinedParties().apply(recorded.get());
+      return statusConverterAddingJoinedParties()
+          .apply(recorded.get())
+          .withReplies(stored.replies());
     }
     // The entry that the ledger refers to may have been rolled back. If the urgent lane still has
     // the message, check the record itself.
     boolean unrecorded =
         stored.entry() == null
-            || (context.view().findInUrgentOrDirectStore(id).isPresent()
-                && !context.view().isRecorded(id));
+            || (sources.findInLane(id).isPresent() && !sources.archive().isRecorded(id));
     Header header = statement.header();
     MessageBody.Message body = stored.body();
     boolean includesJoinedParties =
@@ -408,7 +349,7 @@ final class MessageFinder {
             List.of(),
             unrecorded ? null : stored.entry())
         .withReplies(stored.replies())
-        .withReplies(context.view().urgentRepliesTo(id));
+        .withReplies(sources.urgentRepliesTo(id));
   }
 
   /**
@@ -417,8 +358,7 @@ final class MessageFinder {
    * parties.
    */
   List<String> addressedParties(Statement statement, MessageBody.Message body) {
-    return context
-        .read(state -> state.messages().message(statement.id()))
+    return findRecorded(statement.id())
         .map(recorded -> statusFromRecord(recorded).addressed())
         .orElseGet(() -> resolveAddressees(statement.header().chain(), body.to()).parties());
   }
@@ -429,11 +369,12 @@ final class MessageFinder {
    */
   boolean isSignatureVerified(MessageStatus message) {
     return message.index() != null
-        || message.party().equals(context.party())
-        || findUnrecordedStatement(message.id())
+        || message.party().equals(sources.party())
+        || findStatementInMemory(message.id())
+            .or(() -> sources.archive().findInLedger(message.id()).map(LedgerMessage::statement))
             .filter(statement -> {
               Chain chain = statement.header().chain();
-              return context
+              return sources
                   .keyring()
                   .keyForDirectStatement(chain.party(), chain.node(), statement.keyId())
                   .filter(statement::signedBy)
@@ -442,17 +383,9 @@ final class MessageFinder {
             .isPresent();
   }
 
-  /**
-   * Returns the statement of an unrecorded message. Once a flood has evicted the message from the
-   * urgent lane, only the ledger contains it.
-   */
-  private Optional<Statement> findUnrecordedStatement(StatementId id) {
-    return context
-        .view()
-        .findInUrgentOrDirectStore(id)
-        .or(() ->
-            Optional.ofNullable(ledgerSummary().samples().get(id))
-                .or(() -> context.ledger().find(id))
-                .map(LedgerMessage::statement));
+  /** Returns the statement of a message, if it can be had without the record. */
+  Optional<Statement> findStatementInMemory(StatementId id) {
+    return findUnrecorded(id)
+        .or(() -> sources.ledgerSummary().find(id).map(LedgerMessage::statement));
   }
 }

@@ -17,7 +17,6 @@ import hotline.line.rule.Refusals;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Micros;
 import hotline.node.base.Threads;
-import hotline.node.ledger.MessageLedger;
 import hotline.node.service.common.InputParser;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
@@ -51,7 +50,7 @@ public final class MessageService {
 
   private final SigningContext context;
   private final Threads threads;
-  private final MessageLedger ledger;
+
   private final MessageViews messageViews;
   private final WatchService watchService;
   private final DeliveryReport deliveryReport;
@@ -64,13 +63,12 @@ public final class MessageService {
       Threads threads,
       ChangeCounter changeCounter,
       UrgentLane urgentLane,
-      MessageLedger ledger,
       MessageViews messageViews,
       WatchService watchService,
       Function<String, Optional<NoticeRef>> noticeLookup) {
     this.context = context;
     this.threads = threads;
-    this.ledger = ledger;
+
     this.messageViews = messageViews;
     this.watchService = watchService;
     this.noticeLookup = noticeLookup;
@@ -141,7 +139,7 @@ public final class MessageService {
     if (unknown.isEmpty() || !reply.done()) {
       return reply;
     }
-    List<String> names = unknown.stream().map(MessageViews::formatAddress).toList();
+    List<String> names = unknown.stream().map(MessageViewBuilder::formatAddress).toList();
     return reply.withState(
         reply.state(),
         reply.sentence().followedBy(Sentence.of("message.report.misaddressed", names)));
@@ -276,7 +274,7 @@ public final class MessageService {
     List<StatementId> ids;
     try {
       ids =
-          ledger.readGroupMessageIds(
+          messageViews.findFloodIds(
               request.flood(), request.through(), FLOOD_ACKNOWLEDGEMENTS_MAX + 1);
     } catch (IOException e) {
       return Reply.refused(

@@ -6,7 +6,7 @@ import hotline.line.message.LiftText;
 import hotline.line.message.LineMessage;
 import hotline.line.message.MessageMeaning;
 import hotline.node.base.Micros;
-import hotline.node.service.common.MessageContext;
+import hotline.record.statement.Lane;
 import hotline.record.statement.StatementId;
 import java.time.Duration;
 import java.util.Comparator;
@@ -52,38 +52,36 @@ final class OpenMessages {
 
   private static final String REPLACED = "replaced";
 
-  private final MessageContext context;
+  private final MessageSources sources;
   private final MessageFinder messageFinder;
   private final Set<StatementId> liftedMessageIds;
   private final long nowUs;
   private @Nullable Map<String, TreeSet<Long>> ordinaryLiftingTimesByParty;
 
-  OpenMessages(MessageContext context, MessageFinder messageFinder) {
-    this(context, messageFinder, messageFinder.liftTimesByStop().keySet());
-  }
-
   OpenMessages(
-      MessageContext context, MessageFinder messageFinder, Set<StatementId> liftedMessageIds) {
-    this.context = context;
+      MessageSources sources, MessageFinder messageFinder, Set<StatementId> liftedMessageIds) {
+    this.sources = sources;
     this.messageFinder = messageFinder;
     this.liftedMessageIds = liftedMessageIds;
-    this.nowUs = Micros.fromInstant(context.clock().instant());
+    this.nowUs = Micros.fromInstant(sources.clock().instant());
   }
 
   /**
-   * Returns the open messages, grouped by {@link #groupKey} and sorted oldest first within each
-   * group. The result includes the given alarms and the open messages that are held in memory.
+   * Returns the open messages of one lane, grouped by {@link #groupKey} and sorted oldest first
+   * within each group. The result includes the given alarms and the open messages that are held in
+   * memory.
    */
   Map<String, List<MessageStatus>> groupOpenMessages(
-      List<MessageStatus> alarms, Predicate<MessageStatus> hasArrivedLate) {
+      Lane lane, List<MessageStatus> alarms, Predicate<MessageStatus> hasArrivedLate) {
     Map<StatementId, MessageStatus> open = new LinkedHashMap<>();
     alarms.forEach(alarm -> open.put(alarm.id(), alarm));
     Map<StatementId, MessageStatus> candidates = new LinkedHashMap<>();
     messageFinder
-        .findMatchingOrUnrecordedMessages(this::mayBeOpen)
+        .findMessages(each -> each.lane() == lane && mayBeOpen(each), _ -> lane == Lane.URGENT)
         .forEachOrdered(each -> candidates.put(each.id(), each));
     messageFinder
         .sampleMessagesFromLedger()
+        .filter(each -> each.lane() == lane)
         .map(messageFinder::statusFromLedger)
         .forEachOrdered(each -> candidates.put(each.id(), each));
     candidates.values().stream().filter(this::isOpen).forEach(each -> open.put(each.id(), each));
@@ -144,8 +142,8 @@ final class OpenMessages {
 
   FloodStage floodStage(MessageStatus message, boolean arrivedLate) {
     List<MessageStatus.PartyProgress> steps = progressRelevantToOwnParty(message);
-    if (message.party().equals(context.party())
-        && MessageViews.isAlarm(message)
+    if (message.party().equals(sources.party())
+        && MessageViewBuilder.isAlarm(message)
         && steps.stream().flatMap(s -> s.answers().stream()).anyMatch(a -> a.word().isNegative())) {
       return FloodStage.REFUSED;
     }
@@ -164,9 +162,9 @@ final class OpenMessages {
    * sent the message, and otherwise only its own.
    */
   private List<MessageStatus.PartyProgress> progressRelevantToOwnParty(MessageStatus message) {
-    return message.party().equals(context.party())
+    return message.party().equals(sources.party())
         ? message.steps()
-        : message.progressOf(context.party()).stream().toList();
+        : message.progressOf(sources.party()).stream().toList();
   }
 
   /**
@@ -177,16 +175,16 @@ final class OpenMessages {
   boolean isOpenIgnoringNodeMode(MessageStatus message, boolean arrivedLate) {
     Kind kind = message.body().kind();
     boolean unanswered =
-        !message.party().equals(context.party())
+        !message.party().equals(sources.party())
             && progressRelevantToOwnParty(message).stream()
                 .anyMatch(each -> each.finalAnswer().isEmpty());
     if (unanswered
         && !arrivedLate
-        && MessageViews.isAlarm(message)
+        && MessageViewBuilder.isAlarm(message)
         && !liftedMessageIds.contains(message.id())) {
       boolean needsAnswer =
           messageFinder.findMessageLiftedBy(message).isEmpty()
-              && !context.keyring().hasLeft(message.party());
+              && !sources.keyring().hasLeft(message.party());
       if (needsAnswer || !progressRelevantToOwnParty(message).getFirst().isAcknowledged()) {
         return true;
       }
@@ -212,21 +210,22 @@ final class OpenMessages {
     }
     return message.body().replyByUs().orElse(message.saidUs()) > nowUs - SHIFT_DURATION_US
         || (message.body().replyByUs().isPresent()
-            && message.isAddressedTo(context.party())
-            && message.deliveryTo(context.party()).finalAnswer().isEmpty());
+            && message.isAddressedTo(sources.party())
+            && message.deliveryTo(sources.party()).finalAnswer().isEmpty());
   }
 
   boolean isOpen(MessageStatus message) {
-    return message.mode() == context.config().mode() && needsAttention(message);
+    return message.mode() == sources.mode() && needsAttention(message);
   }
 
   private boolean needsAttention(MessageStatus message) {
-    boolean own = message.party().equals(context.party());
+    boolean own = message.party().equals(sources.party());
     List<MessageStatus.PartyProgress> steps = progressRelevantToOwnParty(message);
     if (steps.isEmpty() || CallMessages.isSignal(message) || accompaniesLifting(message)) {
       return false;
     }
-    if (hasLeftMoreThanOneShiftAgo(message.party())) {
+    // A party that has left cannot lift its STOP, so its messages close by themselves.
+    if (sources.facts().keys().hasLeftBefore(message.party(), nowUs - SHIFT_DURATION_US)) {
       return false;
     }
     if (LiftText.staysInEffectUntilLifted(message.body().kind())) {
@@ -241,7 +240,7 @@ final class OpenMessages {
                   || (showAnswer
                       && each.finalAnswer().get().timeUs() > nowUs - ANSWER_VISIBLE_DURATION_US));
     }
-    return (!own || MessageViews.isAlarm(message))
+    return (!own || MessageViewBuilder.isAlarm(message))
         && !steps.stream().allMatch(MessageStatus.PartyProgress::isAcknowledged);
   }
 
@@ -260,7 +259,7 @@ final class OpenMessages {
               .findMatchingOrUnrecordedMessages(
                   each -> each.meaning().liftedMessageId().isPresent())
               .filter(each -> MessageMeaning.of(each.body()).liftedMessageId().isPresent())
-              .filter(MessageViews::isAlarm)
+              .filter(MessageViewBuilder::isAlarm)
               .collect(
                   Collectors.groupingBy(
                       MessageStatus::party,
@@ -270,22 +269,5 @@ final class OpenMessages {
     TreeSet<Long> times = ordinaryLiftingTimesByParty.get(message.party());
     Long next = times == null ? null : times.ceiling(message.signedAtUs());
     return next != null && next - message.signedAtUs() <= LIFTINGS_APART_MAX_US;
-  }
-
-  /**
-   * Returns whether a party left the line more than one duty shift ago. A party that has left
-   * cannot lift its STOP or DISTRESS, so its messages close automatically after that time.
-   */
-  private boolean hasLeftMoreThanOneShiftAgo(String party) {
-    return context.read(state ->
-        state.agreement().hasLeft(party)
-            && state
-                .agreement()
-                .termsInForce()
-                .filter(now -> now.sinceUs() > nowUs - SHIFT_DURATION_US)
-                .flatMap(now -> now.terms().previousTermsHash())
-                .flatMap(state.agreement()::formerTerms)
-                .flatMap(before -> before.party(party))
-                .isEmpty());
   }
 }

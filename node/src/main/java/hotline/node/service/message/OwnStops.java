@@ -94,7 +94,7 @@ final class OwnStops {
           return sender.apply(
               new MessageRequest.Send(
                   MessageKind.of(kind.displayName()),
-                  stop.body().to().stream().map(MessageViews::formatAddress).toList(),
+                  stop.body().to().stream().map(MessageViewBuilder::formatAddress).toList(),
                   InputParser.nonBlankText(details.text())
                       .map(text -> text + " " + note)
                       .orElse(note),

@@ -15,6 +15,7 @@ import hotline.line.watch.Watch;
 import hotline.node.base.Micros;
 import hotline.node.details.HandoverNoteStore;
 import hotline.node.record.LocalRecord;
+import hotline.node.record.RecordFacts;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.StatementService;
 import hotline.node.service.common.ViewContext;
@@ -56,21 +57,15 @@ public final class WatchService implements LineQueries.WatchQueries {
 
   @Override
   public List<MessagingViews.Watch> watch() {
-    List<PostWithWatch> posts =
-        context.read(state -> {
-          List<PostWithWatch> all = new ArrayList<>();
-          for (PartyTerms party : state.terms().map(Terms::parties).orElse(List.of())) {
-            for (String post : party.posts()) {
-              all.add(
-                  new PostWithWatch(
-                      party.party(),
-                      post,
-                      state.watches().watchAt(party.party(), post, nodeMode())));
-            }
-          }
-          return all;
-        });
-    return posts.stream().map(this::toWatchView).toList();
+    RecordFacts facts = context.view().facts();
+    List<MessagingViews.Watch> all = new ArrayList<>();
+    for (PartyTerms party : facts.keys().terms().map(Terms::parties).orElse(List.of())) {
+      for (String post : party.posts()) {
+        Optional<Watch> watch = facts.watchAt(party.party(), post, nodeMode());
+        all.add(toWatchView(new PostWithWatch(party.party(), post, watch)));
+      }
+    }
+    return List.copyOf(all);
   }
 
   /**
@@ -147,8 +142,9 @@ public final class WatchService implements LineQueries.WatchQueries {
     if (!VisibleText.isBlank(requestedName)) {
       return requestedName.strip();
     }
-    return context
-        .read(state -> state.watches().watchAt(context.party(), post, nodeMode()))
+    return record
+        .facts()
+        .watchAt(context.party(), post, nodeMode())
         .map(Watch::officer)
         .filter(name -> !VisibleText.isBlank(name))
         .orElse(context.config().officer());
@@ -172,8 +168,9 @@ public final class WatchService implements LineQueries.WatchQueries {
       return missingOfficerRefusal();
     }
     boolean handedOver =
-        context
-            .read(state -> state.watches().watchAt(context.party(), post, nodeMode()))
+        record
+            .facts()
+            .watchAt(context.party(), post, nodeMode())
             .filter(watch -> watch.handingTo() != null)
             .isPresent();
     return handedOver && openItemsUnread

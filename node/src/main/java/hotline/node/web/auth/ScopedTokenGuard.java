@@ -158,7 +158,8 @@ public final class ScopedTokenGuard {
     // limit by varying the operation.
     String key = event.equals("by-token") ? operation + " " + request.clientAddress() : event;
     if (auditLimit.tryAcquire(token.id() + " " + key)) {
-      auditLog.append(clock.instant(), event, token.name(), request.clientAddress(), operation);
+      auditLog.appendPromptly(
+          clock.instant(), event, token.name(), request.clientAddress(), operation);
     }
   }
 

@@ -12,11 +12,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Resolves a session to its user, and writes the audit log. The account is looked up on every
@@ -24,12 +21,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class VisitorLookup {
   private static final Duration TOKEN_USE_AUDIT_INTERVAL = Duration.ofMinutes(10);
-  private static final int PENDING_AUDITS_MAX = 256;
-  private static final Logger LOG = LoggerFactory.getLogger(VisitorLookup.class);
 
   private final AtomicReference<Instant> lastTokenUseAuditedAt =
       new AtomicReference<>(Instant.EPOCH);
-  private final Semaphore pendingAudits = new Semaphore(PENDING_AUDITS_MAX);
+
   private final Accounts accounts;
   private final AuditLog auditLog;
   private final Authenticator authenticator;
@@ -117,10 +112,7 @@ public final class VisitorLookup {
     }
   }
 
-  /**
-   * Writes an audit log entry for a request, if the visitor's sign-in has lapsed. The entry is
-   * written in the background, so that it cannot delay a STOP.
-   */
+  /** Writes an audit log entry for a request, if the visitor's sign-in has lapsed. */
   public void auditIfLapsed(Sessions.Session session, Visitor visitor, WebRequest request) {
     if (!visitor.lapsed()) {
       return;
@@ -129,19 +121,7 @@ public final class VisitorLookup {
     String event =
         visitor.signIn().state() == SignIn.State.EXPIRED ? "while-expired" : "while-idle";
     String name = session.account().orElse("?");
-    if (!pendingAudits.tryAcquire()) {
-      LOG.warn("the audit log is too slow; omitted the event {} of {}", event, name);
-      return;
-    }
-    Thread.ofVirtual()
-        .name("audit")
-        .start(() -> {
-          try {
-            auditLog.append(now, event, name, request.clientAddress(), "POST " + request.path());
-          } finally {
-            pendingAudits.release();
-          }
-        });
+    auditLog.appendPromptly(now, event, name, request.clientAddress(), "POST " + request.path());
   }
 
   /**
@@ -154,7 +134,7 @@ public final class VisitorLookup {
     if (hasAccounts()
         && !now.isBefore(before.plus(TOKEN_USE_AUDIT_INTERVAL))
         && lastTokenUseAuditedAt.compareAndSet(before, now)) {
-      auditLog.append(now, "by-token", "machine", clientAddress);
+      auditLog.appendPromptly(now, "by-token", "machine", clientAddress, "");
     }
   }
 

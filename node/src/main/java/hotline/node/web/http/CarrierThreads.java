@@ -14,10 +14,11 @@ import jdk.management.VirtualThreadSchedulerMXBean;
  */
 final class CarrierThreads {
   /**
-   * The number of carriers in addition to one for each core. It exceeds the number of page
-   * renderings, password checks, imports and map layers that may run at the same time.
+   * The number of carriers in addition to one for each core. A virtual thread that waits for a file
+   * also keeps its carrier, so this exceeds the number of renderings, background loops and calls of
+   * other parties that can hang on the disk together. A carrier exists only while it is needed.
    */
-  private static final int SPARE_CARRIERS = 16;
+  private static final int SPARE_CARRIERS = 400;
 
   private CarrierThreads() {}
 

@@ -2,23 +2,19 @@ package hotline.node.web.http;
 
 import hotline.api.RefusalCodes;
 import hotline.api.page.Pages;
-import hotline.api.query.IfRecordOpen;
 import hotline.api.query.LineApi;
-import hotline.api.view.TermsViews;
 import hotline.api.view.Views;
 import io.helidon.common.media.type.MediaTypes;
 import io.helidon.http.sse.SseEvent;
 import io.helidon.webserver.http.ServerResponse;
 import io.helidon.webserver.sse.SseSink;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +39,10 @@ public final class EventStreams {
   private static final int STREAMS_PER_OTHER_USER_MAX = 6;
   private static final int OTHER_USER_STREAMS_TOTAL_MAX = 32;
   private static final long HEARTBEAT_INTERVAL_MS = 1_000;
-  private static final int ENTRY_BATCH_SIZE = 256;
+
+  // How long a stream waits for the record. A page needs its alarms sooner than its entries.
+  private static final Duration PAGE_RECORD_TIMEOUT = Duration.ofMillis(50);
+  private static final Duration CLIENT_RECORD_TIMEOUT = Duration.ofSeconds(2);
 
   private final LineApi line;
 
@@ -70,29 +69,37 @@ public final class EventStreams {
    * @param user identifies the user, and is equal for all of that user's streams
    * @param mayAcknowledge whether the user may acknowledge alarms
    * @param isStillAuthorised tests at each heartbeat whether the user is still authorised
-   * @param alarms renders the alarms for the user's pages, or returns empty once the session has
-   *     ended, which ends the stream; null for an API client
+   * @param alarms renders the alarms for the user's pages; null for an API client
    */
   public record Subscriber(
       Object user,
       boolean mayAcknowledge,
       BooleanSupplier isStillAuthorised,
-      @Nullable Supplier<Optional<Pages.Response>> alarms) {}
+      @Nullable AlarmSource alarms) {}
+
+  /** Renders the alarms for one user's pages. */
+  public interface AlarmSource {
+    /**
+     * Returns the alarms, or empty once the session has ended, which ends the stream.
+     *
+     * @param fromMemory whether to leave out what would have to be read from the record
+     */
+    Optional<Pages.Response> render(boolean fromMemory);
+  }
 
   /**
    * Returns the index of the first entry to send, which follows the one that the {@code
    * Last-Event-ID} header names. Without that header, only new entries are sent.
    */
-  public long firstIndexToSend(Optional<String> lastEventId) {
-    long size = line.line().record().size();
+  public static long firstIndexToSend(Optional<String> lastEventId) {
     if (lastEventId.isEmpty()) {
-      return size;
+      return Long.MAX_VALUE;
     }
     if (!lastEventId.get().matches("[0-9]{1,18}")) {
       String detail = "Last-Event-ID must be the index of an entry.";
       throw Problem.newException(400, RefusalCodes.LAST_EVENT_ID_MALFORMED, detail);
     }
-    return Math.min(Long.parseLong(lastEventId.get()) + 1, size);
+    return Long.parseLong(lastEventId.get()) + 1;
   }
 
   /**
@@ -139,28 +146,29 @@ public final class EventStreams {
 
   private void sendEvents(ServerResponse response, long firstEntryIndex, Subscriber subscriber)
       throws InterruptedException {
-    Supplier<Optional<Pages.Response>> alarms = subscriber.alarms();
+    AlarmRenderer alarms =
+        subscriber.alarms() == null ? null : new AlarmRenderer(line, subscriber.alarms());
+    Duration recordTimeout = alarms == null ? CLIENT_RECORD_TIMEOUT : PAGE_RECORD_TIMEOUT;
+    RecordEvents recordEvents = new RecordEvents(line, firstEntryIndex);
+    // The first poll fixes where the entries begin, before the client learns that it is connected.
+    var _ = recordEvents.poll(recordTimeout);
     try (SseSink sink = response.sink(SseSink.TYPE)) {
-      long from = firstEntryIndex;
       long lastChangeCount = -1;
-      ExcludedNoticeTracker excludedNotices = new ExcludedNoticeTracker();
-      AlarmPacer pacer = new AlarmPacer(line);
       while (!closed && subscriber.isStillAuthorised().getAsBoolean()) {
-        long change =
-            line.awaitChange(lastChangeCount, lastChangeCount < 0 ? 0 : HEARTBEAT_INTERVAL_MS);
-        if (alarms != null) {
-          pacer.beginRendering();
-          if (!sendAlarms(sink, alarms.get())) {
-            return;
-          }
+        boolean isBehind = lastChangeCount < 0 || recordEvents.hasMore();
+        long change = line.awaitChange(lastChangeCount, isBehind ? 0 : HEARTBEAT_INTERVAL_MS);
+        if (alarms != null && !sendAlarms(sink, alarms.render())) {
+          return;
         }
-        from = sendNewEntries(sink, from);
-        emit(sink, "change", Json.toJsonLine(new Change(change, from)));
-        excludedNotices
-            .pollForChange(line)
+        do {
+          recordEvents.poll(recordTimeout).forEach(entry -> emit(sink, entry));
+        } while (alarms == null && recordEvents.hasMore() && !closed);
+        emit(sink, "change", Json.toJsonLine(new Change(change, recordEvents.nextIndex())));
+        recordEvents
+            .takeChangedExclusions()
             .ifPresent(outside -> emit(sink, "outside", Json.toJsonLine(outside)));
         if (alarms != null && change != lastChangeCount) {
-          pacer.pause(change);
+          alarms.pause(change);
         }
         lastChangeCount = change;
       }
@@ -176,50 +184,15 @@ public final class EventStreams {
     return renderedAlarms.isPresent();
   }
 
-  /**
-   * Tracks the flights that a suspension or a condition disallows, so that a subscriber is notified
-   * only when that set changes. The set is checked at most once per heartbeat interval.
-   */
-  private static final class ExcludedNoticeTracker {
-    private TermsViews.Outside lastSentExclusions =
-        new TermsViews.Outside(null, List.of(), 0, List.of());
-    private long lastCheckNs =
-        System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(HEARTBEAT_INTERVAL_MS);
-
-    private Optional<TermsViews.Outside> pollForChange(LineApi line) {
-      long nowNs = System.nanoTime();
-      if (nowNs - lastCheckNs < TimeUnit.MILLISECONDS.toNanos(HEARTBEAT_INTERVAL_MS)) {
-        return Optional.empty();
-      }
-      lastCheckNs = nowNs;
-      TermsViews.Outside currentExclusions = line.noticeExclusions().excludedNotices();
-      boolean same =
-          currentExclusions.outside().equals(lastSentExclusions.outside())
-              && currentExclusions.again().equals(lastSentExclusions.again());
-      lastSentExclusions = currentExclusions;
-      return same ? Optional.empty() : Optional.of(currentExclusions);
-    }
-  }
-
-  private long sendNewEntries(SseSink sink, long firstEntryIndex) {
-    long next = firstEntryIndex;
-    List<Views.Entry> batch;
-    do {
-      long first = next;
-      batch = IfRecordOpen.queryOrEmptyList(() -> line.record().entries(first, ENTRY_BATCH_SIZE));
-      for (Views.Entry entry : batch) {
-        emit(
-            sink,
-            SseEvent.builder()
-                .id(Long.toString(entry.index()))
-                .name("entry")
-                .mediaType(MediaTypes.TEXT_PLAIN)
-                .data(Json.toJsonLine(entry))
-                .build());
-        next = entry.index() + 1;
-      }
-    } while (batch.size() == ENTRY_BATCH_SIZE && !closed);
-    return next;
+  private static void emit(SseSink sink, Views.Entry entry) {
+    emit(
+        sink,
+        SseEvent.builder()
+            .id(Long.toString(entry.index()))
+            .name("entry")
+            .mediaType(MediaTypes.TEXT_PLAIN)
+            .data(Json.toJsonLine(entry))
+            .build());
   }
 
   private static void emit(SseSink sink, String name, String data) {

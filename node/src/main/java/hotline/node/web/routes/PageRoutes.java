@@ -10,7 +10,9 @@ import hotline.api.request.Right;
 import hotline.node.web.auth.AccessGuard;
 import hotline.node.web.auth.Sessions;
 import hotline.node.web.auth.VisitorLookup;
+import hotline.node.web.http.BackgroundQuery;
 import hotline.node.web.http.BodyReader;
+import hotline.node.web.http.EventStreams;
 import hotline.node.web.http.Multipart;
 import hotline.node.web.http.Problem;
 import hotline.node.web.http.RenderLimiter;
@@ -23,6 +25,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +53,8 @@ public final class PageRoutes {
   private static final Multipart EMPTY_FORM = new Multipart(Map.of(), null);
 
   private static final String CACHE_INDEFINITELY = "private, max-age=31536000, immutable";
+
+  private static final Duration STALL_POLL_INTERVAL = Duration.ofMillis(200);
 
   private final LineApi line;
   private final Pages pages;
@@ -121,11 +126,8 @@ public final class PageRoutes {
     return values.size() == 1 ? values.getFirst() : "";
   }
 
-  /**
-   * Returns a supplier of the rendered alarms for a browser's event stream. It returns empty once
-   * the session has ended.
-   */
-  public Supplier<Optional<Pages.Response>> alarmRenderer(WebRequest request) {
+  /** Returns the source of the rendered alarms for a browser's event stream. */
+  public EventStreams.AlarmSource alarmRenderer(WebRequest request) {
     AccessGuard.rejectCrossSiteRead(request);
     if (accessGuard.findSession(request).flatMap(visitorLookup::findVisitor).isEmpty()) {
       throw Problem.newException(
@@ -133,7 +135,7 @@ public final class PageRoutes {
           RefusalCodes.SESSION,
           "The session has ended. Open the page with a new one-time link.");
     }
-    return () ->
+    return fromMemory ->
         accessGuard
             .findSession(request)
             .flatMap(session ->
@@ -141,7 +143,8 @@ public final class PageRoutes {
                     .findVisitor(session)
                     .map(visitor -> Rights.consideringWatch(visitor, line))
                     .map(visitor ->
-                        pages.renderAlarms(pageRequest(request, EMPTY_FORM, session, visitor))));
+                        pages.renderAlarms(
+                            pageRequest(request, EMPTY_FORM, session, visitor), fromMemory)));
   }
 
   /** Returns whether the signed-in user may acknowledge alarms. */
@@ -213,7 +216,8 @@ public final class PageRoutes {
       AccessGuard.rejectCrossSiteRead(request);
       Pages.Request pageRequest = pageRequest(request, EMPTY_FORM, session, visitor);
       WebResponse response =
-          renderLimiter.runWithPermit(visitor, () -> renderPage(session, pageRequest));
+          renderLimiter.runWithPermit(
+              visitor, () -> renderUnlessRecordStalls(session, pageRequest));
       return request.path().startsWith(Pages.BASE_MAP_PATH) && response.status() == 200
           ? response.withHeader("Cache-Control", CACHE_INDEFINITELY)
           : response;
@@ -298,6 +302,28 @@ public final class PageRoutes {
         accessGuard.csrfToken(request),
         sessionValues,
         visitor);
+  }
+
+  /**
+   * Renders a page, and begins again without the record if that stalls meanwhile. The request would
+   * otherwise keep its permit, and one of the few connections over which the browser sends a STOP.
+   */
+  private WebResponse renderUnlessRecordStalls(Sessions.Session session, Pages.Request page) {
+    if (line.urgentOnly().isEmpty()) {
+      var rendering = new BackgroundQuery<>(() -> renderPage(session, page));
+      try {
+        while (line.urgentOnly().isEmpty()) {
+          Optional<WebResponse> response = rendering.await(STALL_POLL_INTERVAL);
+          if (response.isPresent()) {
+            return response.get();
+          }
+        }
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        throw Problem.newException(503, RefusalCodes.STOPPING, "The node is shutting down.");
+      }
+    }
+    return renderPage(session, page);
   }
 
   private WebResponse renderPage(Sessions.Session session, Pages.Request pageRequest) {

@@ -2,7 +2,6 @@ package hotline.node.web.routes;
 
 import hotline.api.RefusalCodes;
 import hotline.api.auth.Visitor;
-import hotline.api.query.IfRecordOpen;
 import hotline.api.query.LineApi;
 import hotline.node.officer.SignedAction;
 import hotline.node.officer.SignedActions;
@@ -111,12 +110,9 @@ public final class SignedForms {
     if (officer == null || !visitor.maySignWithOwnKey()) {
       return null;
     }
-    String hex = HexFormat.of().formatHex(decodeBase64Url(encodedKey));
-    return IfRecordOpen.queryOrEmptyList(() -> line.partyKeys().keys()).stream()
-        .filter(each -> each.own() && each.counts() && each.recorded())
-        .filter(each -> officer.equals(each.officer()) && each.key().equals(hex))
-        .findFirst()
-        .flatMap(each -> PublicKey.decode(decodeBase64Url(encodedKey)))
+    byte[] key = decodeBase64Url(encodedKey);
+    return PublicKey.decode(key)
+        .filter(_ -> line.isEnrolledOfficerKey(officer, HexFormat.of().formatHex(key)))
         .map(each -> new SignedAction.OfficerKey(officer, each))
         .orElse(null);
   }

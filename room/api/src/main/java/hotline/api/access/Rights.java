@@ -98,7 +98,8 @@ public final class Rights {
       Visitor visitor, AttemptedAction action, LineApi line) {
     return visitor.hasRight(Right.RESPOND)
         && hasRequestType(action, MessageRequest.Answer.class)
-        && IfRecordOpen.queryOrEmpty(() -> line.messages().message(action.targetName()))
+        && IfRecordOpen.queryOrEmpty(
+                () -> line.fromMemory().messages().message(action.targetName()))
             .filter(MessagingViews.Message::urgent)
             .isPresent();
   }
@@ -124,8 +125,8 @@ public final class Rights {
   }
 
   private static List<String> heldPosts(Visitor visitor, LineApi line) {
-    String own = line.line().party();
-    return IfRecordOpen.queryOrEmptyList(() -> line.watches().watch()).stream()
+    String own = line.fromMemory().line().party();
+    return IfRecordOpen.queryOrEmptyList(() -> line.fromMemory().watches().watch()).stream()
         .filter(each -> each.party().equals(own) && each.officer() != null)
         .filter(each -> Objects.equals(each.officer(), visitor.officer()))
         .map(MessagingViews.Watch::post)

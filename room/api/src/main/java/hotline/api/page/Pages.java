@@ -55,8 +55,10 @@ public interface Pages {
   /**
    * Renders only the alarm section of a page. The server pushes this fragment to open pages
    * whenever something changes.
+   *
+   * @param fromMemory whether to read only {@link hotline.api.query.LineApi#fromMemory}
    */
-  Response renderAlarms(Request request);
+  Response renderAlarms(Request request, boolean fromMemory);
 
   /**
    * Returns a public, immutable asset, such as a style sheet or a script, or empty if there is

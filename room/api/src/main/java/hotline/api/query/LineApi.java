@@ -17,6 +17,22 @@ import hotline.api.RecordUnavailableException;
  */
 public interface LineApi
     extends LineView, NodeQueries.LineSummaryQueries, NodeQueries.NodeOperations {
+  /**
+   * Returns the view from which alarms are shown. Its queries wait for no file and no lock of the
+   * record, so they work while the disk hangs. It behaves as if the record were closed, except that
+   * it knows the last terms and watches. Its open messages are only the urgent ones.
+   */
+  default LineApi fromMemory() {
+    return this;
+  }
+
+  /** Returns, without waiting, whether a key is valid for one of this party's officers. */
+  default boolean isEnrolledOfficerKey(String officer, String keyHex) {
+    return IfRecordOpen.queryOrEmptyList(() -> partyKeys().keys()).stream()
+        .filter(each -> each.own() && each.counts() && each.recorded())
+        .anyMatch(each -> officer.equals(each.officer()) && each.key().equals(keyHex));
+  }
+
   @Override
   NodeQueries.AlarmQueries messages();
 

@@ -102,7 +102,7 @@ public final class ItemCard {
     if (!text.isLifting() || message.own()) {
       return text.headlineWithSubject();
     }
-    OpenItems open = page.api().messages().openItems();
+    OpenItems open = page.api().fromMemory().messages().openItems();
     return Stream.concat(
             open.messages().stream(), open.floods().stream().map(OpenItems.Flood::newest))
         .filter(each -> each.kind().isInEffectUntilLifted() && each.from().equals(message.from()))

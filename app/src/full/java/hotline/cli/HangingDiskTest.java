@@ -1,0 +1,205 @@
+package hotline.cli;
+
+import static hotline.cli.MultiProcessLine.awaitCondition;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Playwright;
+import hotline.api.RefusalCodes;
+import hotline.api.RefusedException;
+import hotline.api.query.LineApi;
+import hotline.api.request.MessageRequest;
+import hotline.api.view.MessageKind;
+import hotline.node.Node;
+import hotline.node.record.LocalRecord;
+import hotline.testkit.GateTest;
+import hotline.testkit.InBrowser;
+import hotline.testkit.PreloadLibrary;
+import hotline.testkit.Suite;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Tests that a STOP sounds on an open page, is paged and can be acknowledged while the receiver's
+ * disk or record hangs. The long suite repeats each situation 20 times, and prints the delays.
+ */
+@GateTest
+@InBrowser
+class HangingDiskTest {
+  private static final List<String> PARTIES = List.of("north", "south");
+  private static final int RUNS = Suite.current() == Suite.LONG ? 20 : 1;
+
+  @TempDir Path folder;
+
+  private enum Fault {
+    READS,
+    WRITES,
+    RELOAD,
+    WRITES_DURING_RELOAD
+  }
+
+  @Test
+  void stopSoundsAtHostAndFollowerWhileTheDiskHangs() throws Exception {
+    PreloadLibrary hang = new PreloadLibrary("hang", folder);
+    Path nodes = Files.createDirectory(folder.resolve("nodes")).toRealPath();
+    NodeSubprocess.ProcessSetup setup =
+        (process, data) -> {
+          hang.addToPreloadListOf(process);
+          // The prefix also covers the node's log, which is beside its data folder.
+          process.environment().put("HANG_PREFIX", data.toString());
+          process.environment().put("HANG_CONTROL", controlFile(data).toString());
+          process.environment().put("HANG_MARKER", folder.resolve("hanging").toString());
+        };
+    try (MultiProcessLine line = new MultiProcessLine(nodes, PARTIES, setup);
+        Playwright playwright = OfficerBrowser.createPlaywright();
+        Browser browser = launch(playwright)) {
+      for (String party : PARTIES) {
+        NodeSubprocess receiver = line.node(party);
+        LineApi sender = line.node(line.otherParties(party).getFirst()).currentRun().api();
+        try (StopWitness witness = new StopWitness(browser, receiver.dataDirectory)) {
+          receiver.requestReload();
+          LineApi api = receiver.currentRun().api();
+          awaitCondition(
+              () -> !api.connectors().connectorStatuses().isEmpty(), "the pager has started");
+          for (Fault fault : Fault.values()) {
+            for (int run = 0; run < RUNS; run++) {
+              stopDuring(fault, receiver, sender, witness);
+            }
+            witness.printTimes(party + " " + fault);
+          }
+        }
+      }
+    }
+  }
+
+  private static Browser launch(Playwright playwright) {
+    return OfficerBrowser.launchChromium(playwright, "--autoplay-policy=no-user-gesture-required");
+  }
+
+  private Path controlFile(Path data) {
+    return folder.resolve(data.getFileName() + ".control");
+  }
+
+  private void stopDuring(Fault fault, NodeSubprocess receiver, LineApi sender, StopWitness witness)
+      throws Exception {
+    Path control = controlFile(receiver.dataDirectory);
+    Path marker = folder.resolve("hanging");
+    Files.deleteIfExists(marker);
+    if (fault != Fault.RELOAD) {
+      Files.writeString(control, fault == Fault.READS ? "r" : "w");
+    }
+    if (fault == Fault.RELOAD || fault == Fault.WRITES_DURING_RELOAD) {
+      changeOfficerSetting(receiver.dataDirectory);
+      receiver.requestReload();
+    }
+    var text =
+        CompletableFuture.supplyAsync(
+            () -> sender.submit(MessageRequest.Send.toAll(MessageKind.TEXT, "Hello.", "en")));
+    String id;
+    try {
+      awaitCondition(() -> fault == Fault.RELOAD || Files.exists(marker), "the disk hangs");
+
+      id = witness.sendAndAcknowledgeStop(sender);
+
+      if (fault != Fault.RELOAD) {
+        assertThat(StopWitness.deliveryOf(sender, id).delivered()).as("not durable").isNull();
+      }
+    } finally {
+      Files.deleteIfExists(control);
+    }
+    assertThat(text.join().done()).isTrue();
+    awaitCondition(() -> StopWitness.deliveryOf(sender, id).delivered() != null, "it is durable");
+    StopWitness.lift(sender, receiver.currentRun().api(), id);
+    awaitSettled(sender, receiver.currentRun().api());
+  }
+
+  /** Changes a setting that makes a reload reopen the record. */
+  private static void changeOfficerSetting(Path data) throws IOException {
+    Path file = data.resolve("hotline.toml");
+    String others = Files.readString(file).replaceAll("(?m)^officer *=.*\n", "");
+    Files.writeString(file, "officer = \"officer " + System.nanoTime() + "\"\n" + others);
+  }
+
+  private static void awaitSettled(LineApi one, LineApi other) {
+    awaitCondition(() -> areSettled(one, other), "both records are open and confirmed");
+  }
+
+  private static boolean areSettled(LineApi one, LineApi other) {
+    try {
+      long size = one.line().record().size();
+      return size > 0
+          && Stream.of(one.line(), other.line())
+              .allMatch(
+                  each -> each.record().confirmedSize() == size && each.outbox().waiting() == 0);
+    } catch (RefusedException e) {
+      assertThat(e.reply().code()).isEqualTo(RefusalCodes.URGENT_ONLY);
+      return false;
+    }
+  }
+
+  /** A rollback cannot be provoked from outside, so these nodes run in the test's process. */
+  @ParameterizedTest
+  @ValueSource(strings = {"north", "south"})
+  void stopSoundsWhileARollbackHangs(String party) throws Exception {
+    try (TwoPartyLine line = new TwoPartyLine(folder);
+        Playwright playwright = OfficerBrowser.createPlaywright();
+        Browser browser = launch(playwright)) {
+      Node north = line.startNode(line.northData);
+      Node south = line.startNode(line.southData);
+      line.agreeOnFirstTerms();
+      Node receiver = party.equals("north") ? north : south;
+      LineApi sender = (party.equals("north") ? south : north).api();
+      try (StopWitness witness = new StopWitness(browser, folder.resolve(party))) {
+        line.reloadNode(folder.resolve(party));
+        for (int run = 0; run < RUNS; run++) {
+          awaitSettled(sender, receiver.api());
+          String id = stopDuringRollback(receiver, sender, witness, run == 0);
+          StopWitness.lift(sender, receiver.api(), id);
+        }
+        witness.printTimes(party + " ROLLBACK");
+      }
+    }
+  }
+
+  private static String stopDuringRollback(
+      Node receiver, LineApi sender, StopWitness witness, boolean awaitsWarning) throws Exception {
+    var record =
+        (LocalRecord)
+            field(field(field(field(receiver, "wiring"), "recordState"), "record"), "record");
+    var rollback =
+        new FutureTask<>(() -> {
+          record.rollBack(record.size());
+          return true;
+        });
+    String id;
+    // This monitor is held while the file of receive times is read, and a rollback needs it.
+    Object receiveTimes = field(record, "receiveTimes");
+    synchronized (receiveTimes) {
+      Thread thread = Thread.ofPlatform().daemon().start(rollback);
+      awaitCondition(() -> thread.getState() == Thread.State.BLOCKED, "the rollback hangs");
+
+      id = witness.sendAndAcknowledgeStop(sender);
+
+      awaitCondition(
+          () -> !awaitsWarning || receiver.api().urgentOnly().isPresent(), "the stall is reported");
+    }
+    assertThat(rollback.get()).isTrue();
+    return id;
+  }
+
+  private static Object field(Object owner, String name) throws ReflectiveOperationException {
+    Field field = owner.getClass().getDeclaredField(name);
+    field.setAccessible(true);
+    return field.get(owner);
+  }
+}
