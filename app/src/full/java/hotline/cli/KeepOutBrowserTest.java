@@ -110,6 +110,7 @@ class KeepOutBrowserTest {
         .locateAll(".alarm-banner")
         .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
     north.pressButton("Keep-out", "WILCO");
+    north.awaitText(".pilot-call", "Luzern, radius 20 NM").screenshot("keep-out-call");
     north.pressButton("Tell NOR3 to keep out", "Pilot told");
     north.navigateTo("/paper").awaitText(".sheet td", "NOR3");
     north.navigateTo("/watch").fillField("officer", "Ann").pressButton("Take the watch here");
@@ -174,7 +175,7 @@ class KeepOutBrowserTest {
     south
         .navigateTo("/keep-out")
         .fillField("where", "8 NM along 47 N 8 E to 47.2 N 8.6 E to 47 N 9 E");
-    south.awaitText("#check .facts", "8 NM each side").screenshot("keep-out-phone");
+    south.awaitText("#check .facts", "NM of the line").screenshot("keep-out-phone");
     south
         .fillField("levels", "FL200-100")
         .fillField("when", "until soon")

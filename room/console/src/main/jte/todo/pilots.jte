@@ -3,18 +3,15 @@
 @import hotline.api.request.NoticeRequest
 @import hotline.console.page.Format
 @import java.util.List
-@import hotline.text.Sentence
 @param hotline.console.page.PageContext page
 @param GuidanceApi.InstructionGroup group
 !{var all = group.instructions();}
 !{var shown = all.stream().limit(6).toList();}
 !{var form = page.form(NoticeRequest.ConfirmInstructions.class);}
-!{var cautions = all.getFirst().keepOut() == null ? List.<Sentence>of() : List.of(Sentence.of("say.approximate"));}
 @if(all.size() == 1)
-  @template.part.say(page, page.text("say.label.planned"), cautions, all.getFirst().phrase())
+  @template.part.say(page, page.text("say.label.planned"), List.of(), all.getFirst().phrase())
   <a href="${page.noticeUrl(all.getFirst().entity())}">${page.text("todo.details")}</a>
 @else
-  @for(var caution : cautions)<p><b>${page.localise(caution)}</b></p>@endfor
   <ul class="whole pilots">
     @for(var each : shown)
       <li data-key="${each.id()}">

@@ -30,10 +30,7 @@ public interface KeepOutObstacles {
     return Optional.empty();
   }
 
-  /**
-   * Returns the name, place and levels of a keep-out, or empty if this line does not have its
-   * message.
-   */
+  /** Returns the name, place and levels of a keep-out, or empty if it is unknown. */
   default Optional<KeepOutViews.KeepOutLabel> labelOf(String id) {
     return Optional.empty();
   }

@@ -162,14 +162,14 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
         if (!store.pilotInstructions().knowsKeepOut(flight.entity(), keepOut.id())
             && nowUs
                 < passedAtUs(new FlightAndKeepOut(flight.versionRef(), keepOut, minima), terms)) {
-          instructions.add(toInstruction(flight, toWords(keepOut), keepOut.id(), false));
+          instructions.add(toInstruction(flight, toWords(keepOut, nowUs), keepOut.id(), false));
         }
       }
     }
   }
 
-  /** A pilot does not know a keep-out's name, so the spoken form gives its area and levels. */
-  private AmendmentWording.Instruction toWords(KeepOutObstacle keepOut) {
+  /** A pilot does not know a keep-out's name, so the spoken form describes it. */
+  private AmendmentWording.Instruction toWords(KeepOutObstacle keepOut, long nowUs) {
     Sentence written =
         Sentence.of("pilot.keep-out", context.keepOuts().nameOf(keepOut.id(), keepOut.party()));
     return new AmendmentWording.Instruction(
@@ -177,14 +177,7 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
         context
             .keepOuts()
             .labelOf(keepOut.id())
-            .map(label -> {
-              String[] levels = label.levels().split("–", 2);
-              return Sentence.of(
-                  "say.keep-out",
-                  label.where(),
-                  AmendmentWording.speak(levels[0]),
-                  AmendmentWording.speak(levels[1]));
-            })
+            .map(label -> KeepOutCall.of(label, keepOut.volumes().getFirst().times(), nowUs))
             .orElse(written));
   }
 

@@ -247,8 +247,17 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
 
   @Override
   public Optional<KeepOutLabel> labelOf(String id) {
-    KeepOutMessages messages = currentServices.get().messages();
-    return messages.find(id).map(messages.labels()::lookUp);
+    Services services = currentServices.get();
+    KeepOutMessages messages = services.messages();
+    return messages
+        .find(id)
+        .map(messages.labels()::lookUp)
+        .or(() ->
+            entries(services).stream()
+                .map(Entry::standing)
+                .filter(each -> each.id().equals(id))
+                .findAny()
+                .map(each -> lookUpLabel(services, each)));
   }
 
   @Override

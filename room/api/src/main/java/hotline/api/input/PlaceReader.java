@@ -20,6 +20,9 @@ public final class PlaceReader {
   /** Within this distance, a named point is preferred, because the parties agreed on its name. */
   private static final long NAMED_POINT_RANGE_MM = 15 * TypedDistance.NAUTICAL_MILE_MM;
 
+  /** A compass point is used only if it misplaces the position by at most this much. */
+  private static final long COMPASS_ERROR_MAX_MM = 2 * TypedDistance.NAUTICAL_MILE_MM;
+
   private static final List<String> DIRECTIONS =
       List.of("n", "ne", "e", "se", "s", "sw", "w", "nw");
 
@@ -124,8 +127,8 @@ public final class PlaceReader {
   }
 
   /**
-   * Describes a position as in {@code 12 NM NW of Bern}, or by its coordinates if no named point or
-   * town is near.
+   * Describes a position as in {@code 12 NM NW of Bern}, by a bearing where a compass point would
+   * be too coarse, or by its coordinates if no named point or town is near.
    */
   public Sentence describePosition(long latNanodegrees, long lngNanodegrees) {
     Position at = new Position(latNanodegrees, lngNanodegrees);
@@ -143,6 +146,11 @@ public final class PlaceReader {
     Map.Entry<String, Position> place =
         nearestNamedPlace(at).orElseGet(() -> Map.entry(TypedPosition.readable(at), at));
     return found(place.getKey(), TypedPosition.readable(place.getValue()), place.getValue());
+  }
+
+  /** Returns a wording of areas that uses the named points and towns. */
+  public AreaWording areaWording() {
+    return new AreaWording(this::nearestNamedPlace);
   }
 
   private Optional<Map.Entry<String, Position>> nearestNamedPlace(Position at) {
@@ -166,7 +174,11 @@ public final class PlaceReader {
     if (miles == 0) {
       return Sentence.of("place.over", name);
     }
-    int eighth = (int) ((from.initialBearingMillidegrees(at) + 22_500) / 45_000 % 8);
-    return Sentence.of("place.direction." + DIRECTIONS.get(eighth), miles + " NM", name);
+    long bearing = from.initialBearingMillidegrees(at);
+    int eighth = (int) ((bearing + 22_500) / 45_000 % 8);
+    Position byCompass = from.toward(eighth * 45_000L, miles * TypedDistance.NAUTICAL_MILE_MM);
+    return byCompass.distanceMm(at) <= COMPASS_ERROR_MAX_MM
+        ? Sentence.of("place.direction." + DIRECTIONS.get(eighth), miles + " NM", name)
+        : AreaWording.describeBearing(name, Math.round(bearing / 1000.0), miles);
   }
 }

@@ -70,7 +70,7 @@ public final class KeepOutViews {
    * @param name four digits that all its versions share; null while the first version is unknown.
    *     Two keep-outs can have the same name.
    * @param place such as {@code near Luzern}
-   * @param where the place with the shape and size
+   * @param where a circle, line or polygon that contains the area, in words for a pilot
    * @param levels as GND, flight levels or feet above sea level, rounded outward
    * @param exactWhere the area as it is signed
    * @param exactLevels the levels as they are signed
