@@ -88,6 +88,26 @@ class FeedReplayTest {
   }
 
   @Test
+  void aircraftThatTheDecoderDropsIsListedAsNotChecked() throws IOException {
+    JsonNode result = replay(sky().stream().map(each -> each.replace("\"TEST2\"", "2")).toList());
+    assertThat(causes(result, "unchecked")).contains("DROPPED 000002");
+    assertThat(result.at("/recording/notes").toString()).contains("alerts may be missing");
+  }
+
+  @Test
+  void aircraftThatATableLosesEntirelyIsNamed() throws IOException {
+    List<String> rows = new ArrayList<>(List.of("time_s,icao24,lat_deg,lon_deg,baro_alt_ft"));
+    for (int t = 0; t < 50; t++) {
+      rows.add((START_S + t) + ",00a001," + (t < 12 ? "x" : "0") + ",10,30000");
+      rows.add((START_S + t) + ",00a002,1,10,30000");
+      rows.add((START_S + t) + ",00a003,2N,10,30000");
+    }
+    assertThat(Cli.run("replay", Files.write(temp.resolve("sky.csv"), rows)).err())
+        .contains("all 50 rows of aircraft 00a003")
+        .doesNotContain("aircraft 00a001");
+  }
+
+  @Test
   void resultDoesNotDependOnHowTheFilesWereSaved() throws IOException {
     List<String> files = sky();
     JsonNode expected = replay(files);

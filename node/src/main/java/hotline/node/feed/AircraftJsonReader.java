@@ -38,7 +38,7 @@ final class AircraftJsonReader {
     }
     previousFileBytes = fileBytes;
     previousFileTimestampUs = written;
-    AircraftJson decoded = AircraftJson.decode(fileBytes, fileFirstReceivedUs);
+    AircraftJson decoded = AircraftJson.decode(fileBytes, fileFirstReceivedUs, queue::noteDropped);
     queue.countRejected(decoded.rejects());
     if (nowUs - fileFirstReceivedUs <= Tracks.HELD_US) {
       long fileAgeUs = fileFirstReceivedUs - written.orElse(fileFirstReceivedUs);

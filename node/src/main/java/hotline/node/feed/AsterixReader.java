@@ -7,7 +7,8 @@ import java.util.Arrays;
 record AsterixReader(int category) implements FeedStreamDecoder {
   @Override
   public void decodeChunk(byte[] bytes, int length, FeedQueue queue) {
-    Asterix decoded = Asterix.decode(Arrays.copyOf(bytes, length), queue.nowUs(), category);
+    Asterix decoded =
+        Asterix.decode(Arrays.copyOf(bytes, length), queue.nowUs(), category, queue::noteDropped);
     decoded.reports().forEach(queue::add);
     queue.countRejected(decoded.rejects());
   }

@@ -239,6 +239,10 @@ public final class Feed implements Closeable {
         : reports;
   }
 
+  List<DroppedAircraft.Drop> droppedAircraft() {
+    return queue.droppedAircraft();
+  }
+
   void setTiming(FeedTiming latest) {
     timing = latest;
   }

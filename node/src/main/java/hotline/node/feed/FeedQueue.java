@@ -4,6 +4,7 @@ import hotline.text.Sentence;
 import hotline.traffic.report.AircraftLimits;
 import hotline.traffic.report.Reason;
 import hotline.traffic.report.TargetReport;
+import hotline.traffic.track.Tracks;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +78,7 @@ public final class FeedQueue {
   private final Map<String, Long> rejectCountsByReason = new TreeMap<>();
   private final long[] reportCountsPerSecond = new long[RATE_WINDOW_S];
   private final RejectionRate rejectionRate = new RejectionRate();
+  private final DroppedAircraft droppedAircraft;
   private final FeedDelay delay = new FeedDelay();
   private long currentWindowSecond;
   private long reportCount;
@@ -92,11 +94,16 @@ public final class FeedQueue {
    * @param nowUs supplies the time by which aircraft reports are dated, in µs since 1970 UTC
    */
   public FeedQueue(LongSupplier nowUs) {
-    this(nowUs, () -> 0);
+    this(nowUs, () -> 0, Tracks.LOST_US);
   }
 
-  /** Creates a queue that uses the monotonic time and the offset of a {@link TrafficClock}. */
-  FeedQueue(LongSupplier monotonicUs, LongSupplier trafficClockOffsetUs) {
+  /**
+   * Creates a queue that uses the monotonic time and the offset of a {@link TrafficClock}.
+   *
+   * @param lostUs the silence after which an aircraft of this feed is lost
+   */
+  FeedQueue(LongSupplier monotonicUs, LongSupplier trafficClockOffsetUs, long lostUs) {
+    droppedAircraft = new DroppedAircraft(lostUs);
     this.monotonicUs = monotonicUs;
     this.trafficClockOffsetUs = trafficClockOffsetUs;
   }
@@ -182,6 +189,7 @@ public final class FeedQueue {
       TargetReport report, long nowMonotonicUs, boolean isTimestampImplausible) {
     if (report.aircraft() == null && report.trackNumber() == null) {
       countRejected(DiscardReason.NO_IDENTITY);
+      noteDropped(DiscardReason.NO_IDENTITY, "");
       return;
     }
     if (queuedReports.size() == QUEUED_REPORTS_MAX) {
@@ -194,6 +202,7 @@ public final class FeedQueue {
     }
     AircraftLimits.excess(report)
         .ifPresentOrElse(this::countRejected, () -> rejectionRate.countRecords(1, nowMonotonicUs));
+    droppedAircraft.noteAccepted(report);
     reportCount++;
     delay.observe(report.quality().delayUs());
     implausibleTimestampCount += isTimestampImplausible ? 1 : 0;
@@ -253,6 +262,21 @@ public final class FeedQueue {
     if (reason.isFault()) {
       rejectionRate.countRejectedRecords(reason.name(), records);
     }
+  }
+
+  /**
+   * Notes to which aircraft a discarded record belonged. The record must also be counted.
+   *
+   * @param aircraft as the record names it; empty if it cannot be read
+   */
+  synchronized void noteDropped(Reason reason, String aircraft) {
+    if (reason.isFault()) {
+      droppedAircraft.noteRejected(reason, aircraft, monotonicUs());
+    }
+  }
+
+  synchronized List<DroppedAircraft.Drop> droppedAircraft() {
+    return droppedAircraft.list(monotonicUs());
   }
 
   private static boolean isPlausibleHeight(@Nullable Integer feet) {

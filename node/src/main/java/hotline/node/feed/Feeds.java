@@ -77,7 +77,11 @@ public final class Feeds implements Closeable {
     for (FeedConfig config : configs) {
       Feed feed = feedsByName.get(config.name());
       if (feed == null || closed.contains(feed)) {
-        var queue = new FeedQueue(trafficClock::monotonicUs, trafficClock::offsetFromMonotonicUs);
+        var queue =
+            new FeedQueue(
+                trafficClock::monotonicUs,
+                trafficClock::offsetFromMonotonicUs,
+                config.limits().lostUs());
         feed =
             new Feed(
                 config, () -> FeedSource.create(config, trafficClock, trackRelays), queue, driver);
@@ -195,6 +199,12 @@ public final class Feeds implements Closeable {
   /** Returns how long ago a feed last delivered both positions and heights, if it ever has. */
   public Optional<Duration> usableReportAge(String feedName) {
     return Optional.ofNullable(feedsByName.get(feedName)).flatMap(Feed::usableReportAge);
+  }
+
+  /** Returns the aircraft whose records the named feed rejects again and again. */
+  public List<DroppedAircraft.Drop> droppedAircraft(String feedName) {
+    Feed feed = feedsByName.get(feedName);
+    return feed == null ? List.of() : feed.droppedAircraft();
   }
 
   /** Starts or stops the named feed. */

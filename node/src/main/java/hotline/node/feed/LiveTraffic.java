@@ -78,6 +78,7 @@ public final class LiveTraffic implements Closeable {
     for (FeedConfig closed : feeds.configure(config.feeds())) {
       if (!config.feeds().contains(closed)) {
         warnings.clear(WarningKind.FEED_FAULT.about(closed.name()));
+        warnings.clear(WarningKind.AIRCRAFT_DROPPED.about(closed.name()));
       }
       if (closed.kind().isRecorded()) {
         // Its aircraft would otherwise seem to jump when it is played again.
@@ -169,6 +170,12 @@ public final class LiveTraffic implements Closeable {
       } else if (feed.state() != FeedState.CONNECTING) {
         warnings.clear(warning);
       }
+      // A fault of the whole feed explains its dropped aircraft, but a delay does not.
+      List<DroppedAircraft.Drop> drops = feeds.droppedAircraft(feed.name());
+      warnings.set(
+          WarningKind.AIRCRAFT_DROPPED.about(feed.name()),
+          !drops.isEmpty() && (feed.trouble() == null || feed.delayMs() != null),
+          Sentence.of("feed.warning", feed.name(), DroppedAircraft.warningOf(drops)));
     }
     UnreliableTracks.Result doubts = net.unreliable();
     List<Number> summary =

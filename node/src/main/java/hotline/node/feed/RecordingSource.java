@@ -77,6 +77,7 @@ final class RecordingSource implements FeedSource {
                 throw new UncheckedIOException(new FeedException(problem.in(config.at())));
               }
               queue.countRejected(problem.reason(), problem.in(config.at()));
+              queue.noteDropped(problem.reason(), problem.aircraft());
             });
     onOpened.run();
     TargetReport report = reader.nextReport();
@@ -99,7 +100,10 @@ final class RecordingSource implements FeedSource {
       boolean timed = each.timeUs() != 0;
       Asterix decoded =
           Asterix.decode(
-              each.payload(), timed ? each.timeUs() : Math.max(0, latestRecordingTimestampUs), 0);
+              each.payload(),
+              timed ? each.timeUs() : Math.max(0, latestRecordingTimestampUs),
+              0,
+              queue::noteDropped);
       queue.countRejected(decoded.rejects());
       if (!decoded.reports().isEmpty()) {
         queueReportsWhenDue(

@@ -92,6 +92,7 @@ final class TakSource implements FeedSource {
           @Override
           public void onSkipped(SkipReason reason) {
             queue.countRejected(new Skipped(reason));
+            queue.noteDropped(new Skipped(reason), "");
           }
         };
     relay.subscribe(listener);

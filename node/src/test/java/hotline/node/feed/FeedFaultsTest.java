@@ -104,6 +104,28 @@ class FeedFaultsTest {
   }
 
   @Test
+  void droppedAircraftRaisesASilentWarningWhileItLasts() throws IOException {
+    try (FakeReceiver receiver = new FakeReceiver();
+        LiveTraffic traffic = startTraffic(receiver, true);
+        Socket connection = receiver.acceptConnection()) {
+      for (int i = 0; i < 80; i++) {
+        FakeReceiver.sendText(connection, "STA,\n".repeat(100));
+        if (i < 15) {
+          FakeReceiver.sendText(connection, "MSG,3,,,A1B2,,,,,,,9000,,,north,east,,,0,0,0,0\n");
+        }
+        sendReportAndWait(connection, traffic);
+        if (i == 15) {
+          assertThat(warnings.activeWarnings())
+              .singleElement()
+              .matches(each -> !each.alarm() && each.code().equals("aircraft-dropped-tower"))
+              .matches(each -> each.sentence().toString().contains("00a1b2 (malformed)"));
+        }
+      }
+      assertThat(warnings.activeWarnings()).isEmpty();
+    }
+  }
+
+  @Test
   void trafficTimeFollowsAStepOfTheClockInEitherDirection() throws IOException {
     try (FakeReceiver receiver = new FakeReceiver();
         LiveTraffic traffic = startTraffic(receiver, true);

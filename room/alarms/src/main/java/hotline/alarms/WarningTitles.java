@@ -57,6 +57,7 @@ final class WarningTitles {
       case HANDOVER_PENDING -> Sentence.of("todo.warning.handover");
       case OBSERVER -> Sentence.of("todo.warning.observer");
       case FEED_FAULT -> Sentence.of("todo.warning.feed");
+      case AIRCRAFT_DROPPED -> Sentence.of("todo.warning.dropped");
       case TRAFFIC_CROWDED -> Sentence.of("todo.warning.traffic-crowded");
       case TRAFFIC_CLOCK_STEP -> Sentence.of("todo.warning.clock-step");
       case CONFORMANCE, CONFORMANCE_CROWDED, CONFORMANCE_FAILING ->

@@ -6,6 +6,7 @@ import hotline.traffic.report.TargetReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +77,19 @@ public record Asterix(List<TargetReport> reports, Map<Reject, Long> rejects) {
    * @param only the category to decode, or 0 for any
    */
   public static Asterix decode(byte[] datagram, long receivedUs, int only) {
-    Rejects<Reject> rejects = new Rejects<>(Reject.class);
+    return decode(datagram, receivedUs, only, (_, _) -> {});
+  }
+
+  /**
+   * Decodes a datagram like {@link #decode(byte[], long, int)}, and names each reject's aircraft.
+   *
+   * @param onRejected receives the reason and the address, or else {@code #} and the track number,
+   *     or else an empty string
+   */
+  public static Asterix decode(
+      byte[] datagram, long receivedUs, int only, BiConsumer<Reject, String> onRejected) {
+    Rejects<Reject> counts = new Rejects<>(Reject.class);
+    BiConsumer<Reject, String> rejects = onRejected.andThen((reason, _) -> counts.add(reason));
     List<TargetReport> reports = new ArrayList<>();
     int offset = 0;
     while (offset < datagram.length) {
@@ -85,7 +98,7 @@ public record Asterix(List<TargetReport> reports, Map<Reject, Long> rejects) {
               ? (int) DataItem.readUnsigned(datagram, offset + 1, 2)
               : 0;
       if (length <= BLOCK_HEADER_BYTES || offset + length > datagram.length) {
-        rejects.add(Reject.BAD_LENGTH);
+        rejects.accept(Reject.BAD_LENGTH, "");
         break;
       }
       int number = datagram[offset] & 0xff;
@@ -95,9 +108,9 @@ public record Asterix(List<TargetReport> reports, Map<Reject, Long> rejects) {
               ? null
               : category.detectOldEdition(datagram, offset + BLOCK_HEADER_BYTES, offset + length);
       if (category == null) {
-        rejects.add(Reject.OTHER_CATEGORY);
+        rejects.accept(Reject.OTHER_CATEGORY, "");
       } else if (oldEditionReject != null) {
-        rejects.add(oldEditionReject);
+        rejects.accept(oldEditionReject, "");
       } else {
         decodeBlock(
             category,
@@ -110,7 +123,7 @@ public record Asterix(List<TargetReport> reports, Map<Reject, Long> rejects) {
       }
       offset += length;
     }
-    return new Asterix(reports, rejects.counts());
+    return new Asterix(reports, counts.counts());
   }
 
   private static @Nullable Category decoderFor(int number) {
@@ -128,7 +141,7 @@ public record Asterix(List<TargetReport> reports, Map<Reject, Long> rejects) {
       int until,
       long receivedUs,
       List<TargetReport> reports,
-      Rejects<Reject> rejects) {
+      BiConsumer<Reject, String> rejects) {
     int offset = from;
     while (offset < until) {
       int[] offsets = new int[category.recordLayout().parts().size()];
@@ -139,13 +152,13 @@ public record Asterix(List<TargetReport> reports, Map<Reject, Long> rejects) {
           || (offset == from
               && !category.hasIdentity(offsets)
               && !category.recordLayout().recordsFillBlock(bytes, end, until, _ -> true))) {
-        rejects.add(Reject.BROKEN_RECORD);
+        rejects.accept(Reject.BROKEN_RECORD, "");
         return;
       }
       offset = end;
       Reject unusable = category.rejectReason(bytes, offsets);
       if (unusable != null) {
-        rejects.add(unusable);
+        rejects.accept(unusable, category.nameOf(bytes, offsets));
         if (unusable == Reject.ENDED && category.hasIdentity(offsets)) {
           reports.add(Category062.endOfTrackReport(bytes, offsets, receivedUs));
         }
@@ -153,7 +166,7 @@ public record Asterix(List<TargetReport> reports, Map<Reject, Long> rejects) {
       }
       int timeOffset = category.timeOffset(offsets);
       if (timeOffset == 0) {
-        rejects.add(Reject.NO_TIME);
+        rejects.accept(Reject.NO_TIME, category.nameOf(bytes, offsets));
         continue;
       }
       long ofDayUs =
@@ -163,7 +176,7 @@ public record Asterix(List<TargetReport> reports, Map<Reject, Long> rejects) {
               ? null
               : category.decodeRecord(bytes, offsets, timeOfDayToInstantUs(ofDayUs, receivedUs));
       if (report == null) {
-        rejects.add(Reject.IMPOSSIBLE);
+        rejects.accept(Reject.IMPOSSIBLE, category.nameOf(bytes, offsets));
       } else {
         reports.add(report);
       }

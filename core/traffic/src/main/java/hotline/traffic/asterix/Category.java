@@ -44,6 +44,12 @@ sealed interface Category permits Category021, Category062 {
   /** Returns whether the record has the item that identifies its aircraft. */
   boolean hasIdentity(int[] offsets);
 
+  /**
+   * Returns the address of a well-formed record's aircraft, or else {@code #} and its track number,
+   * or else an empty string.
+   */
+  String nameOf(byte[] bytes, int[] offsets);
+
   /** Starts a report with the record's data source identifier, which is its first item. */
   static TargetReport.Builder newReportBuilder(byte[] bytes, int[] offsets, long timeUs) {
     return new TargetReport.Builder(timeUs)

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** ADS-B target reports (EUROCONTROL-SPEC-0149-12, editions 2.1 to 2.6). */
+/** ADS-B target reports (EUROCONTROL-SPEC-0149-12, editions 2.1 to 2.7). */
 record Category021() implements Category {
   // Zero-based indices of items in the user application profile.
   private static final int DESCRIPTOR_ITEM = 1;
@@ -61,6 +61,10 @@ record Category021() implements Category {
 
   /** The failed checks in the descriptor's third byte: LLC, IPC, NOGO, CPR, LDPJ and RCF. */
   private static final int ERROR_CONDITIONS_MASK = 0x7e;
+
+  // The military emergency and the surveillance status in the target status (I021/200).
+  private static final int MILITARY_EMERGENCY_MASK = 0x20;
+  private static final int PERMANENT_ALERT_STATUS = 1;
 
   private static final int SUSPECT_CONFIDENCE_LEVEL = 1;
   private static final int DUPLICATE_ADDRESS_TYPE = 1;
@@ -170,6 +174,21 @@ record Category021() implements Category {
   }
 
   @Override
+  public String nameOf(byte[] bytes, int[] offsets) {
+    return offsets[ADDRESS_ITEM] > 0 ? readAddress(bytes, offsets) : "";
+  }
+
+  private static int addressType(byte[] bytes, int[] offsets) {
+    return offsets[DESCRIPTOR_ITEM] > 0 ? bytes[offsets[DESCRIPTOR_ITEM]] >> 5 & 7 : 0;
+  }
+
+  private static String readAddress(byte[] bytes, int[] offsets) {
+    int kind =
+        addressType(bytes, offsets) >= SURFACE_VEHICLE_ADDRESS_TYPE ? TargetReport.NOT_ICAO : 0;
+    return TargetReport.hex(kind | (int) DataItem.readUnsigned(bytes, offsets[ADDRESS_ITEM], 3));
+  }
+
+  @Override
   public Asterix.@Nullable Reject detectOldEdition(byte[] bytes, int from, int until) {
     // Records of the old editions always contain their 7th and 8th items, which helps to tell them
     // from current ones.
@@ -200,10 +219,9 @@ record Category021() implements Category {
     if (offsets[TRACK_NUMBER_ITEM] > 0) {
       report.trackNumber((int) DataItem.readUnsigned(bytes, offsets[TRACK_NUMBER_ITEM], 2) & 0xfff);
     }
-    int addressType = offsets[DESCRIPTOR_ITEM] > 0 ? bytes[offsets[DESCRIPTOR_ITEM]] >> 5 & 7 : 0;
+    int addressType = addressType(bytes, offsets);
     if (offsets[ADDRESS_ITEM] > 0) {
-      int kind = addressType >= SURFACE_VEHICLE_ADDRESS_TYPE ? TargetReport.NOT_ICAO : 0;
-      report.aircraft(kind | (int) DataItem.readUnsigned(bytes, offsets[ADDRESS_ITEM], 3));
+      report.aircraft(readAddress(bytes, offsets));
     }
     if (offsets[CALLSIGN_ITEM] > 0) {
       report.callsign(SixBit.text(DataItem.readUnsigned(bytes, offsets[CALLSIGN_ITEM], 6)));
@@ -299,11 +317,21 @@ record Category021() implements Category {
     return 100_000L * DataItem.ageOf(DATA_AGES_LAYOUT, bytes, offsets[DATA_AGES_ITEM], subfield);
   }
 
+  /** Reads I021/200. A permanent alert is a general emergency, unless a code names another. */
+  private static @Nullable Emergency readEmergency(byte[] bytes, int[] offsets) {
+    int status = bytes[offsets[TARGET_STATUS_ITEM]];
+    Emergency coded =
+        Emergency.ofCode(
+            status >> 2 & 7, DataItem.partOf(bytes, offsets[VERSION_ITEM], 0) >> 3 & 7);
+    boolean isNamed = coded != null && coded != Emergency.NONE;
+    return (status & MILITARY_EMERGENCY_MASK) != 0
+            || (!isNamed && (status & 3) == PERMANENT_ALERT_STATUS)
+        ? Emergency.GENERAL
+        : coded;
+  }
+
   private static AircraftStatus readStatus(byte[] bytes, int[] offsets) {
-    Emergency emergency =
-        offsets[TARGET_STATUS_ITEM] == 0
-            ? null
-            : Emergency.ofCode(bytes[offsets[TARGET_STATUS_ITEM]] >> 2 & 7);
+    Emergency emergency = offsets[TARGET_STATUS_ITEM] == 0 ? null : readEmergency(bytes, offsets);
     if (offsets[ADVISORY_ITEM] > 0) {
       long register = DataItem.readUnsigned(bytes, offsets[ADVISORY_ITEM], 7);
       return new AircraftStatus(

@@ -252,6 +252,18 @@ record Category062() implements Category {
     return offsets[TRACK_NUMBER_ITEM] > 0;
   }
 
+  @Override
+  public String nameOf(byte[] bytes, int[] offsets) {
+    int[] derived =
+        subfieldOffsets(AIRCRAFT_DERIVED_DATA_LAYOUT, bytes, offsets[AIRCRAFT_DERIVED_DATA_ITEM]);
+    if (derived[ADDRESS_SUBFIELD] > 0) {
+      return TargetReport.hex((int) DataItem.readUnsigned(bytes, derived[ADDRESS_SUBFIELD], 3));
+    }
+    return hasIdentity(offsets)
+        ? "#" + DataItem.readUnsigned(bytes, offsets[TRACK_NUMBER_ITEM], 2)
+        : "";
+  }
+
   /** Returns the report that releases the number of an ended track. */
   static TargetReport endOfTrackReport(byte[] bytes, int[] offsets, long timeUs) {
     return Category.newReportBuilder(bytes, offsets, timeUs)

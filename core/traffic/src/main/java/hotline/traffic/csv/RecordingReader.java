@@ -54,10 +54,10 @@ public final class RecordingReader {
   private static final double TIME_MAX_S = 1e11;
 
   /**
-   * Matches a transponder address. Four or five decimal digits also match, because spreadsheets
-   * drop leading zeros.
+   * Matches a transponder address. Four or five digits also match, because spreadsheets and some
+   * receiver networks drop leading zeros.
    */
-  private static final Pattern ADDRESS_PATTERN = Pattern.compile("~?[0-9a-fA-F]{6}|\\d{4,5}");
+  private static final Pattern ADDRESS_PATTERN = Pattern.compile("~?[0-9a-fA-F]{4,6}");
 
   /**
    * Matches a time that a spreadsheet has rounded, such as 1.79612E+09. Such a time can be wrong by
@@ -79,8 +79,18 @@ public final class RecordingReader {
     NO_PLACE
   }
 
-  /** A rejected row, with its one-based line number. */
-  public record Problem(Reject reason, long line, Sentence cause) {
+  /**
+   * A rejected row, with its one-based line number.
+   *
+   * @param aircraft the row's aircraft as it is written, which is untrusted text; empty if the row
+   *     cannot be split into cells
+   */
+  public record Problem(Reject reason, long line, Sentence cause, String aircraft) {
+    /** Creates a problem that names no aircraft. */
+    public Problem(Reject reason, long line, Sentence cause) {
+      this(reason, line, cause, "");
+    }
+
     /** Returns a message that names the file, line, column and cause. */
     public Sentence in(String file) {
       return Sentence.of("csv.line", file, String.valueOf(line), cause);
@@ -107,6 +117,7 @@ public final class RecordingReader {
   private final CsvReader csv;
   private final Consumer<Problem> problemListener;
   private boolean hasMoreRows = true;
+  private String rowAircraft = "";
 
   /**
    * Creates a reader and reads the header row. Every rejected row is reported to {@code
@@ -128,6 +139,7 @@ public final class RecordingReader {
     Row row = null;
     while (row == null && hasMoreRows) {
       try {
+        rowAircraft = "";
         hasMoreRows = csv.next();
         row = hasMoreRows ? parseRow() : null;
       } catch (BadInput error) {
@@ -152,16 +164,17 @@ public final class RecordingReader {
   }
 
   private void reportProblem(Reject reason, BadInput error) {
-    problemListener.accept(new Problem(reason, csv.line(), error.sentence()));
+    problemListener.accept(new Problem(reason, csv.line(), error.sentence(), rowAircraft));
   }
 
   private @Nullable Row parseRow() {
+    String aircraft = csv.text(AIRCRAFT_COLUMN);
+    rowAircraft = aircraft;
     double seconds = csv.number(TIME_COLUMN);
     if (!(seconds >= 0 && seconds < TIME_MAX_S)
         || ROUNDED_TIME_PATTERN.matcher(csv.text(TIME_COLUMN)).matches()) {
       throw csv.wrong(TIME_COLUMN, "csv.time");
     }
-    String aircraft = csv.text(AIRCRAFT_COLUMN);
     // A spreadsheet turns an address such as 400e10 into 4.00E+12, which no longer identifies the
     // aircraft.
     if (!csv.isKnown(AIRCRAFT_COLUMN)

@@ -1,8 +1,11 @@
 package hotline.traffic.modes;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * Converts the timestamps of recorded Beast frames to times. A timestamp is either a 12 MHz counter
@@ -25,6 +28,12 @@ public final class BeastClock {
   private static final long IMPLAUSIBLE_POSITION_GAP_US = 30_000_000;
 
   private static final int IMPLAUSIBLE_GAPS_MIN = 3;
+
+  /** A shorter interval separates two receptions of one transmission. */
+  private static final long POSITION_GAP_MIN_US = 200_000;
+
+  /** How many earlier positions are compared, because other receivers' may come between. */
+  private static final int COMPARED_POSITIONS_MAX = 32;
 
   private final boolean usesGpsTime;
   private long lastTimeUs;
@@ -62,16 +71,26 @@ public final class BeastClock {
   }
 
   private static boolean hasImplausibleGapsAsCounter(List<BeastStream.Frame> frames) {
-    Map<Integer, Long> lastPositionUs = new HashMap<>();
+    Map<Integer, Deque<Long>> positionTimesUs = new HashMap<>();
     int gaps = 0;
     int slow = 0;
     for (BeastStream.Frame frame : frames) {
       if (ModeS.read(frame.bytes()) instanceof ModeS.Read(ModeS message)
           && message.content() instanceof ModeS.Airborne) {
-        Long beforeUs = lastPositionUs.put(message.aircraft(), frame.timeUs());
-        if (beforeUs != null) {
+        Deque<Long> earlierUs =
+            positionTimesUs.computeIfAbsent(message.aircraft(), _ -> new ArrayDeque<>());
+        OptionalLong gapUs =
+            earlierUs.stream()
+                .mapToLong(each -> Math.abs(frame.timeUs() - each))
+                .filter(each -> each >= POSITION_GAP_MIN_US)
+                .min();
+        if (gapUs.isPresent()) {
           gaps++;
-          slow += Math.abs(frame.timeUs() - beforeUs) > IMPLAUSIBLE_POSITION_GAP_US ? 1 : 0;
+          slow += gapUs.getAsLong() > IMPLAUSIBLE_POSITION_GAP_US ? 1 : 0;
+        }
+        earlierUs.addLast(frame.timeUs());
+        if (earlierUs.size() > COMPARED_POSITIONS_MAX) {
+          earlierUs.removeFirst();
         }
       }
     }

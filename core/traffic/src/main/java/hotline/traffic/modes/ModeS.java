@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     turn report (5,0); null unless it is clearly one of these
  * @param status the three bits after the format: capability, control field or flight status
  * @param nacp the navigation accuracy category of a status message; null for other frames
- * @param statusField the 56 bits of a status message or of the report of a resolution advisory; 0
- *     for other frames
+ * @param statusField the 56 bits of a status message, of the report of a resolution advisory, or of
+ *     a position with a permanent alert; 0 for other frames
  */
 public record ModeS(
     int format,
@@ -277,6 +277,7 @@ public record ModeS(
             || control == 5
             || (control != 0 && hasNonIcaoAddressFlag(content, messageField));
     int aircraft = readUint24(frame, 1) | (notIcao ? TargetReport.NOT_ICAO : 0);
+    boolean hasStatus = typeCode >= 28 || StatusMessages.isPermanentAlert(messageField);
     Integer nacp = control <= 1 ? decodeNacp(typeCode, messageField) : null;
     return new Read(
         new ModeS(
@@ -287,7 +288,7 @@ public record ModeS(
             null,
             status,
             nacp,
-            typeCode >= 28 && control != 4 && control != 7 ? messageField : 0));
+            hasStatus && control != 4 && control != 7 ? messageField : 0));
   }
 
   /**

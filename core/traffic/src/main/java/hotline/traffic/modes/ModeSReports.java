@@ -26,6 +26,7 @@ public final class ModeSReports {
   private static final long ADDRESS_TRUST_DURATION_US = 60_000_000;
   private static final long NACP_VALIDITY_US = 30_000_000;
   private static final long GROUND_STATUS_VALIDITY_US = 10_000_000;
+  private static final long EMERGENCY_STATUS_VALIDITY_US = 15_000_000;
 
   private final LinkedHashMap<Integer, AircraftState> stateByAddress =
       new LinkedHashMap<>(64, 0.75f, true);
@@ -36,6 +37,7 @@ public final class ModeSReports {
     private long nacpTimeUs;
     private int version;
     private long lastExplicitAddressTimeUs;
+    private long emergencyStatusUntilUs = Long.MIN_VALUE;
 
     /**
      * Until this time, an "on the ground" status also applies to frames that do not indicate one.
@@ -80,7 +82,7 @@ public final class ModeSReports {
       state.lastExplicitAddressTimeUs = timeUs;
     }
     TargetReport.Builder report = new TargetReport.Builder(timeUs).aircraft(address);
-    AircraftStatus status = StatusMessages.statusOf(message.statusField());
+    AircraftStatus status = status(message.statusField(), state, timeUs);
     Quality quality =
         multilaterated ? Quality.of(Sensor.INDEPENDENT) : quality(message, state, timeUs);
     report.quality(quality.withFlags(false, status));
@@ -104,6 +106,21 @@ public final class ModeSReports {
             || !status.equals(AircraftStatus.UNKNOWN)
         ? Optional.of(report.build())
         : Optional.empty();
+  }
+
+  /**
+   * Returns the status in a message. A permanent alert does not name the emergency, so it counts
+   * only for an aircraft that sends no emergency status.
+   */
+  private static AircraftStatus status(long field, AircraftState state, long timeUs) {
+    if (StatusMessages.isPermanentAlert(field) && timeUs >= state.emergencyStatusUntilUs) {
+      return new AircraftStatus(AircraftStatus.Emergency.GENERAL, null);
+    }
+    AircraftStatus status = StatusMessages.statusOf(field, state.version);
+    if (status.emergency() != null) {
+      state.emergencyStatusUntilUs = timeUs + EMERGENCY_STATUS_VALIDITY_US;
+    }
+    return status;
   }
 
   /** Returns the quality of a message. A position has the NACp of the latest status message. */

@@ -6,8 +6,8 @@ import hotline.traffic.report.TargetReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -85,6 +85,17 @@ public record AircraftJson(List<TargetReport> reports, Map<Reject, Long> rejects
    *     writing
    */
   public static AircraftJson decode(byte[] body, long receivedUs) {
+    return decode(body, receivedUs, (_, _) -> {});
+  }
+
+  /**
+   * Decodes a body like {@link #decode(byte[], long)}, and names the aircraft that it rejects.
+   *
+   * @param onRejected receives the reason and the address as it is written, which is untrusted
+   *     text, or an empty string
+   */
+  public static AircraftJson decode(
+      byte[] body, long receivedUs, BiConsumer<Reject, String> onRejected) {
     if (body.length > BYTES_MAX) {
       return new AircraftJson(List.of(), Map.of(Reject.TOO_LONG, 1L));
     }
@@ -94,7 +105,9 @@ public record AircraftJson(List<TargetReport> reports, Map<Reject, Long> rejects
       double writtenS =
           writtenUs(body).stream().asDoubleStream().findAny().orElse(Double.NaN) / 1e6;
       if (readAircraftList(
-          json, entry -> reports.addAll(entry.toTargetReports(receivedUs, writtenS)), rejects)) {
+          json,
+          entry -> reports.addAll(entry.toTargetReports(receivedUs, writtenS)),
+          onRejected.andThen((reason, _) -> rejects.add(reason)))) {
         return new AircraftJson(reports, rejects.counts());
       }
     } catch (JacksonException malformed) {
@@ -126,7 +139,7 @@ public record AircraftJson(List<TargetReport> reports, Map<Reject, Long> rejects
   }
 
   private static boolean readAircraftList(
-      JsonParser json, Consumer<JsonAircraft> entries, Rejects<Reject> rejects) {
+      JsonParser json, Consumer<JsonAircraft> entries, BiConsumer<Reject, String> rejects) {
     if (json.nextToken() != JsonToken.START_OBJECT) {
       return false;
     }
@@ -145,12 +158,16 @@ public record AircraftJson(List<TargetReport> reports, Map<Reject, Long> rejects
       hasAircraftList = true;
       while (json.nextToken() != JsonToken.END_ARRAY) {
         if (json.currentToken() != JsonToken.START_OBJECT || ++count > AIRCRAFT_MAX) {
-          rejects.add(count > AIRCRAFT_MAX ? Reject.TOO_MANY : Reject.BAD_AIRCRAFT);
+          rejects.accept(count > AIRCRAFT_MAX ? Reject.TOO_MANY : Reject.BAD_AIRCRAFT, "");
           json.skipChildren();
           continue;
         }
-        Optional.ofNullable(JsonAircraft.read(json))
-            .ifPresentOrElse(entries, () -> rejects.add(Reject.BAD_AIRCRAFT));
+        JsonAircraft entry = JsonAircraft.read(json);
+        if (entry.isValid()) {
+          entries.accept(entry);
+        } else {
+          rejects.accept(Reject.BAD_AIRCRAFT, entry.address());
+        }
       }
     }
     return hasAircraftList && json.nextToken() == null;

@@ -11,7 +11,7 @@ import tools.jackson.core.JsonToken;
 
 /** Collects and validates the fields of one aircraft in {@code aircraft.json}. */
 final class JsonAircraft {
-  private static final Pattern ADDRESS_PATTERN = Pattern.compile("~?[0-9a-fA-F]{6}");
+  private static final Pattern ADDRESS_PATTERN = Pattern.compile("~?[0-9a-fA-F]{1,6}");
   private static final Pattern CALLSIGN_PATTERN = Pattern.compile("[ -~]{0,16}");
   private static final Pattern SQUAWK_PATTERN = Pattern.compile("[0-7]{4}");
 
@@ -20,7 +20,7 @@ final class JsonAircraft {
 
   private static final double POSITION_LAG_MAX_S = 5;
 
-  private @Nullable String hexAddress;
+  private String hexAddress = "";
   private String callsign = "";
   private @Nullable String squawk;
   private boolean onGround;
@@ -40,11 +40,8 @@ final class JsonAircraft {
 
   private JsonAircraft() {}
 
-  /**
-   * Reads the rest of an aircraft's JSON object. Returns null if a field is invalid or a required
-   * one is missing.
-   */
-  static @Nullable JsonAircraft read(JsonParser json) {
+  /** Reads the rest of an aircraft's JSON object. */
+  static JsonAircraft read(JsonParser json) {
     JsonAircraft entry = new JsonAircraft();
     while (json.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = json.currentName();
@@ -52,13 +49,20 @@ final class JsonAircraft {
       entry.readField(name, value, json);
       json.skipChildren();
     }
-    boolean incompletePosition = Double.isNaN(entry.latDegrees) != Double.isNaN(entry.lngDegrees);
-    return entry.hasInvalidField
-            || incompletePosition
-            || entry.hexAddress == null
-            || Double.isNaN(entry.messageAgeS)
-        ? null
-        : entry;
+    return entry;
+  }
+
+  /** Returns whether all fields are valid, and none of the required ones is missing. */
+  boolean isValid() {
+    return !hasInvalidField
+        && Double.isNaN(latDegrees) == Double.isNaN(lngDegrees)
+        && ADDRESS_PATTERN.matcher(hexAddress).matches()
+        && !Double.isNaN(messageAgeS);
+  }
+
+  /** Returns the address as it is written, or an empty string if there is none. */
+  String address() {
+    return hexAddress;
   }
 
   /**
@@ -70,7 +74,7 @@ final class JsonAircraft {
       return;
     }
     switch (name) {
-      case "hex" -> hexAddress = readMatchingText(value, json, ADDRESS_PATTERN);
+      case "hex" -> hexAddress = value == JsonToken.VALUE_STRING ? json.getString() : "";
       case "flight" ->
           callsign =
               Objects.requireNonNullElse(readMatchingText(value, json, CALLSIGN_PATTERN), "");
@@ -147,7 +151,7 @@ final class JsonAircraft {
       long receivedUs, double writtenS, double agoS, boolean hasPosition) {
     TargetReport.Builder report =
         new TargetReport.Builder(receivedUs - Math.round(Math.max(0, agoS) * 1e6))
-            .aircraft(Objects.requireNonNull(hexAddress))
+            .aircraft(hexAddress)
             .callsign(callsign);
     if (squawk != null) {
       report.squawk(Integer.parseInt(squawk, 8));

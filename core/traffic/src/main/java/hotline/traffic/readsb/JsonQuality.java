@@ -27,7 +27,7 @@ final class JsonQuality {
 
   /** The names of the emergencies, in the order of their codes. */
   private static final List<String> EMERGENCIES =
-      List.of("none", "general", "lifeguard", "minfuel", "nordo", "unlawful", "downed");
+      List.of("none", "general", "lifeguard", "minfuel", "nordo", "unlawful", "downed", "reserved");
 
   private Sensor sensorByType = Sensor.UNKNOWN;
   private @Nullable Sensor sensorOfPosition;
@@ -36,7 +36,7 @@ final class JsonQuality {
   private @Nullable Integer nacp;
   private boolean integrityLost;
   private int version;
-  private @Nullable Emergency emergency;
+  private int emergencyCode = -1;
   private @Nullable Boolean hasAdvisory;
   private double advisoryTimeS = Double.NaN;
 
@@ -50,7 +50,7 @@ final class JsonQuality {
       case "mlat" -> readListOfFields(value, json, Sensor.INDEPENDENT);
       case "tisb" -> readListOfFields(value, json, Sensor.REBROADCAST);
       case "version" -> version = Objects.requireNonNullElse(readCategory(value, json), 0);
-      case "emergency" -> emergency = Emergency.ofCode(EMERGENCIES.indexOf(json.getString()));
+      case "emergency" -> emergencyCode = EMERGENCIES.indexOf(json.getString());
       case "acas_ra" -> readAdvisory(value, json);
       default -> {}
     }
@@ -69,14 +69,14 @@ final class JsonQuality {
     hasAdvisory =
         !fields.isEmpty()
             && !"1".equals(fields.get("RAT"))
-            && (fields.getOrDefault("ARA", "1").contains("1") || "1".equals(fields.get("MTE")));
+            && (fields.getOrDefault("ARA", "1").startsWith("1") || "1".equals(fields.get("MTE")));
   }
 
   /** Returns the status for a report whose time on the receiver's clock is given, or is NaN. */
   AircraftStatus toStatus(double timeS) {
     long ageUs = Math.round(Math.clamp(timeS - advisoryTimeS, -10, 60) * 1e6);
     return new AircraftStatus(
-        emergency,
+        Emergency.ofCode(emergencyCode, version),
         hasAdvisory == null
             ? null
             : Long.valueOf(hasAdvisory ? ageUs : AircraftStatus.ADVISORY_VALID_US));

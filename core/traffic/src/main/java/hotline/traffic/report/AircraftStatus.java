@@ -18,10 +18,10 @@ public record AircraftStatus(@Nullable Emergency emergency, @Nullable Long advis
   /** How long a resolution advisory counts after it was reported. */
   public static final long ADVISORY_VALID_US = 20_000_000;
 
-  /** The emergencies. The first seven are in the order of their codes in ADS-B. */
+  /** The emergencies. The first seven are in the order of their codes in ADS-B version 2. */
   public enum Emergency {
     NONE,
-    /** A general emergency, or the code 7700. */
+    /** A general or military emergency, distress, or the code 7700. */
     GENERAL,
     MEDICAL,
     MINIMUM_FUEL,
@@ -30,12 +30,27 @@ public record AircraftStatus(@Nullable Emergency emergency, @Nullable Long advis
     /** Unlawful interference, or the code 7500. */
     INTERFERENCE,
     DOWNED,
-    /** The code 7400, by which an uncrewed aircraft reports the loss of its control link. */
+    /** The loss of an uncrewed aircraft's control link, or the code 7400. */
     LOST_LINK;
 
-    /** Returns the emergency status of ADS-B that has the given code, or null if there is none. */
+    /** Returns the emergency that a code means up to ADS-B version 2, or null if there is none. */
     public static @Nullable Emergency ofCode(int code) {
       return code >= 0 && code < 7 ? List.of(values()).get(code) : null;
+    }
+
+    /**
+     * Returns the emergency that a code means in an ADS-B version, or null if there is none.
+     * Version 3 redefines code 2 as a lost link, and codes 6 and 7 as distress.
+     */
+    public static @Nullable Emergency ofCode(int code, int version) {
+      if (version < 3) {
+        return ofCode(code);
+      }
+      return switch (code) {
+        case 2 -> LOST_LINK;
+        case 6, 7 -> GENERAL;
+        default -> ofCode(code);
+      };
     }
 
     /** Returns the emergency that a squawk declares. */
@@ -52,12 +67,12 @@ public record AircraftStatus(@Nullable Emergency emergency, @Nullable Long advis
 
   /**
    * Returns the {@link #advisoryAgeUs} for a report of the given age in the 56-bit layout of the
-   * Mode S register 3,0. Bits 9 to 15 and bit 28 give an advisory, and bit 27 says that it has
-   * ended.
+   * Mode S register 3,0. Bit 9 or bit 28 gives an advisory, and bit 27 says that it has ended (ICAO
+   * Annex 10, volume IV, 4.3.8.4.2).
    */
   public static long advisoryAgeOf(long register, long ageUs) {
     boolean isActive =
-        ((register >> 41 & 0x7f) != 0 || (register >> 28 & 1) != 0) && (register >> 29 & 1) == 0;
+        ((register >> 47 & 1) != 0 || (register >> 28 & 1) != 0) && (register >> 29 & 1) == 0;
     return isActive ? ageUs : ADVISORY_VALID_US;
   }
 }

@@ -1,5 +1,6 @@
 package hotline.traffic.sbs;
 
+import hotline.traffic.report.AircraftStatus;
 import hotline.traffic.report.Place;
 import hotline.traffic.report.Quality;
 import hotline.traffic.report.Reason;
@@ -24,7 +25,8 @@ import java.util.stream.Stream;
  * which yields 0. Heights are pressure altitudes, or geometric heights if followed by {@code H}.
  *
  * <p>The variants of multilateration servers are also accepted. They begin a line with {@code
- * MLAT}, add columns, or write the number of receivers and the error into columns 19 and 20.
+ * MLAT}, add columns, or write the number of receivers and the error into columns 19 and 20. An
+ * address may lack its leading zeros, as it does at ADSBHub.
  */
 public sealed interface SbsLine {
   /** A valid line and its report. */
@@ -65,7 +67,7 @@ public sealed interface SbsLine {
           String.join(
               ",",
               "(?:MSG|MLAT),[1-8],[^,]*,[^,]*",
-              "(~?[0-9A-Fa-f]{6}),[^,]*",
+              "(~?[0-9A-Fa-f]{1,6}),[^,]*",
               "(?:(\\d{4})[-/](\\d{2})[-/](\\d{2}))?",
               "(?:(\\d{2}):(\\d{2}):(\\d{2})(?:\\.(\\d{1,9}))?)?",
               "[^,]*,[^,]*",
@@ -145,6 +147,14 @@ public sealed interface SbsLine {
     }
     if (line.startsWith("MLAT,")) {
       report.quality(Quality.of(Sensor.INDEPENDENT));
+    }
+    // Other values than -1 in the emergency flag's column may be a multilateration server's error.
+    if (line.startsWith("MSG,")
+        && "-1".equals(columns.group(18))
+        && (columns.group(17) == null || columns.group(17).matches("0|-1"))) {
+      report.quality(
+          Quality.UNKNOWN.withFlags(
+              false, new AircraftStatus(AircraftStatus.Emergency.GENERAL, null)));
     }
     String ground = columns.group(20);
     if (line.startsWith("MSG,2,")) {

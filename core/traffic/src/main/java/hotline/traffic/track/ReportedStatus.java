@@ -33,7 +33,14 @@ final class ReportedStatus {
     long timeUs = report.timeUs();
     AircraftStatus status = report.quality().status();
     if (report.squawk() != null) {
+      Emergency before = bySquawk.value;
       bySquawk.update(Emergency.ofSquawk(report.squawk()), timeUs);
+      // An emergency flag that the squawk had set must not outlast it as a new emergency.
+      if (before != Emergency.NONE
+          && bySquawk.value == Emergency.NONE
+          && status.emergency() == null) {
+        byStatus = new Confirmed();
+      }
     }
     // Only another report lets the status lapse. An aircraft that vanishes keeps its emergency.
     if (timeUs - byStatus.lastUs > STATUS_VALID_US

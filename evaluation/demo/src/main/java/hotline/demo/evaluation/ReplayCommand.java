@@ -16,7 +16,6 @@ import hotline.demo.replay.RecordedJsonFolder;
 import hotline.demo.replay.ReplayedEncounters;
 import hotline.node.feed.RecordingFile;
 import hotline.traffic.csv.CsvColumns;
-import hotline.traffic.csv.RecordingReader;
 import hotline.traffic.watch.Alert;
 import hotline.traffic.watch.Cause;
 import hotline.traffic.watch.Flight;
@@ -38,7 +37,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -65,8 +63,6 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ReplayCommand implements Callable<Integer> {
   private static final JsonMapper JSON_MAPPER =
       JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
-
-  private static final int PROBLEMS_SHOWN_MAX = 10;
 
   /**
    * The minimum percentage of comparable pairs. Below it, the timestamps of two aircraft coincide
@@ -281,14 +277,9 @@ public final class ReplayCommand implements Callable<Integer> {
    * its rows are malformed.
    */
   private Recording readRecording(RecordingFile open) {
-    List<String> problems = new ArrayList<>();
-    Consumer<RecordingReader.Problem> collector =
-        problem -> {
-          if (problems.size() < PROBLEMS_SHOWN_MAX) {
-            problems.add(problem.in(file.toString()).toString());
-          }
-        };
+    var collector = new RejectedRows(file.toString());
     Recording recording = Recording.read(open.lines(), fold, ROWS_MAX, collector);
+    List<String> problems = collector.firstProblems();
     Map<Recording.Reject, Long> rejects = recording.rejects();
     if (rejects.containsKey(Recording.Reject.TOO_MANY)) {
       throw new FileException(
@@ -298,7 +289,8 @@ public final class ReplayCommand implements Callable<Integer> {
     if (!problems.isEmpty() && rejects.getOrDefault(Recording.Reject.MALFORMED, 0L) >= used) {
       throw new RefusedException(RefusalCodes.MALFORMED, problems.getFirst());
     }
-    problems.forEach(each -> spec.commandLine().getErr().println("Not used: " + each));
+    Stream.concat(problems.stream(), collector.lostAircraft(recording.flights()).stream())
+        .forEach(each -> spec.commandLine().getErr().println("Not used: " + each));
     return recording;
   }
 

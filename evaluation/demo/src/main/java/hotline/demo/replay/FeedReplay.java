@@ -109,6 +109,7 @@ public final class FeedReplay {
 
   private void observe(SafetyNet net, List<Views.Trouble> warnings) {
     observer.observe(net, warnings, clock.elapsedUs() / 1e6);
+    observer.observeDrops(node.droppedAircraft());
     if (options.encounters() != null) {
       // A spreadsheet would read the sign of an elapsed time as the start of a formula.
       encounters.observe(net, () -> formatTime().replace("+", ""));
@@ -151,6 +152,10 @@ public final class FeedReplay {
           "Jumps of the recording's time, backwards or by more than 15 minutes: "
               + clock.jumps()
               + ". The checks began afresh after each.");
+    }
+    if (observer.hasSeenDrops()) {
+      notes.add(
+          "The records of some aircraft were refused again and again, so alerts may be missing.");
     }
     if (wasCrowded) {
       notes.add("At times there was more traffic than a node can check, so alerts may be missing.");

@@ -12,7 +12,10 @@ import hotline.traffic.report.TargetReport;
 import hotline.traffic.sbs.SbsLine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -123,12 +126,24 @@ public abstract class RecordedFeed {
     private static final int READ_BYTES = 11;
 
     private static final int UNFRAMED_BYTES_MAX = 4_096;
+
+    /** How far a receiver's clock is looked for, which is many seconds of a busy feed. */
+    private static final int PIECES_AHEAD = 8_192;
+
     private static final long DAY_US = 86_400_000_000L;
     private static final long MIDNIGHT_GAP_MAX_US = 600_000_000;
 
     private final RecordingFile file;
     private final BeastClock clock;
     private final BeastStream stream = new BeastStream();
+    private final ReceiverClocks receivers = new ReceiverClocks();
+    private final Deque<byte[]> piecesAhead = new ArrayDeque<>();
+    private final Deque<Long> stampsAheadUs = new ArrayDeque<>();
+    private boolean isAtEnd;
+
+    /** A failure to read ahead, which is thrown once the pieces before it have been returned. */
+    private @Nullable UncheckedIOException failure;
+
     private long originUs = RecordedInput.UNDATED_ORIGIN_US;
     private long lastCounterUs;
 
@@ -140,6 +155,26 @@ public abstract class RecordedFeed {
 
     @Override
     @Nullable RecordedInput next() {
+      try {
+        while (!isAtEnd && piecesAhead.size() < PIECES_AHEAD) {
+          readPiece();
+        }
+      } catch (UncheckedIOException e) {
+        isAtEnd = true;
+        failure = e;
+      }
+      if (piecesAhead.isEmpty()) {
+        if (failure != null) {
+          throw failure;
+        }
+        return null;
+      }
+      long stampUs = stampsAheadUs.remove();
+      long timeUs = stampUs == 0 ? 0 : acrossMidnight(receivers.timeUs(stampUs, stampsAheadUs));
+      return new RecordedInput(FeedKind.BEAST, timeUs, piecesAhead.remove());
+    }
+
+    private void readPiece() {
       var piece = new ByteArrayOutputStream();
       List<BeastStream.Frame> frames;
       byte[] read;
@@ -148,11 +183,11 @@ public abstract class RecordedFeed {
         piece.writeBytes(read);
         frames = stream.add(read);
       } while (frames.isEmpty() && read.length > 0 && piece.size() < UNFRAMED_BYTES_MAX);
-      long counterUs = frames.isEmpty() ? 0 : clock.timeUs(frames.getFirst());
-      long timeUs = counterUs == 0 ? 0 : acrossMidnight(counterUs);
-      return piece.size() == 0
-          ? null
-          : new RecordedInput(FeedKind.BEAST, timeUs, piece.toByteArray());
+      isAtEnd = piece.size() == 0;
+      if (!isAtEnd) {
+        piecesAhead.add(piece.toByteArray());
+        stampsAheadUs.add(frames.isEmpty() ? 0 : clock.timeUs(frames.getFirst()));
+      }
     }
 
     /** Continues a receiver's GPS time, which begins again every day. */

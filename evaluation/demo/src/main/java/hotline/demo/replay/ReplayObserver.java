@@ -3,6 +3,7 @@ package hotline.demo.replay;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.TrackDoubt;
 import hotline.api.view.traffic.TrackEmergency;
+import hotline.node.feed.DroppedAircraft;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerEvent;
@@ -37,12 +38,14 @@ final class ReplayObserver {
   private final Supplier<String> time;
   private final Map<String, ReplayFinding> openDoubts = new TreeMap<>();
   private final Map<String, ReplayFinding> openShortfalls = new TreeMap<>();
+  private final Map<String, ReplayFinding> openDrops = new TreeMap<>();
   private Set<Object> sounded = new HashSet<>();
   private Set<Object> sounding = new HashSet<>();
   private Set<String> trackIds = Set.of();
   private TrafficPicture picture = TrafficPicture.EMPTY;
   private double nowS;
   private long trackCount;
+  private boolean hasSeenDrops;
 
   ReplayObserver(ReplayReport report, Supplier<String> time) {
     this.report = report;
@@ -79,7 +82,26 @@ final class ReplayObserver {
   long finish() {
     picture = TrafficPicture.EMPTY;
     observeTracks(List.of());
+    observeDrops(List.of());
     return trackCount;
+  }
+
+  /** Lists each period in which a decoder drops an aircraft as not checked. */
+  void observeDrops(List<DroppedAircraft.Drop> drops) {
+    Set<String> current = new HashSet<>();
+    for (DroppedAircraft.Drop each : drops) {
+      List<String> ids = each.name().isEmpty() ? List.of() : List.of(each.name());
+      current.add(each.name());
+      openDrops.computeIfAbsent(
+          each.name(),
+          _ -> finding("DROPPED", ids, each.describe() + " is heard, but its records are refused"));
+    }
+    hasSeenDrops |= !drops.isEmpty();
+    closePeriods(openDrops, current, 0, report.unchecked());
+  }
+
+  boolean hasSeenDrops() {
+    return hasSeenDrops;
   }
 
   private boolean isNew(Object key) {

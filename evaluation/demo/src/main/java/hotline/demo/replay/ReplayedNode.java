@@ -8,6 +8,7 @@ import hotline.node.base.Warnings;
 import hotline.node.config.ConformanceConfig;
 import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
+import hotline.node.feed.DroppedAircraft;
 import hotline.node.feed.FeedDriver;
 import hotline.node.feed.Feeds;
 import hotline.node.feed.LiveTraffic;
@@ -71,6 +72,12 @@ final class ReplayedNode {
               ConformanceConfig.DEFAULT));
     }
     Objects.requireNonNull(sessions.get(name)).onBytesReceived(input.bytes());
+  }
+
+  List<DroppedAircraft.Drop> droppedAircraft() {
+    return configs.stream()
+        .flatMap(each -> traffic.feeds().droppedAircraft(each.name()).stream())
+        .toList();
   }
 
   SafetyNet net() {

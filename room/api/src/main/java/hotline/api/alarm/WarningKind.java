@@ -107,6 +107,7 @@ public enum WarningKind implements WarningId {
 
   // Live traffic.
   FEED_FAULT("feed-*", FEED, ALERTS_AT_RISK, CAUSE_GONE, CheckName.FEED),
+  AIRCRAFT_DROPPED("aircraft-dropped-*", FEED, ALERTS_AT_RISK, CAUSE_GONE),
   TRAFFIC_CROWDED("traffic-crowded", NONE, ALERTS_LOST, CAUSE_GONE, CheckName.TRAFFIC),
   TRAFFIC_CLOCK_STEP("traffic-clock", NONE, ALERTS_AT_RISK, CAUSE_GONE),
   CONFORMANCE("conformance", NONE, ACTION, CAUSE_GONE),

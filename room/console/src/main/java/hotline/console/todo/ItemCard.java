@@ -270,7 +270,8 @@ public final class ItemCard {
         yield link(page, page.text("todo.misconduct.why", party), "/record#rt");
       }
       case SILENT_POST, NO_PAGE_LISTENS, HANDOVER_PENDING -> link(page, text, "/watch");
-      case FEED_FAULT, CONFORMANCE_CROWDED, CONFORMANCE_FAILING -> link(page, text, "/traffic");
+      case FEED_FAULT, AIRCRAFT_DROPPED, CONFORMANCE_CROWDED, CONFORMANCE_FAILING ->
+          link(page, text, "/traffic");
       case NOTICES_OUTSIDE -> {
         // The full text lists references, which the status page presents as flights.
         Object count = warning.sentence().values().getFirst();
