@@ -100,7 +100,7 @@ class KeepOutBrowserTest {
   private static void receive(OfficerBrowser north) {
     north
         .awaitText("#alarm-title", "from South")
-        .awaitText(".alarm-banner", "near Luzern")
+        .awaitText(".alarm-banner", "Luzern, radius 20 NM")
         .awaitText("#todo .affected", "NOR3");
     awaitKeepOutsOnMap(north, 1);
     north.page().waitForFunction("() => " + MAP_VIEW + ".getCenter()[0] > 0");

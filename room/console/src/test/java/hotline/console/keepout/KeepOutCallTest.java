@@ -320,7 +320,9 @@ class KeepOutCallTest {
       assertThat(band.floor() - 100 * levels.removeFirst()).as(text).isBetween(0.0, 99.0);
     }
     if (!text.contains(words.unlimited())) {
-      assertThat(100 * levels.removeFirst()).as(text).isGreaterThanOrEqualTo((double) band.ceiling());
+      assertThat(100 * levels.removeFirst())
+          .as(text)
+          .isGreaterThanOrEqualTo((double) band.ceiling());
     }
     assertThat(levels).as(text).isEmpty();
   }

@@ -297,11 +297,12 @@ class KeepOutInputTest {
   /** Compares corridors by their points, because their outlines only approximate the round ends. */
   private static boolean covers(KeepOutArea outer, KeepOutArea inner) {
     List<Position> points = inner.points();
-    return inner.isPolygon() || outer.isPolygon()
+    return (inner.isPolygon() || outer.isPolygon())
         ? KeepOutGeometry.describeLoss(inner, outer, NOW_US, 1_000).isEmpty()
         : IntStream.range(0, points.size())
             .allMatch(i ->
-                outer.points().get(outer.isCircle() ? 0 : i).distanceMm(points.get(i)) + inner.radiusMm()
+                outer.points().get(outer.isCircle() ? 0 : i).distanceMm(points.get(i))
+                        + inner.radiusMm()
                     <= outer.radiusMm());
   }
 
