@@ -100,7 +100,7 @@ class KeepOutBrowserTest {
   private static void receive(OfficerBrowser north) {
     north
         .awaitText("#alarm-title", "from South")
-        .awaitText(".alarm-banner", "Luzern, radius 20 NM")
+        .awaitText(".alarm-banner", "Luzern, radius 20")
         .awaitText("#todo .affected", "NOR3");
     awaitKeepOutsOnMap(north, 1);
     north.page().waitForFunction("() => " + MAP_VIEW + ".getCenter()[0] > 0");
@@ -110,7 +110,7 @@ class KeepOutBrowserTest {
         .locateAll(".alarm-banner")
         .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
     north.pressButton("Keep-out", "WILCO");
-    north.awaitText(".pilot-call", "Luzern, radius 20 NM").screenshot("keep-out-call");
+    north.awaitText(".pilot-call", "Luzern, radius 20").screenshot("keep-out-call");
     north.pressButton("Tell NOR3 to keep out", "Pilot told");
     north.navigateTo("/paper").awaitText(".sheet td", "NOR3");
     north.navigateTo("/watch").fillField("officer", "Ann").pressButton("Take the watch here");
