@@ -18,6 +18,10 @@ jvm_flags='--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNA
 # it again. What survives one collection stays long: not copying it again shortens the pauses.
 # After five minutes without a collection a node gives back the heap that it does not use.
 node_flags='-XX:+ExitOnOutOfMemoryError -XX:MaxTenuringThreshold=1 -XX:G1PeriodicGCInterval=300000'
+# The JVM's own messages, such as why it ends, go to the log. A service discards standard output.
+node_flags="$node_flags -XX:+DisplayVMOutputToStderr"
+# Each thread would otherwise keep a native buffer as large as the largest file that it wrote.
+node_flags="$node_flags -Djdk.nio.maxCachedBufferSize=1048576"
 # Only on Linux can the JVM give back the C library's free memory.
 [ ! -d /proc/self ] || node_flags="$node_flags -XX:TrimNativeHeapInterval=60000"
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests oversized uploads to a node whose heap of 128 MiB leaves room for a file of only about 20
+ * Tests oversized uploads to a node whose heap of 128 MiB leaves room for a file of only about 32
  * MiB.
  */
 class LargeBodyTest {
@@ -42,8 +42,8 @@ class LargeBodyTest {
             Socket second = connect(port);
             Socket third = connect(port)) {
           String chunked = "Transfer-Encoding: chunked\r\n\r\n%x\r\n".formatted(50 * BYTES_PER_MIB);
-          assertThat(sendPartialUpload(first, token, chunked, 24)).startsWith("HTTP/1.1 413");
-          assertThat(sendPartialUpload(second, token, chunked, 24)).startsWith("HTTP/1.1 413");
+          assertThat(sendPartialUpload(first, token, chunked, 34)).startsWith("HTTP/1.1 413");
+          assertThat(sendPartialUpload(second, token, chunked, 34)).startsWith("HTTP/1.1 413");
           String announced = "Content-Length: " + 50 * BYTES_PER_MIB + "\r\n\r\n";
           assertThat(sendPartialUpload(third, token, announced, 1)).startsWith("HTTP/1.1 413");
         }

@@ -157,7 +157,7 @@ class LauncherTest {
     for (String serverCommand : List.of("up", "witness", "host machine up")) {
       assertThat(runLauncher(checkoutDirectory, hotline, serverCommand.split(" ")).out())
           .doesNotContain("Tiered")
-          .contains("<-XX:+ExitOnOutOfMemoryError>");
+          .contains("<-XX:+ExitOnOutOfMemoryError>", "<-XX:+DisplayVMOutputToStderr>");
     }
     assertThat(countBuilds()).isEqualTo(1);
 

@@ -3,17 +3,21 @@ package hotline.cli.client;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
+import hotline.api.view.Content;
 import hotline.cli.client.UnreachableException.ConnectionLostException;
 import hotline.node.account.ScopedToken;
 import hotline.node.tls.ClientTls;
 import hotline.node.web.auth.TokenProof;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -53,6 +57,8 @@ final class ApiConnection implements AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
+  private static final int DOWNLOAD_PIECE_BYTES = 64 << 10;
+
   private final URI nodeUri;
   private final Optional<String> token;
   private final HttpClient http;
@@ -87,6 +93,50 @@ final class ApiConnection implements AutoCloseable {
       return Optional.empty();
     }
     return Optional.of(requireSuccess(response));
+  }
+
+  /** The headers of a successful response, and its body, which has not been read yet. */
+  record Download(HttpHeaders headers, Content content) {}
+
+  /**
+   * Sends a GET request for a file that may be too large for memory.
+   *
+   * @param isOptional whether the status 404 results in an empty value instead of a refusal
+   */
+  Optional<Download> download(String path, boolean isOptional) {
+    HttpResponse<InputStream> response =
+        send(newRequest(path).GET().build(), BodyHandlers.ofInputStream());
+    long length = response.headers().firstValueAsLong("Content-Length").orElse(-1);
+    Content.Writer body = out -> copy(response.body(), out);
+    // A proxy may omit the length, which is then known only when everything has been read.
+    Content content =
+        length < 0 ? Content.of(Content.of(0, 0, body).toByteArray()) : Content.of(length, 0, body);
+    if (response.statusCode() < 300) {
+      return Optional.of(new Download(response.headers(), content));
+    }
+    ProblemBody problem = parseProblem(response.statusCode(), content.toByteArray());
+    if (isOptional && response.statusCode() == 404) {
+      return Optional.empty();
+    }
+    throw new RefusedException(problem.code(), problem.detail());
+  }
+
+  /** Copies a body. An {@code IOException} is always a failure of {@code out}. */
+  private void copy(InputStream body, OutputStream out) throws IOException {
+    try (body) {
+      for (byte[] piece = readPiece(body); piece.length > 0; piece = readPiece(body)) {
+        out.write(piece);
+      }
+    }
+  }
+
+  private byte[] readPiece(InputStream body) {
+    try {
+      return body.readNBytes(DOWNLOAD_PIECE_BYTES);
+    } catch (IOException e) {
+      throw new ConnectionLostException(
+          "The node at " + nodeUri + " closed the connection unexpectedly. Try again.", e);
+    }
   }
 
   /** Sends a GET request and returns the response without checking its status. */
@@ -137,9 +187,12 @@ final class ApiConnection implements AutoCloseable {
 
   /** Returns the RFC 9457 problem in a response, or a generic problem if it contains none. */
   static ProblemBody parseProblem(HttpResponse<byte[]> response) {
-    if (response.statusCode() == 401
-        && !new String(response.body(), StandardCharsets.UTF_8)
-            .contains(RefusalCodes.TOKEN_EXPIRED)) {
+    return parseProblem(response.statusCode(), response.body());
+  }
+
+  private static ProblemBody parseProblem(int status, byte[] body) {
+    if (status == 401
+        && !new String(body, StandardCharsets.UTF_8).contains(RefusalCodes.TOKEN_EXPIRED)) {
       return new ProblemBody(
           "not-signed-in",
           "The node requires its API token: give --data DIR or --token-file DIR/api.token.",
@@ -147,7 +200,7 @@ final class ApiConnection implements AutoCloseable {
           null);
     }
     try {
-      ProblemBody problem = JSON.readValue(response.body(), ProblemBody.class);
+      ProblemBody problem = JSON.readValue(body, ProblemBody.class);
       if (problem != null && problem.code() != null && problem.detail() != null) {
         return problem;
       }
@@ -155,10 +208,7 @@ final class ApiConnection implements AutoCloseable {
       // The response came from a program other than a node.
     }
     return new ProblemBody(
-        "status-" + response.statusCode(),
-        "The node responded with HTTP status " + response.statusCode() + ".",
-        null,
-        null);
+        "status-" + status, "The node responded with HTTP status " + status + ".", null, null);
   }
 
   <T> T parseJson(byte[] body, Class<T> type) {
@@ -257,8 +307,12 @@ final class ApiConnection implements AutoCloseable {
   }
 
   private HttpResponse<byte[]> send(HttpRequest request) {
+    return send(request, BodyHandlers.ofByteArray());
+  }
+
+  private <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> reader) {
     try {
-      return exchange(request, BodyHandlers.ofByteArray());
+      return exchange(request, reader);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new UnreachableException("Interrupted while waiting for " + nodeUri + ".", e);

@@ -2,6 +2,7 @@ package hotline.cli.client;
 
 import hotline.api.query.Features;
 import hotline.api.query.Query;
+import hotline.api.view.Content;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -88,7 +89,9 @@ record QueryClient(ApiConnection connection, Optional<Instant> at, Object delega
     if (type instanceof ParameterizedType parameterized
         && parameterized.getRawType() == Optional.class) {
       Type elementType = parameterized.getActualTypeArguments()[0];
-      return connection.get(path).map(body -> decodeResponse(body, elementType));
+      return elementType == Content.class
+          ? connection.download(path, true).map(ApiConnection.Download::content)
+          : connection.get(path).map(body -> decodeResponse(body, elementType));
     }
     return decodeResponse(connection.getRequired(path), type);
   }

@@ -125,17 +125,17 @@ public final class RequestClient {
 
   public BundleFile exportIncident(String incident, @Nullable Integer version) {
     String query = version == null ? "" : "?version=" + version;
-    HttpResponse<byte[]> response =
-        connection.getResponse(
-            "incidents/" + ApiConnection.urlEncode(incident) + "/bundle" + query);
+    ApiConnection.Download response =
+        connection
+            .download("incidents/" + ApiConnection.urlEncode(incident) + "/bundle" + query, false)
+            .orElseThrow();
     List<String> parts =
         response
             .headers()
             .firstValue("Content-Disposition")
             .map(each -> List.of(each.split("\"", -1)))
             .orElse(List.of());
-    return new BundleFile(
-        parts.size() == 3 ? parts.get(1) : "incident.zip", ApiConnection.requireSuccess(response));
+    return new BundleFile(parts.size() == 3 ? parts.get(1) : "incident.zip", response.content());
   }
 
   /** Downloads the audio of a call. The node identifies the listener by the token. */

@@ -4,6 +4,7 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.request.Request;
+import hotline.api.view.Content;
 import hotline.cli.client.FileException;
 import hotline.cli.client.LineClient;
 import hotline.cli.client.ResponseJson;
@@ -18,6 +19,7 @@ import hotline.node.store.DataLock;
 import hotline.node.store.StoredFiles;
 import hotline.node.tls.ClientTls;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.FileAlreadyExistsException;
@@ -354,8 +356,19 @@ public final class NodeOptions {
 
   /** Creates a file that the user specified and prints a confirmation. Never overwrites a file. */
   public int writeNewFile(Path file, byte[] bytes) {
+    return writeNewFile(file, Content.of(bytes));
+  }
+
+  /** Acts like {@link #writeNewFile(Path, byte[])}, and deletes a file that stays incomplete. */
+  public int writeNewFile(Path file, Content content) {
     try {
-      Files.write(file, bytes, StandardOpenOption.CREATE_NEW);
+      OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
+      try (out) {
+        content.writeTo(out);
+      } catch (IOException | RuntimeException e) {
+        Files.deleteIfExists(file);
+        throw e;
+      }
     } catch (FileAlreadyExistsException e) {
       throw new RefusedException(
           RefusalCodes.EXISTS, file + " already exists; give another name with --out FILE.");
@@ -363,7 +376,7 @@ public final class NodeOptions {
       throw new FileException(file, e);
     }
     print(
-        new WrittenFile(file.toString(), bytes.length),
+        new WrittenFile(file.toString(), content.length()),
         (output, written) ->
             output.printLine(
                 "wrote "

@@ -4,6 +4,7 @@ import hotline.api.request.FileRequest;
 import hotline.api.request.IncidentRequest;
 import hotline.api.request.RequestEnumParser;
 import hotline.api.view.BundleFile;
+import hotline.api.view.Content;
 import hotline.api.view.casefile.AssessmentWord;
 import hotline.api.view.casefile.SealedSort;
 import hotline.cli.command.AtOption;
@@ -288,10 +289,10 @@ public final class IncidentCommand extends WaitingItemCommands {
       @Parameters(paramLabel = "ITEM", description = ItemIds.PARAMETER_HELP) String item,
       @Option(names = "--out", required = true, paramLabel = "FILE") Path out) {
     return node.withClient(line -> {
-      byte[] bytes =
+      Content content =
           ItemIds.requireFound(
               line.sealedFiles().sealedContent(ItemIds.resolveId(line, item)), "stored file", item);
-      return node.writeNewFile(out, bytes);
+      return node.writeNewFile(out, content);
     });
   }
 
@@ -354,7 +355,7 @@ public final class IncidentCommand extends WaitingItemCommands {
           @Nullable Integer version) {
     return node.withClientPrintingRefusal(line -> {
       BundleFile bundle = line.bundles().exportIncident(incident, version);
-      return node.writeNewFile(out == null ? Path.of(bundle.name()) : out, bundle.bytes());
+      return node.writeNewFile(out == null ? Path.of(bundle.name()) : out, bundle.content());
     });
   }
 }

@@ -104,14 +104,14 @@ public final class HourIncident {
     long startNs = System.nanoTime();
     BundleFile archive = api.bundles().exportIncident(incident);
     long exportedNs = System.nanoTime();
-    SortedMap<String, byte[]> files = Archive.unpack(archive.bytes());
+    SortedMap<String, byte[]> files = Archive.unpack(archive.content().toByteArray());
     long readNs = System.nanoTime();
     BundleCheck.Result result = new BundleCheck(files, roots).run();
     long checkedNs = System.nanoTime();
     System.out.printf(
         "bundle of %,d files, %,d KiB: exported %.2f s, read %.2f s, checked %.2f s; %s%n",
         files.size(),
-        archive.bytes().length >> 10,
+        archive.content().toByteArray().length >> 10,
         (exportedNs - startNs) / 1e9,
         (readNs - exportedNs) / 1e9,
         (checkedNs - readNs) / 1e9,

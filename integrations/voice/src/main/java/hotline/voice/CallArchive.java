@@ -47,6 +47,9 @@ public final class CallArchive {
   /** The analyses of finished recordings, oldest first. The map is its own lock. */
   private final SequencedMap<StoredCall, List<CallReception>> receptions = new LinkedHashMap<>();
 
+  /** Admits one analysis at a time, because it holds a whole recording in memory. */
+  private final Object analysisLock = new Object();
+
   CallArchive(CallHost host, RecordingStore store, CallRegistry registry) {
     this.host = host;
     this.store = store;
@@ -136,26 +139,32 @@ public final class CallArchive {
     if (stored == null) {
       return List.of();
     }
-    synchronized (receptions) {
-      List<CallReception> known = receptions.get(stored);
-      if (known != null) {
-        return known;
+    List<CallReception> known = findReception(stored);
+    if (known != null) {
+      return known;
+    }
+    synchronized (analysisLock) {
+      List<CallReception> result = findReception(stored);
+      try {
+        result = result != null ? result : analyse(stored, store.readStreams(id, stored));
+      } catch (IOException e) {
+        // Playing or exporting the recording reports the damage, so no speech is heard unmarked.
+        return List.of();
       }
-    }
-    List<CallReception> result;
-    try {
-      result = analyse(stored, store.readStreams(id, stored));
-    } catch (IOException e) {
-      // Playing or exporting the recording reports the damage, so no speech is heard unmarked.
-      return List.of();
-    }
-    synchronized (receptions) {
-      receptions.put(stored, result);
-      if (receptions.size() > CACHED_RECEPTIONS_MAX) {
-        receptions.pollFirstEntry();
+      synchronized (receptions) {
+        receptions.put(stored, result);
+        if (receptions.size() > CACHED_RECEPTIONS_MAX) {
+          receptions.pollFirstEntry();
+        }
       }
+      return result;
     }
-    return result;
+  }
+
+  private @Nullable List<CallReception> findReception(StoredCall stored) {
+    synchronized (receptions) {
+      return receptions.get(stored);
+    }
   }
 
   private static List<CallReception> analyse(StoredCall stored, List<SealedStream> streams)

@@ -1,15 +1,21 @@
 package hotline.node.bundle;
 
+import hotline.api.view.Content;
 import hotline.line.evidence.bundle.BundleFiles;
+import hotline.line.evidence.bundle.BundlePart;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.LocalDateTime;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
@@ -31,6 +37,11 @@ public final class Archive {
    */
   private static final LocalDateTime ZIP_ENTRY_TIMESTAMP = LocalDateTime.of(1980, 1, 1, 0, 0, 2);
 
+  /** The size of a file's local header and its directory entry. Each is followed by its name. */
+  private static final int HEADER_BYTES_PER_FILE = 30 + 46;
+
+  private static final int END_RECORD_BYTES = 22;
+
   private Archive() {}
 
   /** Thrown when the input is not a valid bundle archive. */
@@ -42,26 +53,72 @@ public final class Archive {
     }
   }
 
-  /** Returns the canonical archive of the given files. */
+  /** Returns the canonical archive of files that are in memory. */
   public static byte[] pack(SortedMap<String, byte[]> contentByFileName) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-      zip.setMethod(ZipOutputStream.STORED);
-      for (Map.Entry<String, byte[]> each : contentByFileName.entrySet()) {
-        CRC32 crc = new CRC32();
-        crc.update(each.getValue());
-        ZipEntry entry = new ZipEntry(each.getKey());
-        entry.setMethod(ZipEntry.STORED);
-        entry.setSize(each.getValue().length);
-        entry.setCrc(crc.getValue());
-        entry.setTimeLocal(ZIP_ENTRY_TIMESTAMP);
-        zip.putNextEntry(entry);
-        zip.write(each.getValue());
-      }
-    } catch (IOException e) {
-      throw new IllegalStateException("writing to a byte array failed", e);
+    return of(toParts(contentByFileName), 0).toByteArray();
+  }
+
+  /**
+   * Returns the canonical archive of the given files, which are read when it is written.
+   *
+   * @param heapBytes the memory that the files occupy until then
+   */
+  static Content of(SortedMap<String, BundlePart> parts, long heapBytes) {
+    long length = END_RECORD_BYTES;
+    for (Map.Entry<String, BundlePart> each : parts.entrySet()) {
+      int nameBytes = each.getKey().getBytes(StandardCharsets.UTF_8).length;
+      length += HEADER_BYTES_PER_FILE + 2L * nameBytes + each.getValue().length();
     }
-    return bytes.toByteArray();
+    return Content.of(length, heapBytes, out -> write(parts, out));
+  }
+
+  private static SortedMap<String, BundlePart> toParts(SortedMap<String, byte[]> files) {
+    SortedMap<String, BundlePart> parts = new TreeMap<>();
+    files.forEach((name, bytes) -> parts.put(name, BundlePart.of(bytes)));
+    return parts;
+  }
+
+  /** Writes an archive. It fails if a file no longer has its measured length and checksum. */
+  private static void write(SortedMap<String, BundlePart> parts, OutputStream out)
+      throws IOException {
+    ZipOutputStream zip = new ZipOutputStream(new UnclosedStream(out));
+    for (Map.Entry<String, BundlePart> each : parts.entrySet()) {
+      ZipEntry entry = new ZipEntry(each.getKey());
+      entry.setMethod(ZipEntry.STORED);
+      entry.setSize(each.getValue().length());
+      entry.setCrc(each.getValue().crc32());
+      entry.setTimeLocal(ZIP_ENTRY_TIMESTAMP);
+      zip.putNextEntry(entry);
+      PartStreams.copy(each.getValue(), zip);
+    }
+    zip.close();
+  }
+
+  /** Passes bytes on to a stream that must stay open. */
+  private static final class UnclosedStream extends FilterOutputStream {
+    private UnclosedStream(OutputStream out) {
+      super(out);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      out.write(bytes, offset, length);
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  /** Compares an archive with the canonical one of its files, without holding a second copy. */
+  private static boolean isCanonical(byte[] archive, SortedMap<String, byte[]> files) {
+    try {
+      MessageDigest canonical = MessageDigest.getInstance("SHA-256");
+      write(toParts(files), new DigestOutputStream(OutputStream.nullOutputStream(), canonical));
+      return Arrays.equals(
+          canonical.digest(), MessageDigest.getInstance("SHA-256").digest(archive));
+    } catch (IOException | NoSuchAlgorithmException e) {
+      throw new IllegalStateException("cannot hash an archive in memory", e);
+    }
   }
 
   /**
@@ -86,7 +143,7 @@ public final class Archive {
     if (contentByFileName.isEmpty()) {
       throw new InvalidBundleException("the file is not a ZIP archive, or the archive is empty");
     }
-    if (!Arrays.equals(pack(contentByFileName), archive)) {
+    if (!isCanonical(archive, contentByFileName)) {
       throw new InvalidBundleException(
           "the archive is not in the canonical form of a bundle: it has extra data before, between"
               + " or after its files");

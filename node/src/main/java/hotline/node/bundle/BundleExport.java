@@ -2,6 +2,7 @@ package hotline.node.bundle;
 
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
+import hotline.api.view.Content;
 import hotline.line.body.Body;
 import hotline.line.body.EventTime;
 import hotline.line.body.IncidentBody;
@@ -12,10 +13,12 @@ import hotline.line.casefile.breach.Breach;
 import hotline.line.casefile.incident.Exhibit;
 import hotline.line.casefile.incident.IncidentFile;
 import hotline.line.evidence.bundle.BundleFiles;
+import hotline.line.evidence.bundle.BundlePart;
 import hotline.line.evidence.bundle.BundleVersion;
 import hotline.line.evidence.bundle.BundleWriter;
 import hotline.line.party.Genesis;
 import hotline.node.base.Micros;
+import hotline.node.base.RequestMemory;
 import hotline.node.record.LocalRecord;
 import hotline.record.note.Checkpoint;
 import hotline.record.note.Note;
@@ -24,15 +27,16 @@ import hotline.record.statement.StatementId;
 import hotline.record.tiles.LogStore;
 import hotline.text.Sentence;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +45,10 @@ import org.jspecify.annotations.Nullable;
  * Exports an incident as a bundle. The bundle holds a contiguous range of record entries around the
  * time of the incident, all statements about the incident, and all statements that introduce
  * signing keys.
+ *
+ * <p>An export has two passes. The first measures every file and decides every refusal. The second
+ * reads the files again while the archive is written, and holds no lock while it waits for the
+ * reader.
  */
 public final class BundleExport {
   /** How far before and after an incident's event the bundle's range of record entries extends. */
@@ -51,6 +59,9 @@ public final class BundleExport {
    * time range of the incident's event must then be narrowed.
    */
   private static final int BUNDLE_ENTRIES_MAX = 20_000;
+
+  /** The memory that an export needs apart from its entries, mostly for the points of one track. */
+  private static final long WORKING_HEAP_BYTES = 16 << 20;
 
   private final Genesis genesis;
   private final LocalRecord record;
@@ -74,12 +85,12 @@ public final class BundleExport {
   /**
    * Returns the bundle archive of an incident.
    *
-   * @param version see {@link BundleWriter#addDerivedFilesAndIndex}
-   * @throws RefusedException if a required entry is not confirmed yet, or there are too many
-   *     entries
+   * @param version see {@link BundleWriter#finish}
+   * @throws RefusedException if a required entry is not confirmed yet, the bundle would be too
+   *     large, or the node is busy with other exports
    * @throws IOException if the record or a sealed file cannot be read
    */
-  public byte[] buildArchive(
+  public Content buildArchive(
       IncidentFile incidentFile, CosignedCheckpoints checkpoints, @Nullable BundleVersion version)
       throws IOException {
     SortedSet<Long> indices = new TreeSet<>(record.keyEntryIndexes());
@@ -114,20 +125,50 @@ public final class BundleExport {
           RefusalCodes.NOT_CONFIRMED,
           Sentence.of("reply.bundle-entry-unconfirmed", indices.last()));
     }
-    SortedMap<String, byte[]> contentByFileName = new TreeMap<>();
-    contentByFileName.put(BundleFiles.GENESIS_FILE_NAME, genesis.encoded().encode());
+    Set<Path> evidenceFiles = findEvidenceFiles(incidentFile);
+    RequestMemory.reserveInTurn(WORKING_HEAP_BYTES);
+    BundleWriter writer =
+        new BundleWriter(genesis, incidentFile.incident().id(), firstIndex, endIndex);
     for (long index : indices) {
-      contentByFileName.put(
-          BundleFiles.entryFileName(index),
-          buildInclusionProof(record.entries(), checkpoints.record(), index));
-      contentByFileName.put(
-          BundleFiles.outcomeFileName(index),
-          buildInclusionProof(record.outcomes(), checkpoints.outcomes(), index));
+      writer.addEntry(
+          index,
+          record.entries().entry(index),
+          record.outcomes().entry(index),
+          measureInclusionProof(record.entries(), checkpoints.record(), index),
+          measureInclusionProof(record.outcomes(), checkpoints.outcomes(), index));
+      RequestMemory.reserveInTurn(WORKING_HEAP_BYTES + writer.estimateHeapBytes());
     }
-    addEvidenceFiles(incidentFile, contentByFileName);
-    return Archive.pack(
-        BundleWriter.addDerivedFilesAndIndex(
-            version, incidentFile.incident().id(), firstIndex, endIndex, contentByFileName));
+    for (Path each : evidenceFiles) {
+      writer.addEvidence(PartStreams.measureSealedFile(each));
+    }
+    return toArchive(writer, version);
+  }
+
+  /** Completes the bundle, and refuses one that no verifier would accept because of its size. */
+  private static Content toArchive(BundleWriter writer, @Nullable BundleVersion version)
+      throws IOException {
+    SortedMap<String, BundlePart> parts;
+    try {
+      parts = writer.finish(version);
+    } catch (BundlePart.TooLargeException _) {
+      throw tooManyBytesException();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+    Content archive = Archive.of(parts, WORKING_HEAP_BYTES + writer.estimateHeapBytes());
+    if (archive.length() > Archive.ARCHIVE_BYTES_MAX || parts.size() > BundleFiles.FILES_MAX) {
+      throw tooManyBytesException();
+    }
+    return archive;
+  }
+
+  private static RefusedException tooManyBytesException() {
+    return new RefusedException(
+        RefusalCodes.TOO_MUCH,
+        Sentence.of(
+            "reply.bundle-too-many-bytes",
+            BundleFiles.TOTAL_BYTES_MAX >> 20,
+            BundleFiles.FILE_BYTES_MAX >> 20));
   }
 
   /**
@@ -144,11 +185,14 @@ public final class BundleExport {
         .toList();
   }
 
-  private static byte[] buildInclusionProof(LogStore log, Note checkpointNote, long index)
+  private static BundlePart measureInclusionProof(LogStore log, Note checkpointNote, long index)
       throws IOException {
-    return TlogProof.of(index, log.inclusion(index, checkpointSize(checkpointNote)), checkpointNote)
-        .withExtra(log.entry(index))
-        .bytes();
+    long size = checkpointSize(checkpointNote);
+    return PartStreams.measure(sink ->
+        sink.accept(
+            TlogProof.of(index, log.inclusion(index, size), checkpointNote)
+                .withExtra(log.entry(index))
+                .bytes()));
   }
 
   private static long checkpointSize(Note checkpointNote) {
@@ -209,18 +253,26 @@ public final class BundleExport {
     }
   }
 
-  /** Adds the incident's sealed evidence files that this node holds, named by digest. */
-  private void addEvidenceFiles(
-      IncidentFile incidentFile, SortedMap<String, byte[]> contentByFileName) throws IOException {
+  /**
+   * Returns the incident's sealed evidence files that this node holds. If they alone are too large
+   * for a bundle, the export is refused before any of them is read.
+   */
+  private Set<Path> findEvidenceFiles(IncidentFile incidentFile) throws IOException {
+    Set<Path> files = new TreeSet<>();
+    long totalBytes = 0;
     for (Exhibit each : incidentFile.exhibits()) {
       if (each.content() instanceof IncidentBody.Evidence evidence) {
-        String digest = evidence.digest().hex();
-        Path sealedFile = evidenceFilesFolder.resolve(digest);
-        if (Files.exists(sealedFile) && Files.size(sealedFile) <= BundleFiles.FILE_BYTES_MAX) {
-          contentByFileName.put(
-              BundleFiles.evidenceFileName(digest), Files.readAllBytes(sealedFile));
+        Path file = evidenceFilesFolder.resolve(evidence.digest().hex());
+        if (Files.exists(file)
+            && Files.size(file) <= BundleFiles.FILE_BYTES_MAX
+            && files.add(file)) {
+          totalBytes += Files.size(file);
         }
       }
     }
+    if (totalBytes > Archive.ARCHIVE_BYTES_MAX) {
+      throw tooManyBytesException();
+    }
+    return files;
   }
 }

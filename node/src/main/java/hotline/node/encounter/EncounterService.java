@@ -54,10 +54,8 @@ public final class EncounterService implements EncounterApi {
     }
   }
 
-  /** Builds one table at a time, because a large one takes tens of megabytes. */
   @Override
-  public synchronized byte[] exportEncounters(
-      String from, String to, String kind, boolean own, String cell) {
+  public byte[] exportEncounters(String from, String to, String kind, boolean own, String cell) {
     var selection = EncounterSelection.parse(from, to, kind, own, cell, clock.instant());
     var table = new EncounterTable();
     try {

@@ -9,6 +9,7 @@ import hotline.api.view.traffic.EncounterViews.EncounterTimes;
 import hotline.api.view.traffic.EncounterViews.EncounterTotals;
 import hotline.api.view.traffic.EncounterViews.LoggedEncounter;
 import hotline.node.base.Micros;
+import hotline.node.base.RequestMemory;
 import hotline.node.store.NodeDatabase;
 import hotline.safetynet.boundary.SeenCrossing;
 import hotline.safetynet.danger.Danger;
@@ -211,6 +212,10 @@ public final class EncounterStore {
     if (!newest(selection, EncounterViews.CSV_ROWS_MAX, 1).isEmpty()) {
       throw new BadInput("encounters.error.many", EncounterViews.CSV_ROWS_MAX);
     }
+    long storedBytes =
+        select(selection, "SELECT SUM(LENGTH(json))" + SELECTED, row -> row.getLong(1)).getFirst();
+    // The stored rows and the growing table are in memory together.
+    RequestMemory.reserveInTurn(2 * storedBytes);
     List<byte[]> rows = new ArrayList<>(newest(selection, 0, EncounterViews.CSV_ROWS_MAX));
     while (!rows.isEmpty()) {
       table.add(parse(rows.removeLast()));

@@ -6,6 +6,7 @@ import hotline.api.query.KeyApi;
 import hotline.api.query.LineApi;
 import hotline.api.query.Past;
 import hotline.api.view.BundleFile;
+import hotline.api.view.Content;
 import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.casefile.FileSort;
 import hotline.node.peer.PeerEndpoints;
@@ -103,7 +104,7 @@ public final class RandomLineApi {
       return cannedKeys;
     }
     if (method.getReturnType() == BundleFile.class) {
-      return new BundleFile("incident \"I\".zip", chance.bytes(9));
+      return new BundleFile("incident \"I\".zip", Content.of(chance.bytes(9)));
     }
 
     if (method.getReturnType() == Past.class) {
@@ -156,6 +157,9 @@ public final class RandomLineApi {
     }
     if (type == long.class || type == Long.class) {
       return chance.between(-180_000_000_000L, 180_000_000_000L);
+    }
+    if (type == Content.class) {
+      return Content.of(chance.bytes(9));
     }
     if (type == byte[].class) {
       return chance.bytes(9);

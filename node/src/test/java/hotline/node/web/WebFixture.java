@@ -4,6 +4,7 @@ import hotline.api.access.Rights;
 import hotline.api.page.OwnAccount;
 import hotline.api.page.Pages;
 import hotline.api.request.Right;
+import hotline.api.view.Content;
 import hotline.node.config.SiteConfig;
 import hotline.node.officer.OfficerSigner;
 import hotline.node.web.http.ServerConfig;
@@ -137,7 +138,12 @@ public final class WebFixture implements AutoCloseable {
               + request.kept();
       byte[] body = echo.getBytes(StandardCharsets.UTF_8);
       return new Response(
-          200, "text/plain", body, null, Map.of("post", "ops"), sentResponseCount::incrementAndGet);
+          200,
+          "text/plain",
+          Content.of(body),
+          null,
+          Map.of("post", "ops"),
+          sentResponseCount::incrementAndGet);
     }
 
     @Override

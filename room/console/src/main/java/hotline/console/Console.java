@@ -13,6 +13,7 @@ import hotline.api.query.Past;
 import hotline.api.query.TodoApi;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.Right;
+import hotline.api.view.Content;
 import hotline.api.view.MessagingViews;
 import hotline.atlas.BaseMap;
 import hotline.console.admin.AdminForms;
@@ -157,7 +158,7 @@ public final class Console implements Pages {
       return new Response(
           status,
           redisplayed.mediaType(),
-          redisplayed.body(),
+          redisplayed.content(),
           null,
           Map.of(),
           redisplayed.afterSent());
@@ -203,7 +204,7 @@ public final class Console implements Pages {
     return switch (new Routes(page, assets).resolveRequestPath().orElse(null)) {
       case null -> renderNotFound(page);
       case RouteResult.Page found -> renderInFrame(page, 200, found);
-      case RouteResult.Download file -> Response.of(200, file.mediaType(), file.bytes());
+      case RouteResult.Download file -> Response.of(200, file.mediaType(), file.content());
       case RouteResult.RefusedDownload no ->
           Response.of(
               409,
@@ -238,7 +239,7 @@ public final class Console implements Pages {
             new RouteResult.Page(title, found.menuPath(), found.main())
                 .withFrameSettings(frame -> frame.withReplayBanner(banner)));
       }
-      case RouteResult.Download file -> Response.of(200, file.mediaType(), file.bytes());
+      case RouteResult.Download file -> Response.of(200, file.mediaType(), file.content());
       case null, default -> renderNotFound(page);
     };
   }
@@ -280,7 +281,7 @@ public final class Console implements Pages {
             : () ->
                 shown.forEach(message -> api.submit(new MessageRequest.Displayed(message, post)));
     byte[] body = page.getBytes(StandardCharsets.UTF_8);
-    return new Response(status, HTML_MEDIA_TYPE, body, null, Map.of(), after);
+    return new Response(status, HTML_MEDIA_TYPE, Content.of(body), null, Map.of(), after);
   }
 
   private Response renderNotFound(PageContext page) {

@@ -303,7 +303,10 @@ final class Routes {
       return page.api()
           .sealedFiles()
           .sealedContent(exhibit)
-          .map(bytes -> new RouteResult.Download("application/octet-stream", bytes));
+          .map(content -> new RouteResult.Download("application/octet-stream", content));
+    } catch (RefusedException refused) {
+      return Optional.of(
+          new RouteResult.RefusedDownload("/incidents", FormResult.of(refused.reply())));
     } catch (IOException e) {
       String sentence = page.text("evidence.unreadable").toPlainText();
       return Optional.of(
@@ -338,6 +341,8 @@ final class Routes {
     } catch (BadInput e) {
       return new RouteResult.RefusedDownload(
           "/notices/import", FormResult.refused(RefusalCodes.NOT_UNDERSTOOD, e.sentence()));
+    } catch (RefusedException refused) {
+      return new RouteResult.RefusedDownload("/notices/import", FormResult.of(refused.reply()));
     }
   }
 
@@ -345,7 +350,7 @@ final class Routes {
     String back = "/incidents/" + incident;
     try {
       return new RouteResult.Download(
-          "application/zip", page.api().bundles().exportIncident(incident).bytes());
+          "application/zip", page.api().bundles().exportIncident(incident).content());
     } catch (RefusedException refused) {
       return new RouteResult.RefusedDownload(back, FormResult.of(refused.reply()));
     } catch (IOException e) {

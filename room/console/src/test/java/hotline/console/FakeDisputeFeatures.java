@@ -5,6 +5,7 @@ import hotline.api.Reply;
 import hotline.api.query.CaseworkApi;
 import hotline.api.request.TermsRequest;
 import hotline.api.view.BundleFile;
+import hotline.api.view.Content;
 import hotline.api.view.TermsViews;
 import hotline.api.view.casefile.BreachClaimViews;
 import hotline.api.view.casefile.CaseViews;
@@ -239,7 +240,7 @@ public abstract class FakeDisputeFeatures extends FakeTrafficFeatures {
   }
 
   @Override
-  public Optional<byte[]> sealedContent(String item) {
+  public Optional<Content> sealedContent(String item) {
     return Optional.empty();
   }
 
@@ -254,6 +255,6 @@ public abstract class FakeDisputeFeatures extends FakeTrafficFeatures {
       throw new RefusedException(
           "bundle-missing", Sentence.verbatim("A sealed thing is not kept here."));
     }
-    return new BundleFile(incident + ".zip", new byte[] {'P', 'K'});
+    return new BundleFile(incident + ".zip", Content.of(new byte[] {'P', 'K'}));
   }
 }

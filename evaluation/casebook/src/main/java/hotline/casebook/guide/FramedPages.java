@@ -3,6 +3,7 @@ package hotline.casebook.guide;
 import hotline.api.access.Rights;
 import hotline.api.page.Pages;
 import hotline.api.request.Request;
+import hotline.api.view.Content;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
@@ -62,7 +63,12 @@ public final class FramedPages implements Pages {
     String html = new String(page.body(), StandardCharsets.UTF_8);
     byte[] body = html.replace("</head>", script + "</head>").getBytes(StandardCharsets.UTF_8);
     return new Response(
-        page.status(), page.mediaType(), body, page.location(), page.keep(), page.afterSent());
+        page.status(),
+        page.mediaType(),
+        Content.of(body),
+        page.location(),
+        page.keep(),
+        page.afterSent());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package hotline.casebook.guide;
 
+import hotline.api.view.Content;
 import hotline.node.web.LoopbackServer;
 import hotline.node.web.http.WebRequest;
 import hotline.node.web.http.WebResponse;
@@ -180,7 +181,7 @@ public final class GuidePage implements AutoCloseable {
     List<RoomView> views = rooms.stream().map(FramedRoom::view).toList();
     WebResponse json = WebResponse.json(200, new PageState(title, parts, views, now));
     return now.stage() == Playback.Stage.CLOSED
-        ? new WebResponse(200, json.mediaType(), json.body(), Map.of(), closingSeen::countDown)
+        ? new WebResponse(200, json.mediaType(), json.content(), Map.of(), closingSeen::countDown)
         : json;
   }
 
@@ -198,7 +199,11 @@ public final class GuidePage implements AutoCloseable {
     }
     opened = true;
     return new WebResponse(
-        200, "text/html; charset=utf-8", GuideFiles.read("guide.html"), headers, () -> {});
+        200,
+        "text/html; charset=utf-8",
+        Content.of(GuideFiles.read("guide.html")),
+        headers,
+        () -> {});
   }
 
   /**

@@ -22,6 +22,7 @@ import hotline.line.body.MessageBody;
 import hotline.line.party.PartyTerms;
 import hotline.node.account.Accounts;
 import hotline.node.account.AuditLog;
+import hotline.node.base.RequestMemory;
 import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.peer.PeerTransport;
 import hotline.node.service.common.ServiceContext;
@@ -61,6 +62,9 @@ import org.slf4j.LoggerFactory;
  * <p>This class is thread-safe.
  */
 public final class CallService implements CallApi {
+  /** The memory for a byte of a recording while it is parsed and copied into an export. */
+  private static final int HEAP_BYTES_PER_RECORDED_BYTE = 6;
+
   private static final Logger LOG = LoggerFactory.getLogger(CallService.class);
   private static final String RECORDINGS_FOLDER_NAME = "calls";
   private static final Pattern PAGE_ID_PATTERN = Pattern.compile("[A-Za-z0-9_-]{8,64}");
@@ -221,6 +225,7 @@ public final class CallService implements CallApi {
     }
     StatementId id = parseId(call.id());
     CallArchive archive = switchboard.archive();
+    reserveMemoryFor(call);
     synchronized (attachmentLock) {
       CaseViews.Incident incident = requireIncident(incidentName);
       String reference = incident.reference();
@@ -290,7 +295,7 @@ public final class CallService implements CallApi {
   @Override
   public byte[] exportCallAudio(String id, @Nullable Integer channel, Visitor listener)
       throws IOException {
-    StatementId call = requireRightToListen(id, listener);
+    StatementId call = admitExport(id, listener);
     byte[] audio = switchboard.archive().exportAudio(call, channel);
     audit("recording-played", id, listener);
     return audio;
@@ -298,14 +303,14 @@ public final class CallService implements CallApi {
 
   @Override
   public byte[] exportCallProof(String id, Visitor listener) throws IOException {
-    byte[] proof = switchboard.archive().exportProof(requireRightToListen(id, listener));
+    byte[] proof = switchboard.archive().exportProof(admitExport(id, listener));
     audit("recording-exported", id, listener);
     return proof;
   }
 
   @Override
   public byte[] exportCallProofPackage(String id, Visitor listener) throws IOException {
-    StatementId call = requireRightToListen(id, listener);
+    StatementId call = admitExport(id, listener);
     Optional<Sentence> recordClosed = api.get().urgentOnly();
     if (recordClosed.isPresent()) {
       throw new RefusedException(RefusalCodes.URGENT_ONLY, recordClosed.get());
@@ -320,12 +325,21 @@ public final class CallService implements CallApi {
     return ViewContext.parseStatementId(id).map(switchboard.archive()::reception).orElse(List.of());
   }
 
-  private StatementId requireRightToListen(String id, Visitor listener) {
-    if (!Rights.mayListen(listener, requireCall(id))) {
+  /** Checks the right to listen, and waits for the memory in which the export is built. */
+  private StatementId admitExport(String id, Visitor listener) {
+    VoiceCall call = requireCall(id);
+    if (!Rights.mayListen(listener, call)) {
       audit("recording-refused", id, listener);
       throw new RefusedException(RefusalCodes.NOT_YOUR_CALL, Sentence.of("voice.refused.listen"));
     }
+    reserveMemoryFor(call);
     return parseId(id);
+  }
+
+  private static void reserveMemoryFor(VoiceCall call) {
+    CallViews.CallRecording recording = call.recording();
+    RequestMemory.reserveInTurn(
+        recording == null ? 0 : HEAP_BYTES_PER_RECORDED_BYTE * recording.bytes());
   }
 
   private void audit(String event, String id, Visitor listener) {

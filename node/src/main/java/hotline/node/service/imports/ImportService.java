@@ -9,6 +9,7 @@ import hotline.api.view.FlightViews;
 import hotline.formats.AirspaceFile;
 import hotline.formats.AirspaceItem;
 import hotline.line.terms.Terms;
+import hotline.node.base.RequestMemory;
 import hotline.node.details.EnteredFlightStore;
 import hotline.node.service.common.LineArea;
 import hotline.node.service.common.ViewContext;
@@ -33,7 +34,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * file's properties to the fields of a notice are stored on disk. This class is thread-safe.
  */
 public final class ImportService implements ImportApi {
+  private static final long HEAP_BYTES_PER_EXPORTED_FLIGHT = 4_096;
   private static final int CACHED_FILES_MAX = 8;
   private static final long CACHED_FILES_HEAP_BYTES_MAX = Runtime.getRuntime().maxMemory() / 6;
 
@@ -102,7 +103,6 @@ public final class ImportService implements ImportApi {
   private final ViewContext context;
   private final Supplier<List<FlightViews.Notice>> noticesSupplier;
   private final MappingStore mappingStore;
-  private final Semaphore parsePermit = new Semaphore(1);
 
   /**
    * The imported files that are held in memory, by ID. This map and {@code mappingStore} are
@@ -127,17 +127,11 @@ public final class ImportService implements ImportApi {
 
   @Override
   public ImportedFile importFile(byte[] bytes) {
-    if (!parsePermit.tryAcquire()) {
-      throw new BadInput("import.busy");
-    }
-    try {
-      String id = hashHex(bytes);
-      lastReading = null;
-      cacheImportedFile(id, parse(bytes));
-      return new ImportedFile(id);
-    } finally {
-      parsePermit.release();
-    }
+    RequestMemory.reserveInTurn(bytes.length + CACHED_FILES_HEAP_BYTES_MAX);
+    String id = hashHex(bytes);
+    lastReading = null;
+    cacheImportedFile(id, parse(bytes));
+    return new ImportedFile(id);
   }
 
   private static CachedFile parse(byte[] bytes) {
@@ -200,7 +194,9 @@ public final class ImportService implements ImportApi {
   public byte[] exportDay(String day) {
     try {
       LocalDate date = day.equals("all") ? null : LocalDate.parse(day);
+      RequestMemory.reserveInTurn(0);
       SpreadsheetReview.Environment line = flights.environment();
+      RequestMemory.reserveInTurn(HEAP_BYTES_PER_EXPORTED_FLIGHT * line.flights().size());
       return DayExport.export(
           line.flights(), line.conflicts(), date, line.input(), context.config().urgentProfile());
     } catch (DateTimeParseException e) {

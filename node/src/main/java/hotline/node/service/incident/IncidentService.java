@@ -5,6 +5,7 @@ import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.query.NodeQueries;
 import hotline.api.request.IncidentRequest;
+import hotline.api.view.Content;
 import hotline.line.Outcome;
 import hotline.line.body.Body;
 import hotline.line.body.EventTime;
@@ -160,7 +161,7 @@ public final class IncidentService implements NodeQueries.SealedFileQueries {
   }
 
   @Override
-  public Optional<byte[]> sealedContent(String exhibitId) throws IOException {
+  public Optional<Content> sealedContent(String exhibitId) throws IOException {
     Optional<Exhibit> exhibit =
         ViewContext.parseStatementId(exhibitId.strip().toLowerCase(Locale.ROOT))
             .flatMap(this::findExhibit);

@@ -1,8 +1,12 @@
 package hotline.node.service.incident;
 
+import hotline.api.view.Content;
+import hotline.line.evidence.bundle.BundleFiles;
+import hotline.line.evidence.bundle.BundlePart;
+import hotline.node.base.RequestMemory;
+import hotline.node.bundle.PartStreams;
 import hotline.node.store.StoredFiles;
 import hotline.record.merkle.Hash;
-import hotline.record.merkle.Merkle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +22,11 @@ import java.util.Optional;
 public final class SealedFiles {
   /** The name of the subfolder of the node's data folder that holds the sealed files. */
   private static final String FOLDER_NAME = "sealed";
+
+  /**
+   * The largest file that is read without waiting for a turn, such as a track that a page draws.
+   */
+  private static final int SMALL_FILE_BYTES_MAX = 1 << 20;
 
   private final Path folder;
 
@@ -45,20 +54,23 @@ public final class SealedFiles {
   }
 
   /**
-   * Returns the content of the file with this digest and length, if it is stored here.
+   * Returns the content of the file with this digest and length, if it is stored here. The file is
+   * read once to check it, and again when the content is written.
    *
    * @throws IOException if the file cannot be read or no longer matches its digest
    */
-  Optional<byte[]> readContent(Hash digest, long lengthBytes) throws IOException {
+  Optional<Content> readContent(Hash digest, long lengthBytes) throws IOException {
     if (storedAt(digest, lengthBytes).isEmpty()) {
       return Optional.empty();
     }
-    byte[] content = Files.readAllBytes(folder.resolve(digest.hex()));
-    if (!Merkle.plain(content).equals(digest)) {
-      throw new IOException(
-          FOLDER_NAME + "/" + digest.hex() + " no longer matches its sealed digest");
+    if (lengthBytes > BundleFiles.FILE_BYTES_MAX) {
+      return Optional.empty();
     }
-    return Optional.of(content);
+    if (lengthBytes > SMALL_FILE_BYTES_MAX) {
+      RequestMemory.reserveInTurn(0);
+    }
+    BundlePart file = PartStreams.measureSealedFile(folder.resolve(digest.hex()));
+    return Optional.of(Content.of(file.length(), 0, out -> PartStreams.copy(file, out)));
   }
 
   /** Returns the length of the file with this digest, if it is stored here. */

@@ -1,6 +1,5 @@
 package hotline.node.service.notice;
 
-import hotline.airspace.Cells;
 import hotline.airspace.Circle;
 import hotline.airspace.Extent;
 import hotline.airspace.Footprint;
@@ -44,7 +43,6 @@ import hotline.record.cbor.Decoded;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -92,16 +90,22 @@ public final class NoticeService implements LineQueries.NoticeQueries {
   public List<FlightViews.Notice> notices(boolean includeEnded) {
     Optional<Terms> terms = context.terms();
     Instant now = context.view().instant();
-    List<FlightViews.Notice> views = new ArrayList<>();
+    List<CompactViews.Listed> listed = new ArrayList<>();
     for (Notice each : context.read(state -> List.copyOf(state.notices().liveNotices()))) {
-      views.add(toView(each, terms, now));
+      listed.add(
+          new CompactViews.Listed(
+              Micros.toInstant(each.startUs()),
+              each.entity().hex(),
+              () -> toView(each, terms, now)));
     }
     if (includeEnded) {
-      endedNotices().forEach(each -> endedNoticeView(each, terms, now).ifPresent(views::add));
+      for (EndedNotice each : endedNotices()) {
+        endedNoticeView(each, terms, now)
+            .ifPresent(view ->
+                listed.add(new CompactViews.Listed(view.start(), view.entity(), () -> view)));
+      }
     }
-    views.sort(
-        Comparator.comparing(FlightViews.Notice::start).thenComparing(FlightViews.Notice::entity));
-    return views;
+    return CompactViews.soonestFirst(listed);
   }
 
   @Override
@@ -288,10 +292,8 @@ public final class NoticeService implements LineQueries.NoticeQueries {
         volumes.entrySet().stream()
             .map(each -> toVolumeView(each.getKey(), each.getValue()))
             .toList(),
-        notice.extents().stream()
-            .flatMap(extent -> LongStream.of(extent.cells().ids()).mapToObj(Cells::token))
-            .distinct()
-            .toList(),
+        CompactViews.cellTokens(
+            notice.extents().stream().flatMapToLong(extent -> LongStream.of(extent.cells().ids()))),
         conflictCount,
         notice.disputes().stream()
             .filter(each -> each.mode() == notice.mode())

@@ -15,6 +15,7 @@ import hotline.line.disclosure.Document;
 import hotline.line.evidence.bundle.PositionEvidence;
 import hotline.node.base.Loop;
 import hotline.node.base.Micros;
+import hotline.node.base.RequestMemory;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.service.terms.RulesService;
 import hotline.node.store.NodeDatabase;
@@ -43,6 +44,9 @@ import org.slf4j.LoggerFactory;
  * thread-safe.
  */
 public final class PositionService implements PositionApi, Closeable {
+  /** The memory for a byte of an exported report, and for its copies in Base64. */
+  private static final int HEAP_BYTES_PER_EXPORTED_BYTE = 7;
+
   private static final Logger LOG = LoggerFactory.getLogger(PositionService.class);
 
   private final SharingContext context;
@@ -271,8 +275,12 @@ public final class PositionService implements PositionApi, Closeable {
     }
     try {
       Instant start = Instant.parse(from);
-      return PositionEvidence.write(
-          history.reportsOf(party, start, start.plus(Duration.ofMinutes(minutes))));
+      RequestMemory.reserveInTurn(0);
+      List<byte[]> reports =
+          history.reportsOf(party, start, start.plus(Duration.ofMinutes(minutes)));
+      RequestMemory.reserveInTurn(
+          HEAP_BYTES_PER_EXPORTED_BYTE * reports.stream().mapToLong(each -> each.length).sum());
+      return PositionEvidence.write(reports);
     } catch (DateTimeException | ArithmeticException _) {
       throw new BadInput("clause.error.form", "2026-03-01T10:15:00Z");
     } catch (IOException e) {

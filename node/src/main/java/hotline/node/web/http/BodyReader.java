@@ -1,11 +1,15 @@
 package hotline.node.web.http;
 
 import hotline.api.RefusalCodes;
+import hotline.api.RefusedException;
 import hotline.line.evidence.bundle.BundleFiles;
+import hotline.node.base.RequestMemory;
 import io.helidon.http.RequestException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Reads request bodies up to a size limit. Memory is allocated only for bytes that have arrived.
@@ -24,18 +28,29 @@ public final class BodyReader {
   private static final int MEMORY_BYTES_PER_TEXT_BYTE = 16;
 
   /**
-   * The bytes of memory that each byte of a file needs while it is read, extracted from its form
-   * and stored.
+   * The bytes of memory that each byte of a file needs. There are two copies while its pieces are
+   * joined, and again while it is extracted from its form.
    */
-  private static final int MEMORY_BYTES_PER_FILE_BYTE = 3;
+  private static final int MEMORY_BYTES_PER_FILE_BYTE = 2;
+
+  /** The memory for a byte of JSON at worst, which is a list of empty objects. */
+  private static final int MEMORY_BYTES_PER_JSON_BYTE = 56;
+
+  private static final int PIECE_BYTES = 8_192;
 
   private BodyReader() {}
 
   /**
-   * Reads a JSON or form body, and refuses it if it exceeds {@code maxBytes} or arrives too slowly.
+   * Reads a form or a peer's call, and refuses it if it exceeds {@code maxBytes} or arrives too
+   * slowly.
    */
   public static byte[] read(WebRequest request, int maxBytes) {
     return read(request, maxBytes, MEMORY_BYTES_PER_TEXT_BYTE);
+  }
+
+  /** Reads the JSON body of a request to the API. */
+  static byte[] readJson(WebRequest request) {
+    return read(request, TEXT_BODY_BYTES_MAX, MEMORY_BYTES_PER_JSON_BYTE);
   }
 
   /** Reads a body that is a file, or a form that contains one. */
@@ -43,27 +58,42 @@ public final class BodyReader {
     return read(request, maxBytes, MEMORY_BYTES_PER_FILE_BYTE);
   }
 
+  /**
+   * Returns the memory for a file's second copy to the budget. Otherwise, files that wait their
+   * turn could leave no memory for the one whose turn it is.
+   */
+  public static void retainOneCopy(byte[] file) {
+    if (file.length > TEXT_BODY_BYTES_MAX) {
+      RequestMemory.current().resize(file.length);
+    }
+  }
+
   private static byte[] read(WebRequest request, int maxBytes, int memoryBytesPerBodyByte) {
     if (contentLength(request) > maxBytes) {
       throw tooLargeException(maxBytes);
     }
     InputStream body = request.body().open(maxBytes, memoryBytesPerBodyByte);
-    var all = new ByteArrayOutputStream();
-    byte[] buffer = new byte[8_192];
-    for (int n = readChunk(body, buffer); n >= 0; n = readChunk(body, buffer)) {
-      if (all.size() + n > maxBytes) {
+    List<byte[]> pieces = new ArrayList<>();
+    int length = 0;
+    byte[] piece;
+    do {
+      piece = readPiece(body, Math.min(PIECE_BYTES, maxBytes + 1 - length));
+      pieces.add(piece);
+      length += piece.length;
+      if (length > maxBytes) {
         throw tooLargeException(maxBytes);
       }
-      all.write(buffer, 0, n);
-    }
-    return all.toByteArray();
+    } while (piece.length == PIECE_BYTES);
+    ByteBuffer all = ByteBuffer.allocate(length);
+    pieces.forEach(all::put);
+    return all.array();
   }
 
   /** Reads the next bytes, and translates the server's various exceptions into error responses. */
-  private static int readChunk(InputStream body, byte[] buffer) {
+  private static byte[] readPiece(InputStream body, int maxBytes) {
     try {
-      return body.read(buffer);
-    } catch (Problem.ProblemException e) {
+      return body.readNBytes(maxBytes);
+    } catch (Problem.ProblemException | RefusedException e) {
       throw e;
     } catch (NumberFormatException | RequestException malformedChunk) {
       throw Problem.malformedHttp(400).toException();

@@ -3,6 +3,8 @@ package hotline.node.web.http;
 import hotline.api.RecordUnavailableException;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
+import hotline.api.view.Content;
+import hotline.node.base.RequestMemory;
 import hotline.node.config.TrustedProxies;
 import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
@@ -30,6 +32,12 @@ public final class HttpAdapter {
 
   private static final byte[] EMPTY_BODY = {};
 
+  /**
+   * The maximum size of a response that is exempt from the memory budget, so that alarms and
+   * ordinary pages are served even when the budget is exhausted.
+   */
+  private static final int SMALL_RESPONSE_BYTES_MAX = 256 << 10;
+
   private HttpAdapter() {}
 
   /**
@@ -41,7 +49,7 @@ public final class HttpAdapter {
       ServerResponse response,
       Function<ServerRequest, Optional<WebResponse>> handler) {
     RequestReader reader = RequestReader.current();
-    try {
+    try (RequestMemory _ = RequestMemory.open(RequestMemory.Budget.PROCESS)) {
       Optional<WebResponse> result = runHandler(request, handler);
       if (reader.isUpgraded()) {
         throw new CloseConnectionException("the WebSocket has been closed");
@@ -65,9 +73,9 @@ public final class HttpAdapter {
       ServerResponse response,
       Function<ServerRequest, WebResponse> handler) {
     RequestReader reader = RequestReader.current();
-    try {
+    try (RequestMemory _ = RequestMemory.open(RequestMemory.Budget.PROCESS)) {
       WebResponse webResponse = runHandler(request, handler.andThen(Optional::of)).orElseThrow();
-      if (webResponse.body().length > 0) {
+      if (webResponse.content().length() > 0) {
         response.header("Content-Type", webResponse.mediaType());
       }
       send(request, response, webResponse, reader);
@@ -79,7 +87,9 @@ public final class HttpAdapter {
   private static Optional<WebResponse> runHandler(
       ServerRequest request, Function<ServerRequest, Optional<WebResponse>> handler) {
     try {
-      return handler.apply(request);
+      Optional<WebResponse> result = handler.apply(request);
+      result.ifPresent(each -> reserveMemoryForSending(request, each.content()));
+      return result;
     } catch (Problem.ProblemException e) {
       return Optional.of(WebResponse.problem(e.problem()));
     } catch (RecordUnavailableException e) {
@@ -87,7 +97,7 @@ public final class HttpAdapter {
           WebResponse.problem(
               Problem.of(503, RefusalCodes.URGENT_ONLY, String.valueOf(e.getMessage()))));
     } catch (RefusedException e) {
-      return Optional.of(WebResponse.problem(Problem.fromRefusedReply(e.reply())));
+      return Optional.of(WebResponse.problem(Problem.fromRefusal(e)));
     } catch (RuntimeException e) {
       LOG.error("could not answer {} {}", request.prologue().method(), e.toString(), e);
       return Optional.of(
@@ -96,6 +106,21 @@ public final class HttpAdapter {
                   500,
                   RefusalCodes.INTERNAL,
                   "The node failed to answer. See its log for the cause.")));
+    }
+  }
+
+  /**
+   * Reserves the memory that a response occupies while a slow client reads it. Only a GET is
+   * refused for lack of memory, because any other request has already taken effect.
+   */
+  private static void reserveMemoryForSending(ServerRequest request, Content content) {
+    if (content.heapBytes() <= SMALL_RESPONSE_BYTES_MAX) {
+      return;
+    }
+    if (request.prologue().method().equals(Method.GET)) {
+      RequestMemory.current().resize(content.heapBytes());
+    } else {
+      boolean _ = RequestMemory.current().tryResize(content.heapBytes());
     }
   }
 
@@ -146,9 +171,14 @@ public final class HttpAdapter {
       ServerResponse response,
       WebResponse webResponse,
       RequestReader reader) {
-    // Release the request's memory reservation before responding. The client may send its next body
-    // as soon as it has the response, while the rest of a refused body is still being discarded.
-    reader.releaseMemory();
+    Content content = webResponse.content();
+    RequestMemory memory = RequestMemory.current();
+    memory.endTurn();
+    if (content.heapBytes() <= SMALL_RESPONSE_BYTES_MAX) {
+      // The client may send its next body as soon as it has the response, while the rest of a
+      // refused body is still being discarded.
+      memory.resize(0);
+    }
     response.status(Status.create(webResponse.status()));
     webResponse
         .headers()
@@ -159,13 +189,16 @@ public final class HttpAdapter {
       // is. An HTTP/1.0 client expects the connection to be closed.
       response.header(HeaderValues.CONNECTION_CLOSE);
     }
-    reader.startResponseTimeout(webResponse.body().length);
+    reader.startResponseTimeout(content.length());
     if (request.prologue().method().equals(Method.HEAD)) {
-      response.contentLength(webResponse.body().length);
+      response.contentLength(content.length());
       response.send(EMPTY_BODY);
+    } else if (content.length() <= ResponseStream.PIECE_BYTES) {
+      response.send(content.toByteArray());
     } else {
-      response.send(webResponse.body());
+      ResponseStream.send(content, response, reader);
     }
+    memory.close();
     try {
       webResponse.afterSent().run();
     } catch (RuntimeException e) {

@@ -1,9 +1,11 @@
 package hotline.node.web.http;
 
 import hotline.api.RefusalCodes;
+import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.line.rule.Refusals;
 import hotline.record.statement.ChainVerdict;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +70,22 @@ public record Problem(
         reply.code(),
         reply.id(),
         reply.index());
+  }
+
+  /** Returns the problem for a refusal that was thrown, which may be for lack of memory. */
+  static Problem fromRefusal(RefusedException refusal) {
+    return memoryStatus(refusal)
+        .map(status -> of(status, refusal.code(), refusal.reply().sentence().toString()))
+        .orElseGet(() -> fromRefusedReply(refusal.reply()));
+  }
+
+  /** Returns the status of a refusal that is due to the node's load or memory. */
+  public static Optional<Integer> memoryStatus(RefusedException refusal) {
+    return switch (refusal.code()) {
+      case RefusalCodes.BUSY -> Optional.of(503);
+      case RefusalCodes.TOO_LARGE_FOR_MEMORY -> Optional.of(413);
+      default -> Optional.empty();
+    };
   }
 
   private static String titleForStatus(int status) {

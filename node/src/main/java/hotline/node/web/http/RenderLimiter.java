@@ -3,14 +3,17 @@ package hotline.node.web.http;
 import hotline.api.RefusalCodes;
 import hotline.api.auth.Visitor;
 import hotline.api.request.Right;
+import hotline.node.base.RequestMemory;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
  * Limits how many pages and lists are rendered concurrently, because a STOP would otherwise wait
  * behind all of them. Users who may acknowledge alarms have their own permits, so they never wait
- * for other users.
+ * for other users. A request that turns out to be {@linkplain RequestMemory large} gives up its
+ * permit, so no page waits for an export.
  */
 public final class RenderLimiter {
   private static final int CONCURRENT_RENDERS_MAX = 4;
@@ -31,10 +34,18 @@ public final class RenderLimiter {
       Thread.currentThread().interrupt();
       throw Problem.newException(503, RefusalCodes.STOPPING, "The node is shutting down.");
     }
+    AtomicBoolean isHeld = new AtomicBoolean(true);
+    Runnable release =
+        () -> {
+          if (isHeld.getAndSet(false)) {
+            permits.release();
+          }
+        };
     try {
+      RequestMemory.current().beforeWaiting(release);
       return renderer.get();
     } finally {
-      permits.release();
+      release.run();
     }
   }
 }

@@ -1,6 +1,6 @@
 package hotline.node.web.http;
 
-import hotline.api.RefusalCodes;
+import hotline.node.base.RequestMemory;
 import hotline.node.peer.LinkLimits;
 import hotline.node.tls.ConnectionLimiter;
 import io.helidon.common.buffers.DataReader;
@@ -17,7 +17,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -28,11 +27,6 @@ import java.util.concurrent.locks.LockSupport;
  * connection's thread.
  */
 public final class RequestReader {
-  /** The memory that all large request bodies together may use, in KiB. It is half of the heap. */
-  private static final int MEMORY_BUDGET_KIB = (int) (Runtime.getRuntime().maxMemory() / 2 / 1024);
-
-  private static final Semaphore FREE_MEMORY_PERMITS_KIB = new Semaphore(MEMORY_BUDGET_KIB);
-
   /**
    * The maximum size in bytes of a request body that is exempt from the shared memory budget. The
    * exemption ensures that a STOP is accepted even when the budget is exhausted.
@@ -73,6 +67,12 @@ public final class RequestReader {
 
   private static final int RESPONSE_BYTES_PER_SECOND_MIN = 16_384;
 
+  /**
+   * How long a response may make no progress. A blocked write resumes only when about a megabyte of
+   * the socket's buffer has drained, which takes over a minute at the lowest rate.
+   */
+  private static final Duration RESPONSE_STALL_TIMEOUT = Duration.ofMinutes(2);
+
   private static final String HTTP_1_PREFIX = " HTTP/1.";
   private static final String HOST_PREFIX = "host:";
 
@@ -108,7 +108,7 @@ public final class RequestReader {
 
   private long bufferedBytes;
   private long bufferedBytesMax;
-  private int reservedMemoryKib;
+  private long responseDeadlineNs;
   private int memoryBytesPerBodyByte;
   private int headerLineCount;
   private boolean headersEnded;
@@ -303,27 +303,7 @@ public final class RequestReader {
       return;
     }
     throttleLargeBody(bytes);
-    int additionalKib = requiredMemoryKib(bufferedBytes) - reservedMemoryKib;
-    if (additionalKib > 0 && !FREE_MEMORY_PERMITS_KIB.tryAcquire(additionalKib)) {
-      throw Problem.newException(
-          503, RefusalCodes.BUSY, "The node is receiving too many large bodies. Try again.");
-    }
-    reservedMemoryKib += Math.max(0, additionalKib);
-  }
-
-  /**
-   * Returns the memory in KiB that a request body of this size needs. The request is refused if
-   * that exceeds the whole memory budget.
-   */
-  private int requiredMemoryKib(long bytes) {
-    long wantedKib = bytes * memoryBytesPerBodyByte / 1024;
-    if (wantedKib > MEMORY_BUDGET_KIB) {
-      throw Problem.newException(
-          413,
-          RefusalCodes.TOO_LARGE_FOR_MEMORY,
-          "This node has too little memory for a body of this size: start it with more (-Xmx).");
-    }
-    return (int) wantedKib;
+    RequestMemory.current().resize(bufferedBytes * memoryBytesPerBodyByte);
   }
 
   /**
@@ -343,6 +323,7 @@ public final class RequestReader {
   public void setOwner(Object owner) {
     unauthenticated = false;
     connection.setOwner(owner);
+    RequestMemory.current().setUser(owner);
   }
 
   /**
@@ -365,29 +346,33 @@ public final class RequestReader {
     memoryBytesPerBodyByte = memoryFactor;
     // Refuse at once a body whose declared length exceeds the whole memory budget, regardless of
     // what other requests are using.
-    int _ = requiredMemoryKib(Math.min(maxBytes, request.headers().contentLength().orElse(0)));
+    long declaredBytes = Math.min(maxBytes, request.headers().contentLength().orElse(0));
+    RequestMemory.current().requireWithinBudget(declaredBytes * memoryFactor);
     return request.content().inputStream();
   }
 
   /** Starts the timeout for sending a response of the given size. */
-  void startResponseTimeout(int bytes) {
-    connection.setTimeout(
+  void startResponseTimeout(long bytes) {
+    Duration transferTime =
         slowLinkAllowed
-            ? RESPONSE_TIMEOUT.plus(LinkLimits.transferTimeAtLowestRate(bytes))
-            : RESPONSE_TIMEOUT.plusSeconds(bytes / RESPONSE_BYTES_PER_SECOND_MIN));
+            ? LinkLimits.transferTimeAtLowestRate(bytes)
+            : Duration.ofSeconds(bytes / RESPONSE_BYTES_PER_SECOND_MIN);
+    responseDeadlineNs = System.nanoTime() + RESPONSE_TIMEOUT.plus(transferTime).toNanos();
+    onResponseProgress();
   }
 
-  /**
-   * Releases the memory that was reserved for the current request's body from the shared budget.
-   */
-  void releaseMemory() {
-    FREE_MEMORY_PERMITS_KIB.release(reservedMemoryKib);
-    reservedMemoryKib = 0;
+  /** Notes that a part of the response has been written, which restarts the stall timeout. */
+  void onResponseProgress() {
+    long remainingNs = responseDeadlineNs - System.nanoTime();
+    connection.setTimeout(
+        Duration.ofNanos(
+            slowLinkAllowed
+                ? remainingNs
+                : Math.min(remainingNs, RESPONSE_STALL_TIMEOUT.toNanos())));
   }
 
   /** Resets the reader after a request has been answered or abandoned. */
   void endRequest() {
-    releaseMemory();
     phase = ReadPhase.WAITING;
     connection.clearTimeout();
   }

@@ -106,7 +106,7 @@ public record Route(
     private byte[] bodyBytes() {
       byte[] bytes = cachedBody;
       if (bytes == null) {
-        bytes = BodyReader.read(request, BodyReader.TEXT_BODY_BYTES_MAX);
+        bytes = BodyReader.readJson(request);
         cachedBody = bytes;
       }
       return bytes;

@@ -1,5 +1,6 @@
 package hotline.node.web.http;
 
+import hotline.api.view.Content;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -10,18 +11,26 @@ import java.util.Map;
  * @param headers the headers in addition to those that every response has
  * @param afterSent an action to run once the response has been written to the connection
  */
-@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 public record WebResponse(
     int status,
     String mediaType,
-    byte[] body,
+    Content content,
     Map<String, List<String>> headers,
     Runnable afterSent) {
 
   private static final String RETRY_AFTER_SECONDS = "2";
 
   public static WebResponse of(int status, String mediaType, byte[] body) {
-    return new WebResponse(status, mediaType, body, Map.of(), () -> {});
+    return of(status, mediaType, Content.of(body));
+  }
+
+  public static WebResponse of(int status, String mediaType, Content content) {
+    return new WebResponse(status, mediaType, content, Map.of(), () -> {});
+  }
+
+  /** Returns the body of a response that is known to be small. */
+  public byte[] body() {
+    return content.toByteArray();
   }
 
   public static WebResponse json(int status, Object value) {
@@ -50,12 +59,12 @@ public record WebResponse(
     cookies.add(cookie);
     var extendedHeaders = new java.util.LinkedHashMap<>(headers);
     extendedHeaders.put("Set-Cookie", List.copyOf(cookies));
-    return new WebResponse(status, mediaType, body, extendedHeaders, afterSent);
+    return new WebResponse(status, mediaType, content, extendedHeaders, afterSent);
   }
 
   public WebResponse withHeader(String name, String value) {
     var extendedHeaders = new java.util.LinkedHashMap<>(headers);
     extendedHeaders.put(name, List.of(value));
-    return new WebResponse(status, mediaType, body, extendedHeaders, afterSent);
+    return new WebResponse(status, mediaType, content, extendedHeaders, afterSent);
   }
 }

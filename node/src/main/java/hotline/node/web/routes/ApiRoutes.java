@@ -147,7 +147,7 @@ public final class ApiRoutes {
     try {
       BundleFile bundle = line.bundles().exportIncident(incidentId, version);
       String name = bundle.name().replaceAll("[^A-Za-z0-9._-]", "_");
-      return WebResponse.of(200, ZIP_MEDIA_TYPE, bundle.bytes())
+      return WebResponse.of(200, ZIP_MEDIA_TYPE, bundle.content())
           .withHeader("Content-Disposition", "attachment; filename=\"" + name + "\"");
     } catch (IOException e) {
       throw Problem.newException(

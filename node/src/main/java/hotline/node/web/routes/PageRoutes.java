@@ -7,6 +7,7 @@ import hotline.api.page.OwnAccount;
 import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
 import hotline.api.request.Right;
+import hotline.api.view.Content;
 import hotline.node.web.auth.AccessGuard;
 import hotline.node.web.auth.Sessions;
 import hotline.node.web.auth.VisitorLookup;
@@ -164,7 +165,8 @@ public final class PageRoutes {
             compressIfAccepted(
                     request,
                     withSecurityHeaders(
-                        WebResponse.of(file.status(), file.mediaType(), file.body())))
+                        WebResponse.of(
+                            file.status(), file.mediaType(), sharedContent(file.content()))))
                 .withHeader("Vary", "Accept-Encoding")
                 .withHeader("Cache-Control", CACHE_INDEFINITELY))
         .orElseThrow(() -> Route.notFoundException("file"));
@@ -185,10 +187,15 @@ public final class PageRoutes {
     return new WebResponse(
             uncompressed.status(),
             uncompressed.mediaType(),
-            body,
+            sharedContent(Content.of(body)),
             uncompressed.headers(),
             uncompressed.afterSent())
         .withHeader("Content-Encoding", "gzip");
+  }
+
+  /** Marks content that all requests share, and that therefore costs each of them no memory. */
+  private static Content sharedContent(Content content) {
+    return Content.of(content.length(), 0, content::writeTo);
   }
 
   private static byte[] gzip(byte[] bytes) {
@@ -339,7 +346,9 @@ public final class PageRoutes {
       return new Multipart(readFormFields(request, BodyReader.TEXT_BODY_BYTES_MAX), null);
     }
     byte[] body = BodyReader.readFileBody(request, BodyReader.EVIDENCE_FILE_BYTES_MAX);
-    return Multipart.read(request.header().apply("Content-Type").orElse(""), body);
+    Multipart form = Multipart.read(request.header().apply("Content-Type").orElse(""), body);
+    BodyReader.retainOneCopy(body);
+    return form;
   }
 
   /** Reads the fields of a URL-encoded form. */
@@ -355,12 +364,13 @@ public final class PageRoutes {
   private WebResponse toResponse(Pages.Response pageResponse) {
     WebResponse out =
         withSecurityHeaders(
-            WebResponse.of(pageResponse.status(), pageResponse.mediaType(), pageResponse.body()));
+            WebResponse.of(
+                pageResponse.status(), pageResponse.mediaType(), pageResponse.content()));
     if (pageResponse.location() != null) {
       out = out.withHeader("Location", pageResponse.location());
     }
     return new WebResponse(
-        out.status(), out.mediaType(), out.body(), out.headers(), pageResponse.afterSent());
+        out.status(), out.mediaType(), out.content(), out.headers(), pageResponse.afterSent());
   }
 
   /**
@@ -377,7 +387,7 @@ public final class PageRoutes {
     }
     headers.put("Permissions-Policy", List.of("camera=(), geolocation=(), microphone=(self)"));
     return new WebResponse(
-        response.status(), response.mediaType(), response.body(), headers, response.afterSent());
+        response.status(), response.mediaType(), response.content(), headers, response.afterSent());
   }
 
   static void requireMethod(WebRequest request, String method) {

@@ -7,6 +7,9 @@ import hotline.api.query.LineApi;
 import hotline.api.query.LineView;
 import hotline.api.query.Query;
 import hotline.api.query.QueryParameter;
+import hotline.api.view.Content;
+import hotline.node.web.http.BodyReader;
+import hotline.node.web.http.JsonList;
 import hotline.node.web.http.Problem;
 import hotline.node.web.http.Route;
 import hotline.node.web.http.Route.Body;
@@ -139,6 +142,9 @@ final class QueryRoutes {
               body instanceof Body.Json json
                   ? call.parseJsonBody(json.type())
                   : call.readRawBody(BINARY_MEDIA_TYPE, annotation.bytesMax());
+          if (requestBody instanceof byte[] file) {
+            BodyReader.retainOneCopy(file);
+          }
           return toResponse(
               annotation, invokeQuery(method, featureSupplier.get(), new Object[] {requestBody}));
         };
@@ -207,8 +213,11 @@ final class QueryRoutes {
       case Optional<?> found when found.isEmpty() -> throw Route.notFoundException("thing");
       case Optional<?> found -> toResponse(annotation, found.get());
       case byte[] bytes -> WebResponse.of(200, annotation.media(), bytes);
+      case Content content -> WebResponse.of(200, annotation.media(), content);
       case String text ->
           WebResponse.of(200, annotation.media(), text.getBytes(StandardCharsets.UTF_8));
+      case List<?> list when !annotation.urgent() ->
+          WebResponse.of(200, "application/json", JsonList.write(list));
       default -> WebResponse.json(200, value);
     };
   }

@@ -78,7 +78,8 @@ final class RecordingRoutes {
     try {
       return WebResponse.of(200, mediaType, export.run());
     } catch (RefusedException e) {
-      int status = e.code().equals(RefusalCodes.NOT_YOUR_CALL) ? 403 : 404;
+      int status =
+          Problem.memoryStatus(e).orElse(e.code().equals(RefusalCodes.NOT_YOUR_CALL) ? 403 : 404);
       throw Problem.newException(status, e.code(), e.reply().sentence());
     } catch (IOException e) {
       throw Problem.newException(

@@ -83,7 +83,7 @@ public final class ReverseRoutes {
     }
     Map<String, String> headers = new HashMap<>();
     response.headers().forEach((name, values) -> headers.put(name, String.join(", ", values)));
-    if (response.body().length > 0) {
+    if (response.content().length() > 0) {
       headers.put("Content-Type", response.mediaType());
     }
     return new HttpReply(response.status(), headers, response.body(), true);

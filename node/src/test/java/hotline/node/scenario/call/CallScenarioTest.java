@@ -23,6 +23,7 @@ import hotline.api.view.CallViews.CallParticipant;
 import hotline.api.view.CallViews.CallState;
 import hotline.api.view.CallViews.EndReason;
 import hotline.api.view.CallViews.VoiceCall;
+import hotline.api.view.Content;
 import hotline.api.view.MessageAlarm;
 import hotline.api.view.MessageKind;
 import hotline.api.view.PartyState;
@@ -162,7 +163,8 @@ class CallScenarioTest {
   }
 
   private String timelineOf(String incident, int version) throws IOException {
-    byte[] bundle = line.north().bundles().exportIncident(incident, version).bytes();
+    byte[] bundle =
+        line.north().bundles().exportIncident(incident, version).content().toByteArray();
     try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(bundle))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         if (entry.getName().endsWith("timeline.csv")) {
@@ -318,7 +320,7 @@ class CallScenarioTest {
         .singleElement()
         .asString()
         .contains(Merkle.plain(proof).hex());
-    assertThat(line.north().sealedFiles().sealedContent(exhibit))
+    assertThat(line.north().sealedFiles().sealedContent(exhibit).map(Content::toByteArray))
         .as("the audio is not among the files that every user may download")
         .isEmpty();
 

@@ -145,13 +145,13 @@ public class BundleTest {
                         && report.contains("Closed since "))
                 .isPresent(),
         "the bundle contains all statements");
-    return line.north().bundles().exportIncident(incidentId).bytes();
+    return line.north().bundles().exportIncident(incidentId).content().toByteArray();
   }
 
   /** Returns the bundle of an incident, or empty if it cannot be exported yet. */
   public static Optional<byte[]> tryExportBundle(LineApi api, String incidentId) {
     try {
-      return Optional.of(api.bundles().exportIncident(incidentId).bytes());
+      return Optional.of(api.bundles().exportIncident(incidentId).content().toByteArray());
     } catch (RefusedException e) {
       return Optional.empty();
     } catch (java.io.IOException e) {
@@ -207,8 +207,8 @@ public class BundleTest {
       line.waitUntil(
           () -> tryExportBundle(north, incidentId).isPresent(), "the bundle can be exported");
 
-      byte[] version2 = north.bundles().exportIncident(incidentId).bytes();
-      byte[] version1 = north.bundles().exportIncident(incidentId, 1).bytes();
+      byte[] version2 = north.bundles().exportIncident(incidentId).content().toByteArray();
+      byte[] version1 = north.bundles().exportIncident(incidentId, 1).content().toByteArray();
 
       assertThat(readFileAsText(version2, "BUNDLE")).startsWith("hotline/2 incident bundle\n");
       assertThat(readFileAsText(version1, "BUNDLE")).startsWith("hotline/1 incident bundle\n");

@@ -23,6 +23,7 @@ import hotline.api.request.StatusRequest;
 import hotline.api.request.TermsRequest;
 import hotline.api.request.TrafficRequest;
 import hotline.api.request.WaitingItemRequest;
+import hotline.api.view.Content;
 import hotline.api.view.FlightViews;
 import hotline.api.view.MessageKind;
 import hotline.api.view.NoticeStatus;
@@ -129,8 +130,15 @@ class CaseworkTest {
       assertThat(Objects.requireNonNull(seen.band()).floor()).isEqualTo(29_900);
       for (CaseViews.Exhibit track : seen.exhibits().subList(1, 3)) {
         assertThat(track.sort()).isEqualTo(ExhibitSort.EVIDENCE);
-        assertThat(line.south().sealedFiles().sealedContent(track.by().id())).isEmpty();
-        byte[] file = north.sealedFiles().sealedContent(track.by().id()).orElseThrow();
+        assertThat(
+                line.south().sealedFiles().sealedContent(track.by().id()).map(Content::toByteArray))
+            .isEmpty();
+        byte[] file =
+            north
+                .sealedFiles()
+                .sealedContent(track.by().id())
+                .map(Content::toByteArray)
+                .orElseThrow();
         assertThat(Merkle.plain(file).hex()).isEqualTo(track.digest());
         String row = "[-0-9T:.]+Z,46[.0-9]*,7,";
         row += track.equals(seen.exhibits().get(1)) ? "30000,.*,NORTH1" : "30200,.*,SOUTH1";

@@ -17,6 +17,7 @@ import hotline.api.query.Past;
 import hotline.api.request.FileRequest;
 import hotline.api.request.IncidentRequest;
 import hotline.api.request.RequestEnumParser;
+import hotline.api.view.Content;
 import hotline.api.view.FlightViews;
 import hotline.api.view.casefile.AssessmentWord;
 import hotline.api.view.casefile.CaseViews;
@@ -330,13 +331,16 @@ class DisputeTest {
       Path storedFile =
           line.dataFolder(NORTH).resolve("sealed").resolve(Merkle.plain(TRACK_CSV).hex());
       assertThat(storedFile).hasBinaryContent(TRACK_CSV);
-      assertThat(north.sealedFiles().sealedContent(sealed)).hasValue(TRACK_CSV);
-      assertThat(north.sealedFiles().sealedContent(disclosure)).hasValue(TRACK_CSV);
-      assertThat(north.sealedFiles().sealedContent(incidentReference)).isEmpty();
+      assertThat(north.sealedFiles().sealedContent(sealed).map(Content::toByteArray))
+          .hasValue(TRACK_CSV);
+      assertThat(north.sealedFiles().sealedContent(disclosure).map(Content::toByteArray))
+          .hasValue(TRACK_CSV);
+      assertThat(north.sealedFiles().sealedContent(incidentReference).map(Content::toByteArray))
+          .isEmpty();
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(storedFile)))
           .isEqualTo("rw-------");
       Files.writeString(storedFile, "TIME,LAT,LNG\n");
-      assertThatThrownBy(() -> north.sealedFiles().sealedContent(sealed))
+      assertThatThrownBy(() -> north.sealedFiles().sealedContent(sealed).map(Content::toByteArray))
           .isInstanceOf(IOException.class);
     }
   }

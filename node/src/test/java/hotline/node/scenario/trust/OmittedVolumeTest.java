@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.request.IncidentRequest;
 import hotline.api.request.NoticeRequest;
+import hotline.api.view.Content;
 import hotline.api.view.FlightViews;
 import hotline.line.disclosure.DetailAnswer;
 import hotline.line.disclosure.Document;
@@ -143,7 +144,7 @@ class OmittedVolumeTest {
     String exhibit = Objects.requireNonNull(assertSucceeded(line.south().submit(request)).id());
     line.waitUntil(() -> line.south().line().outbox().waiting() == 0, "the seal is recorded");
     return SignedExchange.decodeFile(
-        line.south().sealedFiles().sealedContent(exhibit).orElseThrow());
+        line.south().sealedFiles().sealedContent(exhibit).map(Content::toByteArray).orElseThrow());
   }
 
   private void assertProved(String finding) throws IOException {

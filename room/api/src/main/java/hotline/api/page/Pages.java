@@ -3,6 +3,7 @@ package hotline.api.page;
 import hotline.api.access.Rights;
 import hotline.api.auth.Visitor;
 import hotline.api.request.Request;
+import hotline.api.view.Content;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -256,11 +257,10 @@ public interface Pages {
    * @param afterSent an action to run after the response has been written to the connection, such
    *     as reporting that a message has been displayed
    */
-  @SuppressWarnings("ArrayRecordComponent") // Responses are never compared or hashed.
   record Response(
       int status,
       String mediaType,
-      byte[] body,
+      Content content,
       @Nullable String location,
       Map<String, String> keep,
       Runnable afterSent) {
@@ -279,12 +279,23 @@ public interface Pages {
 
     /** Returns a response with a body, and no redirect or session changes. */
     public static Response of(int status, String mediaType, byte[] body) {
-      return new Response(status, mediaType, body, null, Map.of(), () -> {});
+      return of(status, mediaType, Content.of(body));
+    }
+
+    /** Returns a response whose body may be too large for memory. */
+    public static Response of(int status, String mediaType, Content content) {
+      return new Response(status, mediaType, content, null, Map.of(), () -> {});
+    }
+
+    /** Returns the body of a response that is known to be small, such as a page. */
+    public byte[] body() {
+      return content.toByteArray();
     }
 
     /** Returns a 303 redirect to {@code location}, for use after a POST. */
     public static Response redirect(String location, Map<String, String> sessionUpdates) {
-      return new Response(303, "text/plain", new byte[0], location, sessionUpdates, () -> {});
+      return new Response(
+          303, "text/plain", Content.of(new byte[0]), location, sessionUpdates, () -> {});
     }
   }
 }

@@ -7,6 +7,7 @@ import hotline.api.input.FieldReader;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
 import hotline.api.view.BundleFile;
+import hotline.api.view.Content;
 import hotline.api.view.FlightViews;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.NoticePreview;
@@ -163,7 +164,7 @@ public interface NodeQueries {
         value = "/evidence/{item}/bytes",
         summary = "The content of a sealed file, if this node stores it",
         media = "application/octet-stream")
-    Optional<byte[]> sealedContent(String item) throws IOException;
+    Optional<Content> sealedContent(String item) throws IOException;
   }
 
   interface BundleExporter {

@@ -4,6 +4,7 @@ import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.casefile.ExhibitState;
 import hotline.console.page.PageContext;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,8 +83,9 @@ public record SealedTrack(CaseViews.By by, String name, String callSign, List<Po
       return page.api()
           .sealedFiles()
           .sealedContent(by.id())
-          .flatMap(bytes -> parse(by, label, new String(bytes, StandardCharsets.UTF_8)));
-    } catch (IOException damaged) {
+          .flatMap(
+              file -> parse(by, label, new String(file.toByteArray(), StandardCharsets.UTF_8)));
+    } catch (IOException | UncheckedIOException damaged) {
       // The exhibit's download reports the damage.
       return Optional.empty();
     }

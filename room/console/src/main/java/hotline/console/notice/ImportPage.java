@@ -143,6 +143,8 @@ public record ImportPage(
     } catch (BadInput e) {
       return new FormResponse(
           FormResult.refused(RefusalCodes.FILE_MALFORMED, e.sentence()), PAGE_PATH);
+    } catch (RefusedException e) {
+      return new FormResponse(FormResult.of(e.reply()), PAGE_PATH);
     }
   }
 

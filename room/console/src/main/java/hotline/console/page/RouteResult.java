@@ -1,5 +1,6 @@
 package hotline.console.page;
 
+import hotline.api.view.Content;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -33,8 +34,11 @@ public sealed interface RouteResult {
   }
 
   /** A file, or data for a script. */
-  @SuppressWarnings("ArrayRecordComponent") // The record is never compared or hashed.
-  record Download(String mediaType, byte[] bytes) implements RouteResult {}
+  record Download(String mediaType, Content content) implements RouteResult {
+    public Download(String mediaType, byte[] bytes) {
+      this(mediaType, Content.of(bytes));
+    }
+  }
 
   /** A download that was refused. The page at {@code page} is shown instead, with the reason. */
   record RefusedDownload(String page, FormResult result) implements RouteResult {}

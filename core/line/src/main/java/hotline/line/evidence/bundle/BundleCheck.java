@@ -15,11 +15,11 @@ import hotline.record.proof.Policy;
 import hotline.record.signature.PublicKey;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -99,14 +99,20 @@ public final class BundleCheck {
     BundleProofs entries = BundleProofs.read(files, BundleFiles::entryFileName, entryIndices);
     BundleProofs outcomes = BundleProofs.read(files, BundleFiles::outcomeFileName, entryIndices);
     List<BundleEntry> bundleEntries = BundleEntries.joinWithOutcomes(index, entries, outcomes);
-    KeyHistory keys = new KeyHistory(genesis, bundleEntries.getFirst().statement().header().mode());
+    KeyHistory keys = new KeyHistory(genesis, bundleEntries.getFirst().header().mode());
     Terms terms = verifySignaturesAndGetFinalTerms(genesis, bundleEntries, keys);
     checkInclusionProofs(
         entries, genesis.recordLogVerifierKey(terms.hostTerms()), genesis, terms, "the record");
     checkInclusionProofs(
         outcomes, genesis.outcomeLogVerifierKey(terms.hostTerms()), genesis, terms, "the outcomes");
     checkDeclaredRangeHasNoGaps(index, bundleEntries);
-    CheckedBundle bundle = CheckedBundle.of(index, genesis, bundleEntries, files);
+    SortedMap<String, BundlePart> evidence = new TreeMap<>();
+    files.forEach((name, bytes) -> {
+      if (name.startsWith(BundleFiles.EVIDENCE_FOLDER)) {
+        evidence.put(name, BundlePart.of(bytes));
+      }
+    });
+    CheckedBundle bundle = CheckedBundle.of(index, genesis, bundleEntries, evidence);
     invalidDisclosures.addAll(bundle.accusations());
     passedStepDescriptions.add(
         bundle.openings().size() + " volumes opened, each matching its commitment");
@@ -120,7 +126,9 @@ public final class BundleCheck {
   private void checkSignedPositions(
       CheckedBundle.EvidenceFile file, Genesis genesis, KeyHistory keys) {
     String source = " in the file of entry " + file.sealingEntry().index();
-    PositionEvidence.check(file.bytes(), genesis.lineId(), keys::findKeyOf)
+    byte[] bytes =
+        Objects.requireNonNull(files.get(BundleFiles.evidenceFileName(file.content().sha256())));
+    PositionEvidence.check(bytes, genesis.lineId(), keys::findKeyOf)
         .ifPresent(check -> {
           check
               .signedByParty()
@@ -235,21 +243,6 @@ public final class BundleCheck {
     }
   }
 
-  /** Parses the files of a bundle without verifying any signatures or inclusion proofs. */
-  static CheckedBundle readUnverified(
-      BundleIndex index, Genesis genesis, SortedMap<String, byte[]> files)
-      throws InvalidBundleException {
-    List<Long> entryIndices = entryIndices(files);
-    return CheckedBundle.of(
-        index,
-        genesis,
-        BundleEntries.joinWithOutcomes(
-            index,
-            BundleProofs.read(files, BundleFiles::entryFileName, entryIndices),
-            BundleProofs.read(files, BundleFiles::outcomeFileName, entryIndices)),
-        files);
-  }
-
   private static List<Long> entryIndices(SortedMap<String, byte[]> files) {
     return files.keySet().stream()
         .flatMap(name -> BundleFiles.parseEntryIndex(name).stream().boxed())
@@ -266,7 +259,7 @@ public final class BundleCheck {
       throws InvalidBundleException {
     for (BundleEntry entry : bundleEntries) {
       String file = BundleFiles.entryFileName(entry.index());
-      if (!entry.statement().header().line().equals(genesis.lineId())) {
+      if (!entry.header().line().equals(genesis.lineId())) {
         throw new InvalidBundleException(file, "the entry is a statement of another line");
       }
       Optional<String> fault = keys.verifyAndApplyEntry(entry);
@@ -368,9 +361,9 @@ public final class BundleCheck {
    * the bundle.
    */
   private void checkDerivedFiles(CheckedBundle bundle) throws InvalidBundleException {
-    SortedMap<String, byte[]> regenerated = DerivedFiles.generate(bundle);
-    for (Map.Entry<String, byte[]> each : regenerated.entrySet()) {
-      if (!Arrays.equals(each.getValue(), files.getOrDefault(each.getKey(), new byte[0]))) {
+    SortedMap<String, BundlePart.Source> regenerated = new DerivedFiles(bundle).sources();
+    for (Map.Entry<String, BundlePart.Source> each : regenerated.entrySet()) {
+      if (!matches(each.getValue(), bundle.index().files().get(each.getKey()))) {
         throw new InvalidBundleException(
             each.getKey(),
             "the file differs from the file regenerated from the bundle's statements and evidence");
@@ -384,5 +377,14 @@ public final class BundleCheck {
     }
     passedStepDescriptions.add(
         regenerated.size() + " derived files, regenerated and found identical");
+  }
+
+  private static boolean matches(
+      BundlePart.Source source, BundleIndex.@Nullable FileDigest listed) {
+    try {
+      return BundlePart.measure(source).digest().equals(listed);
+    } catch (BundlePart.TooLargeException _) {
+      return false;
+    }
   }
 }

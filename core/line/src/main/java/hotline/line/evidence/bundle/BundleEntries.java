@@ -24,20 +24,11 @@ final class BundleEntries {
     List<BundleEntry> joined = new ArrayList<>();
     boolean hasIncident = false;
     for (long entryIndex : entries.entryIndices()) {
-      if (!(Statements.parse(entries.leafBytesAt(entryIndex)) instanceof Statement statement)) {
-        throw new InvalidBundleException(
-            BundleFiles.entryFileName(entryIndex), "the file does not contain a valid statement");
-      }
-      String code =
-          outcomeCode(outcomes.leafBytesAt(entryIndex), entryIndex, statement)
-              .orElseThrow(() ->
-                  new InvalidBundleException(
-                      BundleFiles.outcomeFileName(entryIndex),
-                      "the file is not the outcome of entry " + entryIndex));
-      BundleEntry entry = new BundleEntry(entryIndex, statement, code);
+      BundleEntry entry =
+          parse(entryIndex, entries.leafBytesAt(entryIndex), outcomes.leafBytesAt(entryIndex));
       joined.add(entry);
       hasIncident |=
-          statement.id().equals(index.incident())
+          entry.id().equals(index.incident())
               && entry.isAccepted()
               && entry.body().orElse(null) instanceof IncidentBody.Open;
     }
@@ -47,6 +38,22 @@ final class BundleEntries {
           "the incident that the index names is not among the entries of the bundle");
     }
     return joined;
+  }
+
+  /** Parses the leaves that the record and the outcome log have at one index. */
+  static BundleEntry parse(long index, byte[] entryLeaf, byte[] outcomeLeaf)
+      throws InvalidBundleException {
+    if (!(Statements.parse(entryLeaf) instanceof Statement statement)) {
+      throw new InvalidBundleException(
+          BundleFiles.entryFileName(index), "the file does not contain a valid statement");
+    }
+    String code =
+        outcomeCode(outcomeLeaf, index, statement)
+            .orElseThrow(() ->
+                new InvalidBundleException(
+                    BundleFiles.outcomeFileName(index),
+                    "the file is not the outcome of entry " + index));
+    return new BundleEntry(index, statement, code);
   }
 
   private static Optional<String> outcomeCode(byte[] leaf, long index, Statement statement) {

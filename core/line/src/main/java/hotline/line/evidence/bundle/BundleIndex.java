@@ -75,9 +75,9 @@ public record BundleIndex(
       StatementId incident,
       long gapFreeFromIndex,
       long gapFreeToIndex,
-      Map<String, byte[]> files) {
+      Map<String, BundlePart> files) {
     SortedMap<String, FileDigest> lines = new TreeMap<>();
-    files.forEach((name, bytes) -> lines.put(name, FileDigest.of(bytes)));
+    files.forEach((name, part) -> lines.put(name, part.digest()));
     return new BundleIndex(version, line, incident, gapFreeFromIndex, gapFreeToIndex, lines);
   }
 

@@ -2,71 +2,110 @@ package hotline.line.evidence.bundle;
 
 import hotline.line.evidence.bundle.BundleCheck.InvalidBundleException;
 import hotline.line.party.Genesis;
-import hotline.record.cbor.Decoded;
 import hotline.record.statement.StatementId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Completes a bundle by adding the generated reports (the {@code derived/} folder) and the index
- * file.
+ * Collects the entries and the evidence of a bundle, and adds the generated reports (the {@code
+ * derived/} folder) and the index file. It retains the statements and the index, but neither the
+ * proofs, the evidence nor the reports. This class is not thread-safe.
  */
 public final class BundleWriter {
-  private BundleWriter() {}
+  /** The memory for the descriptions of an entry's two files, in the index and in the archive. */
+  private static final int HEAP_BYTES_PER_ENTRY = 2_048;
+
+  private final Genesis genesis;
+  private final StatementId incident;
+  private final long gapFreeFromIndex;
+  private final long gapFreeToIndex;
+  private final List<BundleEntry> entries = new ArrayList<>();
+  private final SortedMap<String, BundlePart> parts = new TreeMap<>();
+  private long heapBytes;
 
   /**
-   * Returns the given files together with the derived files and the index.
+   * Begins the bundle of an incident.
    *
-   * @param version null selects version 1, which every release can check, unless its derived files
-   *     would contain hidden characters
    * @param gapFreeFromIndex the first index of the range, ending before {@code gapFreeToIndex}, in
    *     which no entry is omitted
-   * @param files the genesis, the proofs and the evidence
-   * @throws IllegalArgumentException if the files do not form a bundle
    */
-  public static SortedMap<String, byte[]> addDerivedFilesAndIndex(
-      @Nullable BundleVersion version,
-      StatementId incident,
-      long gapFreeFromIndex,
-      long gapFreeToIndex,
-      SortedMap<String, byte[]> files) {
-    Genesis genesis = decodeGenesis(files);
-    BundleVersion selectedVersion = version == null ? BundleVersion.ONE : version;
-    BundleIndex draft =
-        BundleIndex.of(
-            selectedVersion, genesis.lineId(), incident, gapFreeFromIndex, gapFreeToIndex, files);
-    SortedMap<String, byte[]> derived;
+  public BundleWriter(
+      Genesis genesis, StatementId incident, long gapFreeFromIndex, long gapFreeToIndex) {
+    this.genesis = genesis;
+    this.incident = incident;
+    this.gapFreeFromIndex = gapFreeFromIndex;
+    this.gapFreeToIndex = gapFreeToIndex;
+    parts.put(BundleFiles.GENESIS_FILE_NAME, BundlePart.of(genesis.encoded().encode()));
+  }
+
+  /**
+   * Adds an entry of the record. Entries must be added in the order of the record.
+   *
+   * @throws IllegalArgumentException if the bytes are not a statement and its outcome
+   */
+  public void addEntry(
+      long index, byte[] statement, byte[] outcome, BundlePart proof, BundlePart outcomeProof) {
+    BundleEntry entry;
     try {
-      derived = DerivedFiles.generate(BundleCheck.readUnverified(draft, genesis, files));
+      entry = BundleEntries.parse(index, statement, outcome);
     } catch (InvalidBundleException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
-    if (version == null && DerivedFiles.hasHiddenCharacters(derived)) {
-      return addDerivedFilesAndIndex(
-          BundleVersion.TWO, incident, gapFreeFromIndex, gapFreeToIndex, files);
-    }
-    SortedMap<String, byte[]> bundleFiles = new TreeMap<>(files);
-    bundleFiles.putAll(derived);
-    bundleFiles.put(
-        BundleFiles.INDEX_FILE_NAME,
-        BundleIndex.of(
-                selectedVersion,
-                genesis.lineId(),
-                incident,
-                gapFreeFromIndex,
-                gapFreeToIndex,
-                bundleFiles)
-            .encode());
-    return bundleFiles;
+    entries.add(entry);
+    heapBytes += entry.estimateHeapBytes() + HEAP_BYTES_PER_ENTRY;
+    parts.put(BundleFiles.entryFileName(index), proof);
+    parts.put(BundleFiles.outcomeFileName(index), outcomeProof);
   }
 
-  private static Genesis decodeGenesis(SortedMap<String, byte[]> files) {
-    return switch (Genesis.decode(files.getOrDefault(BundleFiles.GENESIS_FILE_NAME, new byte[0]))) {
-      case Decoded.Value<Genesis>(Genesis genesis) -> genesis;
-      case Decoded.Fault<Genesis>(String sentence) ->
-          throw new IllegalArgumentException(
-              "the bundle's genesis is missing or invalid: " + sentence);
-    };
+  /**
+   * Adds an evidence file, after all entries have been added. The file is left out unless an entry
+   * records both its hash and its length.
+   */
+  public void addEvidence(BundlePart file) {
+    if (CheckedBundle.findSeal(entries, file).isPresent()) {
+      parts.put(BundleFiles.evidenceFileName(file.sha256()), file);
+    }
+  }
+
+  /**
+   * Returns an estimate of the memory that the entries occupy until the bundle has been written.
+   */
+  public long estimateHeapBytes() {
+    return heapBytes;
+  }
+
+  /**
+   * Returns all files of the bundle, by name.
+   *
+   * @param version null selects version 1, which every release can check, unless its derived files
+   *     would contain hidden characters
+   * @throws BundlePart.TooLargeException if a derived file is too large
+   * @throws IllegalArgumentException if the entries do not form a bundle
+   */
+  public SortedMap<String, BundlePart> finish(@Nullable BundleVersion version) {
+    BundleVersion selected = version == null ? BundleVersion.ONE : version;
+    DerivedFiles derived;
+    try {
+      derived =
+          new DerivedFiles(
+              CheckedBundle.of(indexOf(selected, new TreeMap<>()), genesis, entries, parts));
+    } catch (InvalidBundleException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+    SortedMap<String, BundlePart> all = new TreeMap<>(parts);
+    derived.sources().forEach((name, source) -> all.put(name, BundlePart.measure(source)));
+    if (version == null && derived.hasProducedHiddenCharacters()) {
+      return finish(BundleVersion.TWO);
+    }
+    all.put(BundleFiles.INDEX_FILE_NAME, BundlePart.of(indexOf(selected, all).encode()));
+    return all;
+  }
+
+  private BundleIndex indexOf(BundleVersion version, SortedMap<String, BundlePart> files) {
+    return BundleIndex.of(
+        version, genesis.lineId(), incident, gapFreeFromIndex, gapFreeToIndex, files);
   }
 }

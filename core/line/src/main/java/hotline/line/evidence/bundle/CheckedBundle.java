@@ -4,6 +4,7 @@ import hotline.line.base.NoticeRef;
 import hotline.line.body.Body;
 import hotline.line.body.IncidentBody;
 import hotline.line.body.IncidentBody.What;
+import hotline.line.body.Kind;
 import hotline.line.body.NoticeBody;
 import hotline.line.commitment.CommitmentSubject;
 import hotline.line.commitment.ExactVolume;
@@ -11,7 +12,6 @@ import hotline.line.commitment.Opening;
 import hotline.line.evidence.bundle.BundleCheck.InvalidBundleException;
 import hotline.line.party.Genesis;
 import hotline.record.cbor.Decoded;
-import hotline.record.merkle.Merkle;
 import hotline.record.statement.StatementId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,15 +69,15 @@ record CheckedBundle(
   /**
    * An evidence file in the bundle, together with the EVIDENCE statement that recorded its hash.
    */
-  @SuppressWarnings("ArrayRecordComponent") // Evidence files are never compared for equality.
-  record EvidenceFile(BundleEntry sealingEntry, IncidentBody.Evidence evidence, byte[] bytes) {}
+  record EvidenceFile(
+      BundleEntry sealingEntry, IncidentBody.Evidence evidence, BundlePart content) {}
 
   static CheckedBundle of(
-      BundleIndex index, Genesis genesis, List<BundleEntry> entries, Map<String, byte[]> files)
+      BundleIndex index, Genesis genesis, List<BundleEntry> entries, Map<String, BundlePart> files)
       throws InvalidBundleException {
     List<String> accusations = new ArrayList<>();
     Map<StatementId, BundleEntry> byId = new HashMap<>();
-    entries.forEach(each -> byId.put(each.statement().id(), each));
+    entries.forEach(each -> byId.put(each.id(), each));
     List<DisclosedVolume> openings = new ArrayList<>();
     for (BundleEntry entry : entries) {
       if (entry.isAccepted()
@@ -148,38 +148,41 @@ record CheckedBundle(
    * accepted EVIDENCE statement.
    */
   private static List<EvidenceFile> verifyEvidenceFiles(
-      List<BundleEntry> entries, Map<String, byte[]> files) throws InvalidBundleException {
+      List<BundleEntry> entries, Map<String, BundlePart> files) throws InvalidBundleException {
     List<EvidenceFile> sealedFiles = new ArrayList<>();
-    for (Map.Entry<String, byte[]> each : files.entrySet()) {
+    for (Map.Entry<String, BundlePart> each : files.entrySet()) {
       Optional<String> digest = BundleFiles.parseEvidenceDigest(each.getKey());
       if (digest.isEmpty()) {
         continue;
       }
-      if (!Merkle.plain(each.getValue()).hex().equals(digest.get())) {
+      if (!each.getValue().sha256().equals(digest.get())) {
         throw new InvalidBundleException(
             each.getKey(), "the file's SHA-256 hash does not match its name");
       }
-      Optional<EvidenceFile> sealed =
-          entries.stream()
-              .filter(BundleEntry::isAccepted)
-              .flatMap(entry -> matchEvidenceFile(entry, digest.get(), each.getValue()).stream())
-              .findFirst();
       sealedFiles.add(
-          sealed.orElseThrow(() ->
-              new InvalidBundleException(
-                  each.getKey(),
-                  "no EVIDENCE statement in the bundle records the hash of this file")));
+          findSeal(entries, each.getValue())
+              .orElseThrow(() ->
+                  new InvalidBundleException(
+                      each.getKey(),
+                      "no EVIDENCE statement in the bundle records the hash of this file")));
     }
     return sealedFiles;
   }
 
-  private static Optional<EvidenceFile> matchEvidenceFile(
-      BundleEntry entry, String digest, byte[] bytes) {
+  /** Finds the first accepted EVIDENCE statement that records the hash and length of a file. */
+  static Optional<EvidenceFile> findSeal(List<BundleEntry> entries, BundlePart file) {
+    return entries.stream()
+        .filter(entry -> entry.isAccepted() && entry.kind().equals(Optional.of(Kind.EVIDENCE)))
+        .flatMap(entry -> matchEvidenceFile(entry, file).stream())
+        .findFirst();
+  }
+
+  private static Optional<EvidenceFile> matchEvidenceFile(BundleEntry entry, BundlePart file) {
     Body body = entry.body().orElse(null);
     return body instanceof IncidentBody.Evidence evidence
-            && evidence.digest().hex().equals(digest)
-            && evidence.bytes() == bytes.length
-        ? Optional.of(new EvidenceFile(entry, evidence, bytes))
+            && evidence.digest().hex().equals(file.sha256())
+            && evidence.bytes() == file.length()
+        ? Optional.of(new EvidenceFile(entry, evidence, file))
         : Optional.empty();
   }
 }

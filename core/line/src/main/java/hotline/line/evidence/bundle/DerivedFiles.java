@@ -3,39 +3,66 @@ package hotline.line.evidence.bundle;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Generates the files in a bundle's {@code derived/} folder: the report, the timeline and the maps.
- * The same input always produces the same bytes.
+ * The same input always produces the same bytes. Each file is produced in small pieces, such as the
+ * rows of a table, and no piece ends within a character or a line ending.
  */
 final class DerivedFiles {
-  private DerivedFiles() {}
+  private final CheckedBundle bundle;
+  private boolean hasProducedHiddenCharacters;
 
-  static SortedMap<String, byte[]> generate(CheckedBundle bundle) {
-    SortedMap<String, byte[]> files = new TreeMap<>();
-    BundleVersion version = bundle.index().version();
-    GeoJson volumes = new GeoJson();
-    bundle.openings().forEach(volumes::addVolume);
-    putDerivedFile(
-        files, "report.html", version.toDisplayText(new IncidentReport(bundle).renderHtml()));
-    putDerivedFile(files, "timeline.csv", Timeline.toCsv(bundle));
-    putDerivedFile(files, "volumes.geojson", volumes.toString());
-    putDerivedFile(
-        files, "tracks.geojson", version.toDisplayText(EvidenceTrackConverter.toGeoJson(bundle)));
+  DerivedFiles(CheckedBundle bundle) {
+    this.bundle = bundle;
+  }
+
+  /** Returns the files by name. */
+  SortedMap<String, BundlePart.Source> sources() {
+    SortedMap<String, BundlePart.Source> files = new TreeMap<>();
+    add(files, "report.html", out -> new IncidentReport(bundle).writeHtml(displayed(out)));
+    add(files, "timeline.csv", out -> Timeline.writeCsv(bundle, out));
+    add(files, "volumes.geojson", this::writeVolumes);
+    add(
+        files,
+        "tracks.geojson",
+        out -> EvidenceTrackConverter.writeGeoJson(bundle, displayed(out)));
     return files;
   }
 
   /**
-   * Returns whether generated reports in bundle format 1 contain invisible characters, which could
-   * mislead a reader.
+   * Returns whether the text that has been produced so far contains invisible characters, which
+   * could mislead a reader.
    */
-  static boolean hasHiddenCharacters(SortedMap<String, byte[]> derived) {
-    return derived.values().stream()
-        .map(bytes -> new String(bytes, StandardCharsets.UTF_8).replace("\r\n", "\n"))
-        .anyMatch(text -> text.codePoints().anyMatch(HiddenCharacters::isHidden));
+  boolean hasProducedHiddenCharacters() {
+    return hasProducedHiddenCharacters;
   }
 
-  private static void putDerivedFile(SortedMap<String, byte[]> files, String name, String text) {
-    files.put(BundleFiles.DERIVED_FOLDER + name, text.getBytes(StandardCharsets.UTF_8));
+  private void writeVolumes(Consumer<String> out) {
+    GeoJson volumes = new GeoJson(out);
+    bundle.openings().forEach(volumes::addVolume);
+    volumes.end();
+  }
+
+  private Consumer<String> displayed(Consumer<String> out) {
+    return text -> out.accept(bundle.index().version().toDisplayText(text));
+  }
+
+  private void add(
+      SortedMap<String, BundlePart.Source> files, String name, Consumer<Consumer<String>> writer) {
+    files.put(
+        BundleFiles.DERIVED_FOLDER + name,
+        sink -> writer.accept(text -> sink.accept(encode(text))));
+  }
+
+  private byte[] encode(String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    hasProducedHiddenCharacters |=
+        new String(bytes, StandardCharsets.UTF_8)
+            .replace("\r\n", "\n")
+            .codePoints()
+            .anyMatch(HiddenCharacters::isHidden);
+    return bytes;
   }
 }

@@ -1,9 +1,9 @@
 package hotline.line.evidence.bundle;
 
 import hotline.line.body.IncidentBody;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -17,11 +17,11 @@ final class EvidenceTrackConverter {
 
   private EvidenceTrackConverter() {}
 
-  static String toGeoJson(CheckedBundle bundle) {
-    GeoJson json = new GeoJson();
+  static void writeGeoJson(CheckedBundle bundle, Consumer<String> out) {
+    GeoJson json = new GeoJson(out);
     for (CheckedBundle.EvidenceFile sealed : bundle.sealed()) {
       if (sealed.evidence().sort() == IncidentBody.Sort.TRACK) {
-        List<String> points = parseTrackPoints(sealed.bytes());
+        List<String> points = parseTrackPoints(sealed.content().source());
         if (points.size() > 1) {
           json.addLineString(
               "\"party\":"
@@ -36,25 +36,76 @@ final class EvidenceTrackConverter {
         }
       }
     }
-    return json.toString();
+    json.end();
   }
 
-  private static List<String> parseTrackPoints(byte[] csv) {
-    List<String> points = new ArrayList<>();
-    for (String line :
-        new String(csv, StandardCharsets.UTF_8)
-            .lines()
-            .skip(1)
-            .limit(POINTS_PER_TRACK_MAX)
-            .toList()) {
-      String[] fields = line.split(",", 5);
-      if (fields.length < 3
-          || !DEGREES_PATTERN.matcher(fields[1]).matches()
-          || !DEGREES_PATTERN.matcher(fields[2]).matches()) {
-        return List.of();
+  /** Returns the points of a track in GeoJSON, or an empty list if the file is not a track. */
+  static List<String> parseTrackPoints(BundlePart.Source csv) {
+    TrackParser parser = new TrackParser();
+    csv.emit(parser);
+    return parser.finish();
+  }
+
+  /** Parses a file byte by byte, because a single line may be as long as the file. */
+  private static final class TrackParser implements Consumer<byte[]> {
+    /** The length at which a field is cut off. No valid coordinate is as long. */
+    private static final int FIELD_LENGTH_MAX = 16;
+
+    private final List<String> points = new ArrayList<>();
+    private final StringBuilder latitude = new StringBuilder();
+    private final StringBuilder longitude = new StringBuilder();
+    private boolean isHeader = true;
+    private boolean isLineEmpty = true;
+    private boolean isDone;
+    private int column;
+    private byte previous;
+
+    @Override
+    public void accept(byte[] piece) {
+      for (int i = 0; i < piece.length && !isDone; i++) {
+        if (piece[i] != '\r' && piece[i] != '\n') {
+          addToLine(piece[i]);
+        } else if (piece[i] == '\r' || previous != '\r') {
+          endLine();
+        }
+        previous = piece[i];
       }
-      points.add("[" + fields[2] + "," + fields[1] + "]");
     }
-    return points;
+
+    private void addToLine(byte next) {
+      isLineEmpty = false;
+      if (next == ',') {
+        column++;
+      } else if (column == 1 || column == 2) {
+        StringBuilder field = column == 1 ? latitude : longitude;
+        if (field.length() < FIELD_LENGTH_MAX) {
+          field.append((char) Byte.toUnsignedInt(next));
+        }
+      }
+    }
+
+    private void endLine() {
+      if (isHeader) {
+        isHeader = false;
+      } else if (DEGREES_PATTERN.matcher(latitude).matches()
+          && DEGREES_PATTERN.matcher(longitude).matches()) {
+        points.add("[" + longitude + "," + latitude + "]");
+        isDone = points.size() == POINTS_PER_TRACK_MAX;
+      } else {
+        points.clear();
+        isDone = true;
+      }
+      latitude.setLength(0);
+      longitude.setLength(0);
+      column = 0;
+      isLineEmpty = true;
+    }
+
+    private List<String> finish() {
+      if (!isLineEmpty) {
+        endLine();
+      }
+      return points;
+    }
   }
 }

@@ -11,15 +11,23 @@ import hotline.line.commitment.ExactVolume;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 
 /**
- * Builds a GeoJSON (RFC 7946) document of volumes and paths. A circle is written as a point with
+ * Writes a GeoJSON (RFC 7946) document of volumes and paths. A circle is written as a point with
  * its radius as a property.
  */
 final class GeoJson {
   private static final double NANODEGREES_PER_DEGREE = 1e9;
 
-  private final List<String> features = new ArrayList<>();
+  private final Consumer<String> out;
+  private String separator = "";
+
+  /** Begins a document, which {@link #end} completes. */
+  GeoJson(Consumer<String> out) {
+    this.out = out;
+    out.accept("{\"type\":\"FeatureCollection\",\"features\":[\n");
+  }
 
   /** Adds a volume and its flight path, if it has one. */
   void addVolume(CheckedBundle.DisclosedVolume disclosed) {
@@ -64,12 +72,14 @@ final class GeoJson {
   }
 
   private void addFeature(String properties, String geometry) {
-    features.add(
-        "{\"type\":\"Feature\",\"properties\":{"
+    out.accept(
+        separator
+            + "{\"type\":\"Feature\",\"properties\":{"
             + properties
             + "},\"geometry\":{"
             + geometry
             + "}}");
+    separator = ",\n";
   }
 
   private static String formatPolygon(Outline outline) {
@@ -105,10 +115,7 @@ final class GeoJson {
     return json.append('"').toString();
   }
 
-  @Override
-  public String toString() {
-    return "{\"type\":\"FeatureCollection\",\"features\":[\n"
-        + String.join(",\n", features)
-        + "\n]}\n";
+  void end() {
+    out.accept("\n]}\n");
   }
 }

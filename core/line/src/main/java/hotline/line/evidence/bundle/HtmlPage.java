@@ -1,8 +1,10 @@
 package hotline.line.evidence.bundle;
 
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** Builds an HTML page, escaping every text that is added. */
+/** Writes an HTML page, escaping every text that is added. */
 final class HtmlPage {
   private static final String HEAD_HTML =
       """
@@ -23,50 +25,55 @@ final class HtmlPage {
       </style></head><body>
       """;
 
-  private final StringBuilder html;
+  private final Consumer<String> out;
 
-  HtmlPage(String title) {
-    html = new StringBuilder(HEAD_HTML);
-    html.append("<title>").append(escape(title)).append("</title>\n").append(STYLE_HTML);
-    html.append("<h1>").append(escape(title)).append("</h1>\n");
+  /** Begins a page, which {@link #end} completes. */
+  HtmlPage(String title, Consumer<String> out) {
+    this.out = out;
+    out.accept(HEAD_HTML + "<title>" + escape(title) + "</title>\n" + STYLE_HTML);
+    out.accept("<h1>" + escape(title) + "</h1>\n");
   }
 
   /** Adds a section heading. */
   HtmlPage addHeading(String heading) {
-    html.append("<h2>").append(escape(heading)).append("</h2>\n");
+    out.accept("<h2>" + escape(heading) + "</h2>\n");
     return this;
   }
 
   /** Adds a paragraph. */
   HtmlPage addParagraph(String text) {
-    html.append("<p>").append(escapeAndIsolateDirection(text)).append("</p>\n");
+    out.accept("<p>" + escapeAndIsolateDirection(text) + "</p>\n");
     return this;
   }
 
   /** Adds a highlighted paragraph. */
   HtmlPage addWarning(String text) {
-    html.append("<p class=\"bad\">").append(escapeAndIsolateDirection(text)).append("</p>\n");
+    out.accept("<p class=\"bad\">" + escapeAndIsolateDirection(text) + "</p>\n");
     return this;
   }
 
   /** Adds a table. Every row must have as many cells as the header. */
   HtmlPage addTable(List<String> header, List<List<String>> rows) {
-    html.append("<table><thead><tr>");
-    header.forEach(each -> html.append("<th scope=\"col\">").append(escape(each)).append("</th>"));
-    html.append("</tr></thead><tbody>\n");
-    for (List<String> row : rows) {
-      html.append("<tr>");
+    return addTable(header, rows.stream());
+  }
+
+  /** Adds a table whose rows are produced one at a time. */
+  HtmlPage addTable(List<String> header, Stream<List<String>> rows) {
+    out.accept("<table><thead><tr>");
+    header.forEach(each -> out.accept("<th scope=\"col\">" + escape(each) + "</th>"));
+    out.accept("</tr></thead><tbody>\n");
+    rows.forEachOrdered(row -> {
+      StringBuilder html = new StringBuilder("<tr>");
       row.forEach(
           each -> html.append("<td>").append(escapeAndIsolateDirection(each)).append("</td>"));
-      html.append("</tr>\n");
-    }
-    html.append("</tbody></table>\n");
+      out.accept(html + "</tr>\n");
+    });
+    out.accept("</tbody></table>\n");
     return this;
   }
 
-  /** Returns the complete document. */
-  String build() {
-    return html + "</body></html>\n";
+  void end() {
+    out.accept("</body></html>\n");
   }
 
   /**

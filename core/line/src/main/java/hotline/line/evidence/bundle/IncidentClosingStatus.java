@@ -56,7 +56,7 @@ final class IncidentClosingStatus {
       }
       default -> {
         partiesThatHaveClosed.clear();
-        incidentStatementIds.add(entry.statement().id());
+        incidentStatementIds.add(entry.id());
         if (body.get() instanceof IncidentBody.Attach attach) {
           incidentStatementIds.add(attach.item());
         }

@@ -10,7 +10,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The HTML report of an incident, with a column for each party's account and assessments. */
 final class IncidentReport {
@@ -20,6 +21,7 @@ final class IncidentReport {
   private final List<String> parties;
   private final IncidentEntryFilter incidentEntries;
   private final StatementNameFormatter statementNames;
+  private final List<BundleEntry> assessments;
 
   IncidentReport(CheckedBundle bundle) {
     this.bundle = bundle;
@@ -31,6 +33,10 @@ final class IncidentReport {
             openingEntry.body().filter(IncidentBody.Open.class::isInstance).orElseThrow();
     this.incidentEntries = new IncidentEntryFilter(bundle, id);
     this.statementNames = new StatementNameFormatter(bundle);
+    this.assessments =
+        bundle.entries().stream()
+            .filter(each -> each.body().orElse(null) instanceof IncidentBody.Assess)
+            .toList();
   }
 
   /** Selects the entries that belong to the incident. */
@@ -59,17 +65,18 @@ final class IncidentReport {
           .anyMatch(each ->
               each.body().orElse(null) instanceof IncidentBody.Attach attach
                   && attach.incident().equals(incident)
-                  && attach.item().equals(item.statement().id()));
+                  && attach.item().equals(item.id()));
     }
   }
 
-  String renderHtml() {
+  void writeHtml(Consumer<String> out) {
     HtmlPage page =
         new HtmlPage(
             "Incident "
                 + Reference.ofIncident(incidentEntries.incident())
                 + ": "
-                + incident.title());
+                + incident.title(),
+            out);
     page.addParagraph(
         "Line %s. Of the time from %s to %s. Opened by %s, entry %d, signed %s."
             .formatted(
@@ -101,7 +108,7 @@ final class IncidentReport {
     MotionsReport.of(bundle, incidentEntries.incident()).addTo(page);
     addDisclosedVolumesSection(page);
     addTimelineSection(page);
-    return page.build();
+    page.end();
   }
 
   private void addAccountsSection(HtmlPage page) {
@@ -156,11 +163,11 @@ final class IncidentReport {
    */
   private String describeLatestAssessment(BundleEntry exhibit, String party) {
     String assessment = "(no word in this bundle)";
-    for (BundleEntry each : bundle.entries()) {
+    for (BundleEntry each : assessments) {
       if (each.isAccepted()
           && each.party().equals(party)
           && each.body().orElse(null) instanceof IncidentBody.Assess assess
-          && assess.item().equals(exhibit.statement().id())) {
+          && assess.item().equals(exhibit.id())) {
         assessment = appendEntryCitation(each, assess.describeOpinion());
       }
     }
@@ -202,16 +209,15 @@ final class IncidentReport {
   }
 
   private void addTimelineSection(HtmlPage page) {
-    List<List<String>> rows = new ArrayList<>();
-    for (BundleEntry each : Timeline.entriesBySigningTime(bundle)) {
-      rows.add(
-          List.of(
-              UtcText.format(each.signedAtUs()),
-              Long.toString(each.index()),
-              each.party(),
-              Timeline.describeEntry(each, statementNames),
-              Optional.of(each.outcomeCode()).filter(code -> !each.isAccepted()).orElse("")));
-    }
+    Stream<List<String>> rows =
+        Timeline.entriesBySigningTime(bundle).stream()
+            .map(each ->
+                List.of(
+                    UtcText.format(each.signedAtUs()),
+                    Long.toString(each.index()),
+                    each.party(),
+                    Timeline.describeEntry(each, statementNames),
+                    each.isAccepted() ? "" : each.outcomeCode()));
     page.addHeading(
         "What was said, by the signers' own clocks"
             + bundle

@@ -49,7 +49,7 @@ final class KeyHistory {
    * for terms and keys refuse it.
    */
   Optional<String> verifyAndApplyEntry(BundleEntry entry) {
-    Header header = entry.statement().header();
+    Header header = entry.header();
     Optional<PublicKey> key =
         keyRules.findValidKey(
             header.chain().party(), header.chain().node(), entry.statement().keyId());

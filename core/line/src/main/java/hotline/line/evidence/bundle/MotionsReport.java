@@ -43,7 +43,7 @@ final class MotionsReport {
 
   private static MotionRow buildMotionRow(
       CheckedBundle bundle, BundleEntry motionEntry, MotionBody body) {
-    StatementId id = motionEntry.statement().id();
+    StatementId id = motionEntry.id();
     List<String> actions = new ArrayList<>();
     TreeSet<String> signers = new TreeSet<>(List.of(motionEntry.party()));
     actions.add(describeAction(motionEntry, "signed by putting it"));
@@ -81,7 +81,7 @@ final class MotionsReport {
     for (BundleEntry each : bundle.entries()) {
       if (each.isAccepted()
           && each.body().orElse(null) instanceof FileBody.DueDone done
-          && done.due().equals(taskEntry.statement().id())) {
+          && done.due().equals(taskEntry.id())) {
         return describeAction(each, "done: " + done.words());
       }
     }

@@ -34,7 +34,7 @@ final class PartyHistory {
     PartyHistory history = new PartyHistory(genesis);
     if (!entries.isEmpty()) {
       history.termsRules.applyEffect(
-          new ChainEffect.Founded(genesis, entries.getFirst().statement().header().mode()));
+          new ChainEffect.Founded(genesis, entries.getFirst().header().mode()));
       entries.forEach(history::applyEntry);
     }
     return history;

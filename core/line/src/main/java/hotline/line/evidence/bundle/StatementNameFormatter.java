@@ -44,7 +44,7 @@ final class StatementNameFormatter implements Summary {
           BundleEntry stop = entriesById.get(id);
           return stop == null
               || (stop.party().equals(entry.party())
-                  && stop.statement().header().mode() == entry.statement().header().mode()
+                  && stop.header().mode() == entry.header().mode()
                   && stop.kind().filter(LiftText::staysInEffectUntilLifted).isPresent());
         });
   }

@@ -5,6 +5,7 @@ import hotline.line.body.Kind;
 import hotline.line.message.MessageMeaning;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Lists the entries of a bundle in the order of the times at which they were signed. */
 final class Timeline {
@@ -17,27 +18,23 @@ final class Timeline {
     return bundle.entries().stream().sorted(BY_SIGNING_TIME).toList();
   }
 
-  /** Returns the timeline as CSV (RFC 4180), with one row for each entry. */
-  static String toCsv(CheckedBundle bundle) {
-    StringBuilder csv = new StringBuilder("signed,entry,id,party,kind,outcome,words\r\n");
+  /** Writes the timeline as CSV (RFC 4180), with one row for each entry. */
+  static void writeCsv(CheckedBundle bundle, Consumer<String> out) {
+    out.accept("signed,entry,id,party,kind,outcome,words\r\n");
     StatementNameFormatter names = new StatementNameFormatter(bundle);
     for (BundleEntry each : entriesBySigningTime(bundle)) {
-      csv.append(UtcText.format(each.signedAtUs()))
-          .append(',')
-          .append(each.index())
-          .append(',')
-          .append(each.statement().id())
-          .append(',')
-          .append(each.party())
-          .append(',')
-          .append(csvKindColumn(each, names))
-          .append(',')
-          .append(each.outcomeCode())
-          .append(',')
-          .append(quoteCsvField(bundle.index().version().toDisplayText(describeEntry(each, names))))
-          .append("\r\n");
+      out.accept(
+          String.join(
+                  ",",
+                  UtcText.format(each.signedAtUs()),
+                  Long.toString(each.index()),
+                  each.id().toString(),
+                  each.party(),
+                  csvKindColumn(each, names),
+                  each.outcomeCode(),
+                  quoteCsvField(bundle.index().version().toDisplayText(describeEntry(each, names))))
+              + "\r\n");
     }
-    return csv.toString();
   }
 
   private static String csvKindColumn(BundleEntry entry, StatementNameFormatter names) {
@@ -48,7 +45,7 @@ final class Timeline {
   }
 
   static String kindName(BundleEntry entry) {
-    return entry.kind().map(Kind::displayName).orElse("kind " + entry.statement().header().kind());
+    return entry.kind().map(Kind::displayName).orElse("kind " + entry.header().kind());
   }
 
   static String describeEntry(BundleEntry entry, StatementNameFormatter names) {

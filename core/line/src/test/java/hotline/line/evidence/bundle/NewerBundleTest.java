@@ -31,7 +31,14 @@ class NewerBundleTest {
     StatementId incident = StatementId.of(new byte[StatementId.BYTES]);
     files.put(
         BundleFiles.INDEX_FILE_NAME,
-        BundleIndex.of(BundleVersion.ONE, newer.lineId(), incident, 0, 0, files).encode());
+        BundleIndex.of(
+                BundleVersion.ONE,
+                newer.lineId(),
+                incident,
+                0,
+                0,
+                Map.of(BundleFiles.GENESIS_FILE_NAME, BundlePart.of(newer.encoded().encode())))
+            .encode());
 
     BundleCheck.Result result = new BundleCheck(files, Map.of()).run();
 
