@@ -1,6 +1,7 @@
 package hotline.node.encounter;
 
 import hotline.api.input.TypedInput;
+import hotline.api.view.SharedPositionAccess;
 import hotline.api.view.traffic.EncounterViews.EncounterKind;
 import hotline.text.BadInput;
 import java.time.DateTimeException;
@@ -17,9 +18,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind null for all kinds
  * @param cell null for all places
+ * @param withReported whether to include the encounters that rest on shared positions
  */
 record EncounterSelection(
-    Instant from, Instant to, @Nullable EncounterKind kind, boolean own, @Nullable Long cell) {
+    Instant from,
+    Instant to,
+    @Nullable EncounterKind kind,
+    boolean own,
+    @Nullable Long cell,
+    boolean withReported) {
   private static final Duration DEFAULT_PERIOD = Duration.ofDays(30);
 
   /** Reads the parameters of a query, and throws {@link BadInput} if one is invalid. */
@@ -41,7 +48,8 @@ record EncounterSelection(
         end,
         kind.isEmpty() ? null : parseKind(kind),
         own,
-        cell.isEmpty() ? null : Long.valueOf(cell));
+        cell.isEmpty() ? null : Long.valueOf(cell),
+        !SharedPositionAccess.isWithheld());
   }
 
   private static Instant parseTime(String text, int daysAfterDate, Instant now) {

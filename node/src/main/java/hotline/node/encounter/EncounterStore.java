@@ -50,7 +50,8 @@ public final class EncounterStore {
 
   private static final String SELECTED =
       " FROM encounter WHERE at_us >= ?1 AND at_us < ?2"
-          + " AND (?3 IS NULL OR kind = ?3) AND own >= ?4 AND (?5 IS NULL OR cell = ?5) ";
+          + " AND (?3 IS NULL OR kind = ?3) AND own >= ?4 AND (?5 IS NULL OR cell = ?5)"
+          + " AND (?6 OR party = '') ";
   private static final int CLUSTERS_MAX = 200;
   private static final int CELLS_PER_DEGREE = 12;
 
@@ -228,7 +229,7 @@ public final class EncounterStore {
         selection,
         "SELECT json"
             + SELECTED
-            + "ORDER BY at_us DESC, kind DESC, party DESC, number DESC LIMIT ?6 OFFSET ?7",
+            + "ORDER BY at_us DESC, kind DESC, party DESC, number DESC LIMIT ?7 OFFSET ?8",
         row -> row.getBytes(1),
         limit,
         offset);
@@ -311,6 +312,7 @@ public final class EncounterStore {
     parameters.add(kind == null ? null : kind.name());
     parameters.add(selection.own() ? 1 : 0);
     parameters.add(selection.cell());
+    parameters.add(selection.withReported() ? 1 : 0);
     parameters.addAll(List.of(further));
     return database.read(sql, mapper, parameters.toArray());
   }

@@ -8,6 +8,7 @@ import hotline.api.query.TodoApi;
 import hotline.api.query.TodoItem;
 import hotline.api.request.Request;
 import hotline.api.request.TodoRequest;
+import hotline.api.view.SharedPositionAccess;
 import hotline.api.view.Views;
 import hotline.text.Sentence;
 import java.time.Duration;
@@ -179,7 +180,10 @@ public final class TodoService implements TodoApi {
                 item.facts().party(),
                 item.subject() instanceof Views.Trouble warning ? warning.code() : null,
                 item.raised(),
-                item.time()))
+                item.subject() instanceof SharedPositionAccess.Restricted
+                        && SharedPositionAccess.isWithheld()
+                    ? null
+                    : item.time()))
         .toList();
   }
 

@@ -2,6 +2,7 @@ package hotline.node.web.auth;
 
 import hotline.api.RefusalCodes;
 import hotline.api.auth.TokenScope;
+import hotline.api.view.SharedPositionAccess;
 import hotline.node.account.Accounts;
 import hotline.node.account.AuditLog;
 import hotline.node.account.ScopedToken;
@@ -121,8 +122,8 @@ public final class ScopedTokenGuard {
   }
 
   /**
-   * Runs the handler of a route if the token's scopes permit the call. The call is audited
-   * afterwards, so that a STOP does not wait for the disk.
+   * Runs the handler of a route if the token's scopes permit the call, and withholds shared
+   * positions from it. The call is audited afterwards, so that a STOP does not wait for the disk.
    */
   public WebResponse runIfPermitted(
       ScopedToken token, Route route, Route.Call call, Supplier<WebResponse> handler) {
@@ -131,7 +132,7 @@ public final class ScopedTokenGuard {
         ScopeTable.findScope(route.method(), route.template(), call::bodyStringField);
     requireScope(token, needed, call.request(), operation);
     try {
-      return handler.get();
+      return SharedPositionAccess.runWithheld(handler);
     } finally {
       audit("by-token", token, call.request(), route.method().equals("GET") ? "GET" : operation);
     }

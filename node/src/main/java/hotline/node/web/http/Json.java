@@ -2,6 +2,7 @@ package hotline.node.web.http;
 
 import hotline.api.RefusalCodes;
 import hotline.api.request.RequestEnumParser;
+import hotline.api.view.SharedPositionAccess;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.ParameterizedType;
@@ -24,7 +25,9 @@ import tools.jackson.databind.cfg.CoercionAction;
 import tools.jackson.databind.cfg.CoercionInputShape;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.ser.std.NullSerializer;
 import tools.jackson.databind.type.LogicalType;
 
 /**
@@ -62,10 +65,23 @@ public final class Json {
           .disable(StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION)
           .build();
 
+  /** Holds the mapper for named tokens, which is built on first use to keep startup fast. */
+  private static final class WithoutSharedPositions {
+    static final JsonMapper MAPPER =
+        Json.MAPPER
+            .rebuild()
+            .addModule(
+                new SimpleModule()
+                    .addSerializer(SharedPositionAccess.Restricted.class, NullSerializer.instance))
+            .build();
+  }
+
   private Json() {}
 
+  /** Serialises a value, without the views that {@link SharedPositionAccess} withholds. */
   public static byte[] write(Object value) {
-    return MAPPER.writeValueAsBytes(value);
+    return (SharedPositionAccess.isWithheld() ? WithoutSharedPositions.MAPPER : MAPPER)
+        .writeValueAsBytes(value);
   }
 
   /** Serialises a value as a single line of JSON. */

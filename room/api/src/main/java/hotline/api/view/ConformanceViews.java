@@ -18,7 +18,8 @@ public final class ConformanceViews {
    * @param at the time of the position, according to that party's traffic data
    * @param words a one-line description of the aircraft's position, level, track and speed
    */
-  public record Seen(Instant at, FlightViews.Place place, Sentence words) {}
+  public record Seen(Instant at, FlightViews.Place place, Sentence words)
+      implements SharedPositionAccess.Restricted {}
 
   /**
    * The identifiers of a notice's aircraft. They are private to this party.

@@ -99,7 +99,7 @@ public final class FlightViews {
    * @param crossings the agreed boundary lines that the flight crosses and the corridors that it
    *     uses, as far as this node knows
    * @param seen if the aircraft has left its volumes, its position as reported by its party;
-   *     otherwise null
+   *     otherwise null, and always null for a named token
    */
   public record Notice(
       String entity,

@@ -1,5 +1,6 @@
 package hotline.api.view.traffic;
 
+import hotline.api.view.SharedPositionAccess;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
@@ -83,7 +84,8 @@ public final class PositionViews {
    * @param checked whether the report is recent and complete enough for a prediction
    */
   public record ReportedTrack(
-      String party, String entity, String reference, boolean checked, TrafficViews.Track track) {}
+      String party, String entity, String reference, boolean checked, TrafficViews.Track track)
+      implements SharedPositionAccess.Restricted {}
 
   /**
    * An alert that rests on another party's report.
@@ -116,5 +118,6 @@ public final class PositionViews {
       TrafficViews.@Nullable ContactLoss contactLost,
       @Nullable String formation,
       @Nullable DangerOccurrence occurrence,
-      @Nullable PilotCall call) {}
+      @Nullable PilotCall call)
+      implements SharedPositionAccess.Restricted {}
 }
