@@ -20,7 +20,14 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class ReleasedClassesTest {
   @ParameterizedTest
-  @CsvSource({"V0_1_0, 247", "V0_2_0, 279", "V0_3_0, 303", "V0_4_0, 311", "V0_5_0, 323"})
+  @CsvSource({
+    "V0_1_0, 247",
+    "V0_2_0, 279",
+    "V0_3_0, 303",
+    "V0_4_0, 311",
+    "V0_5_0, 323",
+    "V0_6_0, 327"
+  })
   void releasedPublicApiIsStillAvailable(Released release, int classes) throws IOException {
     Map<String, Set<String>> released = new LinkedHashMap<>();
     Set<String> apiLines = new TreeSet<>();

@@ -23,7 +23,14 @@ class ReleasedCommandsTest {
   private final CommandLine currentCommandLine = Main.commandLine();
 
   @ParameterizedTest
-  @CsvSource({"V0_1_0, 179", "V0_2_0, 191", "V0_3_0, 243", "V0_4_0, 252", "V0_5_0, 266"})
+  @CsvSource({
+    "V0_1_0, 179",
+    "V0_2_0, 191",
+    "V0_3_0, 243",
+    "V0_4_0, 252",
+    "V0_5_0, 266",
+    "V0_6_0, 274"
+  })
   void everyReleasedCommandAndFlagIsStillAccepted(Released release, int commands)
       throws IOException {
     // Each help text is preceded by the command line that produced it.

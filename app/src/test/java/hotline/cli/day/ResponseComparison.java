@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -181,6 +182,16 @@ final class ResponseComparison {
       }
     } else if (recorded.getNodeType() != current.getNodeType()) {
       addDifference(jsonPath, recorded, current);
+    } else if (jsonPath.endsWith("/label/name") && recorded.isString()) {
+      // A keep-out's short name is derived from its random id.
+      String key = "keep-out " + recorded.asString();
+      String paired =
+          Objects.requireNonNullElseGet(
+              currentByRecordedValue.get(key),
+              () -> candidatePairs.computeIfAbsent(key, _ -> current.asString()));
+      if (!paired.equals(current.asString())) {
+        addDifference(jsonPath, recorded, current);
+      }
     } else if (recorded.isObject()) {
       recorded.forEachEntry(
           (name, value) -> compare(jsonPath + "/" + name, name, value, current.path(name)));

@@ -40,6 +40,7 @@ class ResponseComparisonTest {
           [`north`,`south`]                | [`south`,`north`]
           [`north`]                        | [`north`,`south`]
           [`N-AAAAA`,`N-AAAAA`]            | [`N-BBBBB`,`N-CCCCC`]
+          [{`label`:{`name`:`1111`}},{`label`:{`name`:`1111`}}] | [{`label`:{`name`:`2222`}},{`label`:{`name`:`3333`}}]
           """)
   void comparisonReportsChangedBehaviour(String recorded, String current) {
     assertThat(compare(recorded, recorded)).isEmpty();

@@ -35,11 +35,13 @@ final class FixtureRecorder {
     Path rules3Line = Files.createDirectory(results.resolve("rules-3"));
     Path rules4Line = Files.createDirectory(results.resolve("rules-4"));
     Path urgentLine = Files.createDirectory(results.resolve("urgent-profile"));
+    Path trafficLine = Files.createDirectory(results.resolve("traffic"));
     try (ReleaseBuild release = new ReleaseBuild(Path.of(args[0]));
         LineSite site = new LineSite(new WithSmallBackups(release, line), line);
         LineSite rules3Site = new LineSite(release, rules3Line);
         LineSite rules4Site = new LineSite(release, rules4Line);
-        LineSite urgentSite = new LineSite(release, urgentLine)) {
+        LineSite urgentSite = new LineSite(release, urgentLine);
+        LineSite trafficSite = new LineSite(release, trafficLine)) {
       Rules4Line.write(rules4Site);
       pack(rules4Line, results.resolve("rules-4.zip"));
       UrgentProfileLine.write(urgentSite);
@@ -48,6 +50,8 @@ final class FixtureRecorder {
       pack(rules3Line, results.resolve("rules-3.zip"));
       EveryFeatureWriter.write(site);
       pack(line, results.resolve("folders.zip"));
+      TrafficLine.write(trafficSite);
+      pack(trafficLine, results.resolve("traffic.zip"));
       System.out.println("The time at which the stored data is valid: " + Instant.now());
       site.start("east");
       String token = "Bearer " + site.read("east/api.token");

@@ -74,6 +74,18 @@ class GoingBackTest {
   }
 
   @ParameterizedTest
+  @EnumSource(from = "V0_6_0")
+  void releaseOpensStoredDangersAndCrossings(Released release) throws Exception {
+    try (LineSite site = new LineSite(CURRENT, line)) {
+      TrafficLine.write(site);
+    }
+    try (ReleaseBuild build = ReleaseBuild.obtain(release);
+        LineSite site = new LineSite(build, line)) {
+      TrafficLine.assertOpensWhole(site);
+    }
+  }
+
+  @ParameterizedTest
   @EnumSource(from = "V0_3_0")
   void releaseOpensEverythingAndRetainsEveryRestriction(Released release) throws Exception {
     useEveryFeature();

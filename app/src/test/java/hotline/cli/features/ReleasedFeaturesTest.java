@@ -52,4 +52,13 @@ class ReleasedFeaturesTest {
       UrgentProfileLine.assertOpensWhole(site, false);
     }
   }
+
+  @ParameterizedTest
+  @EnumSource(from = "V0_6_0")
+  void storedDangersAndCrossingsOpenWhole(Released release, @TempDir Path folder) throws Exception {
+    release.unpackZip("traffic.zip", folder);
+    try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
+      TrafficLine.assertOpensWhole(site);
+    }
+  }
 }

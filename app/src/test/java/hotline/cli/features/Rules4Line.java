@@ -31,10 +31,16 @@ final class Rules4Line {
         "--set rules=4 --category transit --zone 'valley=Valley=46 N 9 E;47 N 9 E;47 N 10 E"
             + "=0.5 NM=250 ft=SFC to FL050'");
     site.openLine();
-    activateFlight(site, "VIPER1", "--at '47.05 N 8.3 E' --member VIPER2 --member 4b0003");
-    activateFlight(site, "TOLD", "--at '47.3 N 8.3 E'");
+    activateFlight(
+        site,
+        "south",
+        "VIPER1",
+        "--radius 2NM --at '47.05 N 8.3 E' --member VIPER2 --member 4b0003");
+    activateFlight(site, "south", "TOLD", "--radius 2NM --at '47.3 N 8.3 E'");
     site.run(
-        "south", "notice shift --feet 2000 " + activateFlight(site, "MOVED", "--at '50 N 8 E'"));
+        "south",
+        "notice shift --feet 2000 "
+            + activateFlight(site, "south", "MOVED", "--radius 2NM --at '50 N 8 E'"));
     sendKeepOuts(site);
     String stop = send(site, "stop Now.");
     send(site, "message details --at '46.5 N 8.5 E' " + stop + " 'Two jets.'");
@@ -93,23 +99,23 @@ final class Rules4Line {
     EveryFeatureCheck.assertLineContinues(site);
   }
 
-  /** Declares and activates a flight of South, and returns its reference. */
-  private static String activateFlight(LineSite site, String label, String options)
+  /** Declares and activates a flight, and returns its reference. */
+  static String activateFlight(LineSite site, String party, String label, String options)
       throws IOException {
     site.run(
-        "south",
-        "notice declare --category transit --radius 2NM --floor FL100 --ceiling FL140 --end +120"
+        party,
+        "notice declare --category transit --floor FL100 --ceiling FL140 --end +120"
             + " --start %s --label %s %s"
                 .formatted(Instant.now().truncatedTo(ChronoUnit.SECONDS), label, options));
     String flight =
-        site.await("south", "notice list", all -> all.findValuesAsString("label").contains(label))
+        site.await(party, "notice list", all -> all.findValuesAsString("label").contains(label))
             .valueStream()
             .filter(each -> each.get("label").asString().equals(label))
             .findFirst()
             .orElseThrow()
             .get("reference")
             .asString();
-    site.run("south", "notice activate " + flight);
+    site.run(party, "notice activate " + flight);
     site.awaitConfirmedRecord();
     return flight;
   }
