@@ -1,8 +1,8 @@
 package hotline.node.encounter;
 
 import hotline.api.input.TypedInput;
-import hotline.api.view.SharedPositionAccess;
 import hotline.api.view.traffic.EncounterViews.EncounterKind;
+import hotline.api.view.traffic.SharedPositionAccess;
 import hotline.text.BadInput;
 import java.time.DateTimeException;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package hotline.node.web.auth;
 
 import hotline.api.RefusalCodes;
 import hotline.api.auth.TokenScope;
-import hotline.api.view.SharedPositionAccess;
+import hotline.api.view.traffic.SharedPositionAccess;
 import hotline.node.account.Accounts;
 import hotline.node.account.AuditLog;
 import hotline.node.account.ScopedToken;

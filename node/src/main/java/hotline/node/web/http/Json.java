@@ -2,7 +2,7 @@ package hotline.node.web.http;
 
 import hotline.api.RefusalCodes;
 import hotline.api.request.RequestEnumParser;
-import hotline.api.view.SharedPositionAccess;
+import hotline.api.view.traffic.SharedPositionAccess;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.ParameterizedType;

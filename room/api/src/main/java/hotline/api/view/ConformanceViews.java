@@ -1,6 +1,7 @@
 package hotline.api.view;
 
 import hotline.api.view.traffic.MemberState;
+import hotline.api.view.traffic.SharedPositionAccess;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.text.Sentence;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package hotline.api.view.traffic;
 
-import hotline.api.view.SharedPositionAccess;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;

@@ -1,4 +1,4 @@
-package hotline.api.view;
+package hotline.api.view.traffic;
 
 import java.util.function.Supplier;
 
