@@ -153,6 +153,10 @@ class ArchitectureTest {
         List.of(
             "service.message.OpenUrgentMessages#.*",
             "urgent.UrgentLane#receive",
+            "service.traffic.AlertService#alerts",
+            "service.traffic.ProximityService#proximityWarnings",
+            "service.positions.PositionService#sharedTraffic",
+            "watch.WatchContext#.*",
             "service.message.WatchService#resolveOfficer",
             "service.common.StatementService#submitUrgent")) {
       roots.addAll(findMethods(name));

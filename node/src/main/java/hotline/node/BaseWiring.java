@@ -6,6 +6,8 @@ import hotline.node.base.Warnings;
 import hotline.node.config.NodeConfig;
 import hotline.node.keys.PartyKeys;
 import hotline.node.ledger.MessageLedger;
+import hotline.node.peer.AbortableTransport;
+import hotline.node.peer.HttpPeerTransport;
 import hotline.node.peer.PeerTransport;
 import hotline.node.record.LocalRecord;
 import hotline.node.record.keys.Keyring;
@@ -37,6 +39,19 @@ record BaseWiring(
     OpenUrgentMessages urgentMessages,
     KeepOutService keepOuts) {
   BaseWiring withConfigAndKeyring(NodeConfig newConfig, Keyring newKeyring) {
+    return copyWith(newConfig, newKeyring, transport);
+  }
+
+  /**
+   * Returns a copy whose calls can be aborted. Only a call over the network can hang, and a
+   * simulated node must start no threads, so any other transport is kept.
+   */
+  BaseWiring withCallsThrough(AbortableTransport abortable) {
+    return transport instanceof HttpPeerTransport ? copyWith(config, keyring, abortable) : this;
+  }
+
+  private BaseWiring copyWith(
+      NodeConfig newConfig, Keyring newKeyring, PeerTransport newTransport) {
     return new BaseWiring(
         newConfig,
         environment,
@@ -46,7 +61,7 @@ record BaseWiring(
         genesis,
         keys,
         newKeyring,
-        transport,
+        newTransport,
         urgent,
         ledger,
         placeholder,

@@ -7,34 +7,29 @@ import hotline.line.base.RulesVersion;
 import hotline.line.base.UnsupportedRulesException;
 import hotline.line.disclosure.PartyFile;
 import hotline.line.party.Genesis;
-import hotline.node.alert.DangerRecorder;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.CloseStack;
 import hotline.node.base.EntryCounts;
 import hotline.node.base.Heartbeats;
 import hotline.node.base.Loop;
-import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
 import hotline.node.config.NodeConfig;
-import hotline.node.feed.Feeds;
-import hotline.node.feed.LiveTraffic;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
 import hotline.node.ledger.MessageLedger;
+import hotline.node.peer.AbortableTransport;
 import hotline.node.peer.HttpPeerTransport;
 import hotline.node.peer.PeerEndpoints;
-import hotline.node.peer.PeerHandlers;
 import hotline.node.peer.PeerMonitor;
-import hotline.node.peer.PeerProblems;
 import hotline.node.peer.PeerRole;
 import hotline.node.peer.PeerTransport;
 import hotline.node.peer.SwitchedEndpoints;
 import hotline.node.record.LocalRecord;
 import hotline.node.record.UnavailableRecord;
 import hotline.node.record.keys.Keyring;
-import hotline.node.record.keys.SavedKeys;
 import hotline.node.service.NodeApi;
 import hotline.node.service.UrgentOnlyService;
+import hotline.node.service.WatchServices;
 import hotline.node.service.call.CallService;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.keepout.KeepOutService;
@@ -46,7 +41,6 @@ import hotline.node.store.DiskReserve;
 import hotline.node.succession.CarryOverService;
 import hotline.node.succession.SignedState;
 import hotline.node.tls.NodeTls;
-import hotline.node.tls.PageCertificate;
 import hotline.node.urgent.UrgentLane;
 import hotline.text.Sentence;
 import java.io.Closeable;
@@ -54,8 +48,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,29 +67,23 @@ final class NodeWiring implements Closeable {
   /** The minimum delay between two attempts to open the record. */
   private static final Duration RECORD_OPEN_RETRY_DELAY_MIN = Duration.ofSeconds(10);
 
-  /**
-   * The factor by which the duration of a failed attempt to open the record is multiplied to give
-   * the retry delay. It prevents repeated attempts on a long record from occupying a whole CPU
-   * core.
-   */
-  private static final int RETRY_DELAY_PER_OPEN_DURATION_FACTOR = 3;
-
   /** Whether the record, and with it every service that needs the record, can be used. */
   private sealed interface RecordState {}
 
-  private record Open(RecordWiring record, ServiceWiring services) implements RecordState {}
+  /** The open record. Closing {@code peerCalls} aborts its calls to the other parties. */
+  private record Open(RecordWiring record, ServiceWiring services, Closeable peerCalls)
+      implements RecordState {}
 
   private record Unavailable(Sentence reason) implements RecordState {}
 
   private static final Unavailable NOT_OPENED = new Unavailable(Sentence.of("warning.urgent-only"));
+  private static final Unavailable REOPENING = new Unavailable(Sentence.of("reply.reopening"));
 
   private final EntryCounts entryCounts;
-  private final LiveTraffic liveTraffic;
-  private final DangerRecorder dangers;
+  private final WatchWiring watch;
   private final CloseStack resources = new CloseStack();
 
-  // These two parts of the stack hold the resources that are registered after the constructor.
-  private final CloseStack placeholderRecords = new CloseStack();
+  // This part of the stack holds the resources that are registered after the constructor.
   private final CloseStack backgroundTasks = new CloseStack();
 
   private final @Nullable NodeTls tls;
@@ -106,7 +92,7 @@ final class NodeWiring implements Closeable {
   private final LedgerWriter ledgerWriter;
   private final PeerMonitor peerMonitor;
   private final CallService calls;
-  private final LineApi api;
+  private final NodeApi api;
   private final TodoApi todo;
   private final ConnectorWiring connectorWiring;
   private final PeerEndpoints urgentOnlyPeerEndpoints;
@@ -171,16 +157,7 @@ final class NodeWiring implements Closeable {
                       data + " has no line yet. Exchange party files, then found or join a line."));
       PartyKeys keys = PartyKeys.openOrGenerate(data.resolve("keys"), environment.random());
       Map<String, PartyFile> parties = SettingsReloader.loadPartyFiles(config, keys);
-      tls =
-          config.usesTls()
-              ? NodeTls.open(config, environment.clock(), environment.random(), warnings)
-              : null;
-      if (tls != null && tls.pageCertificate().isPresent()) {
-        PageCertificate certificate = tls.pageCertificate().get();
-        resources
-            .register(environment.threads().newLoop("certificate", certificate::checkForRenewal))
-            .start();
-      }
+      tls = config.usesTls() ? TlsWiring.open(config, environment, warnings, resources) : null;
       PeerTransport transport =
           resources.register(
               tls == null
@@ -190,7 +167,7 @@ final class NodeWiring implements Closeable {
           UnavailableRecord.of(genesis.lineId(), environment.clock(), keys.outcome());
       Keyring keyring =
           new Keyring(genesis, config.hostParty(), parties, placeholder)
-              .withoutRecord(loadSavedKeys(config));
+              .withoutRecord(SettingsReloader.loadSavedKeys(config));
       config.requireProfileFits(keyring.parties());
       PeerClocks peerClocks = new PeerClocks(environment.clock(), warnings);
       accessWithoutRecord =
@@ -251,7 +228,7 @@ final class NodeWiring implements Closeable {
               .threads()
               .newLongRunningLoop(
                   "open the record", WarningKind.URGENT_ONLY.code(), this::reopenRecordIfNeeded);
-      resources.register(placeholderRecords);
+
       urgentOnlyService = createUrgentOnlyService();
       ledgerWriter = new LedgerWriter(this::currentServiceContext);
       calls = new CallService(this::currentServiceContext, this::api, transport, keys.node());
@@ -261,20 +238,21 @@ final class NodeWiring implements Closeable {
           new NodeApi(
               () -> servedState() instanceof Open open ? open.services().requestService() : null,
               () -> urgentOnlyService,
+              this::watchServices,
               connectorWiring.layers(),
               calls,
               baseWiring.keepOuts(),
               connectorWiring.connectors(),
               this::todo);
       todo = TodoWiring.open(baseWiring, api, resources);
-      InstantSource clock = environment.clock();
-      Threads threads = environment.threads();
-      var feeds = new Feeds(clock, threads, environment.feedDriver(), connectorWiring::trackRelay);
-      liveTraffic = new LiveTraffic(feeds, clock, threads, warnings, changes::increment);
-      dangers =
-          new DangerRecorder(
-              data, environment.databaseOpener(), clock, threads, warnings, liveTraffic, todo);
-      urgentOnlyPeerEndpoints = createUrgentOnlyEndpoints();
+      watch =
+          new WatchWiring(
+              baseWiring,
+              connectorWiring,
+              todo,
+              this::currentKeepOutServices,
+              api::requireRequestService);
+      urgentOnlyPeerEndpoints = UrgentOnlyEndpoints.create(baseWiring, watch);
       peerEndpoints = new SwitchedEndpoints(urgentOnlyPeerEndpoints, calls::receiveBatch);
       peerMonitor =
           resources.register(
@@ -297,8 +275,7 @@ final class NodeWiring implements Closeable {
   private void registerRunningComponents() {
     resources.register(() -> closeIfRecordOpen(Open::record));
     resources.register(baseWiring.urgent());
-    resources.register(dangers);
-    resources.register(liveTraffic);
+    resources.register(watch);
     resources.register(() -> closeIfRecordOpen(Open::services));
     resources.register(calls.switchboard()::stopSenders);
     // Closing the transport aborts the calls in progress, so that the loops that made them can end.
@@ -332,8 +309,8 @@ final class NodeWiring implements Closeable {
   }
 
   private UrgentOnlyService createUrgentOnlyService() throws IOException {
-    RecordWiring placeholder =
-        placeholderRecords.register(RecordWiring.createPlaceholder(baseWiring));
+    // A placeholder has no file and no thread, and a STOP may be using it, so it is never closed.
+    RecordWiring placeholder = RecordWiring.createPlaceholder(baseWiring);
     return new UrgentOnlyService(
         placeholder.context(),
         baseWiring.urgentMessages(),
@@ -355,48 +332,6 @@ final class NodeWiring implements Closeable {
     return servedState() instanceof Open open
         ? open.services().requestService().keepOutServices()
         : urgentOnlyService.keepOutServices();
-  }
-
-  /** Returns the file that stores the parties' keys for use while the record is unavailable. */
-  static Path savedKeysFile(NodeConfig config) {
-    return config.data().resolve("urgent.keys");
-  }
-
-  /**
-   * Loads the parties' saved keys, or returns no keys if the file is unreadable. Without the keys,
-   * a STOP still raises an alarm, but its sender is shown as unverified.
-   */
-  private static SavedKeys loadSavedKeys(NodeConfig config) {
-    try {
-      return SavedKeys.read(savedKeysFile(config));
-    } catch (IOException e) {
-      LOG.atError().setCause(e).log("the saved keys cannot be used");
-      return SavedKeys.NONE;
-    }
-  }
-
-  /**
-   * Creates the endpoints for the peer calls that work without the record: urgent statements and
-   * published files.
-   */
-  private PeerEndpoints createUrgentOnlyEndpoints() {
-    Map<PeerEndpoints.Call, Function<byte[], PeerEndpoints.PeerReply>> calls =
-        new EnumMap<>(PeerEndpoints.Call.class);
-    for (PeerEndpoints.Call each : PeerEndpoints.Call.values()) {
-      calls.put(
-          each,
-          _ ->
-              PeerProblems.problem(
-                  503,
-                  WarningKind.URGENT_ONLY.code(),
-                  "This node cannot use its record at the moment. Try again later."));
-    }
-    calls.put(PeerEndpoints.Call.URGENT, baseWiring.urgent()::receive);
-    return new PeerHandlers(
-        calls,
-        PeerHandlers.publishedLogSources(baseWiring.config().data()),
-        baseWiring.peerClocks()::recordPeerTime,
-        /* overLimitListener= */ (_, _) -> {});
   }
 
   void startDiskReserve() {
@@ -430,11 +365,27 @@ final class NodeWiring implements Closeable {
     }
   }
 
-  /** Reopens the record with new settings. The ports and the urgent lane stay open. */
+  /** Applies new settings of live traffic, the connectors or single sign-on to the open record. */
+  synchronized void reconfigureInPlace(NodeConfig config) throws IOException {
+    baseWiring = baseWiring.withConfigAndKeyring(config, baseWiring.keyring());
+    urgentOnlyService = createUrgentOnlyService();
+    watch.context().setConfig(config);
+    if (recordState instanceof Open open) {
+      open.services().applyTrafficSettings();
+    } else {
+      watch.applySettings();
+    }
+    baseWiring.changes().increment();
+  }
+
+  /** Reopens the record with new settings. The ports, the urgent lane and the alerts continue. */
   synchronized void reconfigure(NodeConfig config, Map<String, PartyFile> parties)
       throws IOException {
     Keyring keyring =
-        baseWiring.keyring().withPartyFiles(parties).withoutRecord(loadSavedKeys(config));
+        baseWiring
+            .keyring()
+            .withPartyFiles(parties)
+            .withoutRecord(SettingsReloader.loadSavedKeys(config));
     baseWiring = baseWiring.withConfigAndKeyring(config, keyring);
     accessWithoutRecord =
         new UrgentWiring.RecordAccess(
@@ -444,6 +395,8 @@ final class NodeWiring implements Closeable {
             false,
             () -> {});
     urgentOnlyService = createUrgentOnlyService();
+    watch.context().setConfig(config);
+    watch.applySettings();
     closeRecord();
     SettingsReloader.clearSettingsWarnings(baseWiring.warnings());
     recordOpenRetryDelay = tryOpenRecordAndGetNextDelay();
@@ -468,11 +421,17 @@ final class NodeWiring implements Closeable {
     recordOpenRetryDelay = Duration.ZERO;
     Open open = recordState instanceof Open current ? current : null;
     try (RecordWiring _ = open == null ? null : open.record();
-        ServiceWiring _ = open == null ? null : open.services()) {
-      peerEndpoints.switchTo(urgentOnlyPeerEndpoints);
-      recordState = NOT_OPENED;
-      urgentWiring.setRecordAccess(accessWithoutRecord);
+        ServiceWiring _ = open == null ? null : open.services();
+        Closeable _ = open == null ? null : open.peerCalls()) {
+      recordState = REOPENING;
       baseWiring.warnings().raise(WarningKind.URGENT_ONLY, NOT_OPENED.reason());
+      if (open != null) {
+        // A running request may still need the other parties, so their calls are answered until it
+        // ends.
+        open.services().requestService().awaitRunningRequests();
+      }
+      peerEndpoints.switchTo(urgentOnlyPeerEndpoints);
+      urgentWiring.setRecordAccess(accessWithoutRecord);
     } catch (IOException failure) {
       LOG.atError().setCause(failure).log("the record did not close cleanly");
     }
@@ -497,30 +456,29 @@ final class NodeWiring implements Closeable {
       recordState = new Unavailable(sentence);
       baseWiring.warnings().raise(WarningKind.URGENT_ONLY, sentence);
       long elapsedNs = baseWiring.environment().threads().nanoTime() - startNs;
-      return Duration.ofNanos(
-          Math.max(
-              RECORD_OPEN_RETRY_DELAY_MIN.toNanos(),
-              RETRY_DELAY_PER_OPEN_DURATION_FACTOR * elapsedNs));
+      return RecordOpenFailures.retryDelay(elapsedNs, RECORD_OPEN_RETRY_DELAY_MIN);
     }
   }
 
   private void openRecordAndServices() throws IOException {
     CloseStack stack = new CloseStack();
+    var peerCalls = new AbortableTransport(baseWiring.transport());
+    BaseWiring base = baseWiring.withCallsThrough(peerCalls);
     try {
       // The call to rules() throws if the line uses a version of the rules that this program does
       // not support.
       RulesVersion _ = baseWiring.genesis().rules();
-      RecordWiring recordWiring = stack.register(RecordWiring.open(baseWiring));
+      RecordWiring recordWiring = stack.register(RecordWiring.open(base));
       ServiceWiring serviceWiring =
-          stack.register(
-              new ServiceWiring(baseWiring, recordWiring, entryCounts, liveTraffic, dangers));
+          stack.register(new ServiceWiring(base, recordWiring, entryCounts, watch));
       recordWiring.context().record().trust().setUnusableListener(recordOpenLoop::wake);
       urgentWiring.setRecordAccess(serviceWiring.recordAccess());
       serviceWiring.start();
       peerEndpoints.switchTo(serviceWiring.peerEndpoints());
-      recordState = new Open(recordWiring, serviceWiring);
+      recordState = new Open(recordWiring, serviceWiring, peerCalls);
     } catch (IOException | RuntimeException | LinkageError failure) {
       urgentWiring.setRecordAccess(accessWithoutRecord);
+      peerCalls.close();
       try {
         stack.close();
       } catch (IOException closeFailure) {
@@ -558,6 +516,10 @@ final class NodeWiring implements Closeable {
 
   LineApi api() {
     return api;
+  }
+
+  private WatchServices watchServices() {
+    return watch.services();
   }
 
   private TodoApi todo() {

@@ -4,20 +4,17 @@ import hotline.api.alarm.WarningKind;
 import hotline.line.agreement.TermsEffect;
 import hotline.line.key.KeyEffect;
 import hotline.line.rule.Effect;
-import hotline.node.alert.DangerRecorder;
 import hotline.node.base.CloseStack;
 import hotline.node.base.EntryCounts;
 import hotline.node.config.NodeConfig;
-import hotline.node.config.TrafficConfig;
-import hotline.node.conformance.ConformanceMonitor;
+import hotline.node.conformance.DeviationReporter;
+import hotline.node.conformance.FlightPublisher;
 import hotline.node.details.DetailExchange;
 import hotline.node.direct.DirectExchange;
-import hotline.node.feed.LiveTraffic;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.peer.PeerHandlers;
-import hotline.node.proximity.ProximityMonitor;
 import hotline.node.record.ApplyResult;
 import hotline.node.record.host.StatementCallHandler;
 import hotline.node.record.host.StatementIntake;
@@ -30,11 +27,11 @@ import hotline.node.service.notice.NoticeFollowUp;
 import hotline.node.service.notice.OverdueNoticeMonitor;
 import hotline.node.service.notice.UndeclaredFlights;
 import hotline.node.service.positions.PositionService;
-import hotline.node.service.positions.SharingContext;
 import hotline.node.service.record.OfflineTransferService;
 import hotline.node.service.status.SuspensionMonitor;
 import hotline.node.service.status.UnrecordedStatementService;
 import hotline.node.service.terms.JoinService;
+import hotline.node.service.terms.RulesService;
 import hotline.node.service.terms.TermsScheduler;
 import hotline.node.service.terms.TermsService;
 import hotline.node.service.traffic.TrafficRecorder;
@@ -60,25 +57,20 @@ final class ServiceWiring implements Closeable {
   private final TermsScheduler termsScheduler;
   private final SuspensionMonitor suspensionMonitor;
   private final OverdueNoticeMonitor overdueNoticeMonitor;
-  private final ConformanceMonitor conformanceMonitor;
-  private final LiveTraffic liveTraffic;
-  private final ProximityMonitor proximityMonitor;
+  private final WatchWiring watch;
+  private final FlightPublisher flightPublisher;
+  private final DeviationReporter deviationReporter;
   private final PositionService positionService;
-  private final DangerRecorder dangers;
   private final TrafficRecorder trafficRecorder;
   private final RequestService requestService;
   private final PeerEndpoints peerEndpoints;
 
   /** Creates the services without starting them. */
   ServiceWiring(
-      BaseWiring baseWiring,
-      RecordWiring recordWiring,
-      EntryCounts entryCounts,
-      LiveTraffic liveTraffic,
-      DangerRecorder dangers)
+      BaseWiring baseWiring, RecordWiring recordWiring, EntryCounts entryCounts, WatchWiring watch)
       throws IOException {
-    this.liveTraffic = liveTraffic;
-    this.dangers = dangers;
+    this.watch = watch;
+    positionService = watch.positions();
     this.baseWiring = baseWiring;
     this.recordWiring = recordWiring;
     context = recordWiring.context();
@@ -89,7 +81,7 @@ final class ServiceWiring implements Closeable {
       keySaver =
           resources.register(
               new KeySaver(
-                  NodeWiring.savedKeysFile(config),
+                  SettingsReloader.savedKeysFile(config),
                   context.keyring(),
                   baseWiring.warnings(),
                   environment.threads()));
@@ -139,33 +131,19 @@ final class ServiceWiring implements Closeable {
                   context.sender(),
                   undeclaredFlights));
 
-      conformanceMonitor =
+      flightPublisher =
           resources.register(
-              new ConformanceMonitor(
-                  config.traffic().conformance(), context, detailExchange, liveTraffic));
-      proximityMonitor =
-          resources.register(
-              new ProximityMonitor(
+              new FlightPublisher(
                   context,
-                  context.threads(),
-                  context.changes(),
-                  context.warnings(),
                   detailExchange.store(),
                   noticeFollowUp.conflictTracker(),
-                  liveTraffic,
-                  environment.databaseOpener()));
-      positionService =
+                  () -> RulesService.findObstacleToSharing(context),
+                  watch.proximity()::flightsOffTheirPaths,
+                  watch.context()));
+      deviationReporter =
           resources.register(
-              new PositionService(
-                  new SharingContext(
-                      context,
-                      detailExchange,
-                      baseWiring.transport(),
-                      liveTraffic,
-                      dangers,
-                      proximityMonitor),
-                  environment.databaseOpener()));
-
+              new DeviationReporter(context, detailExchange, watch.context(), watch.traffic()));
+      resources.register(positionService::detach);
       trafficRecorder =
           resources.register(
               new TrafficRecorder(
@@ -181,10 +159,8 @@ final class ServiceWiring implements Closeable {
                   detailExchange,
                   noticeFollowUp,
                   undeclaredFlights,
-                  liveTraffic,
-                  dangers,
-                  proximityMonitor,
-                  positionService,
+                  watch.services(),
+                  flightPublisher,
                   trafficRecorder,
                   offlineTransferService,
                   new UnrecordedStatementService(directExchange),
@@ -247,6 +223,7 @@ final class ServiceWiring implements Closeable {
   }
 
   private void onEntryRecorded(ApplyResult.Recorded recorded) {
+    flightPublisher.onRecorded(recorded);
     baseWiring.peerClocks().onRecorded(recorded);
     context.statements().onRecorded(recorded);
     if (recorded.statement().header().chain().lane() == Lane.URGENT) {
@@ -266,7 +243,7 @@ final class ServiceWiring implements Closeable {
     termsScheduler.onRecorded(recorded);
     suspensionMonitor.onRecorded(recorded);
     overdueNoticeMonitor.onRecorded(recorded);
-    conformanceMonitor.onRecorded(recorded);
+
     context.statements().wakeThreadAwaitingResult(recorded.statement().id());
     baseWiring.changes().increment();
   }
@@ -291,10 +268,16 @@ final class ServiceWiring implements Closeable {
     termsScheduler.start();
     suspensionMonitor.start();
     overdueNoticeMonitor.start();
-    conformanceMonitor.start();
-    startTraffic();
-    positionService.start();
-    requestService.start();
+    flightPublisher.publishLine();
+    if (watch.needsFlights()) {
+      flightPublisher.start();
+    }
+    watch.context().onRecordOpened(context.surface());
+    resources.register(watch.context()::onRecordClosed);
+    applyTrafficSettings();
+    positionService.attach(
+        new PositionService.RecordParts(
+            context, detailExchange, baseWiring.transport(), flightPublisher));
     if (context.follower().isPresent()) {
       context.follower().get().start();
     }
@@ -302,18 +285,16 @@ final class ServiceWiring implements Closeable {
     writePublicVerificationFiles();
   }
 
-  private void startTraffic() {
-    TrafficConfig config = baseWiring.config().traffic();
-    dangers.open(context::terms, !config.feeds().isEmpty(), liveTraffic.feeds().nowUs());
-    proximityMonitor.start();
-    resources.register(liveTraffic::detach);
-    liveTraffic.attach(
-        conformanceMonitor::readPlans,
-        () -> {
-          proximityMonitor.onTrafficUpdate();
-          conformanceMonitor.onChecked(liveTraffic.picture().flights());
-        });
-    liveTraffic.configure(config);
+  /** Starts what the current feeds require, at the start and whenever their settings change. */
+  void applyTrafficSettings() throws IOException {
+    if (watch.needsFlights()) {
+      flightPublisher.start();
+    }
+    watch.applySettings();
+    if (watch.hasFeeds()) {
+      deviationReporter.start();
+    }
+    requestService.startForFeeds();
   }
 
   private void updateMissingPeerAddressWarnings() {

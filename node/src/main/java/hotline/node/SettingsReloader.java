@@ -10,11 +10,13 @@ import hotline.node.config.NodeConfig;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
 import hotline.node.peer.HttpPeerTransport;
+import hotline.node.record.keys.SavedKeys;
 import hotline.node.sso.SingleSignOn;
 import hotline.node.store.StoredFiles;
 import hotline.node.tls.NodeTls;
 import hotline.text.Sentence;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +28,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Reloads a running node's settings, party files and certificates, either all of them or none.
  *
- * <p>It reopens the record without interrupting the urgent lane. The services read their settings
- * only once, so none of them sees a partial change. Changing the ports or the urgent lane's
- * identity requires a restart.
+ * <p>The settings of live traffic, the connectors and single sign-on are applied in place. Any
+ * other change reopens the record, which interrupts neither the urgent lane nor the traffic alerts.
+ * Changing the ports or the urgent lane's identity requires a restart.
  */
 final class SettingsReloader {
   private static final Logger LOG = LoggerFactory.getLogger(SettingsReloader.class);
@@ -51,6 +53,24 @@ final class SettingsReloader {
     Map<String, PartyFile> parties = new LineFolder(config.data()).readPartyFiles();
     parties.put(config.party(), LineFolder.buildOwnPartyFile(config, keys, List.of()));
     return parties;
+  }
+
+  /** Returns the file that stores the parties' keys for use while the record is unavailable. */
+  static Path savedKeysFile(NodeConfig config) {
+    return config.data().resolve("urgent.keys");
+  }
+
+  /**
+   * Loads the parties' saved keys, or returns no keys if the file is unreadable. Without the keys,
+   * a STOP still raises an alarm, but its sender is shown as unverified.
+   */
+  static SavedKeys loadSavedKeys(NodeConfig config) {
+    try {
+      return SavedKeys.read(savedKeysFile(config));
+    } catch (IOException e) {
+      LOG.atError().setCause(e).log("the saved keys cannot be used");
+      return SavedKeys.NONE;
+    }
   }
 
   static void clearSettingsWarnings(Warnings warnings) {
@@ -113,8 +133,12 @@ final class SettingsReloader {
     // A file that holds a secret can have changed even if the settings have not.
     wiring.connectorWiring().apply(connectorPlans);
     applySingleSignOn.run();
-    if (newConfig.equals(base.config()) && base.keyring().hasPartyFiles(parties)) {
-      return false;
+    if (!base.config().requiresReopening(newConfig) && base.keyring().hasPartyFiles(parties)) {
+      boolean hasChanged = !newConfig.equals(base.config());
+      if (hasChanged) {
+        wiring.reconfigureInPlace(newConfig);
+      }
+      return hasChanged;
     }
     if (base.transport() instanceof HttpPeerTransport http) {
       http.setAddresses(newConfig.peers());

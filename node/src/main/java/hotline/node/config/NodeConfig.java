@@ -201,6 +201,33 @@ public record NodeConfig(
   }
 
   /**
+   * Returns whether {@code newConfig} differs in a setting with which the record was opened. The
+   * others are those of live traffic, the connectors and single sign-on.
+   */
+  public boolean requiresReopening(NodeConfig newConfig) {
+    return !newConfig.equals(
+        new NodeConfig(
+            data,
+            party,
+            node,
+            host,
+            port,
+            hostParty,
+            peers,
+            posts,
+            officer,
+            mode,
+            tls,
+            witnesses,
+            newConfig.traffic,
+            terrain,
+            newConfig.connectors,
+            site,
+            newConfig.sso,
+            urgentParty));
+  }
+
+  /**
    * Returns the keys of the settings that have a different value in {@code newConfig} and that take
    * effect only after a restart.
    */

@@ -17,6 +17,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -34,6 +35,7 @@ final class TelemetrySender implements Closeable {
   private final ViewContext context;
   private final DetailExchange detailExchange;
   private final Supplier<TrafficPicture> picture;
+  private final BooleanSupplier areFlightsCurrent;
 
   /**
    * The background loops that send aircraft positions. There is one loop for each other party, so
@@ -47,7 +49,9 @@ final class TelemetrySender implements Closeable {
       ViewContext context,
       Threads threads,
       DetailExchange detailExchange,
-      Supplier<TrafficPicture> picture) {
+      Supplier<TrafficPicture> picture,
+      BooleanSupplier areFlightsCurrent) {
+    this.areFlightsCurrent = areFlightsCurrent;
     this.context = context;
     this.detailExchange = detailExchange;
     this.picture = picture;
@@ -65,7 +69,10 @@ final class TelemetrySender implements Closeable {
   private Duration sendDueTelemetry(String party) {
     long intervalUs = context.terms().map(terms -> terms.times().telemetryEveryUs()).orElse(0L);
     List<Telemetry> due =
-        intervalUs == 0 || !context.isParty() || !context.keyring().isParty(party)
+        intervalUs == 0
+                || !areFlightsCurrent.getAsBoolean()
+                || !context.isParty()
+                || !context.keyring().isParty(party)
             ? List.of()
             : picture.get().flights().statuses().stream().flatMap(this::toTelemetry).toList();
     if (due.isEmpty()) {

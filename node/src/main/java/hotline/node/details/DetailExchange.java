@@ -254,14 +254,19 @@ public final class DetailExchange implements Closeable {
 
   /** Returns whether a party has signed a document of this type for this party and line. */
   public boolean isAuthenticDocumentFrom(Document document, String party, DocumentType type) {
+    return document.header().from().equals(party)
+        && isAuthentic(document, type, setup.line(), setup.config().party(), setup.keyring());
+  }
+
+  /** Returns whether a document is of this type, line and recipient, and signed by its sender. */
+  public static boolean isAuthentic(
+      Document document, DocumentType type, LineId line, String recipient, Keyring keyring) {
     Document.Header header = document.header();
     return header.type() == type
-        && header.line().equals(setup.line())
-        && header.from().equals(party)
-        && header.to().equals(setup.config().party())
-        && setup
-            .keyring()
-            .keyForDirectStatement(party, header.node(), document.keyId())
+        && header.line().equals(line)
+        && header.to().equals(recipient)
+        && keyring
+            .keyForDirectStatement(header.from(), header.node(), document.keyId())
             .filter(document::isSignedBy)
             .isPresent();
   }

@@ -93,7 +93,7 @@ public final class LiveTraffic implements Closeable {
   }
 
   /**
-   * Connects the services of an open record. Both functions run on the traffic thread.
+   * Connects the source of the plans and the listener. Both functions run on the traffic thread.
    *
    * @param source returns the plans at a time in µs since 1970 UTC
    * @param listener runs after each update, and must not block
@@ -101,11 +101,6 @@ public final class LiveTraffic implements Closeable {
   public synchronized void attach(LongFunction<DeclaredPlans> source, Runnable listener) {
     planSource = source;
     updateListener = listener;
-  }
-
-  /** Disconnects those services. The checks continue with the plans that were last read. */
-  public void detach() {
-    attach(_ -> plans, () -> {});
   }
 
   private synchronized Duration poll() {

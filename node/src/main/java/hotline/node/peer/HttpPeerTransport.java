@@ -55,7 +55,6 @@ public final class HttpPeerTransport implements PeerTransport {
   private final List<AddressClient> retiredClients = new ArrayList<>();
 
   private boolean closed;
-  private int addressReloadCount;
 
   private record MachineKey(String party, URI address) {}
 
@@ -78,11 +77,7 @@ public final class HttpPeerTransport implements PeerTransport {
     this(addressesByParty, new NoTls(), InstantSource.system());
   }
 
-  /**
-   * Replaces the addresses of all parties. Calls in progress continue. A file download is aborted
-   * after its current byte range, so that reloading the settings need not wait for a slow link. The
-   * download resumes when the file is requested again.
-   */
+  /** Replaces the addresses of all parties. Calls in progress continue. */
   public synchronized void setAddresses(Map<String, List<URI>> newAddressesByParty) {
     addressesByParty = Map.copyOf(newAddressesByParty);
     for (MachineKey machine : List.copyOf(clientsByMachine.keySet())) {
@@ -92,7 +87,6 @@ public final class HttpPeerTransport implements PeerTransport {
         retireClient(clientsByMachine.remove(machine));
       }
     }
-    addressReloadCount++;
   }
 
   private static final class NoTls implements PeerTls {
@@ -215,18 +209,8 @@ public final class HttpPeerTransport implements PeerTransport {
     if (!path.startsWith("tile/")) {
       return send(party, PeerRequest.get(fullPath, Map.of(), bytesMax)).reply().toPeerReply();
     }
-    int reloadsBefore = addressReloadCount();
-    return linkTo(party)
-        .downloads()
-        .read(
-            fullPath,
-            bytesMax,
-            range -> {
-              if (addressReloadCount() != reloadsBefore) {
-                throw new IOException("the settings are being reloaded");
-              }
-              return send(party, range);
-            });
+
+    return linkTo(party).downloads().read(fullPath, bytesMax, range -> send(party, range));
   }
 
   @Override
@@ -236,10 +220,6 @@ public final class HttpPeerTransport implements PeerTransport {
 
   private static String fullPathOf(Log log, String path) {
     return log.name().toLowerCase(Locale.ROOT) + "/" + path;
-  }
-
-  private synchronized int addressReloadCount() {
-    return addressReloadCount;
   }
 
   /** Sets the router through which all later requests are sent. */

@@ -13,10 +13,8 @@ import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
-import hotline.node.details.ConflictTracker;
-import hotline.node.details.PrivateStore;
 import hotline.node.keepout.KeepOutObstacle;
-import hotline.node.service.common.ViewContext;
+import hotline.node.watch.WatchContext;
 import hotline.safetynet.area.AgreedLineAreas;
 import hotline.safetynet.area.DeclaredArea;
 import hotline.safetynet.danger.AreaTitle;
@@ -24,8 +22,6 @@ import hotline.safetynet.flight.IdentifiedFlight;
 import hotline.traffic.area.AreaWatch;
 import hotline.traffic.area.ProtectedArea;
 import hotline.traffic.watch.AircraftState;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -36,8 +32,8 @@ import java.util.Set;
 /**
  * Collects the areas that the area proximity warning must check for the next minute. These are all
  * areas of this party's notices, the keep-outs, and the areas of other parties' notices that are
- * near this party's aircraft. The other parties' notices are found through the record's spatial
- * index, so the cost does not depend on the total number of notices. This class is not thread-safe.
+ * near this party's aircraft. The other parties' notices are found through a spatial index, so the
+ * cost does not depend on the total number of notices. This class is not thread-safe.
  */
 final class DeclaredAreas {
   private static final int FOREIGN_NOTICES_MAX = 5_000;
@@ -55,22 +51,14 @@ final class DeclaredAreas {
 
   private record NearbyNotices(long foundUs, List<Notice> notices) {}
 
-  private final ViewContext context;
-  private final PrivateStore store;
-  private final ConflictTracker conflictTracker;
+  private final WatchContext context;
   private final ProximityExclusionStore exclusions;
   private Map<NoticeRef, List<List<Volume>>> volumeGroupsByNotice = Map.of();
   private Map<String, NearbyNotices> nearbyNoticesByAircraftId = Map.of();
   private boolean includedAllForeignNotices = true;
 
-  DeclaredAreas(
-      ViewContext context,
-      PrivateStore store,
-      ConflictTracker conflictTracker,
-      ProximityExclusionStore exclusions) {
-    this.conflictTracker = conflictTracker;
+  DeclaredAreas(WatchContext context, ProximityExclusionStore exclusions) {
     this.context = context;
-    this.store = store;
     this.exclusions = exclusions;
   }
 
@@ -162,7 +150,8 @@ final class DeclaredAreas {
     Map<EntityId, Notice> found = new LinkedHashMap<>();
     for (EntityId each : endangered) {
       context
-          .read(state -> state.notices().findLive(each))
+          .notices()
+          .find(each)
           .filter(notice -> notice.endUs() > nowUs)
           .ifPresent(notice -> found.put(each, notice));
     }
@@ -188,21 +177,14 @@ final class DeclaredAreas {
         new Circle(
             Position.ofDegrees(aircraft.latDegrees(), aircraft.lngDegrees()),
             Math.round(speedMps * SEARCH_HORIZON_US / 1_000) + SEARCH_RADIUS_MARGIN_MM);
-    List<Extent> around =
-        List.of(
-            new Extent(
-                Cells.covering(reach, Cells.LEVEL_MAX, SEARCH_AREA_CELLS_MAX),
-                ALL_HEIGHTS,
-                new TimeInterval(nowUs, nowUs + SEARCH_HORIZON_US)));
+    Extent around =
+        new Extent(
+            Cells.covering(reach, Cells.LEVEL_MAX, SEARCH_AREA_CELLS_MAX),
+            ALL_HEIGHTS,
+            new TimeInterval(nowUs, nowUs + SEARCH_HORIZON_US));
     return context
-        .read(state ->
-            state
-                .notices()
-                .findOverlapping(
-                    context.party(),
-                    context.config().mode(),
-                    around,
-                    HeightBand.DATUM_MARGIN_MAX_FEET))
+        .notices()
+        .findOverlapping(around, HeightBand.DATUM_MARGIN_MAX_FEET, /* includeOwn= */ false)
         .stream()
         .limit(FOREIGN_NOTICES_MAX + 1)
         .toList();
@@ -213,15 +195,8 @@ final class DeclaredAreas {
    * because this node cannot know whether all of the exact volumes have been disclosed to it.
    */
   private DeclaredArea foreignArea(Notice notice) {
-    List<Volume> disclosed;
-    try {
-      disclosed =
-          store.disclosedVolumes(notice.versionRef()).values().stream()
-              .map(ExactVolume::volume)
-              .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read the disclosed volumes", e);
-    }
+    List<Volume> disclosed =
+        context.flights().volumesOf(notice.versionRef()).stream().map(ExactVolume::volume).toList();
     return newDeclaredArea(notice, 0, disclosed, notice.extents(), Set.of());
   }
 
@@ -234,24 +209,16 @@ final class DeclaredAreas {
     boolean own = notice.party().equals(context.party());
     String id = notice.entity().hex() + "/" + firstVolumeNumber;
     boolean enabled = !exclusions.isExcluded(notice, own);
-    boolean unanswered =
-        !own
-            && conflictTracker.pairStatesOf(notice.entity()).stream()
-                .anyMatch(DeclaredAreas::isPossibleConflict);
+    boolean unanswered = !own && context.flights().inPossibleConflict().contains(notice.entity());
     return new DeclaredArea(
         notice,
         titleOf(notice, firstVolumeNumber),
         new ProtectedArea(id, own, volumes, extents, memberTrackIds, enabled, unanswered));
   }
 
-  private static boolean isPossibleConflict(ConflictTracker.PairState pair) {
-    return !pair.hasEnded()
-        && pair.assessment() instanceof ConflictTracker.ConflictAssessment.Possible;
-  }
-
   private AreaTitle titleOf(Notice notice, int firstVolumeNumber) {
     String label =
-        notice.party().equals(context.party()) ? store.label(notice.entity()).orElse(null) : null;
+        notice.party().equals(context.party()) ? context.label(notice.entity()).orElse(null) : null;
     return new AreaTitle(
         notice.entity().hex(),
         notice.party(),

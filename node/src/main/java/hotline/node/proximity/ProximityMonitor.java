@@ -2,15 +2,12 @@ package hotline.node.proximity;
 
 import hotline.api.alarm.WarningKind;
 import hotline.line.base.EntityId;
-import hotline.node.base.ChangeCounter;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
-import hotline.node.details.ConflictTracker;
-import hotline.node.details.PrivateStore;
 import hotline.node.feed.LiveTraffic;
-import hotline.node.service.common.ViewContext;
 import hotline.node.store.NodeDatabase;
+import hotline.node.watch.WatchContext;
 import hotline.safetynet.area.AreaCheck;
 import hotline.safetynet.area.DeclaredArea;
 import hotline.safetynet.danger.AreaTitle;
@@ -26,6 +23,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,12 +37,11 @@ public final class ProximityMonitor implements Closeable {
   private static final Duration CHECK_DELAY_MAX = Duration.ofSeconds(10);
   private static final Duration IDLE_ROUND_INTERVAL = Duration.ofMinutes(1);
 
-  private final ViewContext context;
+  private final WatchContext context;
   private final Threads threads;
-  private final ChangeCounter changeCounter;
   private final Warnings nodeWarnings;
   private final LiveTraffic traffic;
-  private final ConflictTracker conflictTracker;
+  private final NodeDatabase.Opener databaseOpener;
   private final Loop checkLoop;
 
   /**
@@ -52,57 +49,47 @@ public final class ProximityMonitor implements Closeable {
    * {@link #areaCollector} are null on a node that has never had a feed, where the loop never
    * starts.
    */
-  private final @Nullable ProximityExclusionStore exclusionStore;
+  private volatile @Nullable ProximityExclusionStore exclusionStore;
 
-  private final @Nullable DeclaredAreas areaCollector;
+  private volatile @Nullable DeclaredAreas areaCollector;
 
   // The next two fields are accessed only by the thread of the checking loop.
   private final StoredCorridors corridors;
   private long lastCheckedSceneUs;
-  private volatile long lastCheckNs;
 
-  /**
-   * Creates the monitor and opens its {@link ProximityExclusionStore}. No checks run until {@link
-   * #start} is called.
-   */
+  private volatile long lastCheckNs;
+  private volatile Set<EntityId> flightsOffTheirPaths = Set.of();
+
+  /** Creates the monitor. No checks run until {@link #start} is called. */
   public ProximityMonitor(
-      ViewContext context,
-      Threads threads,
-      ChangeCounter changeCounter,
-      Warnings nodeWarnings,
-      PrivateStore store,
-      ConflictTracker conflictTracker,
-      LiveTraffic traffic,
-      NodeDatabase.Opener databaseOpener)
-      throws IOException {
+      WatchContext context, LiveTraffic traffic, NodeDatabase.Opener databaseOpener) {
     this.context = context;
-    this.threads = threads;
-    this.changeCounter = changeCounter;
-    this.nodeWarnings = nodeWarnings;
+    threads = context.threads();
+    nodeWarnings = context.warnings();
     this.traffic = traffic;
-    this.conflictTracker = conflictTracker;
-    exclusionStore =
-        context.config().traffic().feeds().isEmpty() && traffic.picture().nowUs() == 0
-            ? null
-            : ProximityExclusionStore.open(
-                context.config().data().resolve("proximity.db"), databaseOpener);
-    areaCollector =
-        exclusionStore == null
-            ? null
-            : new DeclaredAreas(context, store, conflictTracker, exclusionStore);
-    corridors = new StoredCorridors(context, store, conflictTracker);
+    this.databaseOpener = databaseOpener;
+    corridors = new StoredCorridors(context);
     // The loop does not use a virtual thread, because a long computation there would block a core
     // that all virtual threads share.
     checkLoop = threads.newDiskWriterLoop("proximity", Duration.ZERO, this::checkLatestScene);
   }
 
-  /** Starts checking traffic against the declared areas, if the node has a traffic feed. */
-  public void start() {
-    if (areaCollector != null) {
+  /** Opens the {@link ProximityExclusionStore} and starts the checks, unless they are running. */
+  public synchronized void start() throws IOException {
+    if (exclusionStore == null) {
+      var opened =
+          ProximityExclusionStore.open(
+              context.config().data().resolve("proximity.db"), databaseOpener);
+      exclusionStore = opened;
+      areaCollector = new DeclaredAreas(context, opened);
       lastCheckNs = threads.nanoTime();
-
       checkLoop.start();
     }
+  }
+
+  /** Returns the flights in a conflict of margins whose aircraft have left their paths. */
+  public Set<EntityId> flightsOffTheirPaths() {
+    return flightsOffTheirPaths;
   }
 
   /**
@@ -151,10 +138,7 @@ public final class ProximityMonitor implements Closeable {
         WarningKind.PROXIMITY_INCOMPLETE,
         !result.isComplete() || !source.hasIncludedAllForeignNotices(),
         Sentence.of("proximity.incomplete"));
-    if (!result.offTheirPaths().equals(conflictTracker.flightsOffTheirPaths())) {
-      conflictTracker.setFlightsOffTheirPaths(result.offTheirPaths());
-      changeCounter.increment();
-    }
+    flightsOffTheirPaths = Set.copyOf(result.offTheirPaths());
   }
 
   /**

@@ -1,7 +1,6 @@
 package hotline.node.service;
 
 import hotline.api.RecordUnavailableException;
-import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.access.UrgentProfileLimits;
 import hotline.api.input.FieldReader;
@@ -55,6 +54,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +67,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeApi implements LineApi {
   private final Supplier<@Nullable RequestService> requestServiceSupplier;
   private final Supplier<UrgentOnlyService> urgentOnlyServiceSupplier;
+  private final Supplier<WatchServices> watch;
   private final MapLayers layers;
   private final CallService calls;
   private final KeepOutService keepOuts;
@@ -86,6 +87,7 @@ public final class NodeApi implements LineApi {
   public NodeApi(
       Supplier<@Nullable RequestService> requestServiceSupplier,
       Supplier<UrgentOnlyService> urgentOnlyServiceSupplier,
+      Supplier<WatchServices> watch,
       MapLayers layers,
       CallService calls,
       KeepOutService keepOuts,
@@ -93,6 +95,7 @@ public final class NodeApi implements LineApi {
       Supplier<TodoApi> todo) {
     this.requestServiceSupplier = requestServiceSupplier;
     this.urgentOnlyServiceSupplier = urgentOnlyServiceSupplier;
+    this.watch = watch;
     this.layers = layers;
     this.calls = calls;
     this.keepOuts = keepOuts;
@@ -104,6 +107,7 @@ public final class NodeApi implements LineApi {
   private NodeApi(NodeApi whole) {
     requestServiceSupplier = () -> null;
     urgentOnlyServiceSupplier = whole.urgentOnlyServiceSupplier;
+    watch = whole.watch;
     layers = whole.layers;
     calls = whole.calls;
     keepOuts = whole.keepOuts;
@@ -132,12 +136,21 @@ public final class NodeApi implements LineApi {
         .isPresent();
   }
 
-  private RequestService requireRequestService() {
+  /** Returns the services of the open record, and throws an exception without it. */
+  public RequestService requireRequestService() {
     RequestService current = requestServiceSupplier.get();
     if (current == null) {
       throw new RecordUnavailableException(urgentOnlyServiceSupplier.get().unavailableReason());
     }
     return current;
+  }
+
+  /** Returns the services of live traffic, which work once the record has been open. */
+  private WatchServices requireWatch() {
+    if (!watch.get().isStarted()) {
+      throw new RecordUnavailableException(urgentOnlyServiceSupplier.get().unavailableReason());
+    }
+    return watch.get();
   }
 
   private LineSummaryService lineSummaryService() {
@@ -172,50 +185,48 @@ public final class NodeApi implements LineApi {
     if (request instanceof LayerRequest layer) {
       return layers.submit(layer);
     }
-    RequestService current = requestServiceSupplier.get();
-    return current == null
-        ? urgentOnlyServiceSupplier.get().submit(request)
-        : explainIfClosed(current, current.submit(request));
+    return watch
+        .get()
+        .trySubmit(request)
+        .orElseGet(() ->
+            execute(
+                current -> current.submit(request),
+                () -> urgentOnlyServiceSupplier.get().submit(request)));
   }
 
   @Override
   public List<Reply> submitAll(List<Request> requests) {
-    RequestService current = requestServiceSupplier.get();
-    return current == null
-            || requests.stream()
-                .anyMatch(each -> isExecutedHere(each) || profileExcluding(each).isPresent())
+    return requests.stream()
+            .anyMatch(each -> isExecutedHere(each) || profileExcluding(each).isPresent())
         ? LineApi.super.submitAll(requests)
-        : explainIfClosed(current, current.submitAll(requests));
+        : execute(current -> current.submitAll(requests), () -> LineApi.super.submitAll(requests));
   }
 
   @Override
   public Reply declareOnce(String key, NoticeRequest.Declare request) {
-    RequestService current = requestServiceSupplier.get();
-    return current == null
-        ? submit(request)
-        : explainIfClosed(current, current.declareOnce(key, request));
+    return execute(
+        current -> current.declareOnce(key, request),
+        () -> urgentOnlyServiceSupplier.get().submit(request));
   }
 
   @Override
   public List<Reply> declareAllOnce(String key, List<NoticeRequest.Declare> requests) {
+    return execute(
+        current -> current.declareAllOnce(key, requests),
+        () -> requests.stream().map(urgentOnlyServiceSupplier.get()::submit).toList());
+  }
+
+  /** Executes a request with the record, whose closing then waits for it, or else without. */
+  private <T> T execute(Function<RequestService, T> withRecord, Supplier<T> withoutRecord) {
     RequestService current = requestServiceSupplier.get();
-    return current == null
-        ? LineApi.super.submitAll(List.copyOf(requests))
-        : explainIfClosed(current, current.declareAllOnce(key, requests));
-  }
-
-  private List<Reply> explainIfClosed(RequestService used, List<Reply> replies) {
-    return replies.stream().map(each -> explainIfClosed(used, each)).toList();
-  }
-
-  /**
-   * Corrects the reason of a request that failed because a reload closed its files, which the
-   * service cannot distinguish from a fault of the disk.
-   */
-  private Reply explainIfClosed(RequestService used, Reply reply) {
-    return (reply.code().equals(RefusalCodes.DISK) && !used.equals(requestServiceSupplier.get()))
-        ? Reply.refused(RefusalCodes.URGENT_ONLY, Sentence.of("reply.reopening"))
-        : reply;
+    if (current == null || !current.runningRequests.tryEnter()) {
+      return withoutRecord.get();
+    }
+    try {
+      return withRecord.apply(current);
+    } finally {
+      current.runningRequests.exit();
+    }
   }
 
   private Optional<UrgentProfile> profileExcluding(Request request) {
@@ -435,32 +446,32 @@ public final class NodeApi implements LineApi {
 
   @Override
   public TrafficApi traffic() {
-    return requireRequestService().traffic;
+    return requireWatch().traffic;
   }
 
   @Override
   public ConformanceApi ownAircraft() {
-    return requireRequestService().conformance;
+    return requireWatch().conformance;
   }
 
   @Override
   public AlertApi alerts() {
-    return requireRequestService().alerts;
+    return requireWatch().alerts;
   }
 
   @Override
   public PositionApi positions() {
-    return requireRequestService().positions;
+    return requireWatch().positions;
   }
 
   @Override
   public ProximityApi proximity() {
-    return requireRequestService().proximity;
+    return requireWatch().proximity;
   }
 
   @Override
   public BoundaryApi boundaries() {
-    return requireRequestService().boundaries;
+    return requireWatch().boundaries;
   }
 
   @Override

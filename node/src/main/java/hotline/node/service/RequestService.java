@@ -30,16 +30,14 @@ import hotline.api.request.TrafficRequest;
 import hotline.api.request.WaitingItemRequest;
 import hotline.api.request.WatchRequest;
 import hotline.api.view.EntryVerdict;
-import hotline.node.alert.DangerRecorder;
 import hotline.node.base.Loop;
 import hotline.node.base.RunningTasks;
+import hotline.node.conformance.FlightPublisher;
 import hotline.node.details.DetailExchange;
 import hotline.node.encounter.EncounterService;
 import hotline.node.feed.LiveTraffic;
-import hotline.node.proximity.ProximityMonitor;
 import hotline.node.record.snapshot.PastStates;
 import hotline.node.service.boundary.BoundaryService;
-import hotline.node.service.boundary.BoundarySwitches;
 import hotline.node.service.boundary.OwnershipQuestions;
 import hotline.node.service.check.FlightCheckService;
 import hotline.node.service.common.ServiceContext;
@@ -66,16 +64,12 @@ import hotline.node.service.notice.NoticeFollowUp;
 import hotline.node.service.notice.PlanningService;
 import hotline.node.service.notice.UndeclaredFlights;
 import hotline.node.service.plan.PlanService;
-import hotline.node.service.positions.PositionService;
 import hotline.node.service.record.OfflineTransferService;
 import hotline.node.service.status.UnrecordedStatementService;
 import hotline.node.service.terms.TermsSheetService;
-import hotline.node.service.traffic.AlertService;
 import hotline.node.service.traffic.ConformanceService;
 import hotline.node.service.traffic.FlightCoverageService;
-import hotline.node.service.traffic.ProximityService;
 import hotline.node.service.traffic.TrafficRecorder;
-import hotline.node.service.traffic.TrafficService;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -84,6 +78,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,17 +86,24 @@ import org.jspecify.annotations.Nullable;
  * the service that handles it. {@link NodeApi} exposes the queries of these services.
  */
 public final class RequestService implements Closeable {
+  /** How long the closing of the record waits for the requests that are using it. */
+  private static final Duration RUNNING_REQUESTS_WAIT_MAX = Duration.ofSeconds(3);
+
   private final ServiceContext context;
   private final MessageService messages;
   private final DetailExchange detailExchange;
   private final NoticeFollowUp noticeFollowUp;
   private final PastStates pastStates;
   private final TrafficRecorder trafficRecorder;
+  private final WatchServices watch;
+  private final FlightPublisher publisher;
   private final Loop alertLoop;
+  private final AtomicBoolean isAlertLoopStarted = new AtomicBoolean();
   private final PostMonitor postMonitor;
   private final KeepOutEffects keepOutEffects;
   private final UndeclaredFlights undeclaredFlights;
 
+  final RunningRequests runningRequests = new RunningRequests();
   final RecordServices services;
   final LineSummaryService lineSummary;
   final PlanningService planning;
@@ -116,14 +118,10 @@ public final class RequestService implements Closeable {
   final ImportService imports;
   final KeyService keys;
   final PhraseReviews phraseReviews;
-  final TrafficService traffic;
-  final ConformanceService conformance;
-  final AlertService alerts;
   final CaseworkService casework;
-  final ProximityService proximity;
-  final BoundaryService boundaries;
+  final ConformanceService.Storage identifierStorage;
+  final BoundaryService.RecordParts boundaryParts;
   final EncounterService encounters;
-  final PositionService positions;
   final OfflineTransferService offlineTransfer;
   final UnrecordedStatementService unrecordedStatements;
 
@@ -134,10 +132,8 @@ public final class RequestService implements Closeable {
       DetailExchange detailExchange,
       NoticeFollowUp noticeFollowUp,
       UndeclaredFlights undeclaredFlights,
-      LiveTraffic traffic,
-      DangerRecorder dangers,
-      ProximityMonitor proximity,
-      PositionService positions,
+      WatchServices watch,
+      FlightPublisher publisher,
       TrafficRecorder trafficRecorder,
       OfflineTransferService offlineTransfer,
       UnrecordedStatementService unrecordedStatements,
@@ -151,12 +147,12 @@ public final class RequestService implements Closeable {
     this.noticeFollowUp = noticeFollowUp;
     runningTasks = noticeFollowUp.runningTasks();
     this.trafficRecorder = trafficRecorder;
-    this.positions = positions;
-    this.traffic = new TrafficService(traffic, context::terms);
-    this.conformance =
-        new ConformanceService(
-            context, context.changes(), detailExchange, services.notices, traffic.net());
-
+    this.watch = watch;
+    this.publisher = publisher;
+    LiveTraffic traffic = watch.live;
+    identifierStorage =
+        new ConformanceService.Storage(
+            detailExchange.store().aircraftIdentifiers(), services.notices, publisher);
     messages =
         new MessageService(
             context,
@@ -166,27 +162,13 @@ public final class RequestService implements Closeable {
             services.messageViews,
             services.watches,
             services.notices::findLatestNoticeRef);
-    this.proximity =
-        new ProximityService(
-            context,
-            context.changes(),
-            detailExchange.store(),
-            proximity,
-            traffic,
-            dangers.items(),
-            services.notices,
-            services.watches);
-    this.alerts =
-        new AlertService(
-            context,
-            detailExchange,
-            traffic,
-            dangers,
-            messages,
-            services.messageViews,
-            services.watches);
     alertLoop =
-        context.threads().newDiskWriterLoop("alerts", Duration.ZERO, alerts::attendToOpenAlerts);
+        context
+            .threads()
+            .newDiskWriterLoop(
+                "alerts",
+                Duration.ZERO,
+                () -> watch.alerts.attendToWarnings(services.messageViews));
     planning =
         new PlanningService(
             context,
@@ -247,7 +229,7 @@ public final class RequestService implements Closeable {
             context,
             detailExchange.store(),
             undeclaredFlights,
-            new FlightCoverageService(context, detailExchange.store(), traffic, positions)
+            new FlightCoverageService(context, detailExchange.store(), traffic, watch.positions)
                 ::compute);
     keepOutEffects =
         new KeepOutEffects(
@@ -272,16 +254,13 @@ public final class RequestService implements Closeable {
             traffic.net(),
             context.changes(),
             services.messageViews,
-            this.alerts,
-            this.traffic,
+            watch.alerts,
+            watch.traffic,
             trafficRecorder);
-    boundaries =
-        new BoundaryService(
+    boundaryParts =
+        new BoundaryService.RecordParts(
             context,
-            traffic.net(),
             services.notices,
-            new BoundarySwitches(
-                context, context.changes(), proximity, services.notices, services.watches),
             new OwnershipQuestions(
                 context,
                 traffic.net(),
@@ -291,7 +270,7 @@ public final class RequestService implements Closeable {
             casework.eventIncidents());
     encounters =
         new EncounterService(
-            context.clock(), dangers::encounters, trafficRecorder::oldestSnapshotTime);
+            context.clock(), watch.dangers::encounters, trafficRecorder::oldestSnapshotTime);
     this.offlineTransfer = offlineTransfer;
     this.unrecordedStatements = unrecordedStatements;
   }
@@ -301,12 +280,20 @@ public final class RequestService implements Closeable {
         context, messages, new KeepOutMessages(services.messageViews), keepOutEffects);
   }
 
-  /** Starts recording aircraft tracks and alerts, so that they can be replayed later. */
-  public void start() {
-    trafficRecorder.start(traffic, alerts);
-    if (!traffic.feeds().isEmpty()) {
+  /**
+   * Starts recording the traffic and sending automatic warnings, if the node has a feed. It is
+   * called again whenever the feeds change.
+   */
+  public void startForFeeds() {
+    trafficRecorder.start(watch.traffic, watch.alerts);
+    if (!watch.live.feeds().isEmpty() && !isAlertLoopStarted.getAndSet(true)) {
       alertLoop.start();
     }
+  }
+
+  /** Admits no further request, and waits a limited time for those that are running. */
+  public void awaitRunningRequests() {
+    runningRequests.closeAndAwait(context.threads().allowedBlockingTime(RUNNING_REQUESTS_WAIT_MAX));
   }
 
   /**
@@ -360,9 +347,14 @@ public final class RequestService implements Closeable {
     if (!context.isParty() && !isAllowedForNonParties(request)) {
       return SigningKeyCheck.notAPartyRefusal(context.keyring(), context.party());
     }
+    if (request instanceof ProximityRequest.Switch
+        || request instanceof BoundaryRequest.SwitchWatch) {
+      // The flight that is named may have been declared a moment ago.
+      publisher.refresh();
+    }
     return switch (request) {
-      case AlertRequest alert -> alerts.submit(alert, conformance);
-      case BoundaryRequest boundary -> boundaries.submit(boundary);
+      case AlertRequest alert -> watch.alerts.submit(alert, watch.conformance);
+      case BoundaryRequest boundary -> watch.boundaries.submit(boundary);
       case BreachRequest breach -> services.breachService.submit(breach);
       case CallRequest _ -> throw new IllegalArgumentException("NodeApi executes calls");
       case CaseRequest group -> services.cases.submit(group);
@@ -382,12 +374,12 @@ public final class RequestService implements Closeable {
       case NoticeRequest.Dispute dispute -> services.notices.dispute(dispute);
       case NoticeRequest.AcknowledgeUndeclared(String id) -> undeclaredFlights.acknowledge(id);
       case PlanRequest plan -> planner.submit(plan);
-      case PositionRequest change -> positions.submit(change);
-      case ProximityRequest area -> proximity.execute(area);
+      case PositionRequest change -> watch.positions.submit(change);
+      case ProximityRequest area -> watch.proximity.execute(area);
       case ReviewRequest.Sign review -> phraseReviews.submit(review);
       case StatusRequest status -> services.statuses.submit(status);
       case TermsRequest proposal -> services.terms.submit(proposal);
-      case TrafficRequest track -> traffic.submit(track, conformance);
+      case TrafficRequest track -> watch.traffic.submit(track, watch.conformance);
       case WaitingItemRequest.MarkSeen(String id) -> casework.markSeen(id);
       case WatchRequest watch -> services.watches.submit(watch, postMonitor);
       case RecordRequest.CloseWarning(String code) -> lineSummary.closeWarning(code);

@@ -107,6 +107,15 @@ class ApiContractTest {
               "post-calls-decline",
               "post-calls-hang-up");
       answered.removeIf(each -> each.contains("calls"));
+      String traffic =
+          "get-alerts get-alerts-counts get-alerts-one get-boundary-switches get-conformance"
+              + " get-crossings get-crossings-counts get-emergencies get-feeds get-formations"
+              + " get-positions get-proximity get-proximity-exclusions get-tracks get-traffic"
+              + " get-unreliable-traffic post-alerts-accept post-alerts-nuisance post-alerts-warn"
+              + " post-feeds-run post-proximity-accept";
+      List<String> ofLiveTraffic = List.of(traffic.split(" ", -1));
+      assertThat(answered).containsAll(ofLiveTraffic);
+      ofLiveTraffic.forEach(answered::remove);
       assertThat(String.join(" ", answered))
           .isEqualTo(
               "get-alarms get-connectors get-floods-one get-health get-keep-outs get-messages"
@@ -141,8 +150,8 @@ class ApiContractTest {
           List.of("onLine", "forFlight", "ifSuspended", "responsesTo", "departedParties"));
       // The node calls this method when it executes a TodoRequest.
       reached.add("acknowledge");
-      // Only the rules of the to-do list use this method.
-      reached.add("isRestoringConflicts");
+      // Only the rules of the to-do list use these methods.
+      reached.addAll(List.of("isRestoringConflicts", "declaredEnd"));
       Set<String> all =
           Stream.concat(
                   Stream.of(LineApi.class),

@@ -80,7 +80,7 @@ enum Rule {
 
   /** Returns whether the rule's queries are ready to report every item. */
   boolean isReady(RuleContext context) {
-    return context.api().urgentOnly().isEmpty()
+    return (watchesTraffic() || context.api().urgentOnly().isEmpty())
         && !(this == CONFLICTS && ConflictItems.isRestoring(context));
   }
 
@@ -88,6 +88,22 @@ enum Rule {
   boolean readsOnlyMemory() {
     return switch (this) {
       case INCOMING_MESSAGES, OWN_MESSAGES, KEEP_OUTS, CALLS, WARNINGS -> true;
+      default -> watchesTraffic();
+    };
+  }
+
+  /** Returns whether the rule reads only the checks of live traffic, which need no record. */
+  private boolean watchesTraffic() {
+    return switch (this) {
+      case OWN_AIRCRAFT,
+          EMERGENCIES,
+          FORMATIONS,
+          UNRELIABLE,
+          TRAFFIC,
+          PROXIMITY,
+          CROSSINGS,
+          POSITIONS ->
+          true;
       default -> false;
     };
   }

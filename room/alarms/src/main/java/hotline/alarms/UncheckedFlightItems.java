@@ -94,9 +94,9 @@ final class UncheckedFlightItems {
         && flight.noticeState() == NoticeStatus.ACTIVATED
         && context
             .api()
-            .notices()
-            .notice(flight.entity())
-            .filter(notice -> notice.end().isBefore(flight.since().plus(EXPECTED_LOSS_BEFORE_END)))
+            .ownAircraft()
+            .declaredEnd(flight.entity())
+            .filter(end -> end.isBefore(flight.since().plus(EXPECTED_LOSS_BEFORE_END)))
             .isPresent();
   }
 

@@ -63,6 +63,7 @@ final class WarningTitles {
       case CONFORMANCE, CONFORMANCE_CROWDED, CONFORMANCE_FAILING ->
           Sentence.of("todo.warning.conformance");
       case PROXIMITY_LATE, PROXIMITY_INCOMPLETE -> Sentence.of("todo.warning.proximity");
+      case LAST_KNOWN_FLIGHTS -> Sentence.of("todo.warning.last-known-flights");
       case STATE_UNCONFIRMED, AWAITING_PEERS -> Sentence.of("todo.warning.host-waits");
       case RECORD_DAMAGED -> Sentence.of("todo.warning.record-damaged");
       case RECORD_LOST -> Sentence.of("todo.warning.record-lost");

@@ -6,6 +6,7 @@ import hotline.api.Reply;
 import hotline.api.input.FieldReader;
 import hotline.api.query.FlightCheck;
 import hotline.api.query.Past;
+import hotline.api.query.PhraseReviewApi.Review;
 import hotline.api.request.CallRequest;
 import hotline.api.request.IncidentRequest;
 import hotline.api.request.KeyRequest;
@@ -429,5 +430,10 @@ public class FakeLine extends FakeDisputeFeatures {
   @Override
   public List<FlightViews.Disclosure> disclosures(int limit) {
     return Samples.disclosures();
+  }
+
+  @Override
+  public Optional<Instant> declaredEnd(String entity) {
+    return notice(entity).map(FlightViews.Notice::end);
   }
 }

@@ -19,6 +19,7 @@ import hotline.node.service.common.PlaceText;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.incident.EventIncidents;
 import hotline.node.service.notice.NoticeService;
+import hotline.node.watch.WatchContext;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.boundary.SeenCrossing;
 import hotline.text.Sentence;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,32 +41,39 @@ public final class BoundaryService implements BoundaryApi {
   private static final long SOUND_INTERVAL_US = 60_000_000;
   private static final int LATE_FLIGHTS_PER_PARTY_MAX = 20;
 
-  private final ViewContext context;
-  private final SafetyNet net;
-  private final NoticeService notices;
-  private final BoundarySwitches switches;
-  private final OwnershipQuestions questions;
-  private final EventIncidents incidents;
-
-  public BoundaryService(
+  /** The services of the open record that the declared crossings, questions and incidents need. */
+  public record RecordParts(
       ViewContext context,
-      SafetyNet net,
       NoticeService notices,
-      BoundarySwitches switches,
       OwnershipQuestions questions,
-      EventIncidents incidents) {
+      EventIncidents incidents) {}
+
+  private final WatchContext context;
+  private final SafetyNet net;
+  private final BoundarySwitches switches;
+  private final Supplier<RecordParts> record;
+
+  /**
+   * Creates the service.
+   *
+   * @param record throws an exception while the record is unavailable. The seen crossings do not
+   *     use it
+   */
+  public BoundaryService(
+      WatchContext context,
+      SafetyNet net,
+      BoundarySwitches switches,
+      Supplier<RecordParts> record) {
     this.context = context;
     this.net = net;
-    this.notices = notices;
     this.switches = switches;
-    this.questions = questions;
-    this.incidents = incidents;
+    this.record = record;
   }
 
   public Reply submit(BoundaryRequest request) {
     return switch (request) {
       case BoundaryRequest.SwitchWatch change -> switches.submit(change);
-      case BoundaryRequest.OpenFromEvent open -> incidents.open(open);
+      case BoundaryRequest.OpenFromEvent open -> record.get().incidents().open(open);
     };
   }
 
@@ -174,15 +183,19 @@ public final class BoundaryService implements BoundaryApi {
       return List.of();
     }
     long nowUs = Micros.fromInstant(context.clock().instant());
+    NoticeService notices = record.get().notices();
     List<Notice> recent =
-        context.read(state ->
-            state.notices().liveNotices().stream()
-                .filter(each ->
-                    !each.party().equals(context.party())
-                        && each.mode() == context.config().mode()
-                        && each.endUs() > nowUs
-                        && each.startUs() - each.saidUs() < leadUs)
-                .toList());
+        record
+            .get()
+            .context()
+            .read(state ->
+                state.notices().liveNotices().stream()
+                    .filter(each ->
+                        !each.party().equals(context.party())
+                            && each.mode() == context.config().mode()
+                            && each.endUs() > nowUs
+                            && each.startUs() - each.saidUs() < leadUs)
+                    .toList());
     Map<String, Integer> counts = new HashMap<>();
     List<LateCrossing> late = new ArrayList<>();
     for (Notice notice :
@@ -211,17 +224,17 @@ public final class BoundaryService implements BoundaryApi {
 
   @Override
   public List<QuestionDraft> questionDrafts(String about) {
-    return questions.drafts(about);
+    return record.get().questions().drafts(about);
   }
 
   @Override
   public Optional<QuestionContext> questionContext(String id) {
-    return questions.contextOf(id);
+    return record.get().questions().contextOf(id);
   }
 
   @Override
   public Optional<EventDraft> eventDraft(String event) {
-    return incidents.preview(event);
+    return record.get().incidents().preview(event);
   }
 
   @Override

@@ -5,21 +5,21 @@ import hotline.api.Reply;
 import hotline.api.request.BoundaryRequest;
 import hotline.api.view.BoundaryViews.BoundarySwitch;
 import hotline.api.view.BoundaryViews.BoundaryWatch;
-import hotline.node.base.ChangeCounter;
+import hotline.line.notice.Notice;
 import hotline.node.proximity.ProximityExclusionStore;
 import hotline.node.proximity.ProximityExclusionStore.Exclusion;
 import hotline.node.proximity.ProximityExclusionStore.Scope;
 import hotline.node.proximity.ProximityExclusionStore.Subject;
 import hotline.node.proximity.ProximityMonitor;
-import hotline.node.service.common.ViewContext;
-import hotline.node.service.message.WatchService;
+import hotline.node.service.common.NoticeText;
 import hotline.node.service.notice.NoticeService;
+import hotline.node.service.traffic.MessageDesk;
+import hotline.node.watch.WatchContext;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -27,23 +27,14 @@ import java.util.stream.Stream;
  * Switches the warnings for agreed lines and for this party's keep-outs. This class is thread-safe.
  */
 public final class BoundarySwitches {
-  private final ViewContext context;
-  private final ChangeCounter changes;
+  private final WatchContext context;
   private final ProximityMonitor monitor;
-  private final NoticeService notices;
-  private final WatchService watches;
+  private final MessageDesk desk;
 
-  public BoundarySwitches(
-      ViewContext context,
-      ChangeCounter changes,
-      ProximityMonitor monitor,
-      NoticeService notices,
-      WatchService watches) {
+  public BoundarySwitches(WatchContext context, ProximityMonitor monitor, MessageDesk desk) {
     this.context = context;
-    this.changes = changes;
     this.monitor = monitor;
-    this.notices = notices;
-    this.watches = watches;
+    this.desk = desk;
   }
 
   private Stream<Exclusion> stored() {
@@ -82,8 +73,7 @@ public final class BoundarySwitches {
     String name = subject.name();
     return switch (subject.scope()) {
       case LINE_WARNING ->
-          notices
-              .findLiveNotice(name)
+          findLiveNotice(name)
               .filter(
                   each -> each.party().equals(context.party()) && each.entity().hex().equals(name))
               .isPresent();
@@ -97,11 +87,16 @@ public final class BoundarySwitches {
     };
   }
 
+  private Optional<Notice> findLiveNotice(String idOrReference) {
+    return NoticeService.findNotice(
+        idOrReference, context.notices()::find, context.notices().all());
+  }
+
   private String titleOf(Subject subject) {
     return subject.scope() == Scope.LINE_WARNING
-        ? notices
-            .notice(subject.name())
-            .map(each -> (Objects.toString(each.label(), "") + " " + each.reference()).strip())
+        ? findLiveNotice(subject.name())
+            .map(Notice::entity)
+            .map(id -> (context.label(id).orElse("") + " " + NoticeText.shortReference(id)).strip())
             .orElse("")
         : subject.name();
   }
@@ -122,7 +117,7 @@ public final class BoundarySwitches {
             new Exclusion(
                 subject,
                 context.clock().instant(),
-                watches.resolveOfficer(request.post(), request.officer()),
+                desk.resolveOfficer(request.post(), request.officer()),
                 titleOf(subject)));
       } else {
         store.remove(List.of(subject));
@@ -131,7 +126,7 @@ public final class BoundarySwitches {
       return Reply.refused(
           RefusalCodes.DISK, Sentence.of("proximity.reply.not-saved", Sentence.from(e)));
     }
-    changes.increment();
+    context.changes().increment();
     return Reply.ok(Sentence.of(request.on() ? "boundary.reply.on" : "boundary.reply.off"));
   }
 }

@@ -5,6 +5,7 @@ import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
 import hotline.api.query.ConnectorApi;
 import hotline.api.query.HealthApi;
+import hotline.api.query.HealthApi.HealthCheck;
 import hotline.api.view.CheckState;
 import hotline.api.view.PartyState;
 import hotline.api.view.SequencerState;
@@ -111,7 +112,8 @@ public final class HealthService implements HealthApi {
    * each feed, or an empty list if the check does not apply to this node.
    */
   private List<HealthCheck> runCheck(CheckName name) {
-    boolean hasFeeds = !context.config().traffic().feeds().isEmpty();
+    boolean hasFeeds =
+        feeds == null ? !context.config().traffic().feeds().isEmpty() : !feeds.isEmpty();
     return switch (name) {
       case PEER -> otherParties().stream().map(this::checkPeerContact).toList();
       case CLOCK -> otherParties().stream().map(this::checkPeerClock).toList();

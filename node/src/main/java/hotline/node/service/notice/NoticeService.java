@@ -43,12 +43,14 @@ import hotline.record.cbor.Decoded;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
@@ -149,13 +151,19 @@ public final class NoticeService implements LineQueries.NoticeQueries {
 
   /** Finds a notice that has not ended, by its ID or short reference. */
   public Optional<Notice> findLiveNotice(String idOrReference) {
+    return context.read(state ->
+        findNotice(idOrReference, state.notices()::findLive, state.notices().liveNotices()));
+  }
+
+  /** Finds a notice by its ID with {@code byId}, or else by its short reference in {@code all}. */
+  public static Optional<Notice> findNotice(
+      String idOrReference, Function<EntityId, Optional<Notice>> byId, Collection<Notice> all) {
     Optional<EntityId> entity = parseEntityId(idOrReference);
     return entity.isPresent()
-        ? context.read(state -> state.notices().findLive(entity.get()))
-        : context.read(state ->
-            state.notices().liveNotices().stream()
-                .filter(each -> matchesIdOrReference(each.entity(), idOrReference))
-                .findFirst());
+        ? byId.apply(entity.get())
+        : all.stream()
+            .filter(each -> matchesIdOrReference(each.entity(), idOrReference))
+            .findFirst();
   }
 
   private static boolean matchesIdOrReference(EntityId entity, String idOrReference) {

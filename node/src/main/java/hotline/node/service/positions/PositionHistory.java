@@ -7,8 +7,8 @@ import hotline.line.disclosure.Document;
 import hotline.line.terms.Retention;
 import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
-import hotline.node.service.common.ViewContext;
 import hotline.node.store.NodeDatabase;
+import hotline.node.watch.WatchContext;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -71,7 +71,7 @@ final class PositionHistory implements Closeable {
   private @Nullable NodeDatabase database;
   private boolean closed;
 
-  PositionHistory(ViewContext context, NodeDatabase.Opener opener) {
+  PositionHistory(WatchContext context, NodeDatabase.Opener opener) {
     this(context.config().data(), context.clock(), context::terms, opener, FREE_DISK_BYTES_MIN);
   }
 

@@ -8,6 +8,7 @@ import hotline.line.disclosure.PositionBatch;
 import hotline.line.disclosure.Telemetry;
 import hotline.line.notice.Notice;
 import hotline.line.terms.PositionSharing;
+import hotline.node.details.DetailExchange;
 import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.peer.PeerProblems;
 import hotline.positions.ReportedTracks;
@@ -45,7 +46,12 @@ final class PositionReceiver {
       return PeerProblems.problem(422, RefusalCodes.MALFORMED, "This is not a signed document.");
     }
     String party = document.header().from();
-    if (!context.details().isAuthenticDocumentFrom(document, party, DocumentType.POSITIONS)) {
+    if (!DetailExchange.isAuthentic(
+        document,
+        DocumentType.POSITIONS,
+        context.line(),
+        context.node().party(),
+        context.keyring().get())) {
       unattributed.incrementAndGet();
       return PeerProblems.problem(
           403,
@@ -116,15 +122,12 @@ final class PositionReceiver {
 
   /** Returns those of the flights that belong to the party, and are live in this node's mode. */
   Set<EntityId> liveFlightsOf(String party, Collection<EntityId> flights) {
-    return context
-        .node()
-        .read(state ->
-            flights.stream()
-                .flatMap(each -> state.notices().findLive(each).stream())
-                .filter(notice ->
-                    notice.party().equals(party) && notice.mode() == context.node().config().mode())
-                .map(Notice::entity)
-                .collect(Collectors.toSet()));
+    return flights.stream()
+        .flatMap(each -> context.node().notices().find(each).stream())
+        .filter(notice ->
+            notice.party().equals(party) && notice.mode() == context.node().config().mode())
+        .map(Notice::entity)
+        .collect(Collectors.toSet());
   }
 
   ReportedTracks tracksOf(String party) {

@@ -6,6 +6,7 @@ import hotline.line.base.EntityId;
 import hotline.line.disclosure.Document;
 import hotline.line.disclosure.DocumentType;
 import hotline.line.disclosure.PositionBatch;
+import hotline.node.config.NodeConfig;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.service.common.NoticeText;
 import hotline.positions.PositionSelector;
@@ -21,6 +22,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,7 @@ final class PositionSender {
   }
 
   private final SharingContext context;
+  private final PositionService.RecordParts record;
   private final SharingSwitches switches;
   private final String party;
   private volatile Progress progress = Progress.NONE;
@@ -53,7 +56,12 @@ final class PositionSender {
   private int failures;
   private @Nullable Instant lastBatch;
 
-  PositionSender(SharingContext context, SharingSwitches switches, String party) {
+  PositionSender(
+      SharingContext context,
+      PositionService.RecordParts record,
+      SharingSwitches switches,
+      String party) {
+    this.record = record;
     this.context = context;
     this.switches = switches;
     this.party = party;
@@ -66,7 +74,7 @@ final class PositionSender {
   /** Sends a batch if one is due, and returns the delay until the next. */
   Duration sendDueBatch() {
     long startNs = context.node().threads().nanoTime();
-    SharingPlan plan = context.plan(context.node().party(), party).orElse(null);
+    SharingPlan plan = readPlan().orElse(null);
     if (plan == null || !plan.expectsBatches()) {
       failures = 0;
       publish(plan != null && plan.paused() ? SharingState.PAUSED : SharingState.IDLE, List.of());
@@ -76,7 +84,7 @@ final class PositionSender {
     int limit =
         Math.max(
             REPORTS_ON_SLOWEST_LINK,
-            context.transport().linkStatus(party).bulkBytes() / PositionBatch.REPORT_BYTES);
+            record.transport().linkStatus(party).bulkBytes() / PositionBatch.REPORT_BYTES);
     PositionSelector.Selection selection =
         PositionSelector.select(plan, ownTracks(), context.trafficUs(), limit);
     if (omitsAircraft(plan)) {
@@ -94,6 +102,17 @@ final class PositionSender {
     long elapsedNs = context.node().threads().nanoTime() - startNs;
     long intervalNs = plan.agreement().intervalUs() * 1_000;
     return Duration.ofNanos(Math.max(intervalNs / 2, intervalNs - elapsedNs));
+  }
+
+  /** Reads the plan from the record itself, so that nothing is sent while the record hangs. */
+  private Optional<SharingPlan> readPlan() {
+    NodeConfig config = context.node().config();
+    return context.isPossible()
+        ? record
+            .context()
+            .read(state ->
+                SharingPlan.of(state, config.party(), party, config.mode(), context.nowUs()))
+        : Optional.empty();
   }
 
   /**
@@ -128,14 +147,14 @@ final class PositionSender {
 
   private void send(PositionBatch batch) {
     Document document =
-        context
+        record
             .details()
             .signDocument(party, DocumentType.POSITIONS, PositionBatch.CODEC.encode(batch));
     boolean delivered;
     try {
       // The answer is not signed, so it can only raise or clear the notice of an interruption.
       delivered =
-          context.transport().post(party, PeerEndpoints.Call.POSITIONS, document.bytes()).status()
+          record.transport().post(party, PeerEndpoints.Call.POSITIONS, document.bytes()).status()
               == 204;
     } catch (IOException _) {
       delivered = false;

@@ -16,8 +16,11 @@ import hotline.line.evidence.bundle.PositionEvidence;
 import hotline.node.base.Loop;
 import hotline.node.base.Micros;
 import hotline.node.base.RequestMemory;
+import hotline.node.conformance.FlightPublisher;
+import hotline.node.details.DetailExchange;
 import hotline.node.peer.PeerEndpoints;
-import hotline.node.service.terms.RulesService;
+import hotline.node.peer.PeerTransport;
+import hotline.node.service.common.ViewContext;
 import hotline.node.store.NodeDatabase;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
@@ -35,19 +38,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Shares positions with the other parties. Its threads start only once the terms provide for
- * sharing or a position arrives, so a line that shares nothing runs none. This class is
- * thread-safe.
+ * sharing or a position arrives, so a line that shares nothing runs none. Positions are received
+ * and checked for the life of the node, but sent only while the record is open.
+ *
+ * <p>This class is thread-safe.
  */
 public final class PositionService implements PositionApi, Closeable {
   /** The memory for a byte of an exported report, and for its copies in Base64. */
   private static final int HEAP_BYTES_PER_EXPORTED_BYTE = 7;
 
   private static final Logger LOG = LoggerFactory.getLogger(PositionService.class);
+
+  /** The parts of the open record with which positions are sent. */
+  public record RecordParts(
+      ViewContext context,
+      DetailExchange details,
+      PeerTransport transport,
+      FlightPublisher publisher) {}
 
   private final SharingContext context;
   private final SharingSwitches switches;
@@ -58,6 +71,8 @@ public final class PositionService implements PositionApi, Closeable {
 
   // This object's lock guards the remaining fields.
   private final Map<String, Loop> loopsByName = new LinkedHashMap<>();
+  private final List<Loop> senderLoops = new ArrayList<>();
+  private @Nullable RecordParts record;
   private boolean running;
 
   public PositionService(SharingContext context, NodeDatabase.Opener opener) {
@@ -68,32 +83,49 @@ public final class PositionService implements PositionApi, Closeable {
     history = new PositionHistory(context.node(), opener);
     receiver = new PositionReceiver(context, switches, this::onAccepted);
     monitor = new ReportMonitor(context, switches, receiver);
-    context.details().routeTelemetry(switches::isSending, receiver::receiveTelemetry);
   }
 
-  /** Starts the threads that the terms in force require. */
-  public synchronized void start() {
+  /** Connects an open record, and starts the threads that its terms require. */
+  public synchronized void attach(RecordParts parts) {
+    record = parts;
+    parts.details().routeTelemetry(switches::isSending, receiver::receiveTelemetry);
+    boolean isFirst = !running;
     running = true;
-    if (monitor.resume(otherParties())) {
+    onTermsChanged();
+    if (isFirst && monitor.resume(otherParties())) {
       startMonitor();
     }
-    onTermsChanged();
-    if (history.exists()) {
+    if (isFirst && history.exists()) {
       startHistory();
     }
   }
 
+  /** Stops sending, because the record is about to be closed. */
+  public void detach() {
+    List<Loop> loops;
+    synchronized (this) {
+      record = null;
+      loops = List.copyOf(senderLoops);
+      senderLoops.clear();
+      sendersByParty.clear();
+    }
+    loops.forEach(Loop::close);
+  }
+
   /** Starts the threads that new terms require. A thread that is no longer required stays idle. */
   public synchronized void onTermsChanged() {
+    RecordParts parts = record;
+    if (parts == null) {
+      return;
+    }
     String own = context.node().party();
-    for (String party : running ? otherParties() : List.<String>of()) {
-      if (context.agreement(own, party).isPresent()) {
-        PositionSender sender =
-            sendersByParty.computeIfAbsent(
-                party, _ -> new PositionSender(context, switches, party));
-        startOnce(
-            "positions to " + party,
-            name -> context.node().threads().newLoop(name, sender::sendDueBatch));
+    for (String party : otherParties()) {
+      if (context.agreement(own, party).isPresent() && !sendersByParty.containsKey(party)) {
+        var sender = new PositionSender(context, parts, switches, party);
+        sendersByParty.put(party, sender);
+        senderLoops.add(
+            context.node().threads().newLoop("positions to " + party, sender::sendDueBatch));
+        senderLoops.getLast().start();
       }
       if (context.agreement(party, own).isPresent()) {
         startMonitor();
@@ -102,6 +134,9 @@ public final class PositionService implements PositionApi, Closeable {
   }
 
   private Loop startMonitor() {
+    if (record != null) {
+      record.publisher().start();
+    }
     context.recorder().start();
     // This loop is CPU-bound. On a virtual thread it would starve the other virtual threads.
     return startOnce(
@@ -151,7 +186,7 @@ public final class PositionService implements PositionApi, Closeable {
 
   private List<String> otherParties() {
     return context.node().isParty()
-        ? context.node().parties().stream()
+        ? context.node().line().parties().stream()
             .filter(each -> !each.equals(context.node().party()))
             .toList()
         : List.of();
@@ -186,7 +221,7 @@ public final class PositionService implements PositionApi, Closeable {
         links,
         tracks,
         alerts,
-        RulesService.findObstacleToSharing(context.node()).orElse(null),
+        context.node().line().obstacleToSharing().orElse(null),
         receiver.unattributed());
   }
 
@@ -270,7 +305,7 @@ public final class PositionService implements PositionApi, Closeable {
 
   @Override
   public byte[] signedPositions(String party, String from, int minutes) {
-    if (!context.node().currentAndFormerParties().contains(party)) {
+    if (!context.node().line().currentAndFormerParties().contains(party)) {
       throw new BadInput("clause.error.party", party);
     }
     try {

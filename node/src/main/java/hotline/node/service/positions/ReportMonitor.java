@@ -8,7 +8,6 @@ import hotline.line.body.NoticeState;
 import hotline.line.disclosure.PositionBatch;
 import hotline.node.base.Micros;
 import hotline.node.service.common.NoticeText;
-import hotline.node.service.common.ServiceContext;
 import hotline.node.service.traffic.NodeSurroundings;
 import hotline.positions.OwnPicture;
 import hotline.positions.ReportedTracks;
@@ -71,7 +70,7 @@ final class ReportMonitor {
     this.context = context;
     this.switches = switches;
     this.receiver = receiver;
-    surroundings = new NodeSurroundings(context.node(), context.traffic(), context.details());
+    surroundings = new NodeSurroundings(context.node(), context.traffic());
     pictureReader = new OwnPictureReader(context);
   }
 
@@ -96,8 +95,8 @@ final class ReportMonitor {
     long offsetUs = context.traffic().feeds().clockOffsetUs();
     OwnPicture own = pictureReader.read(picture, nowUs, nowUs + offsetUs);
     Map<String, PartyResult> results = new TreeMap<>();
-    for (String party : context.node().currentAndFormerParties()) {
-      if (!switches.isReceiving(party) || !context.node().parties().contains(party)) {
+    for (String party : context.node().line().currentAndFormerParties()) {
+      if (!switches.isReceiving(party) || !context.node().line().parties().contains(party)) {
         net.ignoreReportsOf(party, nowUs + offsetUs);
         expectedSinceUs.remove(party);
       } else if (!party.equals(context.node().party())) {
@@ -119,12 +118,13 @@ final class ReportMonitor {
       }
     }
     publish(results);
+    context.node().reportIfNotCurrent();
     return CHECK_INTERVAL;
   }
 
   /**
-   * Lists what was known before a reload or a restart, so that nothing seems to have ended until
-   * the next check. Returns whether there is a danger.
+   * Lists what was known before a restart, so that nothing seems to have ended until the next
+   * check. Returns whether there is a danger.
    */
   boolean resume(List<String> parties) {
     Map<String, PartyResult> results = new TreeMap<>();
@@ -169,17 +169,16 @@ final class ReportMonitor {
   }
 
   private boolean hasActiveFlight() {
-    ServiceContext node = context.node();
-    return node.read(state ->
-        state.notices().liveNotices().stream()
-            .anyMatch(each ->
-                each.party().equals(node.party())
-                    && each.mode() == node.config().mode()
-                    && each.state() != NoticeState.ACCEPTED));
+    return context
+        .node()
+        .flights()
+        .ownNotices()
+        .anyMatch(each ->
+            each.mode() == context.node().config().mode() && each.state() != NoticeState.ACCEPTED);
   }
 
   private SharingState stateOf(String party, ReportCheck check, long nowUs) {
-    SharingPlan plan = context.plan(party, context.node().party()).orElse(null);
+    SharingPlan plan = context.expectedFrom(party).orElse(null);
     if (plan == null || !plan.expectsBatches()) {
       expectedSinceUs.remove(party);
       if (plan != null && plan.paused()) {

@@ -4,20 +4,25 @@ import hotline.line.base.EntityId;
 import hotline.line.terms.PositionSharing;
 import hotline.node.alert.DangerRecorder;
 import hotline.node.base.Micros;
-import hotline.node.details.DetailExchange;
 import hotline.node.feed.LiveTraffic;
-import hotline.node.peer.PeerTransport;
 import hotline.node.proximity.ProximityMonitor;
+import hotline.node.record.keys.Keyring;
 import hotline.node.service.common.NoticeText;
-import hotline.node.service.common.ServiceContext;
+import hotline.node.watch.WatchContext;
 import hotline.positions.SharingPlan;
+import hotline.record.statement.LineId;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** The parts of the node that the sharing of positions uses. */
+/**
+ * The parts of the node that the sharing of positions uses. None of them needs the record.
+ *
+ * @param keyring returns the parties' keys, with or without the record
+ */
 public record SharingContext(
-    ServiceContext node,
-    DetailExchange details,
-    PeerTransport transport,
+    WatchContext node,
+    LineId line,
+    Supplier<Keyring> keyring,
     LiveTraffic traffic,
     DangerRecorder recorder,
     ProximityMonitor proximity) {
@@ -36,23 +41,20 @@ public record SharingContext(
         .flatMap(terms -> PositionSharing.between(terms, from, to));
   }
 
-  Optional<SharingPlan> plan(String from, String to) {
-    long nowUs = nowUs();
-    return isPossible()
-        ? node.read(state -> SharingPlan.of(state, from, to, node.config().mode(), nowUs))
-        : Optional.empty();
+  /** Returns the positions that another party owes this one. */
+  Optional<SharingPlan> expectedFrom(String party) {
+    return Optional.ofNullable(node.flights().expectedPositions().get(party))
+        .filter(_ -> isPossible());
   }
 
   /** Returns false if the other party has only the urgent profile, whatever earlier terms say. */
-  private boolean isPossible() {
+  boolean isPossible() {
     return node.config().urgentParty() == null;
   }
 
   /** Returns the label of one of this party's flights, or else its reference. */
   String nameOf(EntityId flight) {
-    return details
-        .store()
-        .label(flight)
+    return node.label(flight)
         .filter(label -> !label.isBlank())
         .orElse(NoticeText.shortReference(flight));
   }

@@ -16,14 +16,11 @@ import hotline.node.alert.DangerItems;
 import hotline.node.alert.DangerRecorder;
 import hotline.node.base.Micros;
 import hotline.node.config.AlertConfig;
-import hotline.node.details.DetailExchange;
 import hotline.node.feed.LiveTraffic;
 import hotline.node.service.common.AircraftText;
 import hotline.node.service.common.PlaceText;
-import hotline.node.service.common.ViewContext;
-import hotline.node.service.message.MessageService;
 import hotline.node.service.message.MessageViews;
-import hotline.node.service.message.WatchService;
+import hotline.node.watch.WatchContext;
 import hotline.safetynet.advice.AlertAdvisor;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerEvent;
@@ -40,6 +37,7 @@ import hotline.traffic.watch.Situation;
 import hotline.traffic.watch.Surroundings;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -63,52 +61,66 @@ public final class AlertService implements AlertApi {
   /** The largest difference of velocities at which two aircraft may be joining a formation. */
   private static final int JOINING_SPEED_MAX_KNOTS = 150;
 
-  private final ViewContext context;
+  private final WatchContext context;
   private final LiveTraffic traffic;
   private final DangerRecorder recorder;
   private final Dangers dangers;
-  private final MessageService messageService;
-  private final MessageViews messageViews;
-  private final WatchService watchService;
+  private final MessageDesk desk;
   private final ManoeuvreNoticeFinder manoeuvreNoticeFinder;
   private final Surroundings surroundings;
-  private final AlertConfig alertConfig;
   private final AlertWarnings warnings;
 
+  /** How far the WARNING about each listed alert had come when the record was last read. */
+  private volatile Map<String, MessagingViews.Delivery> deliveriesByWarningId = Map.of();
+
   public AlertService(
-      ViewContext context,
-      DetailExchange detailExchange,
-      LiveTraffic traffic,
-      DangerRecorder recorder,
-      MessageService messageService,
-      MessageViews messageViews,
-      WatchService watchService) {
+      WatchContext context, LiveTraffic traffic, DangerRecorder recorder, MessageDesk desk) {
     this.context = context;
     this.traffic = traffic;
     this.recorder = recorder;
     dangers = traffic.net().alerts();
-    this.messageService = messageService;
-    this.messageViews = messageViews;
-    this.watchService = watchService;
-    manoeuvreNoticeFinder = new ManoeuvreNoticeFinder(context, detailExchange);
-    alertConfig = context.config().traffic().alerts();
+    this.desk = desk;
+    manoeuvreNoticeFinder = new ManoeuvreNoticeFinder(context);
     surroundings = new NodeSurroundings(context, traffic, manoeuvreNoticeFinder);
     traffic.net().advisor().setSurroundings(surroundings);
-    warnings = new AlertWarnings(context.clock(), traffic, messageService, this::alert);
+    warnings = new AlertWarnings(context.clock(), traffic, desk, this::alert);
+  }
+
+  private AlertConfig alertConfig() {
+    return context.config().traffic().alerts();
   }
 
   /**
-   * Sends the automatic warnings that are due, and reviews the advice that has been shown, even if
-   * no screen is asking for it. Returns the delay until the next call.
+   * Reviews the advice that has been shown, even if no screen is asking for it. Returns the delay
+   * until the next call.
    */
-  public Duration attendToOpenAlerts() {
-    if (alertConfig.warn() == AlertConfig.WarningSender.AUTOMATIC && context.isParty()) {
-      warnings.sendAutomaticWarnings(dangers.list().stream().filter(Danger::isOpen).toList());
-    }
+  public Duration reviewAdvice() {
     TrafficPicture picture = traffic.picture();
     AlertAdvisor advisor = traffic.net().advisor();
-    if (alertConfig.advises()) {
+    if (alertConfig().advises()) {
       advisor.review(advisor::hasAdvised, picture.scene(), picture.nowUs());
+    }
+    return ATTENTION_INTERVAL;
+  }
+
+  /**
+   * Sends the automatic warnings that are due, and reads how far the earlier ones have come. This
+   * method can wait for the record. Returns the delay until the next call.
+   */
+  public Duration attendToWarnings(MessageViews messages) {
+    if (alertConfig().warn() == AlertConfig.WarningSender.AUTOMATIC
+        && context.isParty()
+        && context.isCurrent()) {
+      warnings.sendAutomaticWarnings(dangers.list().stream().filter(Danger::isOpen).toList());
+    }
+    Map<String, MessagingViews.Delivery> deliveries = new HashMap<>();
+    dangers.list().stream()
+        .flatMap(each -> each.latest(DangerEvent.Type.WARNED).stream())
+        .map(DangerEvent::detail)
+        .forEach(id -> messages.message(id).ifPresent(sent -> deliveries.put(id, sent.delivery())));
+    if (!deliveries.equals(deliveriesByWarningId)) {
+      deliveriesByWarningId = deliveries;
+      context.changes().increment();
     }
     return ATTENTION_INTERVAL;
   }
@@ -189,9 +201,7 @@ public final class AlertService implements AlertApi {
     DangerEvent nuisance = alert.nuisance().orElse(null);
     DangerEvent warned = alert.latest(DangerEvent.Type.WARNED).orElse(null);
     Optional<MessagingViews.Delivery> delivery =
-        Optional.ofNullable(warned)
-            .flatMap(each -> messageViews.message(each.detail()))
-            .map(MessagingViews.Message::delivery);
+        Optional.ofNullable(warned).map(each -> deliveriesByWarningId.get(each.detail()));
     return new TrafficViews.Life(
         DangerItems.alarmOf(alert, accepted != null),
         accepted == null ? null : accepted.at(),
@@ -220,7 +230,7 @@ public final class AlertService implements AlertApi {
     Track first = tracks.get(situation.first());
     Track second = tracks.get(situation.second());
     Scene scene = snapshot.scene();
-    boolean isUnadvised = !known.get().isOpen() || !alertConfig.advises();
+    boolean isUnadvised = !known.get().isOpen() || !alertConfig().advises();
     Optional<Approach> approach = scene.approach(situation.first(), situation.second());
     List<AircraftAdvice> coordinated =
         isUnadvised
@@ -260,7 +270,7 @@ public final class AlertService implements AlertApi {
                     second,
                     forOwnAircraft,
                     context.terms(),
-                    alertConfig)
+                    alertConfig())
                 .orElse(null),
             AlertText.radioFrequencies(context.terms()),
             AlertTimeline.of(alert, known.get()),
@@ -276,7 +286,7 @@ public final class AlertService implements AlertApi {
                             each.aircraft().equals(situation.first()) ? second : first))
                     .toList(),
             AlertText.minimaBetween(first, second, context.terms(), context.config().traffic()),
-            !alertConfig.advises()));
+            !alertConfig().advises()));
   }
 
   private AlertViews.Coordinated toView(
@@ -329,14 +339,15 @@ public final class AlertService implements AlertApi {
   public Reply submit(AlertRequest request, ConformanceService conformance) {
     return switch (request) {
       case AlertRequest.Join(long alertNumber, String post, String officer) ->
-          join(alertNumber, watchService.resolveOfficer(post, officer), conformance);
+          join(alertNumber, desk.resolveOfficer(post, officer), conformance);
       case AlertRequest.Accept(var alertNumbers, String post, String officer) ->
-          acknowledgeAlerts(alertNumbers, watchService.resolveOfficer(post, officer));
+          acknowledgeAlerts(alertNumbers, desk.resolveOfficer(post, officer));
       case AlertRequest.Nuisance(long alertNumber, boolean nuisance, String post, String officer) ->
-          markNuisance(alertNumber, nuisance, watchService.resolveOfficer(post, officer));
+          markNuisance(alertNumber, nuisance, desk.resolveOfficer(post, officer));
       case AlertRequest.Warn(long alertNumber, String post, String officer) ->
-          messageService.sendAndReportDelivery(() ->
-              warnings.sendWarning(alertNumber, watchService.resolveOfficer(post, officer), false));
+          desk.messages()
+              .sendAndReportDelivery(() ->
+                  warnings.sendWarning(alertNumber, desk.resolveOfficer(post, officer), false));
     };
   }
 

@@ -7,7 +7,6 @@ import hotline.api.view.MessageKind;
 import hotline.api.view.traffic.AlertViews;
 import hotline.node.base.Micros;
 import hotline.node.feed.LiveTraffic;
-import hotline.node.service.message.MessageService;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerEvent;
 import hotline.safetynet.danger.DangerFacts;
@@ -54,7 +53,7 @@ final class AlertWarnings {
   private final InstantSource clock;
   private final LiveTraffic traffic;
 
-  private final MessageService messageService;
+  private final MessageDesk desk;
   private final LongFunction<Optional<AlertViews.Detail>> details;
 
   /**
@@ -69,12 +68,12 @@ final class AlertWarnings {
   AlertWarnings(
       InstantSource clock,
       LiveTraffic traffic,
-      MessageService messageService,
+      MessageDesk desk,
       LongFunction<Optional<AlertViews.Detail>> details) {
     this.clock = clock;
     this.traffic = traffic;
 
-    this.messageService = messageService;
+    this.desk = desk;
     this.details = details;
   }
 
@@ -128,17 +127,18 @@ final class AlertWarnings {
       return Reply.refused(RefusalCodes.ALERT_NOWHERE, Sentence.of("alert.reply.nowhere"));
     }
     Reply reply =
-        messageService.sendMessage(
-            new MessageRequest.Send(
-                MessageKind.WARNING,
-                List.of(),
-                draft.text(),
-                "en",
-                draft.position(),
-                draft.floor(),
-                draft.ceiling(),
-                List.of(),
-                null));
+        desk.messages()
+            .sendMessage(
+                new MessageRequest.Send(
+                    MessageKind.WARNING,
+                    List.of(),
+                    draft.text(),
+                    "en",
+                    draft.position(),
+                    draft.floor(),
+                    draft.ceiling(),
+                    List.of(),
+                    null));
     String id = reply.id();
     if (reply.done() && id != null) {
       (isAutomatic ? automaticWarningTimes : manualWarningTimes).addLast(now);

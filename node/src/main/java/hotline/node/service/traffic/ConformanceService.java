@@ -17,12 +17,12 @@ import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Micros;
+import hotline.node.conformance.FlightPublisher;
 import hotline.node.details.AircraftIdentifierStore;
-import hotline.node.details.DetailExchange;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.StatementService;
-import hotline.node.service.common.ViewContext;
 import hotline.node.service.notice.NoticeService;
+import hotline.node.watch.WatchContext;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.flight.AircraftIdentifiers;
 import hotline.safetynet.flight.ConformanceStatus;
@@ -33,6 +33,7 @@ import hotline.safetynet.flight.PlanAdherence;
 import hotline.text.Sentence;
 import hotline.traffic.track.Track;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,23 +53,32 @@ import org.jspecify.annotations.Nullable;
 public final class ConformanceService implements ConformanceApi {
   private static final long MICROS_PER_SECOND = 1_000_000;
 
-  private final ViewContext context;
+  /** The parts of the open record with which identifiers are read and changed. */
+  public record Storage(
+      AircraftIdentifierStore identifiers, NoticeService notices, FlightPublisher publisher) {}
+
+  private final WatchContext context;
   private final ChangeCounter changeCounter;
-  private final DetailExchange detailExchange;
-  private final NoticeService noticeService;
+  private final Supplier<Storage> storage;
   private final SafetyNet net;
 
-  public ConformanceService(
-      ViewContext context,
-      ChangeCounter changeCounter,
-      DetailExchange detailExchange,
-      NoticeService noticeService,
-      SafetyNet net) {
+  /**
+   * Creates the service.
+   *
+   * @param storage throws an exception while the record is unavailable. The views of the current
+   *     flights do not use it
+   */
+  public ConformanceService(WatchContext context, Supplier<Storage> storage, SafetyNet net) {
     this.context = context;
-    this.changeCounter = changeCounter;
-    this.detailExchange = detailExchange;
-    this.noticeService = noticeService;
+    changeCounter = context.changes();
+    this.storage = storage;
     this.net = net;
+  }
+
+  @Override
+  public Optional<Instant> declaredEnd(String entity) {
+    return NoticeService.findNotice(entity, context.notices()::find, List.of())
+        .map(each -> Micros.toInstant(each.endUs()));
   }
 
   @Override
@@ -84,7 +95,9 @@ public final class ConformanceService implements ConformanceApi {
 
   @Override
   public Optional<ConformanceViews.FlownBy> aircraftIdentifiers(String idOrReference) {
-    return noticeService
+    return storage
+        .get()
+        .notices()
         .findLiveNotice(idOrReference)
         .map(Notice::entity)
         .flatMap(flight ->
@@ -93,15 +106,14 @@ public final class ConformanceService implements ConformanceApi {
                 .or(() ->
                     Optional.of(AircraftIdentifiers.UNKNOWN)
                         .filter(_ -> !store().membersOf(flight).isEmpty()))
-                .map(identifiers -> toView(identifiers, flight)));
+                .map(identifiers -> toView(identifiers, store().membersOf(flight))));
   }
 
   @Override
   public List<ConformanceViews.Formation> formations() {
     return flights().formations().values().stream()
-        .map(each ->
-            FormationViews.toView(
-                each, detailExchange.store().label(each.notice().entity()).orElse(null)))
+        .map(
+            each -> FormationViews.toView(each, context.label(each.notice().entity()).orElse(null)))
         .toList();
   }
 
@@ -110,11 +122,11 @@ public final class ConformanceService implements ConformanceApi {
   }
 
   private AircraftIdentifierStore store() {
-    return detailExchange.store().aircraftIdentifiers();
+    return storage.get().identifiers();
   }
 
-  private ConformanceViews.FlownBy toView(AircraftIdentifiers identifiers, EntityId flight) {
-    List<String> members = store().membersOf(flight);
+  private static ConformanceViews.FlownBy toView(
+      AircraftIdentifiers identifiers, List<String> members) {
     return new ConformanceViews.FlownBy(
         identifiers.callsign(),
         identifiers.address(),
@@ -133,8 +145,8 @@ public final class ConformanceService implements ConformanceApi {
         NoticeText.shortReference(notice.entity()),
         Math.toIntExact(notice.version()),
         NoticeStatus.valueOf(notice.state().name()),
-        detailExchange.store().label(notice.entity()).orElse(null),
-        toView(identifiers, notice.entity()),
+        context.label(notice.entity()).orElse(null),
+        toView(identifiers, context.flights().membersOf(notice.entity())),
         track == null
             ? null
             : new TrafficViews.Aircraft(
@@ -249,19 +261,17 @@ public final class ConformanceService implements ConformanceApi {
       return Reply.refused(
           RefusalCodes.DISK, Sentence.of("conformance.reply.not-kept", Sentence.from(e)));
     }
+    storage.get().publisher().refresh();
     net.flightWatch().onMemberIdentified(member);
     onJoined.accept(member, flight.getValue());
     changeCounter.increment();
     String name =
-        detailExchange
-            .store()
-            .label(flight.getKey())
-            .orElseGet(() -> NoticeText.shortReference(flight.getKey()));
+        context.label(flight.getKey()).orElseGet(() -> NoticeText.shortReference(flight.getKey()));
     return Reply.ok(Sentence.of("formation.reply.joined", name));
   }
 
   public Reply setAircraftIdentifiers(TrafficRequest.FlownBy request) {
-    Optional<Notice> notice = noticeService.findLiveNotice(request.notice());
+    Optional<Notice> notice = storage.get().notices().findLiveNotice(request.notice());
     if (notice.isEmpty()) {
       return StatementService.refused(Refusals.NOTICE_UNKNOWN, request.notice());
     }
@@ -284,6 +294,7 @@ public final class ConformanceService implements ConformanceApi {
       return Reply.refused(
           RefusalCodes.DISK, Sentence.of("conformance.reply.not-kept", Sentence.from(e)));
     }
+    storage.get().publisher().refresh();
     changeCounter.increment();
     return Reply.ok(
         Sentence.of("conformance.reply.kept", NoticeText.shortReference(notice.get().entity())));

@@ -10,13 +10,11 @@ import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
-import hotline.node.details.DetailExchange;
 import hotline.node.keepout.KeepOutObstacle;
 import hotline.node.service.common.NoticeText;
-import hotline.node.service.common.ViewContext;
+import hotline.node.watch.WatchContext;
 import hotline.traffic.report.Place;
 import hotline.traffic.watch.Advice;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -36,12 +34,10 @@ final class ManoeuvreNoticeFinder {
   private static final int COVERING_CELLS_MAX = 32;
   private static final int CHECKED_NOTICES_MAX = 200;
 
-  private final ViewContext context;
-  private final DetailExchange detailExchange;
+  private final WatchContext context;
 
-  ManoeuvreNoticeFinder(ViewContext context, DetailExchange detailExchange) {
+  ManoeuvreNoticeFinder(WatchContext context) {
     this.context = context;
-    this.detailExchange = detailExchange;
   }
 
   /**
@@ -71,17 +67,14 @@ final class ManoeuvreNoticeFinder {
     long marginFt = context.terms().map(terms -> terms.separation().datumMarginFt()).orElse(3_000L);
     Extent enclosing = enclosingExtent(legs);
     List<Notice> candidates =
-        context.read(state ->
-            state
-                .notices()
-                .findOverlapping("", context.config().mode(), List.of(enclosing), marginFt));
+        context.notices().findOverlapping(enclosing, marginFt, /* includeOwn= */ true);
     Set<String> entered = new TreeSet<>();
     Set<String> possible = new TreeSet<>();
     candidates.stream()
         .limit(CHECKED_NOTICES_MAX)
         .forEach(notice -> {
           String name = notice.party() + " " + NoticeText.shortReference(notice.entity());
-          Collection<ExactVolume> volumes = knownExactVolumes(notice);
+          Collection<ExactVolume> volumes = context.flights().volumesOf(notice.versionRef());
           if (volumes.isEmpty()) {
             if (legs.stream().anyMatch(leg -> overlapsAnyExtent(notice, leg, marginFt))
                 && !overlapsAnyExtent(notice, legs.getFirst(), marginFt)) {
@@ -116,16 +109,6 @@ final class ManoeuvreNoticeFinder {
             each.times().overlaps(leg.times())
                 && each.heights().overlaps(leg.heights(), marginFt)
                 && each.cells().meets(leg.footprint()));
-  }
-
-  private Collection<ExactVolume> knownExactVolumes(Notice notice) {
-    try {
-      return notice.party().equals(context.party())
-          ? detailExchange.store().ownVolumes(notice.versionRef()).orElse(List.of())
-          : detailExchange.store().disclosedVolumes(notice.versionRef()).values();
-    } catch (IOException e) {
-      return List.of();
-    }
   }
 
   static Circle circleAroundLeg(Advice.Point from, Advice.Point to) {

@@ -1,9 +1,8 @@
 package hotline.node.service.traffic;
 
 import hotline.airspace.typed.EarthSurface;
-import hotline.node.details.DetailExchange;
 import hotline.node.feed.LiveTraffic;
-import hotline.node.service.common.ViewContext;
+import hotline.node.watch.WatchContext;
 import hotline.text.BadInput;
 import hotline.traffic.watch.Advice;
 import hotline.traffic.watch.Surroundings;
@@ -16,15 +15,15 @@ public final class NodeSurroundings implements Surroundings {
 
   private static final double MM_PER_FOOT = 304.8;
 
-  private final ViewContext context;
+  private final WatchContext context;
   private final LiveTraffic traffic;
   private final ManoeuvreNoticeFinder noticeFinder;
 
-  public NodeSurroundings(ViewContext context, LiveTraffic traffic, DetailExchange details) {
-    this(context, traffic, new ManoeuvreNoticeFinder(context, details));
+  public NodeSurroundings(WatchContext context, LiveTraffic traffic) {
+    this(context, traffic, new ManoeuvreNoticeFinder(context));
   }
 
-  NodeSurroundings(ViewContext context, LiveTraffic traffic, ManoeuvreNoticeFinder noticeFinder) {
+  NodeSurroundings(WatchContext context, LiveTraffic traffic, ManoeuvreNoticeFinder noticeFinder) {
     this.context = context;
     this.traffic = traffic;
     this.noticeFinder = noticeFinder;

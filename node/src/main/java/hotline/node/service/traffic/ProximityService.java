@@ -12,7 +12,6 @@ import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
 import hotline.node.alert.DangerItems;
 import hotline.node.base.ChangeCounter;
-import hotline.node.details.PrivateStore;
 import hotline.node.feed.LiveTraffic;
 import hotline.node.proximity.ProximityExclusionStore;
 import hotline.node.proximity.ProximityExclusionStore.Exclusion;
@@ -22,9 +21,8 @@ import hotline.node.proximity.ProximityMonitor;
 import hotline.node.service.common.AircraftText;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.StatementService;
-import hotline.node.service.common.ViewContext;
-import hotline.node.service.message.WatchService;
 import hotline.node.service.notice.NoticeService;
+import hotline.node.watch.WatchContext;
 import hotline.safetynet.danger.AreaTitle;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerFacts;
@@ -50,32 +48,25 @@ import org.jspecify.annotations.Nullable;
 public final class ProximityService implements ProximityApi {
   private static final int AIRCRAFT_LISTED_PER_WARNING_MAX = 20;
 
-  private final ViewContext context;
+  private final WatchContext context;
   private final ChangeCounter changeCounter;
-  private final PrivateStore privateStore;
   private final ProximityMonitor proximityMonitor;
   private final LiveTraffic traffic;
   private final DangerItems items;
-  private final NoticeService noticeService;
-  private final WatchService watchService;
+  private final MessageDesk desk;
 
   public ProximityService(
-      ViewContext context,
-      ChangeCounter changeCounter,
-      PrivateStore privateStore,
+      WatchContext context,
       ProximityMonitor proximityMonitor,
       LiveTraffic traffic,
       DangerItems items,
-      NoticeService noticeService,
-      WatchService watchService) {
+      MessageDesk desk) {
     this.context = context;
-    this.changeCounter = changeCounter;
-    this.privateStore = privateStore;
+    changeCounter = context.changes();
     this.proximityMonitor = proximityMonitor;
     this.traffic = traffic;
     this.items = items;
-    this.noticeService = noticeService;
-    this.watchService = watchService;
+    this.desk = desk;
   }
 
   @Override
@@ -207,14 +198,19 @@ public final class ProximityService implements ProximityApi {
       return Stream.of(
           new ProximityViews.Exclusion(name, null, name, exclusion.since(), exclusion.officer()));
     }
-    return noticeService.findLiveNotice(name).stream()
+    return findLiveNotice(name).stream()
         .map(_ ->
             new ProximityViews.Exclusion(
                 null, name, exclusion.title(), exclusion.since(), exclusion.officer()));
   }
 
+  private Optional<Notice> findLiveNotice(String idOrReference) {
+    return NoticeService.findNotice(
+        idOrReference, context.notices()::find, context.notices().all());
+  }
+
   private String displayName(Notice notice) {
-    return privateStore.label(notice.entity()).map(label -> label + " ").orElse("")
+    return context.label(notice.entity()).map(label -> label + " ").orElse("")
         + NoticeText.shortReference(notice.entity());
   }
 
@@ -242,7 +238,7 @@ public final class ProximityService implements ProximityApi {
       return Reply.refused(RefusalCodes.VERSION_OUTDATED, Sentence.of("proximity.reply.changed"));
     }
     items.acknowledge(
-        List.of(warning.get()), watchService.resolveOfficer(request.post(), request.officer()));
+        List.of(warning.get()), desk.resolveOfficer(request.post(), request.officer()));
     changeCounter.increment();
     return Reply.ok(Sentence.of("proximity.reply.acknowledged"));
   }
@@ -252,8 +248,7 @@ public final class ProximityService implements ProximityApi {
     String category = request.category();
     String entity = request.notice();
     if (entity != null && category == null) {
-      return noticeService
-          .findLiveNotice(entity)
+      return findLiveNotice(entity)
           .map(notice -> {
             Subject flight = new Subject(Scope.NOTICE, notice.entity().hex());
             boolean stillOff =
@@ -288,7 +283,7 @@ public final class ProximityService implements ProximityApi {
         exclusionStore.remove(List.of(subject));
       } else {
         exclusionStore.remove(exclusionsOfEndedFlights(exclusionStore));
-        String officer = watchService.resolveOfficer(request.post(), request.officer());
+        String officer = desk.resolveOfficer(request.post(), request.officer());
         exclusionStore.add(
             new Exclusion(subject, context.clock().instant(), officer, subjectDisplayName));
       }
@@ -305,8 +300,7 @@ public final class ProximityService implements ProximityApi {
   private List<Subject> exclusionsOfEndedFlights(ProximityExclusionStore exclusionStore) {
     return exclusionStore.allExclusions().stream()
         .map(Exclusion::subject)
-        .filter(each ->
-            each.scope() == Scope.NOTICE && noticeService.findLiveNotice(each.name()).isEmpty())
+        .filter(each -> each.scope() == Scope.NOTICE && findLiveNotice(each.name()).isEmpty())
         .toList();
   }
 

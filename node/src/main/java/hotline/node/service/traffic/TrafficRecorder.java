@@ -54,11 +54,11 @@ public final class TrafficRecorder implements Closeable {
   }
 
   /**
-   * Starts recording traffic. Does nothing if this node has no surveillance feed and no traffic
-   * history from an earlier run.
+   * Starts recording traffic. Does nothing if it is being recorded, or if this node has no
+   * surveillance feed and no traffic history from an earlier run.
    */
-  public void start(TrafficApi traffic, AlertApi alerts) {
-    if (!traffic.feeds().isEmpty() || Files.exists(databaseFile)) {
+  public synchronized void start(TrafficApi traffic, AlertApi alerts) {
+    if (recordingLoop == null && (!traffic.feeds().isEmpty() || Files.exists(databaseFile))) {
       Loop started =
           threads.newDiskWriterLoop(
               WarningKind.TRAFFIC_NOT_RECORDED.code(),

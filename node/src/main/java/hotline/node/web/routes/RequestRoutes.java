@@ -5,6 +5,7 @@ import hotline.api.request.Acting;
 import hotline.api.request.CallRequest;
 import hotline.api.request.InQuery;
 import hotline.api.request.KeepOutRequest;
+import hotline.api.request.LiveTrafficRequests;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.Operation;
 import hotline.api.request.Operations;
@@ -44,6 +45,7 @@ final class RequestRoutes {
     return MessageRequest.class.isAssignableFrom(endpoint.type())
         || KeepOutRequest.class.isAssignableFrom(endpoint.type())
         || TodoRequest.class.isAssignableFrom(endpoint.type())
+        || LiveTrafficRequests.worksWithoutRecord(endpoint.type())
         || (CallRequest.class.isAssignableFrom(endpoint.type())
             && endpoint.operation().right() == Right.URGENT);
   }

@@ -192,7 +192,7 @@ class PagingTest {
 
   @Test
   @GateTest
-  void faultThatIsSilentInTheDutyRoomPagesAReceiverThatAsksForMaintenance() throws IOException {
+  void faultThatIsSilentInTheMessageDeskPagesAReceiverThatAsksForMaintenance() throws IOException {
     configure("alarms = ['maintenance']\nafter = '0s'");
     Files.writeString(line.dataFolder(NORTH).resolve("undeclared.json"), "{");
     line.start();

@@ -115,6 +115,7 @@ public enum WarningKind implements WarningId {
   CONFORMANCE_FAILING("conformance-fails", NONE, ALERTS_LOST, CAUSE_GONE),
   PROXIMITY_LATE("proximity-late", NONE, ALERTS_DELAYED, CAUSE_GONE),
   PROXIMITY_INCOMPLETE("proximity-incomplete", NONE, ALERTS_DELAYED, CAUSE_GONE),
+  LAST_KNOWN_FLIGHTS("last-known-flights", NONE, MAINTENANCE, CAUSE_GONE),
 
   // The host.
   SEQUENCER_FAILED("sequencer-failed", NONE, CHECK_LOST, CAUSE_GONE, CheckName.RECORD),

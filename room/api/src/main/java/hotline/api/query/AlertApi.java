@@ -13,11 +13,13 @@ public interface AlertApi {
    */
   @Query(
       value = "/alerts/{number}",
+      urgent = true,
       summary = "One alert in detail, with possible manoeuvres for each side")
   Optional<AlertViews.Detail> alert(long number);
 
   @Query(
       value = "/alerts/counts",
+      urgent = true,
       summary = "Alert counts, including nuisance alerts; the counts persist across restarts")
   AlertViews.Counts alertCounts();
 
@@ -28,6 +30,7 @@ public interface AlertApi {
    */
   @Query(
       value = "/alerts",
+      urgent = true,
       summary =
           "Predicted and current losses of separation; those between own and other aircraft come"
               + " first")

@@ -17,11 +17,13 @@ import java.util.Set;
 public interface BoundaryApi {
   @Query(
       value = "/crossings/counts",
+      urgent = true,
       summary = "The crossings of each agreed line in the last 24 hours")
   List<CrossingCount> crossingCounts();
 
   @Query(
       value = "/crossings",
+      urgent = true,
       summary = "The crossings that the feeds have shown, the newest first")
   List<TrackCrossing> crossings(
       @QueryParameter("Maximum number of results, from 1 to 1,000 (default 100)") int limit);
@@ -33,6 +35,7 @@ public interface BoundaryApi {
 
   @Query(
       value = "/boundary-switches",
+      urgent = true,
       summary = "The warnings for lines and keep-outs that are switched off")
   List<BoundarySwitch> boundarySwitches();
 

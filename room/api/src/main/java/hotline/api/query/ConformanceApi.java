@@ -1,6 +1,7 @@
 package hotline.api.query;
 
 import hotline.api.view.ConformanceViews;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,12 +17,14 @@ public interface ConformanceApi {
    */
   @Query(
       value = "/conformance",
+      urgent = true,
       summary = "This party's current flights, and whether each aircraft conforms to its notice")
   List<ConformanceViews.Flight> conformance();
 
   /** Returns those of the current flights that have several aircraft. */
   @Query(
       value = "/formations",
+      urgent = true,
       summary =
           "This party's current flights with several aircraft, and whether they have split up")
   List<ConformanceViews.Formation> formations();
@@ -34,4 +37,10 @@ public interface ConformanceApi {
       value = "/notices/{notice}/flown-by",
       summary = "The identifiers of the aircraft that flies one of this party's notices")
   Optional<ConformanceViews.FlownBy> aircraftIdentifiers(String notice);
+
+  /**
+   * Returns the declared end of one of the current flights, even without the record. Only the
+   * node's own to-do list uses this method.
+   */
+  Optional<Instant> declaredEnd(String entity);
 }

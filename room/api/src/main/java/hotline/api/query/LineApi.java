@@ -9,7 +9,8 @@ import hotline.api.RecordUnavailableException;
  *
  * <p>While the node's record is closed (see {@link #urgentOnly}), only {@link #line}, {@link
  * #fieldReader}, {@link #messages}, {@link #keepOuts}, {@link #calls}, {@link #watches}, {@link
- * #health}, {@link #todo}, {@link #connectors} and {@link #noticeExclusions} are available. The
+ * #health}, {@link #todo}, {@link #connectors} and {@link #noticeExclusions} are available. So are
+ * the features of live traffic, with the last known flights, once the record has been open. The
  * other features and {@link #viewAsOf} throw {@link RecordUnavailableException}. Ask for a feature
  * each time you use it, because the node replaces its services when it reopens the record.
  *
@@ -20,7 +21,7 @@ public interface LineApi
   /**
    * Returns the view from which alarms are shown. Its queries wait for no file and no lock of the
    * record, so they work while the disk hangs. It behaves as if the record were closed, except that
-   * it knows the last terms and watches. Its open messages are only the urgent ones.
+   * it knows the last terms, watches and flights. Its open messages are only the urgent ones.
    */
   default LineApi fromMemory() {
     return this;

@@ -12,7 +12,10 @@ public interface PositionApi {
   /**
    * Returns what is being sent and received, and the alerts that rest on the received positions.
    */
-  @Query(value = "/positions", summary = "Positions that are shared with and by other parties")
+  @Query(
+      value = "/positions",
+      urgent = true,
+      summary = "Positions that are shared with and by other parties")
   PositionViews.SharedTraffic sharedTraffic();
 
   /**

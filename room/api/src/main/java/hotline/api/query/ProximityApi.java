@@ -11,6 +11,7 @@ public interface ProximityApi {
    */
   @Query(
       value = "/proximity",
+      urgent = true,
       summary =
           "Warnings for declared volumes that an unrelated aircraft is inside or about to enter")
   List<ProximityViews.Warning> proximityWarnings(
@@ -23,6 +24,7 @@ public interface ProximityApi {
    */
   @Query(
       value = "/proximity/exclusions",
+      urgent = true,
       summary = "Categories and flights for which the area proximity warning is switched off")
   List<ProximityViews.Exclusion> proximityExclusions();
 }

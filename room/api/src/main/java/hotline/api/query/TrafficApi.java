@@ -10,14 +10,17 @@ import java.util.List;
  */
 public interface TrafficApi {
   /** Returns the node's surveillance feeds, in the order in which they are configured. */
-  @Query(value = "/feeds", summary = "The feeds of live traffic and their health")
+  @Query(value = "/feeds", urgent = true, summary = "The feeds of live traffic and their health")
   List<TrafficViews.Feed> feeds();
 
-  @Query(value = "/traffic", summary = "Summary counts of the live traffic")
+  @Query(value = "/traffic", urgent = true, summary = "Summary counts of the live traffic")
   TrafficViews.Sky trafficSummary();
 
   /** Returns the aircraft whose positions are doubtful, and this party's that have none. */
-  @Query(value = "/unreliable-traffic", summary = "The aircraft that are not reliably checked")
+  @Query(
+      value = "/unreliable-traffic",
+      urgent = true,
+      summary = "The aircraft that are not reliably checked")
   UnreliableTraffic unreliableTraffic();
 
   /**
@@ -27,6 +30,7 @@ public interface TrafficApi {
    */
   @Query(
       value = "/tracks",
+      urgent = true,
       summary = "One track for each aircraft, merged from all feeds; live tracks come first")
   List<TrafficViews.Track> tracks(
       @QueryParameter(
@@ -36,6 +40,6 @@ public interface TrafficApi {
           int limit);
 
   /** Returns this party's aircraft that report an emergency. */
-  @Query(value = "/emergencies", summary = "Our aircraft that report an emergency")
+  @Query(value = "/emergencies", urgent = true, summary = "Our aircraft that report an emergency")
   List<TrafficViews.Track> ownEmergencies();
 }
