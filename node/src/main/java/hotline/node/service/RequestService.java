@@ -201,6 +201,7 @@ public final class RequestService implements Closeable {
         new PostMonitor(
             context.config().data(),
             services.watches::ownPartyWatches,
+            context.record()::isStalled,
             context.warnings(),
             context.clock(),
             context.threads());

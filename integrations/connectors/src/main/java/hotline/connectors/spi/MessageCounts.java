@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,19 +43,21 @@ public final class MessageCounts {
   private final AtomicBoolean writeScheduled = new AtomicBoolean();
   private final Object writeLock = new Object();
 
-  /** The counts, or null until the file has been read. Guarded by this object's lock. */
-  private @Nullable List<HourlyCount> counts;
+  /** Guarded by this object's lock. */
+  private final List<HourlyCount> counts;
 
+  /** Reads the file at once, so that no page has to wait for it. */
   public MessageCounts(Path path, InstantSource clock, Executor writeExecutor) {
     file = new StateFile<>(path, Stored.class);
     this.clock = clock;
     this.writeExecutor = writeExecutor;
+    counts = new ArrayList<>(read());
   }
 
   /** Returns a counter's sum over the given number of clock hours, including the current one. */
   public synchronized int count(String counter, int hours) {
     long hour = currentEpochHour();
-    return loadedCounts().stream()
+    return counts.stream()
         .filter(each -> each.counter().equals(counter) && isWithin(each, hour, hours))
         .mapToInt(HourlyCount::messages)
         .sum();
@@ -66,11 +67,10 @@ public final class MessageCounts {
     synchronized (this) {
       long hour = currentEpochHour();
       int messages = count(counter, 1) + 1;
-      List<HourlyCount> all = loadedCounts();
-      all.removeIf(each ->
+      counts.removeIf(each ->
           !isWithin(each, hour, HOURS_RETAINED)
               || (each.counter().equals(counter) && each.epochHour() == hour));
-      all.add(new HourlyCount(counter, hour, messages));
+      counts.add(new HourlyCount(counter, hour, messages));
     }
     if (writeScheduled.compareAndSet(false, true)) {
       writeExecutor.execute(this::write);
@@ -86,13 +86,6 @@ public final class MessageCounts {
     return clock.instant().getEpochSecond() / 3_600;
   }
 
-  private synchronized List<HourlyCount> loadedCounts() {
-    if (counts == null) {
-      counts = new ArrayList<>(read());
-    }
-    return counts;
-  }
-
   private List<HourlyCount> read() {
     try {
       return file.read().map(Stored::counts).orElse(List.of());
@@ -103,7 +96,7 @@ public final class MessageCounts {
   }
 
   private synchronized Stored snapshot() {
-    return new Stored(loadedCounts());
+    return new Stored(counts);
   }
 
   private void write() {

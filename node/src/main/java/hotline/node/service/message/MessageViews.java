@@ -30,7 +30,7 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
   private final MessageFinder messageFinder;
   private final MessageViewBuilder builder;
   final OpenUrgentMessages urgent;
-  final StandingStops standingStops;
+  private final StandingStops standingStops;
   final KeepOutLabels keepOutLabels;
   final ReadBacks readBacks;
 
@@ -77,6 +77,12 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
   public Optional<MessageStatus> find(StatementId id) {
     return (sources.past() == null ? urgent.find(id) : Optional.<MessageStatus>empty())
         .or(() -> messageFinder.find(id));
+  }
+
+  /** Returns what is lifted together with a STOP. It never waits if that STOP is in memory. */
+  List<MessageStatus> liftedTogetherWith(MessageStatus stop) {
+    return (urgent.find(stop.id()).isPresent() ? urgent.standingStops : standingStops)
+        .liftedTogetherWith(stop);
   }
 
   @Override

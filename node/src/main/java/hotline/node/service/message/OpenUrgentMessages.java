@@ -58,7 +58,7 @@ public final class OpenUrgentMessages implements NodeQueries.AlarmQueries {
   private final MemoryArchive archive;
   private final MessageSources sources;
   private final MessageFinder messageFinder;
-  private final StandingStops standingStops;
+  final StandingStops standingStops;
   private final MessageViewBuilder builder;
 
   public OpenUrgentMessages(

@@ -39,7 +39,7 @@ final class OwnStops {
     return withOwnStop(
         messageId,
         stop -> {
-          List<MessageStatus> family = messageViews.standingStops.liftedTogetherWith(stop);
+          List<MessageStatus> family = messageViews.liftedTogetherWith(stop);
           if (family.isEmpty()) {
             return Reply.ok(Sentence.of("message.said-already"));
           }

@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +52,10 @@ public final class PostMonitor implements Closeable {
   private static final Duration COUNTED_POLL_GAP_MAX = POLL_INTERVAL.multipliedBy(2);
 
   private final Supplier<List<MessagingViews.Watch>> ownWatchesSupplier;
+
+  /** Tests whether the record has stalled. No heartbeat arrives then, so no silence is counted. */
+  private final BooleanSupplier areHeartbeatsRefused;
+
   private final Warnings warnings;
   private final InstantSource clock;
   private final Threads threads;
@@ -85,10 +90,12 @@ public final class PostMonitor implements Closeable {
   public PostMonitor(
       Path dataFolder,
       Supplier<List<MessagingViews.Watch>> ownWatchesSupplier,
+      BooleanSupplier areHeartbeatsRefused,
       Warnings warnings,
       InstantSource clock,
       Threads threads) {
     this.ownWatchesSupplier = ownWatchesSupplier;
+    this.areHeartbeatsRefused = areHeartbeatsRefused;
     this.warnings = warnings;
     this.clock = clock;
     this.threads = threads;
@@ -147,7 +154,9 @@ public final class PostMonitor implements Closeable {
       lastPollNs = nowNs;
       Duration counted =
           elapsed.compareTo(COUNTED_POLL_GAP_MAX) > 0 ? COUNTED_POLL_GAP_MAX : elapsed;
-      timeSinceHeartbeatByPost.replaceAll((_, time) -> time.plus(counted));
+      if (!areHeartbeatsRefused.getAsBoolean()) {
+        timeSinceHeartbeatByPost.replaceAll((_, time) -> time.plus(counted));
+      }
       updateMissedHeartbeatWarnings(watches);
     }
     return POLL_INTERVAL;

@@ -27,10 +27,13 @@ class PostMonitorTest {
 
   @TempDir private Path dataFolder;
   private PostMonitor monitor;
+  private boolean isStalled;
 
   @BeforeEach
   void startMonitor() {
-    monitor = new PostMonitor(dataFolder, this::currentWatches, warnings, threads, threads);
+    monitor =
+        new PostMonitor(
+            dataFolder, this::currentWatches, () -> isStalled, warnings, threads, threads);
   }
 
   private List<MessagingViews.Watch> currentWatches() {
@@ -74,6 +77,17 @@ class PostMonitorTest {
         .satisfies(each -> assertThat(each.sentence()).contains("the post tower", "Call Petrov"));
     sendHeartbeatsFor(5, "duty", "tower");
     assertThat(warnings.activeWarnings()).isEmpty();
+  }
+
+  @Test
+  void silenceIsNotCountedWhileHeartbeatsAreRefused() {
+    sendHeartbeatsFor(5, "duty", "tower");
+    isStalled = true;
+    sendHeartbeatsFor(60);
+    assertThat(warnings.activeWarnings()).isEmpty();
+    isStalled = false;
+    sendHeartbeatsFor(20, "duty");
+    assertThat(warnings.activeWarnings()).hasSize(1);
   }
 
   @Test

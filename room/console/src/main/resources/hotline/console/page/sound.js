@@ -67,7 +67,7 @@
   document.addEventListener("hotline:tick", () => {
     if (audio.state !== "running" || performance.now() - told < TELL_MS) return;
     told = performance.now();
-    fetch("/sounding", { cache: "no-store" }).catch(() => {});
+    fetch("/sounding", { cache: "no-store", signal: AbortSignal.timeout(TELL_MS) }).catch(() => {});
   });
 
   // Browsers are slower to freeze or discard a page that holds a lock.
