@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,7 +89,8 @@ public final class UnreliableTracks {
         // A new track may need several messages for its first position.
         long sinceUs = unlocatedSinceUsById.getOrDefault(id, nowUs);
         unlocated.put(id, sinceUs);
-        if ((track.place() != null || nowUs - sinceUs > Tracks.HELD_US) && picture.isOwn(id)) {
+        if ((track.place() != null || nowUs - sinceUs > Tracks.HELD_US)
+            && mayBeOwn(track, picture)) {
           affected.put(id, new Affected(id, nameOf(track), true, Shortfall.NO_POSITION, null));
         }
       }
@@ -106,6 +108,15 @@ public final class UnreliableTracks {
   /** Returns a track's call sign, or else its ID. */
   public static String nameOf(Track track) {
     return Objects.requireNonNullElse(track.callsign(), track.id());
+  }
+
+  /** If two aircraft share an address, the one without a position may be the one that is ours. */
+  private static boolean mayBeOwn(Track track, TrafficPicture picture) {
+    String address = track.assessment().address();
+    return picture.isOwn(track.id())
+        || (address != null
+            && track.place() == null
+            && Stream.of(address, address + "/b").anyMatch(picture::isOwn));
   }
 
   /** Silence is no good news, so such an aircraft stays named until its track is lost. */

@@ -195,8 +195,10 @@ final class Cluster {
     if (atLastHeight != null && atLastHeight.hasVelocity() && primary.isFresh(nowUs)) {
       alternatives = Stream.concat(alternatives.stream(), Stream.of(atLastHeight)).toList();
     }
+    long slowIntervalUs = primary.slowIntervalUs(nowUs);
     boolean isPlain =
         doubt == null
+            && slowIntervalUs == 0
             && delayUs == 0
             && address == null
             && aliasOf == null
@@ -232,7 +234,8 @@ final class Cluster {
                 alternatives,
                 isQnh,
                 emergency,
-                hasAdvisory));
+                hasAdvisory,
+                slowIntervalUs));
   }
 
   /** Returns a height of a late track, extrapolated to the present if the result is possible. */

@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,11 +17,6 @@ import org.jspecify.annotations.Nullable;
  * target's key as its ID. This class is not thread-safe.
  */
 final class Fusion {
-  /**
-   * The codes that many aircraft share: those that end in 00, those for visual flight, and 7777.
-   */
-  private static final Pattern SHARED_SQUAWK = Pattern.compile("..00|70..|12..|7777");
-
   /** Two places whose velocities differ by less than this move as one aircraft does. */
   private static final double PARALLEL_MPS = 10;
 
@@ -31,7 +25,7 @@ final class Fusion {
 
   private static final double NAMESAKE_HEIGHT_FT = 2_000;
 
-  /** Another call sign alone proves nothing, because a tracker may take it from the flight plan. */
+  /** A tracker's call sign alone proves nothing, because it may come from the flight plan. */
   private static final double OTHER_CALLSIGN_HEIGHT_FT = 300;
 
   /** How long sources that agree are not compared again, unless one of them reports. */
@@ -186,14 +180,9 @@ final class Fusion {
   }
 
   private static boolean isExplained(Cluster one, Cluster other) {
-    ReportedValues first = one.leader().values;
-    ReportedValues second = other.leader().values;
     return one.leader().isQuestionable()
         || other.leader().isQuestionable()
-        || (first.callsign != null && first.callsign.equals(second.callsign))
-        || (first.squawk != null
-            && first.squawk.equals(second.squawk)
-            && !SHARED_SQUAWK.matcher(first.squawk).matches());
+        || one.leader().values.identifies(other.leader().values);
   }
 
   /** Lets the sources confirm and contradict each other. */
@@ -342,9 +331,14 @@ final class Fusion {
   }
 
   private static double namesakeHeightFt(SourceTrack one, SourceTrack other) {
-    return TargetMerger.differ(one.values.callsign, other.values.callsign)
-        ? OTHER_CALLSIGN_HEIGHT_FT
-        : NAMESAKE_HEIGHT_FT;
+    if (!TargetMerger.differ(one.values.callsign, other.values.callsign)) {
+      return NAMESAKE_HEIGHT_FT;
+    }
+    boolean areConcurrent =
+        Math.abs(one.values.callsignUs - other.values.callsignUs) <= Tracks.HELD_US;
+    return areConcurrent && one.trackNumber() == null && other.trackNumber() == null
+        ? Double.NEGATIVE_INFINITY
+        : OTHER_CALLSIGN_HEIGHT_FT;
   }
 
   private static @Nullable Cluster find(String id, List<Cluster> clusters) {

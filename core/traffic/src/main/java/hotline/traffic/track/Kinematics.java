@@ -92,6 +92,14 @@ public record Kinematics(
         (latDegrees - other.latDegrees) * METRES_PER_DEGREE);
   }
 
+  /** Returns how far another state lies to the side of this one, which is all around in a hover. */
+  double distanceAbeamM(Kinematics other) {
+    double eastM = wrap(other.lngDegrees - lngDegrees) * eastMetresPerDegree(latDegrees);
+    double northM = (other.latDegrees - latDegrees) * METRES_PER_DEGREE;
+    double mps = speedMps();
+    return mps == 0 ? length(eastM, northM) : Math.abs(eastM * northMps - northM * eastMps) / mps;
+  }
+
   /** Returns the magnitude of the relative horizontal velocity, or NaN if either is unknown. */
   double relativeSpeedMps(Kinematics other) {
     return length(eastMps - other.eastMps, northMps - other.northMps);

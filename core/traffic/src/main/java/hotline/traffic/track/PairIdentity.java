@@ -171,6 +171,11 @@ final class PairIdentity {
     return State.DISTINCT;
   }
 
+  /** Decides that the tracks are two aircraft, unless they have ever been one. */
+  void refuteIfNew() {
+    state = wasSame ? state : State.DISTINCT;
+  }
+
   /** Makes the next comparison decide afresh, because one of the tracks has jumped or returned. */
   void restart() {
     state = State.NEW;

@@ -2,6 +2,7 @@ package hotline.traffic.track;
 
 import hotline.traffic.report.AircraftLimits;
 import hotline.traffic.report.TargetReport;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,11 @@ import org.jspecify.annotations.Nullable;
  * values and implausible jumps in height are discarded. This class is not thread-safe.
  */
 final class ReportedValues {
+  /**
+   * The codes that many aircraft share: those that end in 00, those for visual flight, and 7777.
+   */
+  private static final Pattern SHARED_SQUAWK = Pattern.compile("..00|70..|12..|7777");
+
   private static final int MAX_VERTICAL_RATE_FPS = 300;
   private static final int HEIGHT_TOLERANCE_FT = 300;
   private static final int REPLY_STEP_MAX_FT = 1_000;
@@ -20,6 +26,9 @@ final class ReportedValues {
   private static final double OTHER_AIRCRAFT_FT = 500;
 
   private static final double STEEP_CLIMB_FPS = 100;
+
+  /** Two call signs that alternate this often are those of two aircraft. */
+  private static final int CALLSIGN_RETURNS_NEEDED = 3;
 
   final TimedValue pressureFt = new TimedValue();
   final TimedValue geometricFt = new TimedValue();
@@ -42,6 +51,12 @@ final class ReportedValues {
   private double positionFt = Double.NaN;
   private long positionUs;
 
+  /** The call sign before its last change, and how often in a row it has changed back. */
+  private @Nullable String formerCallsign;
+
+  private long callsignChangedUs;
+  private int callsignReturns;
+
   private double lastReportedFt = Double.NaN;
   private int pressureJumps;
   private int geometricJumps;
@@ -57,6 +72,7 @@ final class ReportedValues {
       positionUs = timeUs;
     }
     if (report.callsign() != null && timeUs >= callsignUs) {
+      noteCallsignChange(report.callsign(), timeUs);
       callsign = report.callsign();
       callsignUs = timeUs;
     }
@@ -69,9 +85,9 @@ final class ReportedValues {
       pressureJumps = 1;
       discardedHeights++;
     } else {
-      pressureJumps = updateHeight(pressureFt, pressureJumps, report.pressureFt(), timeUs);
+      pressureJumps = updateHeight(pressureFt, pressureJumps, report.pressureFt(), report);
     }
-    geometricJumps = updateHeight(geometricFt, geometricJumps, report.geometricFt(), timeUs);
+    geometricJumps = updateHeight(geometricFt, geometricJumps, report.geometricFt(), report);
     if (report.geometricFt() != null) {
       isQnhAltitude = report.quality().qnhAltitude();
     }
@@ -88,6 +104,15 @@ final class ReportedValues {
     }
     if (report.climbFpm() != null && AircraftLimits.isRate(report.climbFpm())) {
       climbFpm.update(report.climbFpm(), timeUs);
+    }
+  }
+
+  private void noteCallsignChange(String next, long timeUs) {
+    if (TargetMerger.differ(callsign, next)) {
+      boolean returns = next.equals(formerCallsign) && timeUs - callsignChangedUs <= Tracks.HELD_US;
+      callsignReturns = returns ? callsignReturns + 1 : 0;
+      formerCallsign = callsign;
+      callsignChangedUs = timeUs;
     }
   }
 
@@ -109,7 +134,9 @@ final class ReportedValues {
   }
 
   /** Updates a height, and returns the new number of consecutive jumps. */
-  private int updateHeight(TimedValue height, int jumps, @Nullable Integer feet, long timeUs) {
+  private int updateHeight(
+      TimedValue height, int jumps, @Nullable Integer feet, TargetReport report) {
+    long timeUs = report.timeUs();
     if (feet == null || timeUs < height.timeUs()) {
       return jumps;
     }
@@ -120,7 +147,7 @@ final class ReportedValues {
     boolean isJump =
         height.isFresh(timeUs)
             && Math.abs(feet - height.orNaN(timeUs))
-                > HEIGHT_TOLERANCE_FT + MAX_VERTICAL_RATE_FPS * (timeUs - height.timeUs()) / 1e6;
+                > HEIGHT_TOLERANCE_FT + steepestFps(report) * (timeUs - height.timeUs()) / 1e6;
     if (isJump && jumps + 1 < JUMP_CONFIRMATIONS_NEEDED) {
       discardedHeights++;
       return jumps + 1;
@@ -129,9 +156,23 @@ final class ReportedValues {
     return 0;
   }
 
-  /** Returns whether a report's call sign or height is not that which came with the position. */
+  /** Returns the fastest plausible change of height. A fighter reports a faster one in a dive. */
+  private double steepestFps(TargetReport report) {
+    Integer fpm = report.climbFpm();
+    return fpm != null && AircraftLimits.isRate(fpm)
+        ? Math.max(MAX_VERTICAL_RATE_FPS, Math.abs(fpm) / 60.0)
+        : MAX_VERTICAL_RATE_FPS;
+  }
+
+  /**
+   * Returns whether a report's call sign or height is not that which came with the position. While
+   * two call signs alternate, any height may be the other aircraft's.
+   */
   boolean isPositionOfOtherAircraft(TargetReport report) {
-    return differ(report, positionCallsign, positionFt, positionUs);
+    return differ(report, positionCallsign, positionFt, positionUs)
+        || (report.pressureFt() != null
+            && callsignReturns >= CALLSIGN_RETURNS_NEEDED
+            && report.timeUs() - callsignChangedUs <= Tracks.HELD_US);
   }
 
   /** Returns whether a report has the present height, and no other call sign. */
@@ -199,5 +240,13 @@ final class ReportedValues {
     speedMilliknots.forget();
     trackMillidegrees.forget();
     climbFpm.forget();
+  }
+
+  /** Returns whether both have the same call sign, or the same discrete code. */
+  boolean identifies(ReportedValues other) {
+    return (callsign != null && callsign.equals(other.callsign))
+        || (squawk != null
+            && squawk.equals(other.squawk)
+            && !SHARED_SQUAWK.matcher(squawk).matches());
   }
 }

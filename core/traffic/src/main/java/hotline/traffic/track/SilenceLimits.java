@@ -1,8 +1,8 @@
 package hotline.traffic.track;
 
 /**
- * How long the tracks of one feed may go without a new position before they change their state.
- * Predictions use only positions of the last {@link Tracks#HELD_US}, whatever these limits are.
+ * How long the tracks of one feed may go without a new position before they change their state. A
+ * track is predicted for as long as it is live.
  *
  * @param coastingUs the age of the position above which a track is coasting
  * @param lostUs the age above which a track is lost, which must exceed {@code coastingUs}

@@ -54,6 +54,9 @@ final class SourceTrack {
   /** How many metres of distance one foot of height is worth when a report is assigned. */
   private static final double METRES_PER_FOOT_OF_MISFIT = 3;
 
+  /** A track that has been silent for this share of its interval has missed its turn. */
+  private static final double MISSED_REPORT_SHARE = 0.7;
+
   final String feed;
   SilenceLimits limits;
   final ReportedValues values = new ReportedValues();
@@ -95,6 +98,10 @@ final class SourceTrack {
   private long beforeJumpUs;
   private long appearedUs;
   private long delayUs;
+
+  /** The time between the last two positions; 0 after the first. */
+  private long intervalUs;
+
   private long repeatedPositions;
   private boolean isEnded;
 
@@ -184,6 +191,7 @@ final class SourceTrack {
       if (wasHeardWithoutPosition) {
         doubts.onPositionsResumed();
       }
+      intervalUs = timeUs - trail.timeUs();
       velocityCheck.update(trail, place, timeUs, values);
       trail.add(place, timeUs, residualM);
     }
@@ -278,6 +286,7 @@ final class SourceTrack {
             isDerived ? positions.northMps() : values.northMps(timeUs),
             Double.isNaN(climbFpm) ? 0 : climbFpm / 60,
             positions.scatterM());
+    links.noteManoeuvre(state, now);
     state = now;
     if (isOnGround(timeUs) && knotsIfFlagged(timeUs) < GroundStatus.TAXI_MAX_KNOTS) {
       lastWithHeight = null;
@@ -445,6 +454,34 @@ final class SourceTrack {
   /** Returns whether the position is recent enough to be compared with another. */
   boolean isFresh(long nowUs) {
     return trail != null && !isEnded && nowUs - trail.timeUs() <= Tracks.HELD_US;
+  }
+
+  long intervalUs() {
+    return intervalUs;
+  }
+
+  /** See {@link TrackAssessment#slowIntervalUs}. */
+  long slowIntervalUs(long nowUs) {
+    if (limits.coastingUs() <= Tracks.HELD_US
+        || trail == null
+        || state(nowUs) != Track.State.LIVE) {
+      return 0;
+    }
+    long longestUs =
+        intervalUs == 0 ? limits.coastingUs() : Math.max(intervalUs, nowUs - trail.timeUs());
+    return longestUs > Tracks.HELD_US ? Math.min(longestUs, limits.coastingUs()) : 0;
+  }
+
+  /** Returns whether a numbered track's next report was due at the given time. */
+  boolean isOverdueAt(long timeUs) {
+    return trackNumber != null
+        && intervalUs > 0
+        && timeUs - lastSeenUs() >= MISSED_REPORT_SHARE * intervalUs;
+  }
+
+  /** Returns whether this track's source has reported the other in its place, and it no more. */
+  boolean isReplacedBy(SourceTrack other) {
+    return hasSameSource(other) && isOverdueAt(other.appearedUs);
   }
 
   /** Marks the track as ended by its tracker. It counts as lost until a new position arrives. */

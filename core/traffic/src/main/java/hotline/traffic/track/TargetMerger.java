@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the targets that show one aircraft without a common address, and makes one the guest of the
  * other. Only a track that has just appeared can merge, so only those are indexed. Two ICAO
- * addresses are never merged. This class is not thread-safe.
+ * addresses are never merged, and two tracks of one source only if one has replaced the other. This
+ * class is not thread-safe.
  */
 final class TargetMerger {
   /** How long a track is new. It outlasts the track that a renumbered one replaces. */
@@ -52,11 +53,16 @@ final class TargetMerger {
   }
 
   /** Merges the targets that match at the given time, nearest first. */
-  static void merge(Collection<Target> targets, long nowUs, FeedTimings timings) {
+  static void merge(
+      Collection<Target> targets, long nowUs, FeedTimings timings, boolean hasSeveralSources) {
     TargetMerger merger = new TargetMerger(nowUs, timings);
     targets.forEach(merger::indexNewTracks);
     if (!merger.newTracksByCell.isEmpty()) {
-      targets.forEach(merger::findMatches);
+      for (Target each : targets) {
+        if (hasSeveralSources || each.ownTracks().getLast().isOverdueAt(nowUs)) {
+          merger.findMatches(each);
+        }
+      }
       merger.matches.sort(Comparator.comparingDouble(Match::distanceM));
       merger.matches.forEach(merger::apply);
     }
@@ -64,7 +70,7 @@ final class TargetMerger {
 
   private void indexNewTracks(Target target) {
     for (SourceTrack each : target.ownTracks()) {
-      if (nowUs - each.appearedUs() <= NEW_US && each.isFresh(nowUs)) {
+      if ((nowUs - each.appearedUs() <= NEW_US && each.isFresh(nowUs)) || isSlowAndNamed(each)) {
         Kinematics at = each.motionAt(nowUs);
         index(new Entry(target, each), at);
         if (each.delayUs() > 0) {
@@ -72,6 +78,13 @@ final class TargetMerger {
         }
       }
     }
+  }
+
+  /** The reports of a slow source may never be fresh, so its call sign must decide. */
+  private boolean isSlowAndNamed(SourceTrack track) {
+    return track.values.callsign != null
+        && track.slowIntervalUs(nowUs) > 0
+        && !track.isFresh(nowUs);
   }
 
   private void index(Entry entry, Kinematics at) {
@@ -115,12 +128,23 @@ final class TargetMerger {
     int key = key(cell(at.latDegrees()), cell(at.lngDegrees()));
     for (Entry each : newTracksByCell.getOrDefault(key, List.of())) {
       SourceTrack other = each.track();
-      if (!track.hasSameSource(other)
-          && areMergeable(target.root(), each.target().root())
-          && track.links.matches(other, nowUs, false, timings)) {
+      if (areMergeable(target.root(), each.target().root()) && matches(track, other)) {
         matches.add(new Match(new Entry(target, track), each, at.distanceM(other.motionAt(nowUs))));
       }
     }
+  }
+
+  private boolean matches(SourceTrack fresh, SourceTrack indexed) {
+    if (!indexed.isFresh(nowUs)) {
+      Kinematics one = fresh.motionAt(nowUs);
+      Kinematics other = indexed.motionAt(nowUs);
+      return !fresh.hasSameSource(indexed)
+          && fresh.values.identifies(indexed.values)
+          && one.distanceM(other) <= PairIdentity.toleranceM(one, other);
+    }
+    return (!fresh.hasSameSource(indexed)
+            || (fresh.isReplacedBy(indexed) && fresh.values.identifies(indexed.values)))
+        && fresh.links.matches(indexed, nowUs, false, timings);
   }
 
   private static boolean areMergeable(Target one, Target other) {
@@ -144,6 +168,11 @@ final class TargetMerger {
     }
     if (host.guests.size() + guest.guests.size() < GUESTS_MAX) {
       host.admit(guest);
+      for (SourceTrack each : host.allTracks()) {
+        if (each.isReplacedBy(match.other().track()) || each.isReplacedBy(match.one().track())) {
+          each.markEnded();
+        }
+      }
     }
   }
 
@@ -156,7 +185,9 @@ final class TargetMerger {
       for (SourceTrack second : match.other().tracksAtItsPlace()) {
         if (first.isFresh(nowUs)
             && second.isFresh(nowUs)
-            && (first.hasSameSource(second)
+            && ((first.hasSameSource(second)
+                    && !first.isReplacedBy(second)
+                    && !second.isReplacedBy(first))
                 || differ(first.values.callsign, second.values.callsign)
                 || differ(first.values.squawk, second.values.squawk)
                 || first.doubts.ownDoubt() == Doubt.JUMP

@@ -99,9 +99,10 @@ public record Track(
   }
 
   /**
-   * Returns whether the aircraft is assumed to be still flying, but its position is too old for a
-   * prediction. This applies to a coasting track, and to a live track of a feed that reports
-   * rarely, once its position is older than {@link Tracks#HELD_US}.
+   * Returns whether the aircraft is assumed to be still flying, but its position is too old for an
+   * exact prediction. A coasting track is not predicted at all. A {@linkplain
+   * TrackAssessment#isSlow slow} one is predicted with growing uncertainty once its position is
+   * older than {@link Tracks#HELD_US}.
    */
   public boolean isTooOldToPredict(long nowUs) {
     return state == State.COASTING

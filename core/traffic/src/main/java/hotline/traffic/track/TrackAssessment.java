@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param qnhAltitude whether {@link Track#geometricFt} is an altitude corrected for QNH
  * @param emergency the emergency that a source has reported twice
  * @param resolutionAdvisory whether the aircraft reports an active resolution advisory
+ * @param slowIntervalUs for a slow source, the longer of the position's age and the time between
+ *     its last two positions, or the feed's limit after the first one; otherwise 0
  */
 public record TrackAssessment(
     @Nullable Doubt doubt,
@@ -31,7 +33,8 @@ public record TrackAssessment(
     List<Kinematics> alternatives,
     boolean qnhAltitude,
     Emergency emergency,
-    boolean resolutionAdvisory) {
+    boolean resolutionAdvisory,
+    long slowIntervalUs) {
   /** The assessment of a trusted and timely track about which nothing else is known. */
   public static final TrackAssessment TRUSTED = of(null);
 
@@ -39,6 +42,30 @@ public record TrackAssessment(
   public TrackAssessment {
     mergedIds = List.copyOf(mergedIds);
     alternatives = List.copyOf(alternatives);
+  }
+
+  /** Creates the assessment of an aircraft whose source is not slow. */
+  public TrackAssessment(
+      @Nullable Doubt doubt,
+      long delayUs,
+      @Nullable String address,
+      @Nullable String aliasOf,
+      List<String> mergedIds,
+      List<Kinematics> alternatives,
+      boolean qnhAltitude,
+      Emergency emergency,
+      boolean resolutionAdvisory) {
+    this(
+        doubt,
+        delayUs,
+        address,
+        aliasOf,
+        mergedIds,
+        alternatives,
+        qnhAltitude,
+        emergency,
+        resolutionAdvisory,
+        0);
   }
 
   /** Creates the assessment of an aircraft that reports neither an emergency nor an advisory. */
@@ -67,6 +94,14 @@ public record TrackAssessment(
     return new TrackAssessment(doubt, 0, null, null, List.of(), List.of(), false);
   }
 
+  /**
+   * Returns whether the track is live, although its positions are more than {@link Tracks#HELD_US}
+   * apart. Only a feed with longer {@link SilenceLimits} has such tracks.
+   */
+  public boolean isSlow() {
+    return slowIntervalUs > 0;
+  }
+
   TrackAssessment withDoubt(Doubt reason) {
     return new TrackAssessment(
         reason,
@@ -77,6 +112,7 @@ public record TrackAssessment(
         alternatives,
         qnhAltitude,
         emergency,
-        resolutionAdvisory);
+        resolutionAdvisory,
+        slowIntervalUs);
   }
 }

@@ -43,11 +43,52 @@ final class TrackLinks {
 
   private static final double COPY_DISTANCE_MAX_M = 500;
 
+  /**
+   * A new track that nothing identifies is another aircraft if it is further than this to the side.
+   * An error of timing cannot explain such a distance.
+   */
+  private static final double ABEAM_MAX_M = 500;
+
+  /** An acceleration up to this is the noise of a radar's velocity, or a gentle turn. */
+  private static final double ORDINARY_ACCELERATION_MPS2 = 4;
+
+  /** How long a tracker takes to recover from a manoeuvre. */
+  private static final double RECOVERY_S = 30;
+
+  /** The interval that is assumed of a source that has reported only once. */
+  private static final double UNKNOWN_INTERVAL_S = 10;
+
   private final SourceTrack owner;
+
+  /** The owner's largest recent acceleration, which fades as a tracker recovers from it. */
+  private double accelerationMps2;
+
   private @Nullable Map<SourceTrack, PairIdentity> byPartner;
 
   TrackLinks(SourceTrack owner) {
     this.owner = owner;
+  }
+
+  /** Notes how the owner's velocity has changed between its last two positions. */
+  void noteManoeuvre(@Nullable Kinematics before, Kinematics after) {
+    double seconds = owner.intervalUs() / 1e6;
+    accelerationMps2 *= Math.max(0, 1 - seconds / RECOVERY_S);
+    if (before != null && owner.reportsVelocity()) {
+      double latest = before.relativeSpeedMps(after) / Math.max(1, seconds);
+      accelerationMps2 = latest > accelerationMps2 ? latest : accelerationMps2;
+    }
+  }
+
+  /** Returns how far the slower of two sources may lag behind a manoeuvre that either has shown. */
+  private double manoeuvreLagM(SourceTrack other, double speedMps) {
+    double seconds =
+        Math.min(Math.max(owner.intervalUs(), other.intervalUs()), Tracks.HELD_US) / 1e6;
+    if (owner.intervalUs() == 0 || other.intervalUs() == 0) {
+      seconds = Math.max(seconds, UNKNOWN_INTERVAL_S);
+    }
+    double excess =
+        Math.max(accelerationMps2, other.links.accelerationMps2) - ORDINARY_ACCELERATION_MPS2;
+    return Math.clamp(excess * seconds * seconds, 0, speedMps * seconds);
   }
 
   /**
@@ -84,6 +125,12 @@ final class TrackLinks {
     if (sharesAddress && !reportVelocities) {
       own = own.widenedBy(MULTILATERATION_ERROR_M);
     }
+    double lagM =
+        reportVelocities ? manoeuvreLagM(other, Math.max(own.speedMps(), theirs.speedMps())) : 0;
+    boolean isIdentified = sharesAddress || owner.values.identifies(other.values);
+    if (isIdentified) {
+      own = own.widenedBy(lagM);
+    }
     long lagUs = owner.delayUs() - other.delayUs();
     boolean mayBeLate = timings.delayUs(owner, nowUs) > 0 || timings.delayUs(other, nowUs) > 0;
     if (mayBeLate && hasSameKey && !owner.feed.equals(other.feed)) {
@@ -112,6 +159,7 @@ final class TrackLinks {
     }
     if (!sharesAddress
         && reportVelocities
+        && !(isIdentified && lagM > 0)
         && speedsDiffer(own, theirs)
         && own.distanceM(theirs) <= PairIdentity.toleranceM(own, theirs)) {
       // One aircraft may be overtaking the other, or a new track's speed has not yet settled.
@@ -119,6 +167,13 @@ final class TrackLinks {
     }
 
     PairIdentity identity = identityWith(other, nowUs);
+    if (identity != null
+        && !isIdentified
+        && reportVelocities
+        && !mayBeLate
+        && own.distanceAbeamM(theirs) > ABEAM_MAX_M + own.scatterM() + theirs.scatterM() + lagM) {
+      identity.refuteIfNew();
+    }
     return identity != null && identity.update(nowUs, own, theirs, DATUM_MARGIN_FT, sharesAddress);
   }
 

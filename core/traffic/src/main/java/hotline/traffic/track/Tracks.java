@@ -360,8 +360,8 @@ public final class Tracks {
   public List<Track> at(long nowUs) {
     Fusion fusion = new Fusion(nowUs, timings);
     Map<Target, List<Track>> tracksOfHosts = new HashMap<>();
-    if (hasSeveralSources && hasTargetWithoutIcaoAddress) {
-      TargetMerger.merge(targetsByKey.values(), nowUs, timings);
+    if (hasTargetWithoutIcaoAddress) {
+      TargetMerger.merge(targetsByKey.values(), nowUs, timings, hasSeveralSources);
       // A host comes first, because it may release a guest that then needs a track of its own.
       for (Target each : targetsByKey.values()) {
         if (!each.guests.isEmpty()) {

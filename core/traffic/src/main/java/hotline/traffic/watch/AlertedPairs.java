@@ -1,13 +1,15 @@
 package hotline.traffic.watch;
 
+import hotline.traffic.track.Track;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
-/** Selects the pairs that have an alert. */
+/** Selects the pairs that have an alert, and follows them when their tracks merge. */
 final class AlertedPairs {
   private AlertedPairs() {}
 
@@ -57,5 +59,38 @@ final class AlertedPairs {
         each -> missing.remove(List.of(Math.min(each[0], each[1]), Math.max(each[0], each[1]))));
     missing.forEach(each -> pairs.add(new int[] {each.getFirst(), each.getLast()}));
     return new CandidatePairFinder.CandidatePairs(pairs, candidates.isComplete());
+  }
+
+  /** Transfers the situations of a track that has merged into another, or ends the duplicates. */
+  static void followMergedTracks(List<Track> tracks, Map<TrackIdPair, OpenSituation> situations) {
+    if (situations.isEmpty()) {
+      return;
+    }
+    Map<String, String> successors = new HashMap<>();
+    for (Track track : tracks) {
+      for (String mergedId : track.assessment().mergedIds()) {
+        successors.put(mergedId, track.mainId());
+      }
+      if (track.assessment().aliasOf() != null) {
+        successors.put(track.id(), track.mainId());
+      }
+    }
+    for (TrackIdPair pair :
+        successors.isEmpty() ? List.<TrackIdPair>of() : List.copyOf(situations.keySet())) {
+      TrackIdPair next =
+          TrackIdPair.of(
+              successors.getOrDefault(pair.first(), pair.first()),
+              successors.getOrDefault(pair.second(), pair.second()));
+      if (!next.equals(pair)
+          && (next.first().equals(next.second()) || situations.containsKey(next))) {
+        OpenSituation duplicate = Objects.requireNonNull(situations.get(pair));
+        duplicate.state = Situation.State.PAST;
+        duplicate.lostContact = null;
+      } else if (!next.equals(pair)) {
+        OpenSituation moved = Objects.requireNonNull(situations.remove(pair));
+        moved.tracks = next;
+        situations.put(next, moved);
+      }
+    }
   }
 }

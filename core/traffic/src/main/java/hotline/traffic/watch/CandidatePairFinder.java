@@ -7,6 +7,7 @@ import hotline.traffic.search.SweptBoxes;
 import hotline.traffic.separation.RelativeMotion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * Selects the pairs of aircraft that {@link ProbabilisticPredictor} must examine: every pair for
@@ -66,6 +67,13 @@ final class CandidatePairFinder {
    * or by the largest difference between the two heights of any aircraft.
    */
   CandidatePairs findPairs(List<AircraftSnapshot> snapshots, long datumMarginFt) {
+    return findPairs(snapshots, datumMarginFt, _ -> Uncertainty.NONE);
+  }
+
+  /** Finds the pairs, given the uncertainty of the position at each index. */
+  CandidatePairs findPairs(
+      List<AircraftSnapshot> snapshots, long datumMarginFt, IntFunction<Uncertainty> uncertainty) {
+    double[] errorM = new double[snapshots.size()];
     double slackFt = (double) datumMarginFt;
     boolean[] mayTurn = new boolean[snapshots.size()];
     Movers movers = new Movers(snapshots.size());
@@ -86,15 +94,19 @@ final class CandidatePairFinder {
     SweptBoxes boxes = new SweptBoxes(movers);
     for (int i = 0; i < mayTurn.length; i++) {
       AircraftSnapshot each = snapshots.get(i);
+      Uncertainty error = uncertainty.apply(i);
+      errorM[i] = error.metres();
       double feet =
-          (minima.verticalFeet() + VERTICAL_MARGIN_FT) / 2
+          error.feet()
+              + (minima.verticalFeet() + VERTICAL_MARGIN_FT) / 2
               + each.maxHeightChangeFt(effectiveLookAheadS)
                   * (1 + PredictorParameters.VERTICAL_SIGMA_PER_FT_CLIMBED)
               + (each.geometricOnly() ? slackFt : 0);
       if (mayTurn[i]) {
-        boxes.set(i, 0, 0, nearM / 2 + each.maxTravelDistanceM(effectiveLookAheadS), feet);
+        boxes.set(
+            i, 0, 0, nearM / 2 + errorM[i] + each.maxTravelDistanceM(effectiveLookAheadS), feet);
       } else {
-        boxes.set(i, 0, effectiveLookAheadS, nearM / 2, feet);
+        boxes.set(i, 0, effectiveLookAheadS, nearM / 2 + errorM[i], feet);
       }
     }
     List<int[]> pairs = new ArrayList<>();
@@ -109,7 +121,8 @@ final class CandidatePairFinder {
                           - snapshots.get(first).maxTravelDistanceM(effectiveLookAheadS)
                           - snapshots.get(second).maxTravelDistanceM(effectiveLookAheadS)
                       : motion.horizontalM(motion.nearest(0, effectiveLookAheadS));
-              return nearestM > nearM || tryAddPair(pairs, first, second);
+              return nearestM > nearM + errorM[first] + errorM[second]
+                  || tryAddPair(pairs, first, second);
             });
     return new CandidatePairs(pairs, complete);
   }

@@ -25,8 +25,12 @@ final class DerivedMotion {
    */
   private Tracker.@Nullable Observation nextReferenceObservation;
 
-  /** Returns the observation with its missing values filled in, where they can be derived. */
-  Tracker.Observation withDerivedValues(Tracker.Observation observation) {
+  /**
+   * Returns the observation with its missing values filled in, where they can be derived.
+   *
+   * @param isSlow whether the source is slow, so that its previous report counts however old it is
+   */
+  Tracker.Observation withDerivedValues(Tracker.Observation observation, boolean isSlow) {
     if (nextReferenceObservation == null
         || observation.timeUs() - nextReferenceObservation.timeUs() >= COMPARISON_AGE_MIN_US) {
       referenceObservation = nextReferenceObservation;
@@ -42,7 +46,7 @@ final class DerivedMotion {
       degrees = 0;
     }
     Tracker.Observation from = referenceObservation;
-    if (from == null || observation.timeUs() - from.timeUs() > COMPARISON_AGE_MAX_US) {
+    if (from == null || (!isSlow && observation.timeUs() - from.timeUs() > COMPARISON_AGE_MAX_US)) {
       return withMotion(observation, knots, degrees, climbFpm);
     }
     double sinceS = (observation.timeUs() - from.timeUs()) / 1e6;

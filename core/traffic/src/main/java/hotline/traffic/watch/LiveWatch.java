@@ -19,7 +19,6 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -35,10 +34,11 @@ import org.jspecify.annotations.Nullable;
  * <p>It watches the airborne tracks ({@link HeightBasis}), of which those without a height are
  * compared only with this party's aircraft. It uses their reported motion, or else derives it
  * ({@link DerivedMotion}). Each position is extrapolated to the time of the update, by at most
- * {@link Tracker#EXTRAPOLATION_MAX_US}. At most {@link #SITUATIONS_MAX} situations are open at
- * once, with priority for this party's aircraft, then for trusted positions, and then for those
- * that begin soonest. The same number of ended situations is retained for {@link #KEPT_US}, or for
- * {@link Contacts#LOST_RETENTION_US} if contact was lost.
+ * {@link Tracker#EXTRAPOLATION_MAX_US} unless its source is slow ({@link Uncertainty}). At most
+ * {@link #SITUATIONS_MAX} situations are open at once, with priority for this party's aircraft,
+ * then for trusted positions, and then for those that begin soonest. The same number of ended
+ * situations is retained for {@link #KEPT_US}, or for {@link Contacts#LOST_RETENTION_US} if contact
+ * was lost.
  *
  * <p>Every state that an aircraft may have is checked ({@link Reading}), and all states of two
  * aircraft share one situation. Doubt about a position therefore only adds alerts.
@@ -290,17 +290,23 @@ public final class LiveWatch {
     List<String> ids = new ArrayList<>(tracks.size());
     Set<String> silent = new HashSet<>();
     for (Track track : tracks) {
-      if (track.isTooOldToPredict(nowUs)) {
-        silent.add(track.id());
-      } else if (track.state() == Track.State.LIVE && !track.onGround() && track.place() != null) {
-        AircraftSnapshot shown = snapshotOf(track, track.place(), nowUs);
-        if (shown != null) {
-          ids.add(track.id());
-        }
+      boolean isOld = track.isTooOldToPredict(nowUs);
+      AircraftSnapshot shown = null;
+      if (track.state() == Track.State.LIVE
+          && (!isOld || track.assessment().isSlow())
+          && !track.onGround()
+          && track.place() != null) {
+        shown = snapshotOf(track, track.place(), nowUs);
         if (shown != null && !shown.hasNoHeight()) {
-          readings.add(new Reading(track, Reading.Kind.SHOWN, shown, shown));
+          Reading.Kind kind = isOld ? Reading.Kind.EXTRAPOLATED : Reading.Kind.SHOWN;
+          (isOld ? otherReadings : readings).add(new Reading(track, kind, shown, shown));
         }
         Reading.addOthers(track, shown, otherReadings);
+      }
+      if (shown != null) {
+        ids.add(track.id());
+      } else if (isOld) {
+        silent.add(track.id());
       }
     }
     watchedTracks.endUpdate(nowUs);
@@ -309,10 +315,12 @@ public final class LiveWatch {
     List<AircraftSnapshot> withHeight = readings.stream().map(Reading::state).toList();
     otherReadings.stream().filter(each -> each.state().hasNoHeight()).forEach(readings::add);
     lastUpdateComplete = true;
-    followMergedTracks(tracks);
+    AlertedPairs.followMergedTracks(tracks, openSituations);
     reviewSituations(tracks, ids, silent, nowUs);
     expireSituations(nowUs);
-    var pairs = candidateFinder.findPairs(withHeight, datumMarginFt);
+    var pairs =
+        candidateFinder.findPairs(
+            withHeight, datumMarginFt, i -> readings.get(i).largestUncertainty());
     pairs = HeightlessPairs.addTo(pairs, readings, withHeight.size(), own);
     pairs = AlertedPairs.addTo(pairs, readings, openSituations);
     lastUpdateComplete &= pairs.isComplete();
@@ -342,39 +350,6 @@ public final class LiveWatch {
         ? known
         : known.withDeclaredPath(
             declarations.bestMatchingPath(track.id(), known, nowUs + clockOffsetUs));
-  }
-
-  /** Transfers the situations of a track that has merged into another, or ends the duplicates. */
-  private void followMergedTracks(List<Track> tracks) {
-    if (openSituations.isEmpty()) {
-      return;
-    }
-    Map<String, String> successors = new HashMap<>();
-    for (Track track : tracks) {
-      for (String mergedId : track.assessment().mergedIds()) {
-        successors.put(mergedId, track.mainId());
-      }
-      if (track.assessment().aliasOf() != null) {
-        successors.put(track.id(), track.mainId());
-      }
-    }
-    for (TrackIdPair pair :
-        successors.isEmpty() ? List.<TrackIdPair>of() : List.copyOf(openSituations.keySet())) {
-      TrackIdPair next =
-          TrackIdPair.of(
-              successors.getOrDefault(pair.first(), pair.first()),
-              successors.getOrDefault(pair.second(), pair.second()));
-      if (!next.equals(pair)
-          && (next.first().equals(next.second()) || openSituations.containsKey(next))) {
-        OpenSituation duplicate = Objects.requireNonNull(openSituations.get(pair));
-        duplicate.state = Situation.State.PAST;
-        duplicate.lostContact = null;
-      } else if (!next.equals(pair)) {
-        OpenSituation moved = Objects.requireNonNull(openSituations.remove(pair));
-        moved.tracks = next;
-        openSituations.put(next, moved);
-      }
-    }
   }
 
   private void reviewSituations(
@@ -459,19 +434,25 @@ public final class LiveWatch {
     AircraftSnapshot other = second.state().withHeightAlignedTo(first.state());
     RelativeMotion motion = one.relativeTo(other);
     double inS = motion.nearest(0, lookAheadS);
+    Minima minima =
+        basis.applyTo(minimaAt(one.extrapolatedBy(inS), other.extrapolatedBy(inS)), datumMarginFt);
     Optional<Prediction> predicted =
         basis == HeightBasis.UNKNOWN
             ? HeightlessPairs.predict(motion, lookAheadS, wasRaised)
-            : predictorFor(
-                    basis.applyTo(
-                        minimaAt(one.extrapolatedBy(inS), other.extrapolatedBy(inS)),
-                        datumMarginFt))
+            : predictorFor(minima)
                 .predict(one, other, sameParty, wasRaised)
-                .or(() -> predictLossAtOtherLevels(one, other, motion, basis));
+                .or(() -> predictLossAtOtherLevels(one, other, motion, basis))
+                .or(() ->
+                    Uncertainty.ofPair(first, second, wasRaised, nowUs)
+                        .predict(motion, minima, lookAheadS));
     double metres = motion.horizontalM(0);
     double feet = motion.vertical(0);
     boolean lost = basis.applyTo(minimaAt(one, other), datumMarginFt).areLost(metres * 1000, feet);
-    if (lost && (first.kind() != Reading.Kind.SHOWN || second.kind() != Reading.Kind.SHOWN)) {
+    boolean wasLost = known != null && known.state == Situation.State.CURRENT;
+    if (!lost && known != null && wasLost && known.awaitsReportOf(first, second)) {
+      return;
+    }
+    if (lost && !(first.showsLoss(wasLost) && second.showsLoss(wasLost))) {
       // Only positions that are shown can establish a loss. Others can merely predict one.
       lost = false;
       predicted = Optional.of(new Prediction(0, Cause.STRAIGHT));

@@ -6,12 +6,16 @@ import hotline.traffic.track.Contacts.Status;
 import hotline.traffic.track.LostContact;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The mutable state of a situation, or of a prediction that is not confirmed yet. */
 final class OpenSituation {
   /** How long a prediction may lapse before its situation becomes past. */
   private static final long PREDICTION_LAPSE_US = 5_000_000;
+
+  /** The same if a velocity is derived from positions, which one outlier distorts for this long. */
+  private static final long DERIVED_LAPSE_US = 20_000_000;
 
   // Slower closures, below about 6 kt and 300 ft/min, are the noise of aircraft in formation.
   private static final double CLOSURE_MIN_MPS = 3;
@@ -46,6 +50,7 @@ final class OpenSituation {
   /** When a loss was last predicted or found. Unlike the alert, it is not held during silence. */
   private long lastAppliedUs;
 
+  private long lapseUs = PREDICTION_LAPSE_US;
   private @Nullable Long closestApproachUs;
 
   private Cause cause = Cause.STRAIGHT;
@@ -88,7 +93,7 @@ final class OpenSituation {
     if (closestApproachUs != null && closestApproachUs < nowUs) {
       closestApproachUs = null;
     }
-    boolean hasLapsed = nowUs - alertState.lastPredictedUs() > PREDICTION_LAPSE_US;
+    boolean hasLapsed = nowUs - alertState.lastPredictedUs() > lapseUs;
     if (alertState.isRaised() && !isPast()) {
       List<Status> statuses =
           ids.stream()
@@ -166,6 +171,13 @@ final class OpenSituation {
     }
   }
 
+  /** Returns whether a slow track has not reported since the situation last applied. */
+  boolean awaitsReportOf(Reading first, Reading second) {
+    return Stream.of(first, second)
+        .anyMatch(each ->
+            each.kind() == Reading.Kind.EXTRAPOLATED && each.track().placeUs() <= lastAppliedUs);
+  }
+
   boolean hasAppliedAt(long nowUs) {
     return lastAppliedUs == nowUs;
   }
@@ -199,6 +211,9 @@ final class OpenSituation {
   void recordReadings(
       Reading first, Reading second, HeightBasis basis, double metres, double feet) {
     isTrusted = first.isTrusted() && second.isTrusted();
+    boolean isDerived =
+        first.track().speedMilliknots() == null || second.track().speedMilliknots() == null;
+    lapseUs = isDerived ? DERIVED_LAPSE_US : PREDICTION_LAPSE_US;
     restsOnHeights |= basis != HeightBasis.UNKNOWN;
     boolean lacksHeight = first.shown().hasNoHeight() || second.shown().hasNoHeight();
     recordDistance(metres, feet, lacksHeight ? HeightBasis.UNKNOWN : basis);

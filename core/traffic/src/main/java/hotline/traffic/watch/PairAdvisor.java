@@ -109,10 +109,10 @@ public final class PairAdvisor {
 
   /**
    * Returns the advice for the first and the second aircraft of an alert, after reviewing what was
-   * advised earlier. The list is empty while either aircraft is not watched.
+   * advised earlier. The list is empty while either aircraft is not watched, or has a slow source.
    */
   public List<AircraftAdvice> advise(Scene scene, Situation alert) {
-    if (scene.findAircraft(alert.first()) == null || scene.findAircraft(alert.second()) == null) {
+    if (!scene.allowsAdvice(alert.first(), alert.second())) {
       return List.of();
     }
     alertsByNumber.put(alert.number(), alert);

@@ -25,6 +25,8 @@ record Reading(Track track, Kind kind, AircraftSnapshot state, AircraftSnapshot 
 
   enum Kind {
     SHOWN,
+    /** The straight continuation of a slow track whose position has become old. */
+    EXTRAPOLATED,
     /** One of {@link hotline.traffic.track.TrackAssessment#alternatives}. */
     ALTERNATIVE,
     /** Where the aircraft is now if the old timestamps of its feed are true. */
@@ -116,7 +118,30 @@ record Reading(Track track, Kind kind, AircraftSnapshot state, AircraftSnapshot 
 
   /** Returns whether this state is known to be the present one, and is not merely possible. */
   boolean isTrusted() {
-    return isMain() && !track.isDoubtful() && !mayBeLate(track);
+    return isMain() && !track.isDoubtful() && !mayBeLate(track) && !track.assessment().isSlow();
+  }
+
+  /** Returns whether this state can show a loss. An extrapolated one can only continue it. */
+  boolean showsLoss(boolean wasLost) {
+    return kind == Kind.SHOWN || (wasLost && kind == Kind.EXTRAPOLATED);
+  }
+
+  /** Returns how far the aircraft may be from this state at the given time. */
+  Uncertainty uncertaintyAt(long nowUs) {
+    return uncertaintyAfter(nowUs - track.placeUs());
+  }
+
+  /**
+   * Returns the uncertainty that is reached just before a report, and is never below the present.
+   */
+  Uncertainty largestUncertainty() {
+    return uncertaintyAfter(track.assessment().slowIntervalUs());
+  }
+
+  private Uncertainty uncertaintyAfter(long ageUs) {
+    return track.assessment().isSlow()
+        ? Uncertainty.of(state, ageUs + track.assessment().delayUs())
+        : Uncertainty.NONE;
   }
 
   private boolean isAtCommonPoint() {

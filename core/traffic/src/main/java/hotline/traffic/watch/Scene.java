@@ -6,11 +6,13 @@ import hotline.airspace.Position;
 import hotline.traffic.report.Place;
 import hotline.traffic.separation.Interval;
 import hotline.traffic.separation.RelativeMotion;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -183,6 +185,22 @@ public final class Scene {
     return states.isDoubtful(id);
   }
 
+  /**
+   * Returns the age of a position if its source is {@linkplain
+   * hotline.traffic.track.TrackAssessment#isSlow slow}. Neither aircraft of such a track's alert
+   * gets a manoeuvre, because it could lead towards the true position.
+   */
+  public Optional<Duration> slowPositionAge(String id) {
+    return Optional.ofNullable(states.slowPlaceUs.get(id))
+        .map(each -> Duration.ofSeconds(Math.max(0, elapsedUs - each) / 1_000_000));
+  }
+
+  /** Returns whether two aircraft are known well enough for any manoeuvre to be advised. */
+  boolean allowsAdvice(String first, String second) {
+    return Stream.of(first, second)
+        .allMatch(id -> findAircraft(id) != null && slowPositionAge(id).isEmpty());
+  }
+
   /** Returns the ID of the main track of the aircraft that a track shows. */
   public String mainId(String id) {
     return states.mainId(id);
@@ -245,7 +263,7 @@ public final class Scene {
   public List<Advice> advice(String first, String second) {
     AircraftSnapshot one = findAircraft(first);
     AircraftSnapshot other = findAircraft(second);
-    if (one == null || other == null) {
+    if (one == null || other == null || !allowsAdvice(first, second)) {
       return List.of();
     }
     List<Advice> all = new ArrayList<>();

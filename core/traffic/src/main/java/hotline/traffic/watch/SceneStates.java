@@ -30,6 +30,9 @@ final class SceneStates {
 
   private final Map<String, AircraftSnapshot> heightless = new HashMap<>();
 
+  /** When the position of each slow track was measured, by ID. */
+  final Map<String, Long> slowPlaceUs = new HashMap<>();
+
   /** The index of each track ID. It is built lazily, because most scenes are never queried. */
   private final Map<String, Integer> indexById = new HashMap<>();
 
@@ -49,6 +52,9 @@ final class SceneStates {
       }
       if (!each.isMain()) {
         others.computeIfAbsent(track.mainId(), _ -> new ArrayList<>()).add(each.state());
+      }
+      if (track.assessment().isSlow()) {
+        slowPlaceUs.put(track.id(), track.placeUs() - track.assessment().delayUs());
       }
       if (each.kind() == Reading.Kind.ANY_LEVEL) {
         heightless.put(track.id(), each.state());

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>A position that is repeated exactly while the aircraft is moving is stale. The last fresh
  *       position is then extrapolated for at most {@link #EXTRAPOLATION_MAX_US}.
  *   <li>A height that is outside {@link AircraftLimits}, or implies a rate above {@link
- *       #MAX_VERTICAL_RATE_FPS}, is treated as unknown. For an unknown height, speed, track or
- *       rate, the last known value is used for at most {@link #EXTRAPOLATION_MAX_US}. After that no
- *       prediction is made, unless only the rate is missing, in which case the aircraft counts as
- *       level.
+ *       #MAX_VERTICAL_RATE_FPS} and above the reported one, is treated as unknown. For an unknown
+ *       height, speed, track or rate, the last known value is used for at most {@link
+ *       #EXTRAPOLATION_MAX_US}. After that no prediction is made, unless only the rate is missing,
+ *       in which case the aircraft counts as level.
  * </ul>
  *
  * <p>This class is not thread-safe.
@@ -101,9 +101,14 @@ final class Tracker {
    * Applies a report and returns the new state, or null if too little is known for a prediction.
    */
   @Nullable AircraftSnapshot update(Observation reported) {
-    Observation observation = motionDeriver.withDerivedValues(reported);
+    return update(reported, false);
+  }
+
+  /** Applies a report like {@link #update(Observation)}, from a source that may be slow. */
+  @Nullable AircraftSnapshot update(Observation reported, boolean isSlow) {
+    Observation observation = motionDeriver.withDerivedValues(reported, isSlow);
     long timeUs = observation.timeUs();
-    updateHeight(observation.heightFt(), timeUs);
+    updateHeight(observation.heightFt(), observation.climbFpm(), timeUs);
     reportedSpeedKnots.update(observation.speedKnots(), timeUs);
     reportedTrackDegrees.update(observation.trackDegrees(), timeUs);
     reportedClimbFpm.update(observation.climbFpm(), timeUs);
@@ -166,10 +171,13 @@ final class Tracker {
     return clearedFt >= MIN_CLEARED_LEVEL_FT && AircraftLimits.isHeight(clearedFt);
   }
 
-  private void updateHeight(double reported, long timeUs) {
+  private void updateHeight(double reported, double climbFpm, long timeUs) {
+    double fps =
+        Math.abs(climbFpm) / 60 > MAX_VERTICAL_RATE_FPS
+            ? Math.abs(climbFpm) / 60
+            : MAX_VERTICAL_RATE_FPS;
     double known = reportedHeightFt.valueIfFresh(timeUs);
-    double limit =
-        HEIGHT_TOLERANCE_FT + MAX_VERTICAL_RATE_FPS * (timeUs - reportedHeightFt.timeUs) / 1e6;
+    double limit = HEIGHT_TOLERANCE_FT + fps * (timeUs - reportedHeightFt.timeUs) / 1e6;
     boolean isJump = !Double.isNaN(known) && Math.abs(reported - known) > limit;
     if (AircraftLimits.isHeight(reported) && !isJump) {
       reportedHeightFt.update(reported, timeUs);

@@ -46,6 +46,7 @@ final class WatchedTrack {
   /** The tracker that filters the motion of an aircraft without any height, and otherwise null. */
   private @Nullable Tracker heightlessTracker;
 
+  private VerticalRateCheck rateCheck = new VerticalRateCheck();
   private long positionTimeUs = Long.MIN_VALUE;
 
   /** The time of the last update in which the track was live and airborne. */
@@ -83,6 +84,7 @@ final class WatchedTrack {
       pressureTracker = new Tracker(levelStatistics);
       geometricTracker = null;
       heightlessTracker = null;
+      rateCheck = new VerticalRateCheck();
       positionTimeUs = Long.MIN_VALUE;
     }
     source = track.source();
@@ -91,7 +93,9 @@ final class WatchedTrack {
       positionTimeUs = track.placeUs();
       latestSnapshot = updateTrackers(track, place);
     }
-    return latestSnapshot == null || nowUs - positionTimeUs > Tracker.EXTRAPOLATION_MAX_US
+    return latestSnapshot == null
+            || (nowUs - positionTimeUs > Tracker.EXTRAPOLATION_MAX_US
+                && !track.assessment().isSlow())
         ? null
         : latestSnapshot.extrapolatedBy((nowUs - positionTimeUs) / 1e6);
   }
@@ -131,19 +135,27 @@ final class WatchedTrack {
   }
 
   private @Nullable AircraftSnapshot updateTrackers(Track track, Place place) {
+    Integer feet = track.pressureFt() == null ? track.geometricFt() : track.pressureFt();
+    double climbFpm =
+        rateCheck.correct(track.placeUs(), scaledOrNaN(feet, 1), scaledOrNaN(track.climbFpm(), 1));
+    boolean isSlow = track.assessment().isSlow();
     if (!track.hasHeight()) {
 
       heightlessTracker =
           Objects.requireNonNullElseGet(heightlessTracker, () -> new Tracker(levelStatistics));
       AircraftSnapshot found =
-          heightlessTracker.update(toObservation(track, place, NOMINAL_HEIGHT_FT, null));
+          heightlessTracker.update(
+              toObservation(
+                  track, place, NOMINAL_HEIGHT_FT, scaledOrNaN(track.climbFpm(), 1), null),
+              isSlow);
       return found == null ? null : found.withoutHeight();
     }
     heightlessTracker = null;
     Integer pressureFt = track.pressureFt();
     Integer geometricFt = track.geometricFt();
     AircraftSnapshot byPressure =
-        pressureTracker.update(toObservation(track, place, pressureFt, track.clearedFt()));
+        pressureTracker.update(
+            toObservation(track, place, pressureFt, climbFpm, track.clearedFt()), isSlow);
     if (pressureFt != null || geometricFt == null) {
       geometricTracker = null;
       return byPressure == null || geometricFt == null || track.assessment().qnhAltitude()
@@ -155,13 +167,17 @@ final class WatchedTrack {
       geometricTracker = new Tracker(geometricLevelStatistics);
     }
     AircraftSnapshot found =
-        geometricTracker.update(toObservation(track, place, geometricFt, null));
+        geometricTracker.update(toObservation(track, place, geometricFt, climbFpm, null), isSlow);
     double offsetFt = track.assessment().qnhAltitude() ? Double.NaN : 0;
     return found == null ? byPressure : found.withHeight(found.heightFt(), true, offsetFt);
   }
 
   private static Tracker.Observation toObservation(
-      Track track, Place place, @Nullable Integer heightFt, @Nullable Integer clearedFt) {
+      Track track,
+      Place place,
+      @Nullable Integer heightFt,
+      double climbFpm,
+      @Nullable Integer clearedFt) {
     return new Tracker.Observation(
         track.placeUs(),
         place.latNanodegrees() * 1e-9,
@@ -170,7 +186,7 @@ final class WatchedTrack {
         scaledOrNaN(heightFt, 1),
         scaledOrNaN(track.speedMilliknots(), 1e-3),
         scaledOrNaN(track.trackMillidegrees(), 1e-3),
-        scaledOrNaN(track.climbFpm(), 1),
+        climbFpm,
         scaledOrNaN(clearedFt, 1));
   }
 

@@ -290,6 +290,23 @@ class IdentityTest {
   }
 
   @Test
+  void alternatingCallsignsRevealANamesakeWithoutAPositionAtTheSameHeight() {
+    sky.runUntil(
+        40,
+        t -> {
+          sky.hear(
+              "sbs", new TargetReport.Builder(TestSky.timeUs(t)).aircraft(0xa).pressureFt(30_100));
+          sky.hear("sbs", EASTBOUND.at(t).aircraft(0xa));
+          sky.hear(
+              "sbs",
+              new TargetReport.Builder(TestSky.timeUs(t))
+                  .aircraft(0xa)
+                  .callsign(t % 2 == 0 ? "OUR1" : "FAR1"));
+        });
+    assertThat(sky.picture).extracting(each -> each.place() != null).containsExactly(true, false);
+  }
+
+  @Test
   void garbledHeightsAreNoSecondAircraft() {
     sky.runUntil(
         60,

@@ -56,7 +56,9 @@ class SkyOracleTest {
     "5033, STUCK_GROUND_FLAG, JAMMING",
     "5107, SPOOFED_OFFSET, SPOOFED_CIRCLE",
     "7027, JAMMING, DROPOUT",
-    "7117, JAMMING, DROPOUT"
+    "7113, SPOOFED_DRIFT, MULTILATERATION_JUMPS",
+    "7117, JAMMING, DROPOUT",
+    "7121, SHARED_ADDRESS, JAMMING"
   })
   void rareEncounterIsWarnedOf(long seed, SkyFault first, SkyFault second) {
     SkyOracle.Result result = SkyOracle.run(seed, List.of(first, second)::equals);
@@ -64,22 +66,6 @@ class SkyOracleTest {
     assertThat(result.encounters()).isEqualTo(1);
     assertThat(result.exempt()).isZero();
     assertThat(result.violations()).isEmpty();
-  }
-
-  /**
-   * Keeps the known limits in view. When one is overcome, move it above, and delete it from {@code
-   * sensors.md}.
-   */
-  @ParameterizedTest
-  @CsvSource({
-    "7113, SPOOFED_DRIFT, MULTILATERATION_JUMPS, an alert ended in silence at 64 s",
-    "7121, SHARED_ADDRESS, JAMMING, no warning at 76 s"
-  })
-  void knownLimitIsUnchanged(long seed, SkyFault first, SkyFault second, String violation) {
-    assertThat(SkyOracle.run(seed, List.of(first, second)::equals).violations())
-        .singleElement()
-        .asString()
-        .startsWith(violation);
   }
 
   static LongStream seeds(int inGate, int inLongSuite) {

@@ -1,6 +1,7 @@
 package hotline.simulator.sky;
 
 import static hotline.simulator.sky.Scene.ALERT;
+import static hotline.simulator.sky.SceneArea.circle;
 import static hotline.simulator.sky.SceneFeed.ADSB;
 import static hotline.simulator.sky.SceneFeed.RADAR;
 import static hotline.simulator.sky.SceneFeed.SECOND_RADAR;
@@ -87,5 +88,72 @@ class TrackScenesTest {
 
   private List<String> trackIds() {
     return scene.north.api().traffic().tracks(100).stream().map(each -> each.id()).toList();
+  }
+
+  @Test
+  void hardTurnsInAdsbAndASlowRadarAreSilent() {
+    scene.north.launches(turnsHard(scene.aircraft("HAWK1", 0, 0).seenBy(ADSB, SLOW_RADAR)));
+    scene.playUntil(260);
+    scene.assertSounds().isEmpty();
+  }
+
+  @Test
+  void newRadarNumberBesideAdsbIsSilent() {
+    scene.north.launches(
+        scene
+            .aircraft("HAWK1", 0, 0)
+            .flies(0, 300, 15_000)
+            .seenBy(ADSB, RADAR)
+            .at(50)
+            .hasTrackNumber(3_003));
+    scene.playUntil(200);
+    scene.assertSounds().isEmpty();
+  }
+
+  @Test
+  void escortThatARadarFirstShowsAlongsideIsASecondAircraft() {
+    scene.north.launches(scene.aircraft("HAWK1", 0, 0).flies(0, 200, 20_000));
+    var escort = scene.aircraft("OTHER", 0.4, 0).flies(0, 200, 20_000).squawks("").vanishes();
+    escort.at(70).seenBy(RADAR).at(130).driftsEast(-60).at(154).driftsEast(0);
+    scene.playUntil(150);
+    scene.mustHaveSounded(70, 150, "");
+  }
+
+  @Test
+  void descentIsForeseenWhateverVerticalRateIsReported() {
+    scene.north.launches(
+        circle(30).between(11_800, 12_200),
+        scene.aircraft("HAWK1", 0, -12.5).flies(0, 300, 12_000));
+    scene.aircraft("OTHER", 0, 12.5).flies(180, 300, 19_500).heightTo(5_000).claimsVerticalRate(0);
+    scene.playUntil(105);
+    scene.mustHaveSounded(0, 105, ALERT);
+  }
+
+  @Test
+  void strangerKeepsItsTrackAndItsAlertWhenItsOnlyRadarRenumbersIt() {
+    scene.north.launches(scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000));
+    scene
+        .aircraft("OTHER", 0, 26)
+        .flies(180, 300, 15_000)
+        .seenBy(RADAR)
+        .at(80)
+        .hasTrackNumber(3_005);
+    scene.playUntil(150);
+    assertThat(scene.north.api().alerts().alerts(true)).hasSize(1);
+    scene.mustNotHaveSounded(80, 150, "CONTACT_LOST|PREDICTED");
+  }
+
+  @Test
+  void escortThatTheRadarShowsBesideOurTrackIsNotTakenForANewNumber() {
+    scene.north.launches(scene.aircraft("HAWK1", 0, 0).flies(0, 200, 20_000).seenBy(ADSB, RADAR));
+    scene
+        .aircraft("OTHER", 0.1, 0)
+        .flies(0, 200, 20_000)
+        .squawks("2002")
+        .vanishes()
+        .at(40)
+        .seenBy(RADAR);
+    scene.playUntil(50);
+    assertThat(trackIds()).contains("a10001", "radar/2");
   }
 }

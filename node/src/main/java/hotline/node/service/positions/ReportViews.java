@@ -188,7 +188,8 @@ final class ReportViews {
     if (!aircraft.own() || !alert.isOpen()) {
       return null;
     }
-    if (!context.node().config().traffic().alerts().advises()) {
+    if (!context.node().config().traffic().alerts().advises()
+        || UnadvisedAlerts.hasSlowSource(alert, scene)) {
       return UnadvisedAlerts.describe(alert, scene, seenById);
     }
     return contested.contains(aircraft.id())

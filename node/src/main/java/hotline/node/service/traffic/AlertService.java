@@ -230,7 +230,10 @@ public final class AlertService implements AlertApi {
     Track first = tracks.get(situation.first());
     Track second = tracks.get(situation.second());
     Scene scene = snapshot.scene();
-    boolean isUnadvised = !known.get().isOpen() || !alertConfig().advises();
+    boolean isUnadvised =
+        !known.get().isOpen()
+            || !alertConfig().advises()
+            || UnadvisedAlerts.hasSlowSource(known.get(), scene);
     Optional<Approach> approach = scene.approach(situation.first(), situation.second());
     List<AircraftAdvice> coordinated =
         isUnadvised

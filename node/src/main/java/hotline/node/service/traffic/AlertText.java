@@ -231,6 +231,7 @@ final class AlertText {
         + (track.pressureFt() == null && track.geometricFt() != null
             ? ", geometric height " + track.geometricFt() + " ft"
             : "")
-        + (track.isDoubtful() ? " (position doubtful)" : "");
+        + (track.isDoubtful() ? " (position doubtful)" : "")
+        + (track.assessment().isSlow() ? " (position may be minutes old)" : "");
   }
 }

@@ -8,17 +8,23 @@ import hotline.text.Sentence;
 import hotline.traffic.report.AircraftStatus.Emergency;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.Scene;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Provides what an alert says in place of a manoeuvre while advice is switched off. What an
- * aircraft itself reports, such as a resolution advisory, is still shown.
+ * Provides what an alert says in place of a manoeuvre while advice is switched off, or an aircraft
+ * has a slow source. What an aircraft itself reports, such as a resolution advisory, is still
+ * shown.
  */
 public final class UnadvisedAlerts {
   private UnadvisedAlerts() {}
+
+  public static boolean hasSlowSource(Danger alert, Scene scene) {
+    return alert.trackIds().anyMatch(id -> scene.slowPositionAge(id).isPresent());
+  }
 
   /**
    * Returns one item without a manoeuvre for an open alert, and none for another. Clients of
@@ -44,11 +50,16 @@ public final class UnadvisedAlerts {
   }
 
   /**
-   * Returns the statement that advice is switched off, followed by the cautions for both aircraft.
+   * Returns the statement that there is no manoeuvre, followed by the cautions for both aircraft.
    */
   public static Sentence describe(Danger alert, Scene scene, Map<String, Track> tracks) {
-    Sentence text = Sentence.of("traffic.advice.off");
+    Sentence text =
+        Sentence.of(hasSlowSource(alert, scene) ? "traffic.advice.slow" : "traffic.advice.off");
     for (DangerFacts.Involved each : alert.facts().aircraft()) {
+      Duration age = scene.slowPositionAge(each.id()).orElse(null);
+      if (age != null) {
+        text = text.followedBy(Sentence.of("traffic.advice.position-age", each.name(), age));
+      }
       Track track = tracks.get(each.id());
       Emergency emergency = track == null ? Emergency.NONE : track.assessment().emergency();
       if (scene.hasResolutionAdvisory(each.id())) {

@@ -105,12 +105,13 @@ public final class TrafficViews {
       @Nullable TrackDoubt doubt,
       @Nullable Long delayMs,
       @Nullable TrackEmergency emergency) {
-    /** The age of a position above which the node no longer predicts from it. */
+    /** The age of a position above which a prediction is uncertain or impossible. */
     public static final long PREDICTION_AGE_MAX_MS = 15_000;
 
     /**
-     * Returns whether the aircraft is not lost, but its position is too old for a prediction. It is
-     * then not checked for separation.
+     * Returns whether the aircraft is not lost, but its position is too old for an exact
+     * prediction. A live track is then checked with growing uncertainty, and a coasting one not at
+     * all.
      */
     public boolean tooOldToPredict() {
       return state == TrackState.COASTING
