@@ -6,8 +6,10 @@ import hotline.node.base.Micros;
 import hotline.node.encounter.EncounterService;
 import hotline.node.store.NodeDatabase;
 import hotline.safetynet.SafetyNet;
+import hotline.safetynet.danger.AircraftCondition;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerEvent;
+import hotline.safetynet.danger.DangerFacts;
 import hotline.safetynet.danger.DangerKind;
 import hotline.testkit.ProjectRoot;
 import java.io.IOException;
@@ -66,5 +68,30 @@ class StoredDangersTest {
     assertThat(net.crossings().list(STORED_US))
         .singleElement()
         .matches(each -> "CROSS".equals(each.callsign()) && each.toOurSide());
+  }
+
+  @Test
+  void dangerOfOneAircraftIsRestoredFromATableThatEarlierReleasesIgnore(@TempDir Path folder)
+      throws IOException {
+    Path file = folder.resolve("alerts.db");
+    var facts =
+        DangerFacts.of(
+            new AircraftCondition("HAWK1", "7700", STORED_US),
+            new DangerFacts.Involved("a10001", "HAWK1", true, false),
+            null);
+    var raised = new DangerEvent(DangerEvent.Type.RAISED, STORED_US, 1, "", "");
+    SafetyNet net = new SafetyNet(() -> {});
+    try (var store = new DangerStore(file, NodeDatabase.Opener.FILE_OPENER)) {
+      store.save(
+          List.of(new Danger(DangerKind.EMERGENCY, "", 7, 1, null, facts, null, List.of(raised))),
+          STORED_US,
+          Micros::toInstant);
+      store.restore(net, STORED_US);
+    }
+    assertThat(net.dangers().of(DangerKind.EMERGENCY, "").find(7).orElseThrow().hasEnded())
+        .isFalse();
+    try (var database = NodeDatabase.open(file, NodeDatabase.Opener.FILE_OPENER, List.of())) {
+      assertThat(database.read("SELECT kind FROM danger", row -> row.getString(1))).isEmpty();
+    }
   }
 }

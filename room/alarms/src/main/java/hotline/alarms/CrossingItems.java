@@ -27,15 +27,17 @@ public final class CrossingItems {
       }
       TrackCrossing alarm = each.alarm();
       if (alarm != null) {
+        var line = new TitleNames.Identifier(each.title());
         items.add(
             TodoItem.of(
                 ItemKind.CROSSING_TO_US,
                 "crossing:" + alarm.number() + "-" + alarm.at().getEpochSecond(),
                 alarm,
-                Sentence.of(
-                    "boundary.title.stranger",
-                    new TitleNames.Identifier(alarm.name()),
-                    new TitleNames.Identifier(each.title()))));
+                each.announced().size() > 1
+                    ? Sentence.of(
+                        "boundary.title.strangers", ContactLossItems.names(each.announced()), line)
+                    : Sentence.of(
+                        "boundary.title.stranger", new TitleNames.Identifier(alarm.name()), line)));
       }
     }
     return items;

@@ -185,7 +185,7 @@ class RightsTest {
     line.boundaries.counts =
         List.of(
             new BoundaryViews.CrossingCount(
-                "rhine", "The Rhine", "south", "north", 0, 0, 0, false, null, null));
+                "rhine", "The Rhine", "south", "north", 0, 0, 0, false, null, null, List.of()));
     List<String> pages = new ArrayList<>(PAGE_PATHS);
     line.messages(100).forEach(each -> pages.add("/messages/" + each.id()));
     line.notices(true).forEach(each -> pages.add("/notices/" + each.entity()));

@@ -50,6 +50,7 @@ public final class AreaCheck {
   private final AgreedLineAreas lines;
   private final ClosedAreas closedAreas = new ClosedAreas();
   private final AreaWatch watch = new AreaWatch();
+  private final Landings landings = new Landings();
   private final Sightings sightings = new Sightings();
   private final CorridorWatch corridors = new CorridorWatch();
 
@@ -73,15 +74,19 @@ public final class AreaCheck {
       long datumMarginFt) {
     Map<String, DeclaredArea> byId = new LinkedHashMap<>();
     areas.forEach(each -> byId.put(each.area().id(), each));
+    landings.update(picture, dangers.list());
     List<Searched> searched =
         new ArrayList<>(lines.update(picture, flights, lineWatch, dangers.list(), datumMarginFt));
     searched.addAll(
         closedAreas.update(
             picture,
             areas.stream().filter(each -> each.title().forStrangers()).toList(),
-            dangers.list(),
+            landings,
             datumMarginFt));
     Map<String, Map<String, Intrusion>> intrusions = new HashMap<>();
+    areas.stream()
+        .filter(each -> each.title().isKeepOut())
+        .forEach(each -> intrusions.put(each.area().id(), landings.intrusionsIn(each, picture)));
     for (Searched each : searched) {
       byId.put(
           each.id,
@@ -160,6 +165,11 @@ public final class AreaCheck {
                   .allMatch(each -> wasThereWhenSent(warning.area(), each.track()))
               || corridors.isSeparatedFromIntruders(
                   Objects.requireNonNull(byId.get(warning.area())), warning, source));
+    }
+
+    @Override
+    public boolean hasLanded(String track) {
+      return landings.contains(track);
     }
 
     @Override

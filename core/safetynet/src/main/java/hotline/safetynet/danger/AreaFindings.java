@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,11 @@ public final class AreaFindings implements Check {
 
     /** Returns whether a warning is listed without a sound. */
     default boolean isQuiet(AreaWarning warning) {
+      return false;
+    }
+
+    /** Returns whether an intruder is on the ground. */
+    default boolean hasLanded(String track) {
       return false;
     }
 
@@ -96,14 +102,29 @@ public final class AreaFindings implements Check {
       AreaTitle successor = areas.successorOf(danger);
       return successor == null
           ? new Answer.Clear(danger.facts(), Evidence.PLAN_ENDED)
-          : sightings.answerFor(danger.withTitle(successor), traffic);
+          : followInto(danger.withTitle(successor));
     }
     if (!area.enabled()) {
       return new Answer.Clear(danger.facts(), Evidence.SWITCHED_OFF);
     }
     return danger.trackIds().allMatch(area.members()::contains)
         ? new Answer.Clear(danger.facts(), Evidence.MISTAKEN)
-        : sightings.answerFor(danger, traffic);
+        : sightings.answerFor(danger, Set.of(), traffic);
+  }
+
+  /**
+   * Answers for a danger whose area was replaced, except for the aircraft that the new one lists.
+   */
+  private Answer followInto(Danger danger) {
+    Set<String> takenOver =
+        warnings.values().stream()
+            .filter(each ->
+                each.state() != Situation.State.PAST && danger.title().equals(areas.titleOf(each)))
+            .flatMap(each -> idsOf(each).stream())
+            .collect(Collectors.toSet());
+    return danger.trackIds().allMatch(takenOver::contains)
+        ? new Answer.Clear(danger.facts(), Evidence.REPLACED)
+        : sightings.answerFor(danger, takenOver, traffic);
   }
 
   private DangerFacts factsOf(AreaWarning warning) {
@@ -133,8 +154,9 @@ public final class AreaFindings implements Check {
           found.with(new Aspect(DangerEvent.Type.CONTACT_LOST, id, 0), ration);
         }
       } else if (!areas.wasThereWhenSent(warning.area(), id)) {
-        // An exact volume is worse than a coarse extent, and includes it.
-        for (int degree = 0; degree <= (each.exact() ? 1 : 0); degree++) {
+        // An exact volume is worse than a coarse extent, and includes it. A landed aircraft
+        // has only the lower degree, so that its take-off sounds.
+        for (int degree = 0; degree <= (each.exact() && !areas.hasLanded(id) ? 1 : 0); degree++) {
           found.with(new Aspect(DangerEvent.Type.RAISED, id, degree), ration);
           if (each.inside()) {
             // Aircraft that merely approach must not use up the sound for one that has entered.

@@ -55,6 +55,10 @@ public record AreaTitle(
         && forStrangers == other.forStrangers;
   }
 
+  public boolean isKeepOut() {
+    return category == null;
+  }
+
   /** Returns the flight of an area that is not a keep-out. */
   public EntityId flight() {
     return new EntityId(HexFormat.of().parseHex(entity));

@@ -1,5 +1,7 @@
 package hotline.safetynet.danger;
 
+import hotline.line.base.Reference;
+import hotline.positions.ReportedTracks;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.LostContact;
 import hotline.traffic.watch.Situation;
@@ -18,8 +20,10 @@ import org.jspecify.annotations.Nullable;
 final class DangerLife {
   private static final int EVENTS_MAX = 100;
 
-  /** Limits the events of one sound, and the aspects that wait for a ration. */
-  private static final int NEWS_MAX = 32;
+  private static final int EVENTS_PER_SOUND_MAX = 40;
+
+  /** Further aspects that must wait are covered by the sound, but are not named by it. */
+  private static final int WAITING_MAX = 1_000;
 
   /**
    * An aspect of which the officer has not been told yet.
@@ -120,10 +124,16 @@ final class DangerLife {
     boolean isNew = lastPresentUs.putIfAbsent(aspect, nowUs) == null;
     if (known != null && !known.ration.equals(ration)) {
       waiting.put(aspect, new Waiting(ration, nowUs, known.name, known.detail));
-    } else if (isNew && known == null && (waiting.size() < NEWS_MAX || ration.isEmpty())) {
-      String name = aspect.subject().isEmpty() ? "" : facts.aircraft(aspect.subject()).name();
+    } else if (isNew && known == null && (waiting.size() < WAITING_MAX || ration.isEmpty())) {
+      String name = aspect.subject().isEmpty() ? "" : nameOf(aspect.subject());
       waiting.put(aspect, new Waiting(ration, nowUs, name, detail));
     }
+  }
+
+  private String nameOf(String id) {
+    return ReportedTracks.isReported(id)
+        ? Reference.ofNotice(ReportedTracks.flightOf(id))
+        : facts.aircraft(id).name();
   }
 
   /**
@@ -147,13 +157,13 @@ final class DangerLife {
     }
     revision++;
     cause = turn == null ? null : turn.cause();
+    Set<String> present = hasEnded() ? Set.of() : facts.subjects();
     Set<Object> recorded = new HashSet<>();
     waiting.forEach((aspect, each) -> {
-      if (recorded.size() < NEWS_MAX && recorded.add(List.of(aspect.type(), aspect.subject()))) {
-        boolean hasLeft =
-            aspect.type() != DangerEvent.Type.CONTACT_LOST
-                && (hasEnded() || !facts.subjects().contains(aspect.subject()));
-        String detail = hasLeft ? each.name : each.detail;
+      boolean hasLeft =
+          aspect.type() != DangerEvent.Type.CONTACT_LOST && !present.contains(aspect.subject());
+      String detail = hasLeft ? each.name : each.detail;
+      if (recorded.size() < EVENTS_PER_SOUND_MAX && recorded.add(List.of(aspect.type(), detail))) {
         record(new DangerEvent(aspect.type(), utcUs, revision, aspect.subject(), detail));
       }
     });

@@ -10,6 +10,8 @@ public enum Evidence {
   RECORDING_ENDED,
   /** The flight or keep-out has ended, and no new version has replaced it. */
   PLAN_ENDED,
+  /** The danger of a new version of its area has taken over its aircraft. */
+  REPLACED,
   /** An officer has released the aircraft. */
   RELEASED,
   /** An officer has switched the check or its source off. */

@@ -114,7 +114,7 @@ public final class PairFindings implements Check {
   public Answer answerFor(Danger danger) {
     Situation pair = situations.get(danger.situation().number());
     if (pair == null) {
-      return sightings.answerFor(danger, traffic);
+      return sightings.answerFor(danger, Set.of(), traffic);
     }
     DangerFacts facts = factsOf(pair).withNamesOf(danger.facts());
     if (isMistaken.test(pair)) {

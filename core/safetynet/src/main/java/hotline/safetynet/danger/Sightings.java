@@ -61,9 +61,11 @@ public final class Sightings {
     return danger.facts().checkNumber() >= 0 || !id.contains("/") || ReportedTracks.isReported(id);
   }
 
-  Answer answerFor(Danger danger, CheckedTraffic traffic) {
+  /** Answers for a forgotten danger, given the aircraft that another danger has taken over. */
+  Answer answerFor(Danger danger, Set<String> takenOver, CheckedTraffic traffic) {
     long nowUs = traffic.nowUs;
     Search search = searches.computeIfAbsent(danger.number(), _ -> Search.begin(danger, nowUs));
+    search.missedUsById.keySet().removeAll(takenOver);
     List<String> lost = new ArrayList<>();
     search.missedUsById.replaceAll((id, missedUs) -> {
       Contacts.Status status = statusOf(id, danger, search);

@@ -102,8 +102,8 @@ public final class AreaWatch {
   /**
    * Updates the warnings, of which some are for areas that the caller has searched itself.
    *
-   * @param searched the intrusions in those of the enabled areas, by area and track. An aircraft
-   *     without a height must have been counted at every level.
+   * @param searched further intrusions in the enabled areas, by area and track. In an area without
+   *     volumes, an aircraft without a height must have been counted at every level.
    */
   public void update(
       Observation traffic,
@@ -132,7 +132,8 @@ public final class AreaWatch {
     Map<String, ProtectedArea> byId = new HashMap<>();
     areas.forEach(each -> byId.put(each.id(), each));
     Map<String, Map<String, Intrusion>> found = new TreeMap<>(search.intrusionsByArea());
-    found.putAll(searched);
+    searched.forEach(
+        (id, more) -> more.forEach(found.computeIfAbsent(id, _ -> new HashMap<>())::putIfAbsent));
     found.values().removeIf(Map::isEmpty);
     warningsByArea
         .entrySet()
@@ -156,7 +157,7 @@ public final class AreaWatch {
                   intrusions.keySet(),
                   traffic,
                   area != null,
-                  searched.containsKey(each.getKey())),
+                  area != null && area.volumes().isEmpty() && searched.containsKey(each.getKey())),
               lastUpdateUs,
               nowUs);
           return nowUs - warning.lastUs()

@@ -34,11 +34,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Lists the seen and the declared crossings of the agreed lines. This class is thread-safe. */
 public final class BoundaryService implements BoundaryApi {
   private static final long SOUND_INTERVAL_US = 60_000_000;
+  private static final int ANNOUNCED_MAX = 100;
   private static final int LATE_FLIGHTS_PER_PARTY_MAX = 20;
 
   /** The services of the open record that the declared crossings, questions and incidents need. */
@@ -107,7 +107,7 @@ public final class BoundaryService implements BoundaryApi {
     // If the terms name no side, either direction may lead to ours.
     boolean hasSides = line.left().isPresent() || line.right().isPresent();
     long sinceUs = soundsSince.map(Micros::fromInstant).orElse(Long.MAX_VALUE);
-    SeenCrossing alarm =
+    List<SeenCrossing> due =
         latestDue(
             seen.stream()
                 .filter(each -> (each.toOurSide() || !hasSides) && each.noticedUs() >= sinceUs)
@@ -122,25 +122,37 @@ public final class BoundaryService implements BoundaryApi {
         (int) seen.stream().filter(SeenCrossing::isDoubtful).count(),
         soundsSince.isPresent(),
         seen.isEmpty() ? null : toView(seen.getLast()),
-        alarm == null ? null : toView(alarm));
+        due.isEmpty() ? null : toView(due.getLast()),
+        due.reversed().stream()
+            .map(BoundaryService::nameOf)
+            .distinct()
+            .limit(ANNOUNCED_MAX)
+            .toList());
   }
 
   /**
-   * Returns the last crossing whose sound is due. Those that follow a sound within a minute share
-   * the next.
+   * Returns the crossings of the latest sound. Those that follow a sound within a minute share the
+   * next.
    */
-  private @Nullable SeenCrossing latestDue(List<SeenCrossing> crossings) {
+  private List<SeenCrossing> latestDue(List<SeenCrossing> crossings) {
     long nowUs = nowUs();
     long soundUs = Long.MIN_VALUE;
-    SeenCrossing due = null;
+    List<SeenCrossing> due = new ArrayList<>();
     for (SeenCrossing each : crossings) {
-      soundUs =
-          each.noticedUs() <= soundUs
-              ? soundUs
-              : Math.max(each.noticedUs(), soundUs + SOUND_INTERVAL_US);
-      due = soundUs <= nowUs ? each : due;
+      if (each.noticedUs() > soundUs) {
+        soundUs = Math.max(each.noticedUs(), soundUs + SOUND_INTERVAL_US);
+        if (soundUs > nowUs) {
+          break;
+        }
+        due.clear();
+      }
+      due.add(each);
     }
     return due;
+  }
+
+  private static String nameOf(SeenCrossing seen) {
+    return Objects.requireNonNullElse(seen.callsign(), seen.track());
   }
 
   @Override
@@ -152,7 +164,7 @@ public final class BoundaryService implements BoundaryApi {
   }
 
   private TrackCrossing toView(SeenCrossing seen) {
-    String name = Objects.requireNonNullElse(seen.callsign(), seen.track());
+    String name = nameOf(seen);
     Instant at = AircraftText.toInstant(seen.atUs());
     Sentence words =
         Sentence.of(

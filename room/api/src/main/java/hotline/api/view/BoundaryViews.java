@@ -15,6 +15,7 @@ public final class BoundaryViews {
    * @param left the party whose side is on the left, if the terms name one
    * @param alarm the latest crossing towards this party's side that is due to sound, if that sound
    *     is on
+   * @param announced the aircraft of the crossings that share that sound, the latest first
    */
   public record CrossingCount(
       String line,
@@ -26,7 +27,8 @@ public final class BoundaryViews {
       int doubtful,
       boolean sounds,
       @Nullable TrackCrossing latest,
-      @Nullable TrackCrossing alarm) {}
+      @Nullable TrackCrossing alarm,
+      List<String> announced) {}
 
   /** One crossing that this node's feeds have shown. */
   public record TrackCrossing(
