@@ -87,7 +87,7 @@ public final class PositionItems {
             "positions.item",
             direction(link),
             Sentence.displayNameOf("positions.state", link.state()));
-    if (!link.droppedOut().isEmpty()) {
+    if (link.state() == SharingState.INCOMPLETE && !link.droppedOut().isEmpty()) {
       title =
           Sentence.of(
               "positions.dropped-out",
