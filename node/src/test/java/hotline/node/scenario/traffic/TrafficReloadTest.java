@@ -138,7 +138,7 @@ class TrafficReloadTest extends SharingScenario {
       var services = new WeakReference<>(line.north().notices());
       var placeholder =
           new WeakReference<>(
-              LastKnownFlightsTest.read(node, "wiring", "urgentOnlyService", "context", "record"));
+              LastKnownFlightsTest.read(node, "wiring", "urgentOnlyService", "context"));
 
       line.extraPeerNames.add("west");
       reload(line);
