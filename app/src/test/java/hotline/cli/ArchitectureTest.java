@@ -156,6 +156,7 @@ class ArchitectureTest {
             "service.traffic.AlertService#alerts",
             "service.traffic.ProximityService#proximityWarnings",
             "service.positions.PositionService#sharedTraffic",
+            "service.traffic.StripService#needingAttention",
             "watch.WatchContext#.*",
             "service.message.WatchService#resolveOfficer",
             "service.common.StatementService#submitUrgent")) {

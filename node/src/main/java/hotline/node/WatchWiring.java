@@ -34,6 +34,8 @@ import java.util.function.Supplier;
  * own. {@link ServiceWiring} then keeps their flights up to date.
  */
 final class WatchWiring implements Closeable {
+  private static final Duration AIRFIELD_INTERVAL = Duration.ofSeconds(2);
+
   private final CloseStack resources = new CloseStack();
   private final WatchContext context;
   private final LiveTraffic traffic;
@@ -42,6 +44,7 @@ final class WatchWiring implements Closeable {
   private final PositionService positions;
   private final WatchServices services;
   private final Loop adviceLoop;
+  private final Loop airfieldLoop;
   private boolean isAdviceLoopStarted;
 
   /**
@@ -89,6 +92,9 @@ final class WatchWiring implements Closeable {
     adviceLoop =
         resources.register(
             threads.newDiskWriterLoop("advice", Duration.ZERO, services::reviewAdvice));
+    airfieldLoop =
+        resources.register(
+            threads.newDiskWriterLoop("airfields", Duration.ZERO, this::lookUpAirfields));
     var conformance = new ConformanceMonitor(context);
     traffic.attach(
         context::plansAt,
@@ -97,6 +103,11 @@ final class WatchWiring implements Closeable {
           conformance.onChecked(traffic.picture().flights());
           context.reportIfNotCurrent();
         });
+  }
+
+  private Duration lookUpAirfields() {
+    traffic.airfields().prepareFor(traffic.picture(), context.surface());
+    return AIRFIELD_INTERVAL;
   }
 
   private static MessageDesk deskOf(Supplier<KeepOutService.Services> current) {
@@ -137,6 +148,7 @@ final class WatchWiring implements Closeable {
       if (!isAdviceLoopStarted) {
         isAdviceLoopStarted = true;
         adviceLoop.start();
+        airfieldLoop.start();
       }
     }
     traffic.configure(context.config().traffic());

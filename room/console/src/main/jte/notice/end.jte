@@ -5,10 +5,23 @@
 @param hotline.console.page.PageContext page
 @param hotline.console.present.FlightText flight
 @param String css
+!{var watched = page.isReadOnly() ? java.util.List.<hotline.api.view.StripViews.AircraftStrip>of() : page.api().ownAircraft().watchedAircraftOf(flight.notice().entity());}
 <details class="confirm end-flight" data-key="end-${flight.notice().version()}">
   <summary class="${css}">${page.text("flight.end")}</summary>
   <div class="stack tight">
     <p>${page.text("flight.end.effect", Format.isolateValue(flight.name()))}</p>
+    !{var names = Format.isolateValue(String.join(", ", watched.stream().map(each -> each.name()).toList()));}
+    @if(!watched.isEmpty())
+      <p><b>${page.text("strip.end.watched", names)}</b></p>
+    @endif
     @template.notice.state(page, flight.notice(), NoticeStatus.ENDED, page.text("flight.end.yes", Format.isolateValue(flight.name())), "btn big")
+    @if(!watched.isEmpty())
+      !{var form = page.form(hotline.api.request.StripRequest.EndAndRelease.class, flight.notice().entity());}
+      @template.traffic.press(page, form, body = @`
+        @template.part.hidden(form, "version", flight.notice().version())
+        @for(var strip : watched)@template.part.hidden(form, "strips", strip.number())@endfor
+        <button class="btn big">${page.text("strip.end.release", names)}</button>
+      `)
+    @endif
   </div>
 </details>

@@ -12,6 +12,7 @@
     @if(!page.isReplay())
       @template.traffic.proximity(page)
       @template.boundary.lines(page)
+      @template.traffic.strips(page)
       @template.traffic.flights(page, page.api().ownAircraft().conformance())
       @template.traffic.exclusions(page)
     @endif

@@ -1,5 +1,16 @@
-<%-- One of this party's aircraft that is outside its flight, with the report that the other parties need. --%>
+<%-- A danger of one of this party's aircraft, with the report that the other parties need. --%>
+@import hotline.api.request.NoticeRequest
+@import hotline.api.view.NoticeStatus
+@import hotline.api.view.StripViews
 @param hotline.console.page.PageContext page
-@param hotline.api.view.ConformanceViews.Flight flight
-@template.traffic.proposal(page, flight)
-<a href="${page.noticeUrl(flight.entity())}">${page.text("todo.details")}</a>
+@param StripViews.AircraftDanger danger
+<p>${page.localise(danger.words())}</p>
+@if(danger.proposal() != null && danger.proposal() != NoticeStatus.ACTIVATED && !page.isReadOnly())
+  @if(page.hasUrgentProfile())<p>${page.text("profile.deviation", page.line().urgentProfile().displayName())}</p>@endif
+  !{var form = page.form(NoticeRequest.ChangeState.class, danger.flight());}
+  @template.part.form(form, css = "row", body = @`
+    @template.part.button(form, "state", danger.proposal(), page.word("traffic.report", danger.proposal()))
+  `)
+@endif
+@if(danger.concern() == StripViews.Concern.LOSS)@template.traffic.release(page, danger.aircraft(), "btn big")@endif
+<a href="${danger.concern() == StripViews.Concern.DEVIATION && danger.flight() != null ? page.noticeUrl(danger.flight()) : "/traffic#tsh"}">${page.text("todo.details")}</a>

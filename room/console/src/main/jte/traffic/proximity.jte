@@ -11,7 +11,7 @@
       <td>${ProximityText.stateLabel(page, warning)}</td>
       <td>
         ${page.partyBadge(warning.party(), true)}
-        <a href="${warning.keepOut() ? page.messageUrl(warning.entity()) : page.noticeUrl(warning.entity())}">${ProximityText.flightLabel(page, warning)}</a>
+        <a href="${warning.keepOut() ? page.messageUrl(warning.entity()) : warning.category().isEmpty() ? "/traffic#tsh" : page.noticeUrl(warning.entity())}">${ProximityText.flightLabel(page, warning)}</a>
       </td>
       <td class="full">@template.traffic.intruders(page, warning, 20)</td>
       <td class="full">
@@ -26,7 +26,7 @@
           @endif
           @template.traffic.followUp(page, warning)
           @if(warning.line() != null)
-            @template.traffic.toggle(page, BoundaryWatch.LINE_WARNING, warning.entity(), false, page.text("proximity.off.flight"))
+            @if(!warning.category().isEmpty())@template.traffic.toggle(page, BoundaryWatch.LINE_WARNING, warning.entity(), false, page.text("proximity.off.flight"))@endif
           @elseif(warning.strangers())
             @template.traffic.toggle(page, BoundaryWatch.KEEP_OUT_WATCH, warning.entity(), false, page.text("boundary.off.strangers"))
           @elseif(!warning.keepOut())

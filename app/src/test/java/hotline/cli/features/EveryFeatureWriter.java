@@ -12,9 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
@@ -51,6 +53,7 @@ final class EveryFeatureWriter {
       writer.declareFlights();
       writer.useMessagesAndConnectors();
       writer.useKeepOutsAndPilotInstructions();
+      writer.useStrips(tak);
       writer.grantAndRevokeAccess();
       writer.saveReadingsAndBackup();
       site.stop("east", "south");
@@ -238,6 +241,27 @@ final class EveryFeatureWriter {
     site.run("south", "notice shift --feet 1000 " + instruction.get("entity").asString());
     site.await("south", "notice instructions", all -> all.size() == 1);
     site.run("south", "keep-out stop-checking --officer Ann " + keepOut);
+  }
+
+  /** Leaves one aircraft released, and another one airborne. Earlier releases have no strips. */
+  private void useStrips(FakeTakServer tak) throws Exception {
+    if (site.attempt("south", "aircraft list").code() != 0) {
+      return;
+    }
+    site.await(
+        "south",
+        "aircraft list",
+        all -> {
+          try {
+            tak.send(FakeTakServer.airTrack("one", "SHEET", Instant.now(), 8.5));
+            tak.send(FakeTakServer.airTrack("two", "CARRIED", Instant.now(), 10.5));
+          } catch (IOException _) {
+            // The node has not connected yet.
+          }
+          return Collections.frequency(all.findValuesAsString("state"), "AIRBORNE") == 2;
+        });
+    site.run("south", "aircraft release SHEET");
+    site.await("south", "aircraft releases", all -> all.size() == 1);
   }
 
   /** Makes a call in which both parties speak, and exports its audio and its proof. */

@@ -12,10 +12,13 @@ import hotline.safetynet.danger.DangerRegister;
 import hotline.safetynet.danger.Dangers;
 import hotline.safetynet.danger.PairFindings;
 import hotline.safetynet.danger.Sightings;
+import hotline.safetynet.flight.AircraftChecks;
+import hotline.safetynet.flight.Airfields;
 import hotline.safetynet.flight.DeclaredPlans;
 import hotline.safetynet.flight.FlightWatch;
 import hotline.safetynet.flight.MatchedFlights;
-import hotline.safetynet.picture.CheckedAircraft;
+import hotline.safetynet.flight.StripBoard;
+import hotline.safetynet.flight.Strips;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.safetynet.picture.UnreliableTracks;
 import hotline.safetynet.picture.WatchSettings;
@@ -44,17 +47,22 @@ public final class SafetyNet {
   /** The number of doubts that are carried over a restart. */
   private static final int CARRIED_DOUBTS_MAX = 10_000;
 
-  /** What must survive a restart, besides the dangers. */
-  public record Carried(List<DoubtEvidence> doubts, List<CheckedAircraft.Sighted> checked) {
+  /**
+   * What must survive a restart, besides the dangers and the strips.
+   *
+   * @param checked always empty; release 0.6.0 cannot read a stored value without it
+   */
+  public record Carried(List<DoubtEvidence> doubts, List<Object> checked) {
     public static final Carried NOTHING = new Carried(List.of(), List.of());
   }
 
   private final Tracks tracks = new Tracks();
+  private final StripBoard stripBoard = new StripBoard();
   private final FlightWatch flightWatch = new FlightWatch();
   private final LiveWatch pairWatch =
       new LiveWatch(WatchSettings.DEFAULT_MINIMA, WatchSettings.DEFAULT.lookAheadS());
-  private final CheckedAircraft checkedAircraft = new CheckedAircraft();
-  private final UnreliableTracks unreliableTracks = new UnreliableTracks(checkedAircraft);
+
+  private final UnreliableTracks unreliableTracks = new UnreliableTracks();
   private final Sightings sightings = new Sightings();
   private final AdviceMemory adviceMemory = new AdviceMemory();
   private final Map<String, ReportCheck> reportsByParty = new HashMap<>();
@@ -62,14 +70,28 @@ public final class SafetyNet {
   private final AlertAdvisor advisor;
   private final AreaCheck areaCheck;
   private final CrossingLog crossings;
+  private final Airfields airfields;
+  private final Runnable onChange;
+  private List<Object> stripSummary = List.of();
   private List<Object> applied = List.of();
 
+  private volatile Strips strips = Strips.NONE;
   private volatile TrafficPicture picture = TrafficPicture.EMPTY;
   private volatile UnreliableTracks.Result unreliable = UnreliableTracks.Result.NONE;
   private volatile Carried carried = Carried.NOTHING;
 
-  /** Creates empty checks. The listener runs whenever a danger changes, and must not block. */
+  /** Creates empty checks that know no airfield. */
   public SafetyNet(Runnable onChange) {
+    this(onChange, Airfields.NONE);
+  }
+
+  /**
+   * Creates empty checks. The listener runs whenever a danger or a strip changes, and must not
+   * block.
+   */
+  public SafetyNet(Runnable onChange, Airfields airfields) {
+    this.onChange = onChange;
+    this.airfields = airfields;
     dangers = new DangerRegister(onChange);
     advisor = new AlertAdvisor(dangers.of(DangerKind.ALERT, ""), adviceMemory);
     crossings = new CrossingLog(onChange);
@@ -81,7 +103,7 @@ public final class SafetyNet {
     stored.doubts().stream()
         .filter(each -> nowUs - each.seenUs() < Contacts.LOST_RETENTION_US)
         .forEach(tracks::restore);
-    checkedAircraft.restore(stored.checked(), nowUs);
+
     carried = stored;
   }
 
@@ -106,13 +128,16 @@ public final class SafetyNet {
       applied = current;
     }
     tracks.expire(nowUs, picture.flights().trackIds());
-    List<Track> all = tracks.at(nowUs);
+    List<Track> reported = tracks.at(nowUs);
     MatchedFlights flights = picture.flights();
     try {
-      flights = flightWatch.update(plans, all, settings.conformance(), nowUs, clockOffsetUs);
+      updateStrips(nowUs, clockOffsetUs, settings, plans, reported, outages);
+      flights = flightWatch.update(plans, strips, settings.conformance(), nowUs, clockOffsetUs);
     } catch (RuntimeException e) {
       onFailure.accept(e);
     }
+    flights = flights.withStrips(strips);
+    List<Track> all = strips.withSuccessions(reported);
     Set<String> ownIds = flights.trackIds();
     pairWatch.setClockOffsetUs(clockOffsetUs);
     pairWatch.declarations(flights.declarations());
@@ -145,7 +170,41 @@ public final class SafetyNet {
             alerts().list(),
             sightings);
     alerts().update(findings, nowUs, picture.utcUs());
+    new AircraftChecks(flights, dangers, outages, nowUs, clockOffsetUs).run();
     reviewDoubts();
+  }
+
+  /** Updates only the strips and their dangers, on a node that has no feed and so no picture. */
+  public void updateWithoutFeeds(long utcUs, WatchSettings settings, DeclaredPlans plans) {
+    updateStrips(utcUs, 0, settings, plans, List.of(), FeedOutages.NONE);
+    new AircraftChecks(MatchedFlights.NONE.withStrips(strips), dangers, FeedOutages.NONE, utcUs, 0)
+        .run();
+  }
+
+  private void updateStrips(
+      long nowUs,
+      long clockOffsetUs,
+      WatchSettings settings,
+      DeclaredPlans plans,
+      List<Track> all,
+      FeedOutages outages) {
+    strips =
+        stripBoard.update(
+            new StripBoard.Input(
+                nowUs,
+                clockOffsetUs,
+                plans.flights(),
+                settings.ours(),
+                all,
+                outages,
+                settings.limitsByFeed(),
+                airfields,
+                strip -> AircraftChecks.isEndangered(strip, dangers)));
+    List<Object> summary = strips.summary();
+    if (!summary.equals(stripSummary)) {
+      stripSummary = summary;
+      onChange.run();
+    }
   }
 
   private void reviewDoubts() {
@@ -163,7 +222,7 @@ public final class SafetyNet {
             tracks.evidenceAgainst(addresses, picture.clockOffsetUs()).stream()
                 .limit(CARRIED_DOUBTS_MAX)
                 .toList(),
-            checkedAircraft.expected());
+            List.of());
   }
 
   private Stream<Danger> openAlerts() {
@@ -203,8 +262,12 @@ public final class SafetyNet {
     return tracks;
   }
 
-  public FlightWatch flightWatch() {
-    return flightWatch;
+  public StripBoard stripBoard() {
+    return stripBoard;
+  }
+
+  public Strips strips() {
+    return strips;
   }
 
   public DangerRegister dangers() {

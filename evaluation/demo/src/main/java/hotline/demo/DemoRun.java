@@ -7,6 +7,7 @@ import hotline.demo.stage.Commentary;
 import hotline.demo.stage.DemoContext;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
+import hotline.demo.stage.DemoReleases;
 import hotline.demo.stage.DemoSky;
 import hotline.demo.stage.NodeProcess;
 import hotline.demo.stage.ParallelCalls;
@@ -18,6 +19,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,7 @@ final class DemoRun implements AutoCloseable {
   private final boolean isFolderTemporary;
   private final Thread shutdownHook = new Thread(this::cleanUp, "curtain");
   private volatile boolean isClosing;
+  private volatile @Nullable DemoReleases releases;
 
   /** The running parties. Access is synchronised on the list itself. */
   private final List<DemoParty> runningParties = new ArrayList<>();
@@ -73,6 +76,7 @@ final class DemoRun implements AutoCloseable {
               commentary,
               page.playback(),
               folder.resolve("scratch"));
+      releases = new DemoReleases(demo, sky);
       DemoStory story = new DemoStory(setup, sky, folder.resolve(BUNDLE_FILE_NAME), parts);
       ChapterRunner runner = new ChapterRunner(demo);
       runner.runChapters(story.preparation());
@@ -167,6 +171,7 @@ final class DemoRun implements AutoCloseable {
 
   private void cleanUp() {
     isClosing = true;
+    Optional.ofNullable(releases).ifPresent(DemoReleases::close);
     synchronized (runningParties) {
       runningParties.parallelStream().forEach(DemoParty::close);
       runningParties.clear();

@@ -17,10 +17,12 @@ import hotline.node.store.NodeDatabase;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.Dangers;
+import hotline.safetynet.flight.StripBoard;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.text.Sentence;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,11 +31,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the dangers and the doubts on a thread of its own, so that a slow or failing disk delays
- * no alarm, and restores them when the node starts. This class is thread-safe.
+ * Stores the strips, the dangers and the doubts on a thread of its own, so that a slow or failing
+ * disk delays no alarm, and restores them when the node starts. This class is thread-safe.
  */
 public final class DangerRecorder implements Closeable {
   private static final Duration WRITE_INTERVAL = Duration.ofSeconds(1);
@@ -130,6 +133,7 @@ public final class DangerRecorder implements Closeable {
     net.dangers().all().forEach(items::recordAcknowledgements);
     try {
       DangerStore opened = store();
+      opened.strips().save(net.stripBoard());
       for (Dangers each : net.dangers().all()) {
         List<Danger> changed = each.unsaved();
         if (!changed.isEmpty()) {
@@ -145,11 +149,9 @@ public final class DangerRecorder implements Closeable {
       lastPictureUs = picture.nowUs();
       SafetyNet.Carried carried = net.carried();
       List<?> summary =
-          List.of(
-              carried.checked(),
-              carried.doubts().stream()
-                  .map(each -> each.address() + each.jumpUs() + each.hasLostIntegrity())
-                  .toList());
+          carried.doubts().stream()
+              .map(each -> each.address() + each.jumpUs() + each.hasLostIntegrity())
+              .toList();
       if (!summary.equals(savedSummary) || (isUpkeep && !carried.doubts().isEmpty())) {
         opened.save(carried);
         savedSummary = summary;
@@ -189,6 +191,24 @@ public final class DangerRecorder implements Closeable {
   /** Returns the log of encounters, or empty if the node has never had a source of positions. */
   public Optional<EncounterStore> encounters() throws IOException {
     return isStarted.get() ? Optional.of(store().encounters()) : Optional.empty();
+  }
+
+  /**
+   * Returns the latest releases of aircraft, the newest first, whether or not they are stored yet.
+   */
+  public List<StripBoard.Release> releases() {
+    List<StripBoard.Release> unsaved = net.stripBoard().unsavedReleases().reversed();
+    DangerStore opened = store;
+    try {
+      return Stream.concat(
+              unsaved.stream(),
+              opened == null ? Stream.empty() : opened.strips().releases().stream())
+          .distinct()
+          .limit(StripStore.RELEASES_LISTED_MAX)
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the log of releases", e);
+    }
   }
 
   /** Stores what has changed without waiting for the next round. */

@@ -56,12 +56,22 @@ final class DangerStore implements Closeable {
 
   private final NodeDatabase database;
   private final EncounterStore encounters;
+  private final StripStore strips;
 
   DangerStore(Path file, NodeDatabase.Opener opener) throws IOException {
     database =
         NodeDatabase.openOrSetAside(
-            file, opener, Stream.concat(SCHEMA.stream(), EncounterStore.SCHEMA.stream()).toList());
+            file,
+            opener,
+            Stream.of(SCHEMA, EncounterStore.SCHEMA, StripStore.SCHEMA)
+                .flatMap(List::stream)
+                .toList());
     encounters = new EncounterStore(database);
+    strips = new StripStore(database);
+  }
+
+  StripStore strips() {
+    return strips;
   }
 
   EncounterStore encounters() {
@@ -83,6 +93,7 @@ final class DangerStore implements Closeable {
   /** Gives the checks the doubts, and the dangers that were open or lost and unacknowledged. */
   void restore(SafetyNet net, long nowUs) throws IOException {
     restoreNumbers(net.dangers());
+    strips.restore(net.stripBoard(), nowUs);
     net.crossings()
         .restore(
             read(
@@ -187,6 +198,7 @@ final class DangerStore implements Closeable {
         "DELETE FROM crossing WHERE at_us < ? OR number <= (SELECT MAX(number) FROM crossing) - ?",
         expiryUs,
         CrossingLog.CROSSINGS_MAX);
+    strips.deleteBefore(expiryUs);
     encounters.prune(expiryUs, ENCOUNTERS_MAX);
     if (database.usedBytes() > FILE_BYTES_MAX) {
       database.executeUpdate(

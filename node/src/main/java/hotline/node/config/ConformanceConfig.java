@@ -4,6 +4,7 @@ import static hotline.node.config.SettingValues.require;
 
 import hotline.airspace.conformance.Tolerance;
 import hotline.safetynet.flight.ConformanceLimits;
+import java.util.List;
 
 /**
  * The settings that determine when one of this party's aircraft is considered outside its notice,
@@ -14,9 +15,10 @@ import hotline.safetynet.flight.ConformanceLimits;
  * @param afterS the seconds (0 to 600) outside the notice before NONCONFORMING is proposed or
  *     declared, and the seconds back inside before ACTIVATED is proposed
  * @param contingentS the seconds (1 to 3,600) outside the notice before CONTINGENT is proposed
+ * @param ours the standing list: the names of the aircraft that are this party's without a flight
  */
 public record ConformanceConfig(
-    ReportingMode raise, Tolerance tolerance, int afterS, int contingentS) {
+    ReportingMode raise, Tolerance tolerance, int afterS, int contingentS, List<String> ours) {
 
   /**
    * The default conformance settings. If an aircraft deviates from its notice by more than 0.2 NM,
@@ -29,6 +31,8 @@ public record ConformanceConfig(
           ConformanceLimits.DEFAULT.tolerance(),
           ConformanceLimits.DEFAULT.afterS(),
           ConformanceLimits.DEFAULT.contingentS());
+
+  private static final int OURS_MAX = 10_000;
 
   /** Who reports that an aircraft has left its notice: an officer or the node itself. */
   public enum ReportingMode {
@@ -44,7 +48,19 @@ public record ConformanceConfig(
     SAY
   }
 
+  /** Creates the settings of a party without a standing list. */
+  public ConformanceConfig(ReportingMode raise, Tolerance tolerance, int afterS, int contingentS) {
+    this(raise, tolerance, afterS, contingentS, List.of());
+  }
+
+  /** Returns these settings with another standing list. */
+  public ConformanceConfig withOurs(List<String> names) {
+    return new ConformanceConfig(raise, tolerance, afterS, contingentS, names);
+  }
+
   public ConformanceConfig {
+    require(ours.size() <= OURS_MAX, "aircraft: ours: at most " + OURS_MAX + " aircraft");
+    ours = ours.stream().map(String::strip).distinct().toList();
     require(afterS <= 600, "conformance: after: must be at most 600s");
     require(
         contingentS >= 1 && contingentS <= 3_600,

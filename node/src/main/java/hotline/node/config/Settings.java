@@ -3,6 +3,7 @@ package hotline.node.config;
 import hotline.api.view.traffic.FeedKind;
 import hotline.connectors.tak.TakSettings;
 import hotline.record.statement.Mode;
+import hotline.safetynet.flight.MemberNames;
 import hotline.traffic.track.SilenceLimits;
 import java.net.URI;
 import java.nio.file.Path;
@@ -124,6 +125,7 @@ record Settings(
             example = "{'w.example+0a1b2c3d+BASE64' = 'https://w.example/'}")
         Map<String, String> witnesses,
     @Setting(help = "The separation required between aircraft.") Separation separation,
+    @Setting(help = "The aircraft that belong to this party without a flight.") Aircraft aircraft,
     @Setting(help = "When this party's aircraft are considered outside their notices.")
         Conformance conformance,
     @Setting(help = "How the other parties are warned of an alert.") Alerts alerts,
@@ -151,6 +153,24 @@ record Settings(
           String jitter,
       @Setting(help = "How far ahead a loss of separation is predicted.", defaultValue = "'120s'")
           String lookahead) {}
+
+  record Aircraft(
+      @Setting(
+              help = "The standing list: call signs, transponder addresses or discrete squawks.",
+              defaultValue = "[]",
+              example = "['MEDEVAC1', '4b1805']")
+          List<String> ours) {
+    List<String> checkedNames() {
+      for (String name : ours) {
+        SettingValues.require(
+            MemberNames.isLasting(name.strip()),
+            "aircraft: ours: '"
+                + name
+                + "' is not a call sign, a transponder address or a squawk that is unique to one aircraft");
+      }
+      return ours;
+    }
+  }
 
   record Conformance(
       @Setting(
@@ -349,7 +369,7 @@ record Settings(
             : SettingValues.parseMinima("separation: minima", separation.minima),
         SettingValues.parseWholeNumber("separation: jitter", separation.jitter, "ft"),
         SettingValues.parseWholeNumber("separation: lookahead", separation.lookahead, "s"),
-        conformance.toConformanceConfig(),
+        conformance.toConformanceConfig().withOurs(aircraft.checkedNames()),
         alerts.toAlertConfig());
   }
 }

@@ -90,6 +90,7 @@ public record TrafficConfig(
         lookAheadS,
         new ConformanceLimits(
             conformance.tolerance(), conformance.afterS(), conformance.contingentS()),
-        feeds.stream().collect(Collectors.toMap(FeedConfig::name, FeedConfig::limits)));
+        feeds.stream().collect(Collectors.toMap(FeedConfig::name, FeedConfig::limits)),
+        conformance.ours());
   }
 }

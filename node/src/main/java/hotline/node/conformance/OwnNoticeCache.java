@@ -7,7 +7,6 @@ import hotline.node.details.PrivateStore;
 import hotline.node.watch.KnownFlights;
 import hotline.node.watch.WatchContext;
 import hotline.safetynet.flight.AircraftIdentifiers;
-import hotline.safetynet.flight.DeclaredPaths;
 import hotline.safetynet.flight.OwnNotice;
 import java.io.IOException;
 import java.util.Collections;
@@ -79,12 +78,8 @@ final class OwnNoticeCache {
                 entered.track());
     List<ExactVolume> exact = readExactVolumes(notice);
     OwnNotice plan =
-        new OwnNotice(
-            notice,
-            identifiers,
-            exact.stream().map(ExactVolume::volume).toList(),
-            DeclaredPaths.fromVolumes(exact, true),
-            store.aircraftIdentifiers().membersOf(notice.entity()));
+        OwnNotice.of(
+            notice, identifiers, exact, store.aircraftIdentifiers().membersOf(notice.entity()));
     return new KnownFlights.OwnFlight(plan, exact);
   }
 

@@ -39,9 +39,12 @@ public final class LiveTraffic implements Closeable {
 
   private final Feeds feeds;
   private final SafetyNet net;
+  private final KnownAirfields airfields = new KnownAirfields();
   private final Warnings warnings;
   private final Runnable changeListener;
   private final Loop loop;
+
+  private volatile boolean isStarted;
 
   // This object's lock guards the remaining fields.
   private final OutageTracker outageTracker;
@@ -49,7 +52,7 @@ public final class LiveTraffic implements Closeable {
   private DeclaredPlans plans = DeclaredPlans.NONE;
   private LongFunction<DeclaredPlans> planSource = _ -> plans;
   private Runnable updateListener = () -> {};
-  private boolean isStarted;
+
   private long clockStepWarningEndUs = Long.MIN_VALUE;
   private long nextUpdateUs = Long.MIN_VALUE;
   private List<Number> lastDoubtSummary = List.of();
@@ -66,7 +69,7 @@ public final class LiveTraffic implements Closeable {
     this.feeds = feeds;
     this.warnings = warnings;
     this.changeListener = changeListener;
-    net = new SafetyNet(changeListener);
+    net = new SafetyNet(changeListener, airfields);
     outageTracker = new OutageTracker(clock);
     // This loop is CPU-bound. On a virtual thread it would starve the other virtual threads.
     loop = threads.newDiskWriterLoop("traffic", Duration.ZERO, this::poll);
@@ -101,6 +104,23 @@ public final class LiveTraffic implements Closeable {
   public synchronized void attach(LongFunction<DeclaredPlans> source, Runnable listener) {
     planSource = source;
     updateListener = listener;
+  }
+
+  /** Returns whether the node has had a feed, so that the traffic thread runs. */
+  public boolean isStarted() {
+    return isStarted;
+  }
+
+  /** Updates the strips on the caller's thread, unless the traffic thread does so. */
+  public void updateStripsWithoutFeeds(TrafficConfig config) {
+    if (!isStarted) {
+      synchronized (this) {
+        if (!isStarted) {
+          long utcUs = feeds.nowUs() + feeds.clockOffsetUs();
+          net.updateWithoutFeeds(utcUs, config.toWatchSettings(), planSource.apply(utcUs));
+        }
+      }
+    }
   }
 
   private synchronized Duration poll() {
@@ -179,6 +199,10 @@ public final class LiveTraffic implements Closeable {
       lastDoubtSummary = summary;
       changeListener.run();
     }
+  }
+
+  public KnownAirfields airfields() {
+    return airfields;
   }
 
   public Feeds feeds() {

@@ -23,6 +23,7 @@ import hotline.api.request.RecordRequest;
 import hotline.api.request.Request;
 import hotline.api.request.ReviewRequest;
 import hotline.api.request.StatusRequest;
+import hotline.api.request.StripRequest;
 import hotline.api.request.TermsRequest;
 import hotline.api.request.ThirdPartyRequest;
 import hotline.api.request.TodoRequest;
@@ -379,6 +380,7 @@ public final class RequestService implements Closeable {
       case ProximityRequest area -> watch.proximity.execute(area);
       case ReviewRequest.Sign review -> phraseReviews.submit(review);
       case StatusRequest status -> services.statuses.submit(status);
+      case StripRequest release -> watch.strips.submit(release);
       case TermsRequest proposal -> services.terms.submit(proposal);
       case TrafficRequest track -> watch.traffic.submit(track, watch.conformance);
       case WaitingItemRequest.MarkSeen(String id) -> casework.markSeen(id);

@@ -5,6 +5,7 @@ import hotline.api.request.AlertRequest;
 import hotline.api.request.LiveTrafficRequests;
 import hotline.api.request.ProximityRequest;
 import hotline.api.request.Request;
+import hotline.api.request.StripRequest;
 import hotline.api.request.TrafficRequest;
 import hotline.node.alert.DangerRecorder;
 import hotline.node.feed.LiveTraffic;
@@ -16,6 +17,7 @@ import hotline.node.service.traffic.AlertService;
 import hotline.node.service.traffic.ConformanceService;
 import hotline.node.service.traffic.MessageDesk;
 import hotline.node.service.traffic.ProximityService;
+import hotline.node.service.traffic.StripService;
 import hotline.node.service.traffic.TrafficService;
 import hotline.node.watch.WatchContext;
 import java.time.Duration;
@@ -32,6 +34,7 @@ public final class WatchServices {
   final DangerRecorder dangers;
   final TrafficService traffic;
   final ConformanceService conformance;
+  final StripService strips;
   final AlertService alerts;
   final ProximityService proximity;
   final BoundaryService boundaries;
@@ -52,7 +55,9 @@ public final class WatchServices {
     dangers = parts.recorder();
     this.positions = positions;
     traffic = new TrafficService(live, context::terms);
-    conformance = new ConformanceService(context, () -> record.get().identifierStorage, live.net());
+    Supplier<ConformanceService.Storage> storage = () -> record.get().identifierStorage;
+    strips = new StripService(context, live, dangers, desk, storage);
+    conformance = new ConformanceService(context, storage, live.net(), strips);
     alerts = new AlertService(context, live, dangers, desk);
     proximity = new ProximityService(context, parts.proximity(), live, dangers.items(), desk);
     boundaries =
@@ -83,6 +88,7 @@ public final class WatchServices {
     return Optional.of(
         switch (request) {
           case AlertRequest alert -> alerts.submit(alert, conformance);
+          case StripRequest release -> strips.submit(release);
           case ProximityRequest area -> proximity.execute(area);
           case TrafficRequest feed -> traffic.submit(feed, conformance);
           default -> throw new IllegalArgumentException("not a request about live traffic");

@@ -350,6 +350,7 @@ class NodeConfigTest {
             "witnesses = {'" + WITNESS_VERIFIER_KEY + "' = 'https://w.example/'}",
             "separation = {lookahead = '60s'}",
             "conformance = {raise = 'say'}",
+            "aircraft = {ours = ['HAWK1']}",
             "alerts = {callsigns = true}",
             "connectors = {a = {kind = 'ntfy'}}",
             "terrain = {folder = 'dted'}",

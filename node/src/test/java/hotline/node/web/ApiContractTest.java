@@ -112,7 +112,8 @@ class ApiContractTest {
               + " get-crossings get-crossings-counts get-emergencies get-feeds get-formations"
               + " get-positions get-proximity get-proximity-exclusions get-tracks get-traffic"
               + " get-unreliable-traffic post-alerts-accept post-alerts-nuisance post-alerts-warn"
-              + " post-feeds-run post-proximity-accept";
+              + " post-feeds-run post-proximity-accept get-strips post-strips-release"
+              + " post-strips-release-expected";
       List<String> ofLiveTraffic = List.of(traffic.split(" ", -1));
       assertThat(answered).containsAll(ofLiveTraffic);
       ofLiveTraffic.forEach(answered::remove);
@@ -144,14 +145,15 @@ class ApiContractTest {
       reached.add("joinCall");
       // Only the pages and the pagers, which run in the node, use these methods.
       reached.addAll(List.of("readList", "acknowledgeItems", "findAcknowledgement"));
-      reached.addAll(List.of("displayImport", "noticeDeclaredAt", "enteredFlight"));
+      reached.addAll(
+          List.of("displayImport", "noticeDeclaredAt", "enteredFlight", "watchedAircraftOf"));
       reached.addAll(List.of("pastSharedTraffic", "flightEvents", "ownTrackIds", "updateReply"));
       reached.addAll(
           List.of("onLine", "forFlight", "ifSuspended", "responsesTo", "departedParties"));
       // The node calls this method when it executes a TodoRequest.
       reached.add("acknowledge");
       // Only the rules of the to-do list use these methods.
-      reached.addAll(List.of("isRestoringConflicts", "declaredEnd"));
+      reached.addAll(List.of("isRestoringConflicts", "stripsNeedingAttention"));
       Set<String> all =
           Stream.concat(
                   Stream.of(LineApi.class),

@@ -177,6 +177,12 @@ final class SampleRequestBodies {
           Map.entry(
               "post-alerts-nuisance", "{\"nuisance\": true, \"post\": \"p\", \"officer\": \"o\"}"),
           Map.entry("post-alerts-join", "{\"post\": \"p\", \"officer\": \"o\"}"),
+          Map.entry(
+              "post-strips-release", "{\"strips\": [1], \"post\": \"p\", \"officer\": \"o\"}"),
+          Map.entry("post-strips-release-expected", "{\"post\": \"p\", \"officer\": \"o\"}"),
+          Map.entry(
+              "post-notices-end-and-release",
+              "{\"strips\": [1], \"post\": \"p\", \"officer\": \"o\"}"),
           Map.entry("post-alerts-warn", "{\"post\": \"p\", \"officer\": \"o\"}"),
           Map.entry("post-proximity-accept", "{\"post\": \"p\", \"officer\": \"o\"}"),
           Map.entry(

@@ -99,23 +99,6 @@ final class FlightItems {
         .toList();
   }
 
-  static List<TodoItem> emergencyItems(RuleContext context) {
-    return context.api().traffic().ownEmergencies().stream()
-        .map(FlightItems::toEmergencyItem)
-        .toList();
-  }
-
-  private static TodoItem toEmergencyItem(TrafficViews.Track track) {
-    var name = new TitleNames.Identifier(Objects.requireNonNullElse(track.callsign(), track.id()));
-    Sentence title =
-        Sentence.of("todo.emergency", name, Objects.requireNonNull(track.emergency()).describe());
-    return TodoItem.of(
-        ItemKind.OWN_AIRCRAFT_EMERGENCY,
-        "emergency:" + track.id() + "-" + track.emergency(),
-        track,
-        title);
-  }
-
   private static TitleNames.Identifier aircraftName(TrafficViews.Aircraft aircraft) {
     return new TitleNames.Identifier(
         Objects.requireNonNullElse(aircraft.callsign(), aircraft.id()));

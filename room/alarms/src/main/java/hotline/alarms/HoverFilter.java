@@ -5,7 +5,6 @@ import hotline.api.alarm.Consequence;
 import hotline.api.alarm.Ending;
 import hotline.api.alarm.WarningKind;
 import hotline.api.query.TodoItem;
-import hotline.api.view.ConformanceViews;
 import hotline.api.view.FlightViews;
 import hotline.api.view.Views;
 import java.time.Duration;
@@ -21,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * further returns are then listed as acknowledged, until it has been absent for that time. A return
  * that lasts for {@link #SILENT_RETURN_MAX} is no longer hovering, and sounds.
  *
- * <p>This applies only to measurements. What a party declares does not hover, and traffic alerts
- * have a hysteresis of their own. This class is not thread-safe.
+ * <p>This applies only to measurements. What a party declares does not hover, and the dangers of
+ * live traffic have a hysteresis of their own. This class is not thread-safe.
  */
 final class HoverFilter {
   static final Duration SETTLING_TIME = Duration.ofMinutes(1);
@@ -49,7 +48,7 @@ final class HoverFilter {
         // A warning that demands an action reports an event, such as a party's statement.
         yield isCondition && kind.consequence() != Consequence.ACTION ? warning.code() : null;
       }
-      case ConformanceViews.Flight flight -> flight.entity() + " " + flight.proposal();
+
       case FlightViews.Conflict _ -> item.key();
       case null, default -> item.kind().endsWithProcess() ? item.key() : null;
     };

@@ -16,7 +16,7 @@ enum Rule {
   CONFLICTS(PagingTopic.CONFLICT),
   OFF_PLAN(PagingTopic.OFF_PLAN),
   OWN_AIRCRAFT(PagingTopic.OFF_PLAN),
-  EMERGENCIES(PagingTopic.OFF_PLAN),
+
   OUT_OF_TIME(PagingTopic.OFF_PLAN),
   OWN_CONFLICTS(PagingTopic.CONFLICT),
   PILOTS(PagingTopic.OTHER),
@@ -56,8 +56,8 @@ enum Rule {
       case UNRECORDED -> UnrecordedItems.of(context);
       case CONFLICTS -> ConflictItems.of(context);
       case OFF_PLAN -> UncheckedFlightItems.offPlanItems(context);
-      case OWN_AIRCRAFT -> UncheckedFlightItems.ownAircraftItems(context);
-      case EMERGENCIES -> FlightItems.emergencyItems(context);
+      case OWN_AIRCRAFT -> OwnAircraftItems.of(context);
+
       case OUT_OF_TIME -> UncheckedFlightItems.outOfTimeItems(context);
       case OWN_CONFLICTS -> UncheckedFlightItems.ownConflictItems(context);
       case PILOTS -> PilotItems.of(context);
@@ -95,15 +95,7 @@ enum Rule {
   /** Returns whether the rule reads only the checks of live traffic, which need no record. */
   private boolean watchesTraffic() {
     return switch (this) {
-      case OWN_AIRCRAFT,
-          EMERGENCIES,
-          FORMATIONS,
-          UNRELIABLE,
-          TRAFFIC,
-          PROXIMITY,
-          CROSSINGS,
-          POSITIONS ->
-          true;
+      case OWN_AIRCRAFT, FORMATIONS, UNRELIABLE, TRAFFIC, PROXIMITY, CROSSINGS, POSITIONS -> true;
       default -> false;
     };
   }

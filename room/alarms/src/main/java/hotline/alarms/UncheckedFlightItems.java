@@ -1,29 +1,18 @@
 package hotline.alarms;
 
-import hotline.api.alarm.WarningKind;
 import hotline.api.query.FlightAttentionApi.OffPlanFlight;
 import hotline.api.query.FlightAttentionApi.OutOfTimeFlight;
 import hotline.api.query.FlightAttentionApi.UndeclaredFlight;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.query.TodoItem.State;
-import hotline.api.view.ConformanceState;
-import hotline.api.view.ConformanceViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PlanViews.OwnConflict;
 import hotline.text.Sentence;
-import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** Creates one item for each flight that the conflict check does not cover. */
 final class UncheckedFlightItems {
-
-  private static final Duration EXPECTED_LOSS_BEFORE_END = Duration.ofMinutes(2);
-
-  /** How far apart the failure of a feed and the silence of its aircraft may be dated. */
-  private static final Duration OUTAGE_SPREAD_MAX = Duration.ofSeconds(90);
 
   private UncheckedFlightItems() {}
 
@@ -53,61 +42,6 @@ final class UncheckedFlightItems {
     return context.api().flightAttention().undeclaredFlights().stream()
         .map(UncheckedFlightItems::toItem)
         .toList();
-  }
-
-  /**
-   * Returns an item for each of this party's aircraft that is outside its flight. The other parties
-   * know nothing of it until an officer reports it.
-   */
-  static List<TodoItem> ownAircraftItems(RuleContext context) {
-    if (context.findWarning(WarningKind.CONFORMANCE).isEmpty()) {
-      return List.of();
-    }
-    return context.api().ownAircraft().conformance().stream()
-        .filter(each ->
-            each.proposal() == NoticeStatus.NONCONFORMING
-                || each.proposal() == NoticeStatus.CONTINGENT)
-        .map(each -> {
-          TodoItem item =
-              toItem(each).withParty(context.line().party()).withCause(findOutage(context, each));
-          return isLostAtItsEnd(context, each) ? item.withState(State.QUIET) : item;
-        })
-        .toList();
-  }
-
-  /** Returns the outage of a feed with which an aircraft fell silent, or null if there is none. */
-  private static @Nullable String findOutage(RuleContext context, ConformanceViews.Flight flight) {
-    return context.line().troubles().stream()
-        .filter(each -> each.alarm() && each.id().kind() == WarningKind.FEED_FAULT)
-        .filter(each ->
-            flight.state() == ConformanceState.SILENT
-                && Duration.between(each.since(), flight.since()).abs().compareTo(OUTAGE_SPREAD_MAX)
-                    <= 0)
-        .map(each -> ContactLossItems.causeOf(each.id().subject(), each.since()))
-        .findFirst()
-        .orElse(null);
-  }
-
-  /** A track is expected to end with its flight, when the aircraft lands or leaves the coverage. */
-  private static boolean isLostAtItsEnd(RuleContext context, ConformanceViews.Flight flight) {
-    return flight.state() == ConformanceState.SILENT
-        && flight.noticeState() == NoticeStatus.ACTIVATED
-        && context
-            .api()
-            .ownAircraft()
-            .declaredEnd(flight.entity())
-            .filter(end -> end.isBefore(flight.since().plus(EXPECTED_LOSS_BEFORE_END)))
-            .isPresent();
-  }
-
-  private static TodoItem toItem(ConformanceViews.Flight flight) {
-    var name =
-        new TitleNames.Identifier(Objects.requireNonNullElse(flight.label(), flight.reference()));
-    return TodoItem.of(
-        ItemKind.OWN_AIRCRAFT_OFF_PLAN,
-        "own-aircraft:%s-%s-%s".formatted(flight.entity(), flight.proposal(), flight.since()),
-        flight,
-        Sentence.of("todo.own-aircraft", name));
   }
 
   private static TodoItem toItem(OffPlanFlight flight) {

@@ -58,6 +58,7 @@ public final class RefusalCodes {
   public static final String KEY_IN_PROGRESS = "key-in-progress";
   public static final String KEY_MALFORMED = "key-malformed";
   public static final String KEY_REUSED = "key-reused";
+  public static final String STRIP_UNKNOWN = "strip-unknown";
   public static final String TODO_ITEM_UNKNOWN = "todo-item-unknown";
   public static final String TOO_MANY_FLIGHTS = "too-many-flights";
   public static final String IMPOSSIBLE_VOLUME = "impossible-volume";

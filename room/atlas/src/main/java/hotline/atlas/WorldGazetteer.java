@@ -157,6 +157,17 @@ public final class WorldGazetteer implements PlaceDirectory {
         .map(table::landmark);
   }
 
+  /** Returns the positions of the airports within a distance of a position. */
+  public static List<Position> airportsNear(Position position, double rangeNm) {
+    PlaceTable table = PlaceTable.WORLD;
+    double lat = position.latNanodegrees() / 1e9;
+    return table
+        .rowsBetween(lat - rangeNm / NM_PER_DEGREE, lat + rangeNm / NM_PER_DEGREE)
+        .filter(row -> distanceNm(row, position) <= rangeNm && table.names(row).isAirport())
+        .mapToObj(table::position)
+        .toList();
+  }
+
   /** Returns the distance on a sphere, which is accurate enough for ranking. */
   private static double distanceNm(int row, Position position) {
     double lat = Math.toRadians(position.latNanodegrees() / 1e9);

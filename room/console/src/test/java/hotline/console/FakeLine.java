@@ -431,9 +431,4 @@ public class FakeLine extends FakeDisputeFeatures {
   public List<FlightViews.Disclosure> disclosures(int limit) {
     return Samples.disclosures();
   }
-
-  @Override
-  public Optional<Instant> declaredEnd(String entity) {
-    return notice(entity).map(FlightViews.Notice::end);
-  }
 }

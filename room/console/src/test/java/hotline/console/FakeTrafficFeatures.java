@@ -23,6 +23,7 @@ import hotline.api.view.ConformanceViews;
 import hotline.api.view.FlightMoves;
 import hotline.api.view.FlightObstacle;
 import hotline.api.view.PlanViews;
+import hotline.api.view.StripViews;
 import hotline.api.view.TermsViews;
 import hotline.api.view.traffic.AlertViews;
 import hotline.api.view.traffic.FlightCoverage;
@@ -184,6 +185,8 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   public volatile FlightCoverage flightCoverage = FlightCoverage.NONE;
   public volatile UnreliableTraffic unreliableTraffic = UnreliableTraffic.NONE;
   public volatile List<TrafficViews.Track> ownEmergencies = List.of();
+  public volatile StripViews.Attention stripsNeedingAttention = StripViews.Attention.NONE;
+  public volatile List<StripViews.AircraftStrip> strips = List.of();
   volatile List<TrafficViews.Track> tracks = SampleTraffic.tracks();
   final List<TrafficViews.Alert> alerts = new CopyOnWriteArrayList<>(SampleTraffic.alerts());
 
@@ -320,6 +323,26 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   @Override
   public AlertViews.Counts alertCounts() {
     return new AlertViews.Counts(Samples.todayAt("06:00:00"), 40, 2, 3, 5, 1, 0);
+  }
+
+  @Override
+  public List<StripViews.AircraftStrip> strips() {
+    return strips;
+  }
+
+  @Override
+  public List<StripViews.AircraftStrip> watchedAircraftOf(String flight) {
+    return strips;
+  }
+
+  @Override
+  public List<StripViews.StripRelease> stripReleases() {
+    return List.of();
+  }
+
+  @Override
+  public StripViews.Attention stripsNeedingAttention() {
+    return stripsNeedingAttention;
   }
 
   @Override

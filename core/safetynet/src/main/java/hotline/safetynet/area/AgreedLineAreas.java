@@ -8,11 +8,14 @@ import hotline.safetynet.boundary.CrossingLog;
 import hotline.safetynet.danger.AreaTitle;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.flight.IdentifiedFlight;
+import hotline.safetynet.flight.LastSeen;
+import hotline.safetynet.flight.Strips;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.area.Intrusion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,8 +25,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Presents the far side of each agreed line as one area for each of this party's flights. This
- * class is not thread-safe.
+ * Presents the far side of each agreed line as one area for each of this party's flights, and for
+ * each of its aircraft that has no live flight. This class is not thread-safe.
  */
 public final class AgreedLineAreas {
   /**
@@ -55,8 +58,9 @@ public final class AgreedLineAreas {
     List<AgreedLine> lines =
         watch.lines().stream().filter(each -> each.sort() == AgreedLine.Sort.LINE).toList();
     checks.keySet().retainAll(Set.copyOf(lines));
+    Map<String, AreaTitle> withoutFlight = new LinkedHashMap<>();
     Map<String, BoundaryCheck.OwnAircraft> own =
-        lines.isEmpty() ? Map.of() : ownAircraft(picture, flights);
+        lines.isEmpty() ? Map.of() : ownAircraft(picture, flights, watch.party(), withoutFlight);
     List<AreaCheck.Searched> areas = new ArrayList<>();
     for (AgreedLine line : lines) {
       String suffix = "/line/" + line.name();
@@ -90,8 +94,24 @@ public final class AgreedLineAreas {
                   Set.of(),
                   watch.isEnabled().test(entity),
                   found));
+          byFlight.remove(entity);
         }
       }
+      // A warning keeps its title when its flight ends.
+      known.forEach(
+          each -> withoutFlight.computeIfPresent(each.title().entity(), (_, _) -> each.title()));
+      withoutFlight.forEach((entity, title) -> {
+        Map<String, Intrusion> found = byFlight.get(entity);
+        if (found != null) {
+          areas.add(
+              new AreaCheck.Searched(
+                  entity + suffix,
+                  title.forLine(line.title()),
+                  Set.of(),
+                  watch.isEnabled().test(entity),
+                  found));
+        }
+      });
     }
     return areas;
   }
@@ -99,9 +119,14 @@ public final class AgreedLineAreas {
   /**
    * An aircraft with several flights is named by one that is active, and then by the nearest in
    * time.
+   *
+   * @param withoutFlight receives the titles of the aircraft that have no live flight, by their IDs
    */
   private static Map<String, BoundaryCheck.OwnAircraft> ownAircraft(
-      TrafficPicture picture, List<IdentifiedFlight> flights) {
+      TrafficPicture picture,
+      List<IdentifiedFlight> flights,
+      String party,
+      Map<String, AreaTitle> withoutFlight) {
     Map<String, BoundaryCheck.OwnAircraft> own = new HashMap<>();
     Comparator<Notice> order =
         Comparator.comparing((Notice each) -> each.state() == NoticeState.ACCEPTED)
@@ -124,6 +149,16 @@ public final class AgreedLineAreas {
                               flight.notice().entity().hex(), new ArrayList<>()))
                   .volumes()
                   .addAll(flight.volumes()));
+    }
+    for (Strips.Followed each : picture.flights().strips().all()) {
+      LastSeen seen = each.strip().seen();
+      if (seen != null && picture.isOwn(seen.track()) && !own.containsKey(seen.track())) {
+        AreaTitle title =
+            AreaTitle.ofAircraft(
+                each.strip().flight(), each.strip().number(), party, each.strip().name());
+        withoutFlight.putIfAbsent(title.entity(), title);
+        own.put(seen.track(), new BoundaryCheck.OwnAircraft(title.entity(), List.of()));
+      }
     }
     return own;
   }

@@ -43,6 +43,22 @@ public record AreaTitle(
     return new AreaTitle(id, party, null, null, 0, null, forStrangers, replaces);
   }
 
+  /**
+   * Names an aircraft that has no live flight. The category is empty, and the ID is that of its
+   * last flight, or else is made from the number of its strip.
+   */
+  public static AreaTitle ofAircraft(
+      @Nullable String lastFlight, long strip, String party, @Nullable String name) {
+    return new AreaTitle(
+        lastFlight == null ? "%032x".formatted(strip) : lastFlight,
+        party,
+        "",
+        name,
+        0,
+        null,
+        false);
+  }
+
   public AreaTitle forLine(String title) {
     return new AreaTitle(entity, party, category, label, 0, title, false);
   }

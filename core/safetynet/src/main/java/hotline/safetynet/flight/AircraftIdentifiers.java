@@ -1,6 +1,7 @@
 package hotline.safetynet.flight;
 
 import hotline.text.BadInput;
+import hotline.traffic.report.AircraftStatus.Emergency;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -94,5 +95,12 @@ public record AircraftIdentifiers(
 
   private static @Nullable String withoutSpaces(@Nullable String input) {
     return input == null || input.isBlank() ? null : input.replace(" ", "");
+  }
+
+  /** Returns whether a squawk can identify one aircraft. */
+  static boolean isDiscrete(@Nullable String squawk) {
+    return squawk != null
+        && !NON_DISCRETE_SQUAWKS.contains(squawk)
+        && Emergency.ofSquawk(squawk) == Emergency.NONE;
   }
 }

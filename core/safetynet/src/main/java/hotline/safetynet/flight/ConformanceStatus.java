@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param flownBy the identifiers of the notice's aircraft
  * @param track the matched track, or null if there is none
  * @param by the kind of identifier that matched, or null if none did
- * @param several the number of live candidate tracks if the match is ambiguous, otherwise 0
+ * @param several the number of live candidate tracks if there is more than one, otherwise 0
  * @param sinceUs when the state began, in traffic time (µs since 1970 UTC)
  * @param fit how far the aircraft is outside its volumes, if known
  * @param leavesInS the seconds until the aircraft is predicted to leave its volumes, or null

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record FormationStatus(
     Notice notice, @Nullable Track leader, List<Member> members, @Nullable String deviating) {
   /** An aircraft that an officer has identified by the given name. */
-  public record Member(String name, @Nullable Track track, MemberPlace state) {}
+  public record Member(String name, @Nullable Track track, MemberPlace state, boolean isMissing) {}
 
   public boolean hasSplitUp() {
     return members.stream().anyMatch(each -> each.state() == MemberPlace.SPLIT_OFF);
@@ -23,11 +23,12 @@ public record FormationStatus(
 
   /**
    * Returns whether sharing the leader's position would leave a member unreported. That is the case
-   * if a member has split off, or is flying while the leader has no live track.
+   * if a member has split off or vanished, or is flying while the leader has no live track.
    */
   public boolean hasUnrepresentedMember() {
     boolean isLeaderSeen = leader != null && leader.state() == Track.State.LIVE;
     return hasSplitUp()
+        || members.stream().anyMatch(Member::isMissing)
         || (!isLeaderSeen
             && members.stream().anyMatch(each -> each.state() == MemberPlace.TOGETHER));
   }

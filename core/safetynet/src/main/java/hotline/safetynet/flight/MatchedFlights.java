@@ -1,11 +1,14 @@
 package hotline.safetynet.flight;
 
 import hotline.line.base.EntityId;
+import hotline.line.body.NoticeState;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.Declarations;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,19 +18,48 @@ import java.util.stream.Stream;
  *
  * @param statuses the conformance of each current or imminent flight, with the active ones first
  * @param formations those of the flights that have several aircraft
- * @param trackIds the tracks of all of this party's aircraft
+ * @param deviations the comparison of each aircraft with each of its current flights
  * @param identified computes the tracks of every live flight, on the caller's thread
  * @param isComplete false if there were too many flights to check
  */
 public record MatchedFlights(
+    Strips strips,
     List<ConformanceStatus> statuses,
     Map<EntityId, FormationStatus> formations,
-    Set<String> trackIds,
+    List<Deviation> deviations,
     Declarations declarations,
     Supplier<List<IdentifiedFlight>> identified,
     boolean isComplete) {
   public static final MatchedFlights NONE =
-      new MatchedFlights(List.of(), Map.of(), Set.of(), Declarations.NONE, List::of, true);
+      new MatchedFlights(
+          Strips.NONE, List.of(), Map.of(), List.of(), Declarations.NONE, List::of, true);
+
+  /** Returns these results with newer strips, which a failed comparison must not hold back. */
+  public MatchedFlights withStrips(Strips next) {
+    return new MatchedFlights(
+        next, statuses, formations, deviations, declarations, identified, isComplete);
+  }
+
+  /** Returns the tracks of all of this party's aircraft. */
+  public Set<String> trackIds() {
+    return strips.trackIds();
+  }
+
+  /** Returns the worst deviation of each strip. Its active flights count, if it has any. */
+  public Map<Long, Deviation> deviationsByStrip() {
+    Comparator<Deviation> order =
+        Comparator.comparing(
+                (Deviation each) -> each.status().notice().state() != NoticeState.ACCEPTED)
+            .thenComparing(Deviation::verdict);
+    return deviations.stream()
+        .collect(Collectors.toMap(Deviation::strip, each -> each, BinaryOperator.maxBy(order)));
+  }
+
+  public boolean fliesActiveFlight(String trackId) {
+    return statuses.stream()
+        .anyMatch(each ->
+            each.notice().state() != NoticeState.ACCEPTED && tracksOf(each).containsKey(trackId));
+  }
 
   /** Returns the further aircraft of a flight. */
   public List<FormationStatus.Member> membersOf(ConformanceStatus flight) {
@@ -43,11 +75,13 @@ public record MatchedFlights(
         .collect(Collectors.toMap(Track::id, each -> each, (first, _) -> first));
   }
 
-  /** Returns the track IDs of each flight that has several aircraft. */
+  /** Returns the track IDs of each flight that has several aircraft, even after its end. */
   public List<Set<String>> formationTrackIds() {
-    return statuses.stream()
-        .filter(each -> !membersOf(each).isEmpty())
-        .map(each -> tracksOf(each).keySet())
+    return Stream.concat(
+            statuses.stream()
+                .filter(each -> !membersOf(each).isEmpty())
+                .map(each -> tracksOf(each).keySet()),
+            strips.endedFormations().stream())
         .toList();
   }
 }

@@ -61,4 +61,10 @@ public final class MemberNames {
   public static boolean isTrackNumber(String name) {
     return name.contains("/");
   }
+
+  /** Returns whether a name is valid, and can identify an aircraft for longer than one track. */
+  public static boolean isLasting(String name) {
+    return CALLSIGN.matcher(name).matches()
+        && (!SQUAWK.matcher(name).matches() || AircraftIdentifiers.isDiscrete(name));
+  }
 }

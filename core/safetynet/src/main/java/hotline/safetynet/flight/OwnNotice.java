@@ -2,9 +2,12 @@ package hotline.safetynet.flight;
 
 import hotline.airspace.Volume;
 import hotline.line.body.NoticeState;
+import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.traffic.watch.DeclaredWay;
+import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One of this party's live notices, with the private data needed to check conformance.
@@ -14,13 +17,16 @@ import java.util.List;
  * @param volumes the exact volumes, or empty if this node does not have them
  * @param ways the declared flight paths, if the volumes were built around a path
  * @param members the names of the further aircraft of a formation
+ * @param routeEnd where and when its last declared path ends, in µs since 1970 UTC; null if it ends
+ *     with a block
  */
 public record OwnNotice(
     Notice notice,
     AircraftIdentifiers flownBy,
     List<Volume> volumes,
     List<DeclaredWay> ways,
-    List<String> members) {
+    List<String> members,
+    @Nullable PositionFix routeEnd) {
   /**
    * How long before the start of a notice a surveillance track may be matched to it, in
    * microseconds.
@@ -35,7 +41,37 @@ public record OwnNotice(
   /** Creates a flight of one aircraft. */
   OwnNotice(
       Notice notice, AircraftIdentifiers flownBy, List<Volume> volumes, List<DeclaredWay> ways) {
-    this(notice, flownBy, volumes, ways, List.of());
+    this(notice, flownBy, volumes, ways, List.of(), null);
+  }
+
+  /** Creates a flight from its exact volumes. */
+  public static OwnNotice of(
+      Notice notice, AircraftIdentifiers flownBy, List<ExactVolume> exact, List<String> members) {
+    PositionFix routeEnd =
+        exact.stream()
+            .max(Comparator.comparingLong(each -> each.volume().times().endUs()))
+            .map(ExactVolume::path)
+            .map(path -> path.points().getLast())
+            .map(end -> new PositionFix(end.position(), end.timeUs(), null, null, null))
+            .orElse(null);
+    return new OwnNotice(
+        notice,
+        flownBy,
+        exact.stream().map(ExactVolume::volume).toList(),
+        DeclaredPaths.fromVolumes(exact, true),
+        members,
+        routeEnd);
+  }
+
+  /** Orders the active flights first, and then the nearest in time. */
+  static Comparator<OwnNotice> byRelevance(long utcUs) {
+    return Comparator.comparing((OwnNotice each) -> !each.isFlying())
+        .thenComparingLong(each -> each.timeOutsideSpanUs(utcUs))
+        .thenComparing(each -> each.notice().entity());
+  }
+
+  String id() {
+    return notice.entity().hex();
   }
 
   boolean isFlying() {

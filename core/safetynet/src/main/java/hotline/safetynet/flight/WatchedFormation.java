@@ -4,16 +4,19 @@ import static hotline.airspace.typed.TypedDistance.NAUTICAL_MILE_MM;
 
 import hotline.airspace.Position;
 import hotline.line.body.NoticeState;
-import hotline.safetynet.flight.TrackMatcher.Match;
+import hotline.safetynet.flight.FlightAircraft.Match;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.Formations;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -31,52 +34,86 @@ final class WatchedFormation {
   /** How far a member may be from the leader if other members fly between them. */
   private static final long LENGTH_MAX_MM = 4 * NAUTICAL_MILE_MM;
 
-  /** The state of the formation, and the conformance of the flight as a whole. */
-  record Result(FormationStatus formation, ConformanceStatus conformance) {}
+  /**
+   * The state of the formation, and the conformance of the flight as a whole and of each aircraft.
+   */
+  record Result(
+      FormationStatus formation, ConformanceStatus conformance, List<Deviation> deviations) {}
 
   private final Map<String, Long> apartSinceUsByName = new HashMap<>();
   private final Map<String, WatchedNotice> watchedByName = new HashMap<>();
   private final Set<String> splitOff = new HashSet<>();
 
+  /** Names the present deviation of the aircraft that fly together; empty if there is none. */
+  private String commonCause = "";
+
   /** Updates the members, given the conformance of the leader. */
   Result update(
       OwnNotice notice,
       ConformanceStatus ofLeader,
-      TrackMatcher matcher,
+      Optional<Deviation> deviationOfLeader,
+      FlightAircraft matcher,
       FlightCheckContext check) {
     long nowUs = check.nowUs();
-    Map<String, Match> matches = matcher.membersOf(notice.notice().entity());
+    Map<String, Match> matches = matcher.membersOf(notice);
     var _ = apartSinceUsByName.keySet().retainAll(matches.keySet());
     noteWhoIsApart(ofLeader.track(), matches, nowUs);
     List<FormationStatus.Member> members = new ArrayList<>();
     splitOff.clear();
     ConformanceStatus worst = ofLeader;
     String deviating = null;
+    Map<Long, Deviation> together = new LinkedHashMap<>();
+    List<Deviation> deviations = new ArrayList<>();
+    deviationOfLeader.ifPresent(each -> together.put(each.strip(), each));
     for (Map.Entry<String, Match> each : matches.entrySet()) {
       String name = each.getKey();
       Track track = each.getValue().track();
-      MemberPlace state = stateOf(name, track, notice, matcher, nowUs);
-      members.add(new FormationStatus.Member(name, track, state));
+      MemberPlace state = stateOf(name, each.getValue(), notice, matcher, nowUs);
+      Strip strip = each.getValue().strip();
+      members.add(
+          new FormationStatus.Member(name, track, state, strip != null && strip.isMissing()));
       if (state == MemberPlace.SPLIT_OFF) {
         splitOff.add(name);
       }
-      if (track != null
-          && state != MemberPlace.NOT_SEEN
-          && !matcher.leadsAnotherActiveFlight(track, notice)) {
-        ConformanceStatus status =
-            watchedByName
-                .computeIfAbsent(name, _ -> new WatchedNotice(nowUs))
-                .updateConformance(notice, each.getValue(), check);
-        if (severityOf(status) > severityOf(worst)) {
+      if (!matcher.leadsAnotherActiveFlight(each.getValue(), notice)) {
+        WatchedNotice watched = watchedByName.computeIfAbsent(name, _ -> new WatchedNotice(nowUs));
+        ConformanceStatus status = watched.updateConformance(notice, each.getValue(), check);
+        watched
+            .deviation()
+            .ifPresent(
+                state == MemberPlace.TOGETHER
+                    ? one -> together.putIfAbsent(one.strip(), one)
+                    : deviations::add);
+        if (state != MemberPlace.NOT_SEEN && severityOf(status) > severityOf(worst)) {
           worst = status;
           deviating = name;
         }
       }
     }
     var _ = watchedByName.keySet().retainAll(matches.keySet());
+    deviations.addAll(withCommonCause(together.values(), notice, nowUs));
     return new Result(
         new FormationStatus(notice.notice(), ofLeader.track(), List.copyOf(members), deviating),
-        worst.withAircraftOf(ofLeader));
+        worst.withAircraftOf(ofLeader),
+        deviations);
+  }
+
+  /** A formation that leaves its flight as a whole needs one sound for each report that is due. */
+  private List<Deviation> withCommonCause(
+      Collection<Deviation> together, OwnNotice notice, long nowUs) {
+    if (together.stream().noneMatch(each -> each.verdict().isPresent())) {
+      commonCause = "";
+    } else if (commonCause.isEmpty()) {
+      commonCause = "formation-" + notice.id() + "-" + nowUs;
+    }
+    return together.stream()
+        .map(each ->
+            new Deviation(
+                each.strip(),
+                each.verdict(),
+                each.status(),
+                commonCause + each.status().proposal()))
+        .toList();
   }
 
   private static int severityOf(ConformanceStatus status) {
@@ -90,13 +127,15 @@ final class WatchedFormation {
   }
 
   private MemberPlace stateOf(
-      String name, @Nullable Track track, OwnNotice notice, TrackMatcher matcher, long nowUs) {
-    if (track != null && track.onGround()) {
+      String name, Match member, OwnNotice notice, FlightAircraft matcher, long nowUs) {
+    Track track = member.track();
+    if ((track != null && track.onGround())
+        || (member.strip() != null && member.strip().state() == Strip.State.LANDED)) {
       apartSinceUsByName.remove(name);
       return MemberPlace.ON_GROUND;
     }
     if (nowUs - apartSinceUsByName.getOrDefault(name, nowUs) >= SPLIT_CONFIRMATION_US) {
-      return track != null && matcher.leadsAnotherActiveFlight(track, notice)
+      return matcher.leadsAnotherActiveFlight(member, notice)
           ? MemberPlace.OWN_FLIGHT
           : MemberPlace.SPLIT_OFF;
     }

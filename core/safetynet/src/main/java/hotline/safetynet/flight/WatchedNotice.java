@@ -9,9 +9,10 @@ import hotline.airspace.conformance.Conformance;
 import hotline.airspace.conformance.Fit;
 import hotline.airspace.conformance.Sighting;
 import hotline.line.body.NoticeState;
-import hotline.safetynet.flight.TrackMatcher.Match;
+import hotline.safetynet.flight.FlightAircraft.Match;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,18 @@ final class WatchedNotice {
   // The start of the state as last reported, which a step of the clock must not make a new one.
   private long reportedSinceUs;
   private long reportedSinceUtcUs;
+
+  /** Compares doubtful positions, separately, so that they never affect a proposal. */
+  private Conformance doubtfulChecker = new Conformance();
+
+  private long lastDoubtfulUs = Long.MIN_VALUE;
+  private @Nullable Long seemsOutsideSinceUs;
+
+  // An aircraft that is on its way to the volumes has not left them.
+  private boolean wasInside;
+  private boolean seemedInside;
+
+  private @Nullable Deviation deviation;
 
   WatchedNotice(long nowUs) {
     stateSinceUs = nowUs;
@@ -53,6 +66,14 @@ final class WatchedNotice {
    */
   ConformanceStatus updateConformance(OwnNotice notice, Match match, FlightCheckContext check) {
     long nowUs = check.nowUs();
+    Strip strip = match.strip();
+    if (noticeVersion != notice.notice().version()
+        || strip == null
+        || !match.mayBeFlying()
+        || (deviation != null && deviation.strip() != strip.number())) {
+      wasInside = false;
+      forgetDoubtfulPositions();
+    }
     if (noticeVersion != notice.notice().version()
         || !isSameAircraft(match.track())
         || state == PlanAdherence.DOUBTFUL) {
@@ -83,19 +104,93 @@ final class WatchedNotice {
       reportedSinceUs = sinceUs;
       reportedSinceUtcUs = sinceUs + check.clockOffsetUs();
     }
-    return new ConformanceStatus(
-        notice.notice(),
-        notice.flownBy(),
-        match.track(),
-        match.by(),
-        match.ambiguousCandidateCount(),
-        latestVerdict,
-        reportedSinceUtcUs,
-        observation.fit,
-        observation.leavesInS,
-        proposeState(notice.notice().state(), observation, match, check.limits(), nowUs),
-        (evaluated || latestVerdict == PlanAdherence.NO_HEIGHT)
-            && hasHeightDatumMismatch(notice, match.track()));
+    var status =
+        new ConformanceStatus(
+            notice.notice(),
+            notice.flownBy(),
+            match.track(),
+            match.by(),
+            match.several(),
+            latestVerdict,
+            reportedSinceUtcUs,
+            observation.fit,
+            observation.leavesInS,
+            proposeState(notice.notice().state(), observation, match, check.limits(), nowUs),
+            (evaluated || latestVerdict == PlanAdherence.NO_HEIGHT)
+                && hasHeightDatumMismatch(notice, match.track()));
+    deviation =
+        strip == null
+            ? null
+            : new Deviation(strip.number(), judge(notice, observation, status, check), status, "");
+    return status;
+  }
+
+  /** Returns the result of the last update for the aircraft's strip, if it has one. */
+  Optional<Deviation> deviation() {
+    return Optional.ofNullable(deviation);
+  }
+
+  private Deviation.Verdict judge(
+      OwnNotice notice,
+      Observation observation,
+      ConformanceStatus status,
+      FlightCheckContext check) {
+    Track track = status.track();
+    wasInside |= isInside(observation.state);
+    if (observation.state == PlanAdherence.DOUBTFUL && track != null) {
+      compareDoubtfulPosition(notice, track, check);
+    } else if (isInside(observation.state) || observation.state == PlanAdherence.OUTSIDE) {
+      forgetDoubtfulPositions();
+    }
+    if (observation.state == PlanAdherence.OUTSIDE && status.proposal() != null) {
+      return Deviation.Verdict.OUTSIDE;
+    }
+    if (isInside(observation.state)
+        || observation.state == PlanAdherence.ON_GROUND
+        || observation.state == PlanAdherence.NO_VOLUMES
+        || notice.notice().state().isDeviating()) {
+      return Deviation.Verdict.NONE;
+    }
+    long latestUs = check.nowUs() - check.limits().afterS() * MICROS_PER_SECOND;
+    if (observation.state == PlanAdherence.DOUBTFUL
+        && seemsOutsideSinceUs != null
+        && seemsOutsideSinceUs <= latestUs) {
+      return Deviation.Verdict.SEEMS_OUTSIDE;
+    }
+    return observation.state == PlanAdherence.OUTSIDE
+            && wasInside
+            && observation.sinceUs != null
+            && observation.sinceUs <= latestUs
+        ? Deviation.Verdict.OUTSIDE_NOT_ACTIVE
+        : Deviation.Verdict.UNDECIDED;
+  }
+
+  /** A position that is outside from the start of its doubt is announced by that doubt alone. */
+  private void compareDoubtfulPosition(OwnNotice notice, Track track, FlightCheckContext check) {
+    Place place = track.place();
+    if (place != null && track.placeUs() > lastDoubtfulUs) {
+      lastDoubtfulUs = track.placeUs();
+      Conformance.Verdict verdict =
+          doubtfulChecker.hear(
+              toSighting(track, place),
+              check.onTrackClock(notice.volumes()),
+              check.toleranceFor(track),
+              check.datumMarginFt());
+      seemedInside |= !(verdict instanceof Conformance.Verdict.Outside);
+      seemsOutsideSinceUs =
+          seemedInside && verdict instanceof Conformance.Verdict.Outside outside
+              ? outside.sinceUs()
+              : null;
+    }
+  }
+
+  private void forgetDoubtfulPositions() {
+    if (lastDoubtfulUs != Long.MIN_VALUE) {
+      doubtfulChecker = new Conformance();
+      lastDoubtfulUs = Long.MIN_VALUE;
+      seemsOutsideSinceUs = null;
+      seemedInside = false;
+    }
   }
 
   private static boolean hasHeightDatumMismatch(OwnNotice notice, @Nullable Track track) {
@@ -125,11 +220,20 @@ final class WatchedNotice {
     if (notice.volumes().isEmpty()) {
       return Observation.ofState(PlanAdherence.NO_VOLUMES);
     }
+    Strip strip = match.strip();
+    LastSeen seen = strip == null ? null : strip.seen();
+    boolean isLive = matchedTrack != null && matchedTrack.state() == Track.State.LIVE;
+    if (strip != null
+        && strip.state() == Strip.State.LANDED
+        && (isLive || strip.flown().contains(notice.id()))) {
+      return Observation.ofState(PlanAdherence.ON_GROUND);
+    }
+    if (matchedTrack == null && seen != null && match.mayBeFlying()) {
+      return new Observation(PlanAdherence.SILENT, seen.heardUs(), null, null);
+    }
     if (matchedTrack == null) {
       return Observation.ofState(
-          match.ambiguousCandidateCount() > 0
-              ? PlanAdherence.SEVERAL_TRACKS
-              : PlanAdherence.NO_TRACK);
+          match.several() > 0 ? PlanAdherence.SEVERAL_TRACKS : PlanAdherence.NO_TRACK);
     }
     if (matchedTrack.state() != Track.State.LIVE || matchedTrack.place() == null) {
       return new Observation(
@@ -200,8 +304,8 @@ final class WatchedNotice {
 
   /**
    * Returns the new notice state to propose to the officer, or null if no change is needed. The
-   * proposal is CONTINGENT if the track is lost or the aircraft stays outside its volumes,
-   * NONCONFORMING if it has been outside for the configured time, and ACTIVATED if it is inside.
+   * proposal is CONTINGENT if the aircraft is missing or stays outside its volumes, NONCONFORMING
+   * if it has been outside for the configured time, and ACTIVATED if it is inside.
    */
   private @Nullable NoticeState proposeState(
       NoticeState noticeState,
@@ -211,9 +315,8 @@ final class WatchedNotice {
       long nowUs) {
     boolean flying =
         noticeState == NoticeState.ACTIVATED || noticeState == NoticeState.NONCONFORMING;
-    Track matchedTrack = match.track();
     if (observation.state == PlanAdherence.SILENT) {
-      return flying && matchedTrack != null && matchedTrack.state() == Track.State.LOST
+      return flying && match.strip() != null && match.strip().isMissing()
           ? NoticeState.CONTINGENT
           : null;
     }

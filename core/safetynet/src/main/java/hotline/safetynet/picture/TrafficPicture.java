@@ -1,7 +1,10 @@
 package hotline.safetynet.picture;
 
+import hotline.line.body.NoticeState;
 import hotline.safetynet.flight.ConformanceStatus;
 import hotline.safetynet.flight.MatchedFlights;
+import hotline.safetynet.flight.Strip;
+import hotline.safetynet.flight.Strips;
 import hotline.traffic.report.AircraftStatus.Emergency;
 import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.Track;
@@ -95,5 +98,25 @@ public record TrafficPicture(
     return tracks.stream()
         .filter(each -> each.assessment().emergency() != Emergency.NONE && isOwn(each.id()))
         .toList();
+  }
+
+  /**
+   * Returns our aircraft that may be flying, and are not checked at a trusted position. A member of
+   * an active flight that has never appeared counts too.
+   */
+  public Stream<Strip> unseenAircraft() {
+    Set<String> active =
+        flights.statuses().stream()
+            .filter(each -> each.notice().state() != NoticeState.ACCEPTED)
+            .map(each -> each.notice().entity().hex())
+            .collect(Collectors.toSet());
+    return flights.strips().all().stream()
+        .filter(each -> each.track() == null || !scene.isReliablyChecked(each.track().id()))
+        .map(Strips.Followed::strip)
+        .filter(each ->
+            each.state().mayBeFlying()
+                || (each.seen() == null
+                    && each.roles().stream()
+                        .anyMatch(role -> role.name() != null && active.contains(role.flight()))));
   }
 }

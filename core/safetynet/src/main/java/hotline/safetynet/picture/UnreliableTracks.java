@@ -1,5 +1,7 @@
 package hotline.safetynet.picture;
 
+import hotline.safetynet.flight.LastSeen;
+import hotline.safetynet.flight.Strips;
 import hotline.traffic.track.Track;
 import hotline.traffic.track.Tracks;
 import hotline.traffic.watch.Situation;
@@ -34,8 +36,7 @@ public final class UnreliableTracks {
     NO_POSITION,
     NO_HEIGHT_OR_MOTION,
     GROUND_FLAG,
-    NOT_IDENTIFIED,
-    NOT_SEEN
+    NOT_IDENTIFIED
   }
 
   /**
@@ -59,16 +60,12 @@ public final class UnreliableTracks {
     public static final Result NONE = new Result(List.of(), List.of(), 0, Set.of());
   }
 
-  private final CheckedAircraft checkedAircraft;
+  private final UncheckedAircraft uncheckedAircraft = new UncheckedAircraft();
   private final Map<String, Long> lastAffectedUsById = new HashMap<>();
   private Map<String, Long> unlocatedSinceUsById = Map.of();
   private long lastNewUs;
   private long lastNewUtcUs;
   private boolean hasNew;
-
-  public UnreliableTracks(CheckedAircraft checkedAircraft) {
-    this.checkedAircraft = checkedAircraft;
-  }
 
   /** Examines a picture, given the open alerts whose doubtful aircraft are to be named. */
   public Result update(TrafficPicture picture, List<Situation> alerts) {
@@ -96,9 +93,17 @@ public final class UnreliableTracks {
       }
     }
     unlocatedSinceUsById = unlocated;
-    checkedAircraft.update(picture).forEach(each -> affected.putIfAbsent(each.id(), each));
+    uncheckedAircraft.update(picture).forEach(each -> affected.putIfAbsent(each.id(), each));
     Set<String> unknownIds = new HashSet<>(affected.keySet());
-    unknownIds.addAll(checkedAircraft.lostWithFeed(picture.outages()));
+    for (Strips.Followed each : picture.flights().strips().all()) {
+      LastSeen seen = each.strip().seen();
+      if (seen != null
+          && each.strip().state().mayBeFlying()
+          && picture.outages().failedSinceUs().containsKey(seen.feed())) {
+        unknownIds.add(seen.track());
+      }
+    }
+
     addAlerted(picture, alerts, doubtful, affected);
     noteAffected(affected.keySet(), picture);
     var ordered = affected.values().stream().sorted(Comparator.comparing(each -> !each.own()));

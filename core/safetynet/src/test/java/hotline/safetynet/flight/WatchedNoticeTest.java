@@ -9,7 +9,7 @@ import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.line.body.NoticeState;
-import hotline.safetynet.flight.TrackMatcher.Match;
+import hotline.safetynet.flight.FlightAircraft.Match;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
 import java.util.List;
@@ -41,7 +41,7 @@ class WatchedNoticeTest {
   private ConformanceStatus evaluateConformance(int elapsedS, Match match) {
     return watchedNotice.updateConformance(
         new OwnNotice(
-            TrackMatcherTest.notice(1, noticeState, NOW_US),
+            StripFixture.notice(1, noticeState, NOW_US),
             AircraftIdentifiers.UNKNOWN,
             List.of(DECLARED_VOLUME),
             List.of()),
@@ -50,7 +50,17 @@ class WatchedNoticeTest {
   }
 
   private ConformanceStatus evaluateConformance(int elapsedS, Track track) {
-    return evaluateConformance(elapsedS, new Match(track, IdentifierKind.CALLSIGN, 0));
+    return evaluateConformance(elapsedS, matchOf(track));
+  }
+
+  /** Returns the match of a strip that has followed a track, and has lost it if it is lost. */
+  private static Match matchOf(Track track) {
+    var strip = new OpenStrip(1, new AircraftRole(null, null, AircraftIdentifiers.UNKNOWN), NOW_US);
+    strip.follow(track, track.lastUs());
+    if (track.state() == Track.State.LOST) {
+      strip.lose(null, NOW_US);
+    }
+    return new Match(track, IdentifierKind.CALLSIGN, 0, strip.toStrip());
   }
 
   /**
@@ -136,7 +146,7 @@ class WatchedNoticeTest {
   @Test
   void missingDataIsNeverReportedAsInside() {
     assertThat(evaluateConformance(0, Match.NONE).state()).isEqualTo(PlanAdherence.NO_TRACK);
-    assertThat(evaluateConformance(1, new Match(null, IdentifierKind.CALLSIGN, 2)).state())
+    assertThat(evaluateConformance(1, new Match(null, IdentifierKind.CALLSIGN, 2, null)).state())
         .isEqualTo(PlanAdherence.SEVERAL_TRACKS);
     assertThat(evaluateConformance(2, track(2, 0, null, Track.State.LIVE, false)).state())
         .isEqualTo(PlanAdherence.NO_HEIGHT);
@@ -145,11 +155,11 @@ class WatchedNoticeTest {
     ConformanceStatus withoutVolumes =
         watchedNotice.updateConformance(
             new OwnNotice(
-                TrackMatcherTest.notice(1, noticeState, NOW_US),
+                StripFixture.notice(1, noticeState, NOW_US),
                 AircraftIdentifiers.UNKNOWN,
                 List.of(),
                 List.of()),
-            new Match(liveTrack(4, 0), IdentifierKind.HAND, 0),
+            matchOf(liveTrack(4, 0)),
             new FlightCheckContext(ConformanceLimits.DEFAULT, 0, NOW_US + 4 * SECOND_US, 0));
     assertThat(withoutVolumes.state()).isEqualTo(PlanAdherence.NO_VOLUMES);
   }

@@ -2,6 +2,7 @@ package hotline.traffic.track;
 
 import hotline.traffic.report.AircraftStatus.Emergency;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,6 +101,21 @@ public record TrackAssessment(
    */
   public boolean isSlow() {
     return slowIntervalUs > 0;
+  }
+
+  /** Returns a copy for an aircraft that has also been shown under the given IDs. */
+  public TrackAssessment withMergedIds(List<String> further) {
+    return new TrackAssessment(
+        doubt,
+        delayUs,
+        address,
+        aliasOf,
+        Stream.concat(mergedIds.stream(), further.stream()).distinct().toList(),
+        alternatives,
+        qnhAltitude,
+        emergency,
+        resolutionAdvisory,
+        slowIntervalUs);
   }
 
   TrackAssessment withDoubt(Doubt reason) {

@@ -6,6 +6,7 @@ import hotline.api.view.Views;
 import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.safetynet.SafetyNet;
+import hotline.safetynet.flight.MemberNames;
 import hotline.simulator.Simulator;
 import hotline.text.Sentence;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +47,7 @@ public final class FeedReplay {
   private final Map<String, Long> rejects = new TreeMap<>();
   private final Options options;
   private final ReplayClock clock;
-  private final AssumedFlights ours;
+  private final Set<String> unseenNames = new LinkedHashSet<>();
   private final Runnable onUpdate;
   private final ReplayObserver observer;
   private final ReplayedEncounters encounters = new ReplayedEncounters();
@@ -57,11 +59,14 @@ public final class FeedReplay {
   private FeedReplay(RecordedInput first, Options options, ReplayReport report, Runnable onUpdate) {
     this.options = options;
     clock = new ReplayClock(first.timeUs());
-    ours = new AssumedFlights(options.ours());
+    for (String each : options.ours()) {
+      var _ = MemberNames.toIdentifiers(each.strip());
+      unseenNames.add(each.strip());
+    }
     kind = first.kind();
     observer = new ReplayObserver(report, this::formatTime);
     this.onUpdate = onUpdate;
-    node = new ReplayedNode(clock, options, ours.plans(), this::observe);
+    node = new ReplayedNode(clock, options, this::observe);
   }
 
   /** Plays a recording, shows its progress on {@code err}, and prints the result on {@code out}. */
@@ -101,7 +106,7 @@ public final class FeedReplay {
       // An unknown time has passed where recordings were joined, so every aircraft would seem to
       // jump.
       stopNode();
-      node = new ReplayedNode(clock, options, ours.plans(), this::observe);
+      node = new ReplayedNode(clock, options, this::observe);
       encounters.continueWith(node.net());
     }
     node.receive(input);
@@ -114,7 +119,13 @@ public final class FeedReplay {
       // A spreadsheet would read the sign of an elapsed time as the start of a formula.
       encounters.observe(net, () -> formatTime().replace("+", ""));
     }
-    ours.noteMatches(net.picture().flights());
+    net.strips()
+        .claims()
+        .forEach((role, claim) -> {
+          if (claim.aircraft().track() != null) {
+            unseenNames.remove(role.name());
+          }
+        });
     wasCrowded |= !net.picture().totals().isComplete();
     onUpdate.run();
   }
@@ -141,9 +152,8 @@ public final class FeedReplay {
     if (options.ours().isEmpty()) {
       notes.add("Some alarms concern only our own aircraft. Name them with --ours.");
     }
-    ours.unseenNames()
-        .forEach(
-            each -> notes.add("--ours " + each + " did not identify one aircraft at any time."));
+    unseenNames.forEach(
+        each -> notes.add("--ours " + each + " did not identify one aircraft at any time."));
     if (isCutOff) {
       notes.add("The compressed file is cut off. It was played as far as it can be read.");
     }

@@ -7,6 +7,7 @@ import hotline.node.feed.DroppedAircraft;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerEvent;
+import hotline.safetynet.danger.DangerKind;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.safetynet.picture.UnreliableTracks;
 import hotline.text.Sentence;
@@ -68,6 +69,7 @@ final class ReplayObserver {
             Sentence.of("todo.emergency", nameOf(each), emergency.describe()));
       }
     }
+    net.dangers().of(DangerKind.AIRCRAFT_LOSS, "").list().forEach(this::observeLoss);
     for (Views.Trouble each : warnings) {
       if (each.alarm() && isNew(each.code())) {
         sound("FEED_FAULT", List.of(), each.sentence());
@@ -106,6 +108,18 @@ final class ReplayObserver {
 
   private boolean isNew(Object key) {
     return sounding.add(key) && !sounded.contains(key);
+  }
+
+  private void observeLoss(Danger loss) {
+    String cause = Objects.requireNonNull(loss.facts().condition()).detail();
+    // A loss with a cause shares the sound of a failed feed or of a lost contact.
+    if (!loss.hasEnded()
+        && isNew(List.of(loss.kind(), loss.number(), loss.revision()))
+        && cause.isEmpty()) {
+      String words =
+          Sentence.of("todo.aircraft.lost", loss.facts().aircraft().getFirst().name()).toString();
+      sound("AIRCRAFT_LOST", loss.trackIds().toList(), words);
+    }
   }
 
   private void observeAlert(Danger alert) {

@@ -52,7 +52,8 @@ public final class ReplayedEncounters {
             WatchSettings.DEFAULT.jitterFt(),
             lookAheadS,
             ConformanceLimits.DEFAULT,
-            Map.of());
+            Map.of(),
+            List.of());
     LongConsumer update =
         atUs -> {
           net.update(

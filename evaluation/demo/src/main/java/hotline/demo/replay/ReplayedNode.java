@@ -32,7 +32,6 @@ final class ReplayedNode {
   ReplayedNode(
       ReplayClock clock,
       FeedReplay.Options options,
-      DeclaredPlans plans,
       BiConsumer<SafetyNet, List<Views.Trouble>> listener) {
     this.options = options;
     var warnings = new Warnings(clock, () -> {}, new Heartbeats(clock::nanoTime));
@@ -50,7 +49,13 @@ final class ReplayedNode {
               throw new IllegalStateException("a replay has no connector " + name);
             });
     traffic = new LiveTraffic(feeds, clock, clock, warnings, () -> {});
-    traffic.attach(_ -> plans, () -> listener.accept(traffic.net(), warnings.activeWarnings()));
+
+    traffic.attach(
+        _ -> DeclaredPlans.NONE,
+        () -> {
+          traffic.airfields().prepareFor(traffic.picture());
+          listener.accept(traffic.net(), warnings.activeWarnings());
+        });
   }
 
   /** Passes input to the feed of its kind, which begins with its first input. */
@@ -69,7 +74,7 @@ final class ReplayedNode {
               options.minima(),
               TrafficConfig.DEFAULT_JITTER_FT,
               options.lookAheadS(),
-              ConformanceConfig.DEFAULT));
+              ConformanceConfig.DEFAULT.withOurs(options.ours())));
     }
     Objects.requireNonNull(sessions.get(name)).onBytesReceived(input.bytes());
   }

@@ -5,6 +5,7 @@ import hotline.traffic.RecordedTrack;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,6 +42,9 @@ public final class DemoSky implements AutoCloseable {
   private final Thread sender =
       Thread.ofPlatform().daemon().name("sky").unstarted(this::sendReports);
   private volatile List<RecordedTrack> routineTracks = List.of();
+
+  /** The addresses of the latest reports, as the IDs of their tracks. */
+  private volatile Set<String> sending = Set.of();
 
   private DemoSky(Map<String, SimulatedAdsbReceiver> receiversByParty) {
     this.receiversByParty = receiversByParty;
@@ -103,6 +107,11 @@ public final class DemoSky implements AutoCloseable {
     addedByAddress.clear();
   }
 
+  /** Returns whether the aircraft of a track is still in the sky. */
+  boolean isSending(String trackId) {
+    return sending.contains(trackId.split("/", -1)[0]);
+  }
+
   private void sendReports() {
     try {
       while (true) {
@@ -118,18 +127,28 @@ public final class DemoSky implements AutoCloseable {
     long nowUs = SwissHours.toEpochMicros(now);
     long routineUs = startUs + Math.floorMod(nowUs - startUs, SwissHours.HOUR_US);
     StringBuilder lines = new StringBuilder();
+    Set<String> sent = new HashSet<>();
     for (int i = 0; i < routineTracks.size(); i++) {
+      int length = lines.length();
       SbsText.appendReport(routineTracks.get(i), ROUTINE_ADDRESS_BASE + i, routineUs, now, lines);
+      if (lines.length() > length) {
+        sent.add("%06x".formatted(ROUTINE_ADDRESS_BASE + i));
+      }
     }
     receiversByParty.forEach((party, receiver) -> {
       StringBuilder all = new StringBuilder(lines);
       addedByAddress.forEach((address, aircraft) -> {
+        int length = all.length();
         if (aircraft.seenBy().contains(party)) {
           SbsText.appendReport(aircraft.track(), address, nowUs, now, all);
+        }
+        if (all.length() > length) {
+          sent.add("%06x".formatted(address));
         }
       });
       receiver.send(all.toString());
     });
+    sending = sent;
   }
 
   @Override

@@ -4,7 +4,6 @@ import static hotline.simulator.sky.DoubtfulTrafficTest.MEETING;
 import static hotline.simulator.sky.DoubtfulTrafficTest.aircraft;
 import static hotline.simulator.sky.DoubtfulTrafficTest.displacedFrom;
 import static hotline.simulator.sky.DoubtfulTrafficTest.flight;
-import static hotline.simulator.sky.DoubtfulTrafficTest.itemsOf;
 import static hotline.simulator.sky.DoubtfulTrafficTest.sky;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -178,9 +177,15 @@ class SafetyNetCasesTest {
     try (var sky =
         sky(List.of(ours, bystander), Map.of(), flight("north", ours), flight("south", foe))) {
       sky.playUntil(90);
-      assertThat(itemsOf(sky, ItemKind.PROXIMITY_CONTACT_LOST))
-          .singleElement()
-          .matches(TodoItem::sounds);
+      // The warning and the aircraft's own loss have one cause, and so one sound.
+      assertThat(sky.northsList())
+          .filteredOn(each ->
+              each.kind() == ItemKind.PROXIMITY_CONTACT_LOST
+                  || each.kind() == ItemKind.OWN_AIRCRAFT_LOST)
+          .hasSize(2)
+          .allMatch(TodoItem::canBeAcknowledged)
+          .filteredOn(TodoItem::sounds)
+          .hasSize(1);
     }
   }
 

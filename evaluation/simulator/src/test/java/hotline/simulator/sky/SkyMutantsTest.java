@@ -7,7 +7,6 @@ import hotline.testkit.MutantLoader;
 import hotline.traffic.report.Quality;
 import hotline.traffic.track.IdentityMatcher;
 import hotline.traffic.track.Kinematics;
-import hotline.traffic.track.Track;
 import java.lang.reflect.Method;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,10 +64,6 @@ class SkyMutantsTest {
   /** The faulty methods that mutants call instead of the real ones. */
   public static final class Faults {
     private Faults() {}
-
-    public static boolean alwaysTooOld(Track track, long nowUs) {
-      return true;
-    }
 
     public static Quality withoutDelay(Quality quality, long delayUs) {
       return quality;

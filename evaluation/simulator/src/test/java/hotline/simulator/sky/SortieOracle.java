@@ -5,7 +5,7 @@ import hotline.api.query.LineApi;
 import hotline.api.query.TodoItem;
 import hotline.api.request.AlertRequest;
 import hotline.api.request.ProximityRequest;
-import hotline.api.view.ConformanceViews;
+import hotline.api.view.StripViews;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews;
@@ -181,8 +181,8 @@ final class SortieOracle {
         case ProximityViews.Warning warning ->
             intrudersOf(warning).forEach(id -> viewOf(id).sounding.add(Set.of(addressOf(id))));
         case UnreliableTraffic traffic -> traffic.affected().forEach(each -> name(each.id()));
-        case ConformanceViews.Flight flight when flight.aircraft() != null ->
-            name(flight.aircraft().id());
+        case StripViews.AircraftDanger danger ->
+            name(Objects.requireNonNull(danger.aircraft().track()));
         case null, default -> {
           if (item.kind() == ItemKind.RULE_FAILED) {
             throw new IllegalStateException("a part of the list failed: " + item.key());

@@ -291,6 +291,8 @@ final class AlarmReader {
   private static @Nullable Sentence summaryOf(TodoItem item) {
     return switch (item.kind()) {
       case UNRELIABLE_TRAFFIC -> Sentence.of("todo.unreliable.paged");
+      case OWN_AIRCRAFT_LOST -> Sentence.of("todo.aircraft.lost.paged");
+      case OWN_AIRCRAFT_ADVISORY -> Sentence.of("todo.aircraft.advisory.paged");
       case OWN_AIRCRAFT_EMERGENCY -> Sentence.of("todo.emergency.paged");
       default -> item.topic() == PagingTopic.FAULT ? item.title() : null;
     };

@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class OwnershipQuestions {
   private static final double NEAR_NM = 10;
   private static final int LISTED_MAX = 8;
+  private static final int UNSEEN_MAX = 100;
 
   /** How far a position is extrapolated to the time of a question. */
   private static final Duration AGE_MAX = Duration.ofMinutes(1);
@@ -162,10 +163,19 @@ public final class OwnershipQuestions {
             .limit(LISTED_MAX)
             .map(each -> describe(each.getValue(), each.getKey()))
             .toList(),
-        coverage.get().unseenFlights().stream()
-            .filter(FlightCoverage.ExpectedFlight::own)
-            .map(FlightCoverage.ExpectedFlight::name)
-            .toList());
+        unseenNames(picture));
+  }
+
+  /** Names our active flights and our flying aircraft that have no trusted position. */
+  private List<String> unseenNames(TrafficPicture picture) {
+    return Stream.concat(
+            coverage.get().unseenFlights().stream()
+                .filter(FlightCoverage.ExpectedFlight::own)
+                .map(FlightCoverage.ExpectedFlight::name),
+            picture.unseenAircraft().flatMap(each -> Stream.ofNullable(each.name())))
+        .distinct()
+        .limit(UNSEEN_MAX)
+        .toList();
   }
 
   private static Optional<Position> positionAt(TrafficViews.Track track, Duration afterPicture) {

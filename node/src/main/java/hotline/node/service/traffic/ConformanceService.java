@@ -11,6 +11,7 @@ import hotline.api.view.ConformanceState;
 import hotline.api.view.ConformanceViews;
 import hotline.api.view.MatchedBy;
 import hotline.api.view.NoticeStatus;
+import hotline.api.view.StripViews;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.line.base.EntityId;
 import hotline.line.notice.Notice;
@@ -33,7 +34,6 @@ import hotline.safetynet.flight.PlanAdherence;
 import hotline.text.Sentence;
 import hotline.traffic.track.Track;
 import java.io.IOException;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,6 +61,7 @@ public final class ConformanceService implements ConformanceApi {
   private final ChangeCounter changeCounter;
   private final Supplier<Storage> storage;
   private final SafetyNet net;
+  private final StripService strips;
 
   /**
    * Creates the service.
@@ -68,7 +69,9 @@ public final class ConformanceService implements ConformanceApi {
    * @param storage throws an exception while the record is unavailable. The views of the current
    *     flights do not use it
    */
-  public ConformanceService(WatchContext context, Supplier<Storage> storage, SafetyNet net) {
+  public ConformanceService(
+      WatchContext context, Supplier<Storage> storage, SafetyNet net, StripService strips) {
+    this.strips = strips;
     this.context = context;
     changeCounter = context.changes();
     this.storage = storage;
@@ -76,9 +79,23 @@ public final class ConformanceService implements ConformanceApi {
   }
 
   @Override
-  public Optional<Instant> declaredEnd(String entity) {
-    return NoticeService.findNotice(entity, context.notices()::find, List.of())
-        .map(each -> Micros.toInstant(each.endUs()));
+  public List<StripViews.AircraftStrip> strips() {
+    return strips.strips();
+  }
+
+  @Override
+  public List<StripViews.StripRelease> stripReleases() {
+    return strips.releases();
+  }
+
+  @Override
+  public List<StripViews.AircraftStrip> watchedAircraftOf(String flight) {
+    return strips.watchedAircraftOf(flight);
+  }
+
+  @Override
+  public StripViews.Attention stripsNeedingAttention() {
+    return strips.needingAttention();
   }
 
   @Override
@@ -167,7 +184,7 @@ public final class ConformanceService implements ConformanceApi {
         describeConformance(status, flights().formations().get(notice.entity())));
   }
 
-  private static Sentence describeConformance(
+  static Sentence describeConformance(
       ConformanceStatus status, @Nullable FormationStatus formation) {
     Fit.Outside deviation = status.fit();
     Sentence text =
@@ -262,7 +279,7 @@ public final class ConformanceService implements ConformanceApi {
           RefusalCodes.DISK, Sentence.of("conformance.reply.not-kept", Sentence.from(e)));
     }
     storage.get().publisher().refresh();
-    net.flightWatch().onMemberIdentified(member);
+    net.stripBoard().onIdentified(member);
     onJoined.accept(member, flight.getValue());
     changeCounter.increment();
     String name =
@@ -283,10 +300,18 @@ public final class ConformanceService implements ConformanceApi {
           AircraftIdentifiers.parse(
               request.callsign(), request.address(), request.squawk(), request.track());
       List<String> members = request.members();
+      boolean changesMembers =
+          members != null
+              && !MemberNames.parse(members).equals(store().membersOf(notice.get().entity()));
       if (members != null) {
         store().putMembers(notice.get().entity(), MemberNames.parse(members));
       }
+
       store().put(notice.get().entity(), identifiers);
+      // A request that only changes the members repeats the track, and is no new choice of it.
+      if (identifiers.track() != null && !changesMembers) {
+        net.stripBoard().onIdentified(identifiers.track());
+      }
     } catch (IllegalArgumentException e) {
       return Reply.refused(
           RefusalCodes.NOT_UNDERSTOOD, Sentence.of("conformance.reply.not-kept", Sentence.from(e)));

@@ -22,6 +22,7 @@ import hotline.node.feed.LiveTraffic;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
 import hotline.safetynet.flight.ConformanceStatus;
+import hotline.safetynet.flight.PlanAdherence;
 import hotline.safetynet.picture.TermsMinima;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.track.Track;
@@ -180,8 +181,9 @@ public final class FlightCoverageService {
     Set<EntityId> seen = new HashSet<>();
     for (ConformanceStatus status : picture.flights().statuses()) {
       Track track = status.track();
-      if (track != null
-          && (picture.sees(status) || (track.onGround() && track.state() == Track.State.LIVE))) {
+      if (picture.sees(status)
+          || status.state() == PlanAdherence.ON_GROUND
+          || (track != null && track.onGround() && track.state() == Track.State.LIVE)) {
         seen.add(status.notice().entity());
       }
     }

@@ -35,6 +35,7 @@ final class ScopeTable {
       /record/entries /record/entries/* /record/prove/* /unrecorded /unrecorded/*/statement
       /stick /stick/waiting /stick/brought /keys /keys/requests
       /feeds /traffic /unreliable-traffic /emergencies /tracks
+      /strips /strips/releases
       /conformance /proximity /proximity/exclusions /crossings /crossings/counts /crossings/late
       /boundary-switches /question-drafts /messages/*/own-aircraft /event-draft
       /encounters /encounters/csv

@@ -1,7 +1,7 @@
 package hotline.api.query;
 
 import hotline.api.view.ConformanceViews;
-import java.time.Instant;
+import hotline.api.view.StripViews;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,9 +38,22 @@ public interface ConformanceApi {
       summary = "The identifiers of the aircraft that flies one of this party's notices")
   Optional<ConformanceViews.FlownBy> aircraftIdentifiers(String notice);
 
+  /** Returns the strip of each of this party's aircraft, beginning with those that are not seen. */
+  @Query(
+      value = "/strips",
+      urgent = true,
+      summary = "This party's aircraft, each from take-off to landing")
+  List<StripViews.AircraftStrip> strips();
+
+  @Query(value = "/strips/releases", summary = "The latest releases of this party's aircraft")
+  List<StripViews.StripRelease> stripReleases();
+
   /**
-   * Returns the declared end of one of the current flights, even without the record. Only the
-   * node's own to-do list uses this method.
+   * Returns the aircraft of a flight that would stay watched after its end. Only the node's own
+   * pages use this method.
    */
-  Optional<Instant> declaredEnd(String entity);
+  List<StripViews.AircraftStrip> watchedAircraftOf(String flight);
+
+  /** Returns what the to-do list shows of the strips. Only the node's own list uses this method. */
+  StripViews.Attention stripsNeedingAttention();
 }

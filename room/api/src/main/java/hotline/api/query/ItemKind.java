@@ -27,12 +27,12 @@ import hotline.api.query.HealthApi.HealthCheck;
 import hotline.api.query.UnrecordedStatementApi.Unrecorded;
 import hotline.api.view.BoundaryViews;
 import hotline.api.view.CallViews.VoiceCall;
-import hotline.api.view.ConformanceViews.Flight;
 import hotline.api.view.ConformanceViews.Formation;
 import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.KeepOutViews.KeepOut;
 import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.PlanViews.OwnConflict;
+import hotline.api.view.StripViews;
 import hotline.api.view.Views.Offer;
 import hotline.api.view.Views.Outbox;
 import hotline.api.view.Views.PartyStatus;
@@ -40,7 +40,6 @@ import hotline.api.view.Views.Trouble;
 import hotline.api.view.traffic.FlightCoverage;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews.Warning;
-import hotline.api.view.traffic.TrafficViews;
 import hotline.api.view.traffic.TrafficViews.Alert;
 import hotline.api.view.traffic.UnreliableTraffic;
 
@@ -137,12 +136,42 @@ public enum ItemKind {
   /** A flight that its party has reported off its plan. This party's own flight is silent. */
   OFF_PLAN_FLIGHT(
       OffPlanFlight.class, PagingTopic.OFF_PLAN, STANDING, MAJOR, UNACCEPTED, CAUSE_GONE),
+  /** This party's aircraft that has vanished in flight. It ends with a sighting or a release. */
+  OWN_AIRCRAFT_LOST(
+      StripViews.AircraftDanger.class,
+      PagingTopic.OFF_PLAN,
+      STANDING,
+      MAJOR,
+      UNACCEPTED,
+      CAUSE_GONE),
   /** This party's aircraft that is outside its flight, and has not been reported so yet. */
   OWN_AIRCRAFT_OFF_PLAN(
-      Flight.class, PagingTopic.OFF_PLAN, STANDING, MAJOR, UNACCEPTED, CAUSE_GONE),
+      StripViews.AircraftDanger.class,
+      PagingTopic.OFF_PLAN,
+      STANDING,
+      MAJOR,
+      UNACCEPTED,
+      CAUSE_GONE),
+  /** This party's aircraft that reports a resolution advisory. This is silent during an alert. */
+  OWN_AIRCRAFT_ADVISORY(
+      StripViews.AircraftDanger.class, PagingTopic.OFF_PLAN, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),
+  /** The aircraft of an active flight that is flagged as on the ground, and has no position. */
+  OWN_AIRCRAFT_UNLOCATED(
+      StripViews.AircraftStrip.class, PagingTopic.OTHER, STANDING, MINOR, QUIET, CAUSE_GONE),
+  /** This party's aircraft that are presumed landed, or whose tracks ended with their routes. */
+  EXPECTED_LOSSES(
+      StripViews.ExpectedLosses.class, PagingTopic.OTHER, STANDING, MINOR, QUIET, CAUSE_GONE),
+  /** This party's flight that should be activated after a take-off, or ended after a landing. */
+  FLIGHT_STATE_DUE(
+      StripViews.AircraftStrip.class, PagingTopic.OTHER, STANDING, MINOR, QUIET, CAUSE_GONE),
   /** This party's aircraft that reports an emergency. */
   OWN_AIRCRAFT_EMERGENCY(
-      TrafficViews.Track.class, PagingTopic.OFF_PLAN, IMMEDIATE, MAJOR, UNACCEPTED, CAUSE_GONE),
+      StripViews.AircraftDanger.class,
+      PagingTopic.OFF_PLAN,
+      IMMEDIATE,
+      MAJOR,
+      UNACCEPTED,
+      CAUSE_GONE),
   /** This party's flight from which a member has split off. */
   FORMATION_SPLIT(Formation.class, PagingTopic.OTHER, STANDING, MINOR, QUIET, CAUSE_GONE),
   /** A flight that is activated outside its time. It sounds if other traffic is there soon. */

@@ -8,6 +8,7 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.MessageAlarm;
 import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.OpenItems.Flood;
+import hotline.api.view.StripViews;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews;
@@ -405,7 +406,9 @@ public record TodoItem(
 
   /** Returns whether this is a danger that a check of live traffic has found. */
   public boolean isDanger() {
-    return kind.topic == PagingTopic.TRAFFIC || kind.topic == PagingTopic.PROXIMITY;
+    return kind.topic == PagingTopic.TRAFFIC
+        || kind.topic == PagingTopic.PROXIMITY
+        || kind.subjectType == StripViews.AircraftDanger.class;
   }
 
   public boolean isConflict() {

@@ -10,6 +10,8 @@ public final class LiveTrafficRequests {
           AlertRequest.Nuisance.class,
           AlertRequest.Warn.class,
           ProximityRequest.Acknowledge.class,
+          StripRequest.Release.class,
+          StripRequest.ReleaseExpected.class,
           TrafficRequest.RunFeed.class);
 
   private LiveTrafficRequests() {}

@@ -25,6 +25,7 @@ public sealed interface Request
         RecordRequest,
         ReviewRequest,
         StatusRequest,
+        StripRequest,
         TermsRequest,
         ThirdPartyRequest,
         TodoRequest,

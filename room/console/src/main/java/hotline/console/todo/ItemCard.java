@@ -180,7 +180,15 @@ public final class ItemCard {
               page.noticeUrl(item.subjectAs(BoundaryViews.LateCrossing.class).entity()));
       case CONFLICT_BATCH -> Template.of("todo/conflicts", page);
       case OFF_PLAN_FLIGHT -> ofSubject(page, item, "todo/offPlan", "flight");
-      case OWN_AIRCRAFT_OFF_PLAN -> ofSubject(page, item, "todo/ownAircraft", "flight");
+      case OWN_AIRCRAFT_LOST,
+          OWN_AIRCRAFT_OFF_PLAN,
+          OWN_AIRCRAFT_EMERGENCY,
+          OWN_AIRCRAFT_ADVISORY ->
+          ofSubject(page, item, "todo/ownAircraft", "danger");
+      case OWN_AIRCRAFT_UNLOCATED ->
+          link(page, page.text("todo.aircraft.unlocated.why"), "/traffic#tsh");
+      case EXPECTED_LOSSES -> ofSubject(page, item, "todo/expectedLosses", "losses");
+      case FLIGHT_STATE_DUE -> ofSubject(page, item, "todo/flightState", "strip");
       case FORMATION_SPLIT -> {
         var formation = item.subjectAs(ConformanceViews.Formation.class);
         yield link(
@@ -206,7 +214,7 @@ public final class ItemCard {
                       ? "positions.to.why"
                       : "positions.from.why"),
               "/traffic#ps");
-      case OWN_AIRCRAFT_EMERGENCY -> link(page, page.text("todo.emergency.why"), "/traffic");
+
       case UNSEEN_FLIGHTS -> ofSubject(page, item, "todo/coverage", "coverage");
       case UNRELIABLE_TRAFFIC -> ofSubject(page, item, "todo/unreliable", "traffic");
       case UNDECLARED_FLIGHT -> ofSubject(page, item, "todo/undeclared", "flight");

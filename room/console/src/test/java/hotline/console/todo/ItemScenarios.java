@@ -15,27 +15,25 @@ import hotline.api.query.UnrecordedStatementApi;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.BoundaryViews;
 import hotline.api.view.CallViews;
-import hotline.api.view.ConformanceState;
-import hotline.api.view.ConformanceViews;
 import hotline.api.view.FlightViews;
 import hotline.api.view.KeepOutViews;
 import hotline.api.view.MessageAlarm;
 import hotline.api.view.MessagingViews;
-import hotline.api.view.NoticeStatus;
 import hotline.api.view.OfferState;
 import hotline.api.view.OpenItems;
 import hotline.api.view.PartyState;
 import hotline.api.view.PlanViews;
 import hotline.api.view.SequencerState;
+import hotline.api.view.StripViews;
 import hotline.api.view.TermsViews;
 import hotline.api.view.UnrecordedState;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
-import hotline.api.view.traffic.TrackEmergency;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.api.view.traffic.UnreliableTraffic;
+import hotline.console.SampleStrips;
 import hotline.console.Samples;
 import hotline.text.Sentence;
 import java.time.Instant;
@@ -145,10 +143,9 @@ final class ItemScenarios {
                   "alarm",
                   sample(BoundaryViews.TrackCrossing.class)));
       case LATE_CROSSING -> listing("lateCrossings", sample(BoundaryViews.LateCrossing.class));
-      case OWN_AIRCRAFT_EMERGENCY ->
-          listing(
-              "ownEmergencies",
-              sample(TrafficViews.Track.class, "emergency", TrackEmergency.GENERAL));
+      case OWN_AIRCRAFT_EMERGENCY -> aircraftDanger(StripViews.Concern.EMERGENCY);
+      case OWN_AIRCRAFT_LOST -> aircraftDanger(StripViews.Concern.LOSS);
+      case OWN_AIRCRAFT_ADVISORY -> aircraftDanger(StripViews.Concern.ADVISORY);
       case UNRELIABLE_TRAFFIC ->
           answering(
               "unreliableTraffic",
@@ -158,18 +155,7 @@ final class ItemScenarios {
                   List.of(sample(UnreliableTraffic.AffectedAircraft.class))));
       case OFF_PLAN_FLIGHT ->
           listing("offPlanFlights", sample(FlightAttentionApi.OffPlanFlight.class));
-      case OWN_AIRCRAFT_OFF_PLAN ->
-          answering(
-              "line",
-              warning(WarningKind.CONFORMANCE),
-              "conformance",
-              List.of(
-                  sample(
-                      ConformanceViews.Flight.class,
-                      "state",
-                      ConformanceState.OUTSIDE,
-                      "proposal",
-                      NoticeStatus.NONCONFORMING)));
+      case OWN_AIRCRAFT_OFF_PLAN -> aircraftDanger(StripViews.Concern.DEVIATION);
       case OUT_OF_TIME_FLIGHT ->
           listing(
               "outOfTimeFlights", sample(FlightAttentionApi.OutOfTimeFlight.class, "urgent", true));
@@ -204,6 +190,7 @@ final class ItemScenarios {
           answering("offPlanFlights", new IllegalStateException("a deliberate bug"));
       case NO_FEED_CONFIGURED -> listing("feeds");
       case KEEP_OUT, KEEP_OUTS_UNCHECKED, ACTIVE_CALL -> ALWAYS_QUIET;
+      case OWN_AIRCRAFT_UNLOCATED, EXPECTED_LOSSES, FLIGHT_STATE_DUE -> ALWAYS_QUIET;
       case POSITIONS_MISSING ->
           answering(
               "sharedTraffic",
@@ -268,6 +255,10 @@ final class ItemScenarios {
   private static Scenario alert(Object... components) {
     TrafficViews.Alert alert = sample(TrafficViews.Alert.class, components);
     return listing("alerts", alert);
+  }
+
+  private static Scenario aircraftDanger(StripViews.Concern concern) {
+    return answering("stripsNeedingAttention", SampleStrips.attentionFor(concern));
   }
 
   private static Scenario proximity(Object... components) {

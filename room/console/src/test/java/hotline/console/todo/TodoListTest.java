@@ -14,10 +14,12 @@ import hotline.api.query.TodoItem;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.PartyState;
+import hotline.api.view.StripViews;
 import hotline.api.view.Views;
 import hotline.console.ConsoleClient;
 import hotline.console.FakeLine;
 import hotline.console.SampleMessages;
+import hotline.console.SampleStrips;
 import hotline.console.Samples;
 import hotline.console.page.PageContext;
 import hotline.console.page.ScreenState;
@@ -385,7 +387,7 @@ class TodoListTest {
 
   @Test
   void ownAircraftOutsideItsFlightSoundsAndCanBeReportedFromItsCard() {
-    line.warnings.add(new Views.Trouble(Samples.NOW, "conformance", "Not flown as declared."));
+    line.stripsNeedingAttention = SampleStrips.attentionFor(StripViews.Concern.DEVIATION);
     assertThat(TodoList.of(contextForItem("")).items())
         .filteredOn(item -> item.kind() == ItemKind.OWN_AIRCRAFT_OFF_PLAN)
         .isNotEmpty()

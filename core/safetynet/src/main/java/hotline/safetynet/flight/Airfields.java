@@ -1,0 +1,16 @@
+package hotline.safetynet.flight;
+
+import hotline.airspace.Position;
+import java.util.OptionalInt;
+
+/** Knows where aircraft can land. An implementation must not block. */
+@FunctionalInterface
+public interface Airfields {
+  Airfields NONE = (_, _) -> OptionalInt.empty();
+
+  /**
+   * Returns the elevation in feet of an airfield within a distance of a position, or empty if there
+   * is none. An unknown elevation is 0, which errs towards an alarm.
+   */
+  OptionalInt elevationFtNear(Position position, double rangeNm);
+}

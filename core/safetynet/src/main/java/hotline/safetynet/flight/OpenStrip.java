@@ -1,0 +1,307 @@
+package hotline.safetynet.flight;
+
+import hotline.safetynet.flight.Strip.ExpectedLoss;
+import hotline.safetynet.flight.Strip.State;
+import hotline.traffic.track.Track;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state machine of one strip. Only what the feeds show changes the state; no flight does.
+ *
+ * <pre>
+ *   EXPECTED, LANDED   -- a track flies ------------&gt; AIRBORNE
+ *   AIRBORNE           -- its track is lost --------&gt; NOT_SEEN
+ *   NOT_SEEN           -- a succeeding track flies -&gt; AIRBORNE
+ *   AIRBORNE, NOT_SEEN -- slow and on the ground ---&gt; LANDED
+ * </pre>
+ *
+ * <p>This class is not thread-safe.
+ */
+final class OpenStrip {
+  // A radar may show a parked aircraft without the ground flag, so a take-off needs one of these.
+  private static final int FLYING_KNOTS = 45;
+  private static final int LIFT_OFF_CLIMB_FPM = 300;
+  private static final int LIFT_OFF_HEIGHT_FT = 300;
+  private static final double LIFT_OFF_DISTANCE_NM = 1.5;
+
+  private static final int FLOWN_MAX = 16;
+  private static final int FORMER_TRACKS_MAX = 4;
+
+  final long number;
+  final Set<AircraftRole> roles = new LinkedHashSet<>();
+
+  /** The latest tracks that the present one has succeeded, with the time of their last reports. */
+  final SequencedMap<String, Long> formerTracks = new LinkedHashMap<>();
+
+  private final SequencedSet<String> flown = new LinkedHashSet<>();
+  private State state = State.EXPECTED;
+  private long sinceUs;
+  private AircraftIdentifiers identifiers;
+  private @Nullable String flight;
+  private @Nullable IdentifierKind by;
+  private @Nullable LastSeen seen;
+  private @Nullable PositionFix ground;
+  private @Nullable PositionFix routeEnd;
+  private @Nullable ExpectedLoss expectedLoss;
+  private boolean isUnconfirmed;
+  private boolean isReleased;
+
+  // The remaining fields are not stored.
+  private @Nullable Track track;
+
+  private boolean isInContact;
+  private boolean hasActiveRole;
+
+  /** Opens an expected strip for the aircraft of a role, without giving it that role. */
+  OpenStrip(long number, AircraftRole role, long nowUs) {
+    this.number = number;
+    identifiers = role.identifiers();
+    flight = role.flight();
+    sinceUs = nowUs;
+  }
+
+  OpenStrip(Strip stored) {
+    number = stored.number();
+    state = stored.state();
+    sinceUs = stored.sinceUs();
+    identifiers = stored.identifiers();
+    flight = stored.flight();
+    roles.addAll(stored.roles());
+    flown.addAll(stored.flown());
+    by = stored.by();
+    seen = stored.seen();
+    ground = stored.ground();
+    routeEnd = stored.routeEnd();
+    expectedLoss = stored.expectedLoss();
+    isUnconfirmed = stored.isUnconfirmed();
+    isReleased = stored.isReleased();
+  }
+
+  /** Takes the aircraft's track of this update, which may be lost or missing. */
+  void follow(@Nullable Track next, long nowUs) {
+    track = next;
+    isInContact = next != null && TrackSuccession.isInContact(next, nowUs);
+    if (next == null || !TrackSuccession.isCurrent(next, nowUs)) {
+      return;
+    }
+    LastSeen before = seen;
+    noteFormerTrack(before, next.id());
+    LastSeen now = LastSeen.of(next, before);
+    seen = now;
+    isUnconfirmed =
+        next.address() == null
+            && !isIdentified(next)
+            && before != null
+            && (isUnconfirmed
+                || (before.squawk() != null && !before.squawk().equals(now.squawk())));
+    if (next.hasLanded()) {
+      ground = now.fix();
+      enter(state == State.EXPECTED ? state : State.LANDED, nowUs);
+    } else if (state != State.AIRBORNE && isFlying(next)) {
+      if (state != State.NOT_SEEN) {
+        flown.clear();
+        routeEnd = null;
+        ground = ground == null || !isNear(now.fix(), ground) ? ground : withHeightOf(ground, now);
+      }
+      enter(State.AIRBORNE, nowUs);
+    }
+  }
+
+  private void noteFormerTrack(@Nullable LastSeen former, String presentId) {
+    formerTracks.remove(presentId);
+    if (former != null && !former.track().equals(presentId)) {
+      formerTracks.putLast(former.track(), former.heardUs());
+    }
+    if (formerTracks.size() > FORMER_TRACKS_MAX) {
+      formerTracks.pollFirstEntry();
+    }
+  }
+
+  private boolean isIdentified(Track next) {
+    String callsign = TrackIndex.identifierOf(next, IdentifierKind.CALLSIGN);
+    return next.id().equals(identifiers.track())
+        || (callsign != null && callsign.equals(identifiers.callsign()))
+        || (next.squawk() != null && next.squawk().equals(identifiers.squawk()));
+  }
+
+  private static boolean isNear(@Nullable PositionFix one, PositionFix other) {
+    return one != null && one.distanceNm(other) <= LIFT_OFF_DISTANCE_NM;
+  }
+
+  /** Most feeds report no height on the ground, so the first one after lift-off stands for it. */
+  private static PositionFix withHeightOf(PositionFix place, LastSeen liftOff) {
+    return liftOff.fix() == null ? place : place.withHeight(liftOff.fix().heightFt());
+  }
+
+  private boolean isFlying(Track next) {
+    PositionFix fix = PositionFix.of(next);
+    if (next.onGround() || (fix == null && !next.hasHeight())) {
+      return false;
+    }
+    PositionFix parked = ground;
+    if (state == State.NOT_SEEN || parked == null) {
+      return true;
+    }
+    if (fix == null || fix.knots() == null) {
+      return next.hasHeight() || (fix != null && !isNear(fix, parked));
+    }
+    return fix.knots() >= FLYING_KNOTS
+        || Objects.requireNonNullElse(fix.climbFpm(), 0) >= LIFT_OFF_CLIMB_FPM
+        || !isNear(fix, parked)
+        || (fix.heightFt() != null
+            && parked.heightFt() != null
+            && fix.heightFt() - parked.heightFt() >= LIFT_OFF_HEIGHT_FT);
+  }
+
+  /** Notes that an airborne aircraft is no longer seen, and why that is expected, if it is. */
+  void lose(@Nullable ExpectedLoss reason, long nowUs) {
+    enter(State.NOT_SEEN, nowUs);
+    expectedLoss = reason;
+  }
+
+  private void enter(State next, long nowUs) {
+    if (next != state) {
+      state = next;
+      sinceUs = nowUs;
+      expectedLoss = null;
+    }
+  }
+
+  /**
+   * Notes what the aircraft's roles say now.
+   *
+   * @param main the role that names the aircraft, with its flight if it has one
+   * @param underWay the flights that the aircraft is flying if it is airborne
+   */
+  void assign(AircraftRole main, @Nullable OwnNotice mainFlight, List<String> underWay) {
+    identifiers = main.identifiers();
+    hasActiveRole = mainFlight != null && mainFlight.isFlying();
+    if (state == State.AIRBORNE) {
+      // A new flight renews the watch over a released aircraft.
+      isReleased &= !flown.addAll(underWay);
+      while (flown.size() > FLOWN_MAX) {
+        flown.removeFirst();
+      }
+    }
+    // An airborne aircraft keeps its ended flight until the next one is under way.
+    if (mainFlight != null
+        && (flight == null || !flown.contains(flight) || underWay.contains(mainFlight.id()))) {
+      flight = mainFlight.id();
+      routeEnd = mainFlight.routeEnd();
+    }
+  }
+
+  void unassign() {
+    hasActiveRole = false;
+  }
+
+  void matchedBy(IdentifierKind kind) {
+    by = by == null || kind.compareTo(by) < 0 ? kind : by;
+  }
+
+  /** Takes over another strip that has turned out to be the same aircraft. */
+  void absorb(OpenStrip other) {
+    if (track != null) {
+      noteFormerTrack(other.seen, track.id());
+    }
+    roles.addAll(other.roles);
+    flown.addAll(other.flown);
+    isReleased &= other.isReleased || !other.state.mayBeFlying();
+    if (other.by != null) {
+      matchedBy(other.by);
+    }
+  }
+
+  /** Returns the present and former tracks, unless another aircraft now has that ID. */
+  List<String> trackIds(TrackIndex index, long nowUs) {
+    LastSeen last = seen;
+    Track own = track;
+    return last == null
+        ? List.of()
+        : Stream.concat(
+                Stream.of(own == null ? null : own.id(), last.track()),
+                formerTracks.keySet().stream())
+            .flatMap(Stream::ofNullable)
+            .filter(id ->
+                (own != null && id.equals(own.id()))
+                    || id.equals(last.address())
+                    || index.find(IdentifierKind.HAND, id).stream()
+                        .noneMatch(each -> TrackSuccession.isCurrent(each, nowUs)))
+            .distinct()
+            .toList();
+  }
+
+  void release() {
+    isReleased = true;
+  }
+
+  boolean hasFlown(@Nullable String flightId) {
+    return flown.contains(flightId);
+  }
+
+  State state() {
+    return state;
+  }
+
+  long sinceUs() {
+    return sinceUs;
+  }
+
+  AircraftIdentifiers identifiers() {
+    return identifiers;
+  }
+
+  @Nullable IdentifierKind by() {
+    return by;
+  }
+
+  @Nullable LastSeen seen() {
+    return seen;
+  }
+
+  @Nullable Track track() {
+    return track;
+  }
+
+  boolean isInContact() {
+    return isInContact;
+  }
+
+  boolean hasActiveRole() {
+    return hasActiveRole;
+  }
+
+  boolean isExpectedLoss() {
+    return expectedLoss != null;
+  }
+
+  boolean isReleased() {
+    return isReleased;
+  }
+
+  Strip toStrip() {
+    return new Strip(
+        number,
+        state,
+        sinceUs,
+        identifiers,
+        flight,
+        List.copyOf(roles),
+        List.copyOf(flown),
+        by,
+        seen,
+        ground,
+        routeEnd,
+        expectedLoss,
+        isUnconfirmed,
+        isReleased);
+  }
+}

@@ -1,0 +1,105 @@
+package hotline.safetynet.flight;
+
+import hotline.safetynet.danger.Evidence;
+import hotline.traffic.track.Track;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The strips at one update, with their times on the clock of the tracks. This value alone says
+ * which tracks are ours.
+ *
+ * @param clockOffsetUs what must be added to a time on that clock to obtain UTC
+ * @param all the strips, the oldest first
+ * @param trackIds the tracks of our aircraft, and every other track that cannot be told from one
+ * @param claims what each role has found
+ * @param closed why each strip that an update has just closed is over
+ */
+public record Strips(
+    long clockOffsetUs,
+    List<Followed> all,
+    Set<String> trackIds,
+    Map<AircraftRole, Claim> claims,
+    Map<Long, Evidence> closed) {
+  public static final Strips NONE = new Strips(0, List.of(), Set.of(), Map.of(), Map.of());
+
+  /**
+   * A strip with its track, which may be lost, and is null if it has expired or never existed.
+   *
+   * @param formerIds the silent tracks that this one has succeeded
+   */
+  public record Followed(Strip strip, @Nullable Track track, List<String> formerIds) {}
+
+  /**
+   * The aircraft of a role.
+   *
+   * @param candidates the number of live tracks that the role's identifiers fit equally well
+   * @param trackIds the strip's tracks, and all others that the identifiers fit
+   */
+  public record Claim(Followed aircraft, int candidates, Set<String> trackIds) {}
+
+  /**
+   * Merges each former track of our aircraft into its successor, as the tracker does for tracks
+   * that overlap in time. Every check then follows the aircraft across the gap.
+   */
+  public List<Track> withSuccessions(List<Track> tracks) {
+    Map<String, List<String>> formerIdsById = new HashMap<>();
+    Set<String> succeeded = new HashSet<>();
+    for (Followed each : all) {
+      if (each.track() != null && !each.formerIds().isEmpty()) {
+        formerIdsById.put(each.track().id(), each.formerIds());
+        succeeded.addAll(each.formerIds());
+      }
+    }
+    return succeeded.isEmpty()
+        ? tracks
+        : tracks.stream()
+            .filter(each -> !succeeded.contains(each.id()) || formerIdsById.containsKey(each.id()))
+            .map(each -> {
+              List<String> formerIds = formerIdsById.get(each.id());
+              return formerIds == null
+                  ? each
+                  : each.withAssessment(each.assessment().withMergedIds(formerIds));
+            })
+            .toList();
+  }
+
+  /** Returns the tracks of the aircraft that still fly together after their flight has ended. */
+  List<Set<String>> endedFormations() {
+    Map<String, Set<String>> byFlight = new TreeMap<>();
+    for (Followed each : all) {
+      for (AircraftRole role : each.strip().roles()) {
+        if (each.track() != null && role.flight() != null && !claims.containsKey(role)) {
+          byFlight.computeIfAbsent(role.flight(), _ -> new HashSet<>()).add(each.track().id());
+        }
+      }
+    }
+    return byFlight.values().stream().filter(each -> each.size() > 1).toList();
+  }
+
+  /** Returns the live flights in which a strip has a role. */
+  public Stream<String> flightsOf(Strip strip) {
+    return strip.roles().stream()
+        .filter(claims::containsKey)
+        .flatMap(each -> Stream.ofNullable(each.flight()))
+        .distinct();
+  }
+
+  /**
+   * Returns a value that changes when a strip that has been seen opens, closes or changes its
+   * state.
+   */
+  public List<Object> summary() {
+    return all.stream()
+        .map(Followed::strip)
+        .filter(each -> each.seen() != null)
+        .<Object>map(each -> List.of(each.number(), each.state(), each.isReleased()))
+        .toList();
+  }
+}

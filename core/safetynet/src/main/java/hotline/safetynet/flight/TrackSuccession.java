@@ -1,0 +1,159 @@
+package hotline.safetynet.flight;
+
+import hotline.traffic.track.Track;
+import hotline.traffic.track.Tracks;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which track continues the aircraft of a strip, across feeds, gaps, new track numbers and
+ * restarts. A succeeding track shares an identifier with the aircraft, has no other address, and is
+ * at a position that the aircraft can have reached. Lost tracks succeed nothing.
+ */
+final class TrackSuccession {
+  /** How far apart two feeds may show one aircraft. */
+  private static final double FEED_DISAGREEMENT_NM = 2;
+
+  /** The aircraft may have been faster than it was ever seen to be. */
+  private static final double SPEED_FACTOR = 1.5;
+
+  private static final int SPEED_MARGIN_KNOTS = 100;
+  private static final int UNKNOWN_SPEED_KNOTS = 600;
+
+  /** How long a track that already has a strip may be taken for a copy of one that fell silent. */
+  private static final long COPY_GAP_MAX_US = 20_000_000;
+
+  /** Squawks are given to other aircraft within minutes, and call signs on the next day. */
+  private static final long SQUAWK_GAP_MAX_US = 600_000_000;
+
+  private static final long CALLSIGN_GAP_MAX_US = 43_200_000_000L;
+
+  private final TrackIndex index;
+  private final Set<String> followedIds;
+  private final Set<String> spentNumbers;
+  private final long nowUs;
+
+  /**
+   * Creates the rules for one update.
+   *
+   * @param followedIds the tracks that strips followed at the previous update
+   * @param spentNumbers the track numbers that no longer identify an aircraft
+   */
+  TrackSuccession(TrackIndex index, Set<String> followedIds, Set<String> spentNumbers, long nowUs) {
+    this.index = index;
+    this.followedIds = followedIds;
+    this.spentNumbers = spentNumbers;
+    this.nowUs = nowUs;
+  }
+
+  /** Returns whether a track is not lost, or is still heard without positions, as under jamming. */
+  static boolean isInContact(Track track, long nowUs) {
+    return track.state() != Track.State.LOST
+        || (nowUs - track.lastUs() <= Tracks.LOST_US
+            && track.lastUs() - track.placeUs() > Tracks.HELD_US);
+  }
+
+  /** Returns whether a track has reported as recently as its feed usually does. */
+  static boolean isCurrent(Track track, long nowUs) {
+    return track.state() == Track.State.LIVE
+        || (isInContact(track, nowUs) && nowUs - track.lastUs() <= Tracks.HELD_US);
+  }
+
+  /** Returns the track of a strip that has been seen, which may be lost, or null if it has none. */
+  @Nullable Track trackOf(OpenStrip strip, LastSeen seen) {
+    Track own = null;
+    for (Track each : index.find(IdentifierKind.HAND, seen.track())) {
+      if (continues(strip, seen, each) && (own == null || each.lastUs() > own.lastUs())) {
+        own = each;
+      }
+    }
+    Track successor = own != null && isCurrent(own, nowUs) ? null : successorOf(strip, seen);
+    return successor == null ? own : successor;
+  }
+
+  /**
+   * Returns whether a track with the strip's latest ID is still its aircraft. A track that jumps
+   * while it is followed remains so, because its doubt is reported separately.
+   */
+  private boolean continues(OpenStrip strip, LastSeen seen, Track track) {
+    if (track.lastUs() <= seen.heardUs()) {
+      return true;
+    }
+    if (seen.conflictsWith(track)) {
+      return false;
+    }
+    boolean isUnbroken = strip.isInContact();
+    return (isUnbroken && (track.address() != null || track.isDoubtful()))
+        || ((isUnbroken || track.lastUs() - seen.heardUs() <= Tracks.LOST_US)
+            && isReachable(seen, track));
+  }
+
+  /** Tries the identifiers from the strongest to the weakest. An ambiguous one decides nothing. */
+  private @Nullable Track successorOf(OpenStrip strip, LastSeen seen) {
+    long gapUs = nowUs - seen.heardUs();
+    for (IdentifierKind kind : IdentifierKind.values()) {
+      if ((kind == IdentifierKind.CALLSIGN && gapUs > CALLSIGN_GAP_MAX_US)
+          || (kind == IdentifierKind.SQUAWK && gapUs > SQUAWK_GAP_MAX_US && !strip.hasActiveRole())
+          || (kind == IdentifierKind.HAND && spentNumbers.contains(strip.identifiers().track()))) {
+        continue;
+      }
+      List<Track> entered = index.find(kind, strip.identifiers());
+      List<Track> learnt =
+          kind == IdentifierKind.HAND
+                  || (kind == IdentifierKind.SQUAWK && gapUs > SQUAWK_GAP_MAX_US)
+              ? List.of()
+              : index.find(kind, TrackIndex.identifierOf(seen, kind));
+      List<Track> found =
+          Stream.concat(entered.stream(), learnt.stream())
+              .filter(each -> isCurrent(each, nowUs) && !seen.conflictsWith(each))
+              .filter(each ->
+                  (followedIds.contains(each.id()) && !hasSameAddress(seen, each))
+                      ? entered.contains(each) && isCopy(seen, each)
+                      : isReachable(seen, each))
+              .distinct()
+              .toList();
+      if (!found.isEmpty()) {
+        return found.size() == 1 ? found.getFirst() : null;
+      }
+    }
+    return null;
+  }
+
+  private static boolean hasSameAddress(LastSeen seen, Track track) {
+    return seen.address() != null && seen.address().equals(track.address());
+  }
+
+  /** Without a position on either side, only the address can show that it is the same aircraft. */
+  private static boolean isReachable(LastSeen seen, Track track) {
+    PositionFix from = seen.fix();
+    PositionFix to = PositionFix.of(track);
+    if (from == null || to == null) {
+      return to != null || hasSameAddress(seen, track);
+    }
+    return isWithin(from, to, SPEED_FACTOR * speedKnots(from, to) + SPEED_MARGIN_KNOTS, track);
+  }
+
+  /** Returns whether a track flew beside the aircraft until that fell silent. */
+  private static boolean isCopy(LastSeen seen, Track track) {
+    PositionFix from = seen.fix();
+    PositionFix to = PositionFix.of(track);
+    return from != null
+        && to != null
+        && to.atUs() - from.atUs() <= COPY_GAP_MAX_US
+        && isWithin(from, to, speedKnots(from, to), track);
+  }
+
+  private static int speedKnots(PositionFix from, PositionFix to) {
+    return Math.max(
+        Objects.requireNonNullElse(from.knots(), UNKNOWN_SPEED_KNOTS),
+        Math.min(Objects.requireNonNullElse(to.knots(), UNKNOWN_SPEED_KNOTS), UNKNOWN_SPEED_KNOTS));
+  }
+
+  private static boolean isWithin(PositionFix from, PositionFix to, double knots, Track track) {
+    double hours = (Math.abs(to.atUs() - from.atUs()) + track.assessment().delayUs()) / 3_600e6;
+    return from.distanceNm(to) <= FEED_DISAGREEMENT_NM + knots * hours;
+  }
+}

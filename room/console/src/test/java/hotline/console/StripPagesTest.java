@@ -1,0 +1,58 @@
+package hotline.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.api.view.NoticeStatus;
+import hotline.api.view.StripViews;
+import hotline.api.view.StripViews.StripState;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests how the pages show the strips, and which presses they offer. */
+class StripPagesTest {
+  private final FakeLine line = new FakeLine();
+  private final ConsoleClient screen = new ConsoleClient(line);
+
+  @Test
+  void trafficPageOffersAReleaseOnlyForAnAircraftThatHasFlown() {
+    line.strips =
+        List.of(
+            SampleStrips.strip(1, StripState.NOT_SEEN, null),
+            SampleStrips.strip(2, StripState.LANDED, NoticeStatus.ENDED),
+            SampleStrips.strip(3, StripState.EXPECTED, null));
+
+    assertThat(screen.fetchHtml("/traffic"))
+        .containsSubsequence("Our aircraft", "HAWK1", "Not seen.", "/act/strips/release")
+        .containsSubsequence("HAWK2", "Landed.", "value=\"ENDED\"", "HAWK3", "Expected.")
+        .doesNotContain("name=\"strips\" value=\"3\"");
+  }
+
+  @Test
+  void endOfAFlightNamesEachAircraftThatWasNotSeenToLand() {
+    assertThat(screen.fetchHtml("/flights")).doesNotContain("end-and-release");
+
+    line.strips =
+        List.of(
+            SampleStrips.strip(1, StripState.AIRBORNE, null),
+            SampleStrips.strip(2, StripState.NOT_SEEN, null));
+
+    assertThat(screen.fetchHtml("/flights"))
+        .containsSubsequence("Not seen to land", "end-and-release", "name=\"strips\" value=\"2\"")
+        .containsSubsequence("End and release", "HAWK1, HAWK2");
+  }
+
+  @Test
+  void listOffersOnePressForAllExpectedLossesAndOneForALanding() {
+    line.stripsNeedingAttention =
+        new StripViews.Attention(
+            "north",
+            List.of(),
+            List.of(SampleStrips.strip(1, StripState.NOT_SEEN, null)),
+            List.of(SampleStrips.strip(2, StripState.LANDED, NoticeStatus.ENDED)),
+            List.of());
+
+    assertThat(screen.fetchHtml("/todo"))
+        .contains(
+            "/act/strips/release-expected", "Release all (1)", "has landed", "value=\"ENDED\"");
+  }
+}
