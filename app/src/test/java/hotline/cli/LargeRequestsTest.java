@@ -163,9 +163,10 @@ class LargeRequestsTest {
     String bundle = "incidents/" + openIncident() + "/bundle";
     data.submitFiller(north, 19_500 / SCALE, 16_000);
     TwoPartyLine.awaitConfirmed(line.northData);
-    awaitSuccess(bundle);
-    assertThat(load("bundle of large entries", _ -> north.get(bundle)).bytes())
-        .isGreaterThan(400_000_000 / SCALE);
+    // The entries of one such bundle fill the budget, so the other requests may be told to retry.
+    assertThat(sendConcurrently("bundle of large entries", _ -> north.get(bundle)))
+        .anyMatch(each -> each.status() == 200 && each.bytes() > 400_000_000 / SCALE)
+        .allMatch(each -> each.status() == 200 || each.start().contains("\"code\":\"busy\""));
     load("entries", _ -> north.get("record/entries?from=100&limit=1000"));
     load("tile of entries", i -> north.get("/peer/v1/record/tile/entries/00" + (i + 1)));
   }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * The share of the heap that one HTTP request holds. Request bodies, the preparation of exports and
@@ -20,7 +21,8 @@ import java.util.concurrent.TimeUnit;
  * <p>A request that calls {@link #reserveInTurn} is <em>large</em>. Large requests are prepared one
  * at a time, and are then sent concurrently. Other requests never wait for them.
  *
- * <p>An instance is confined to its thread.
+ * <p>A request can {@linkplain #carriedInto pass its share} to one task on another thread. If that
+ * task outlives the request, it reserves nothing further.
  */
 public final class RequestMemory implements AutoCloseable {
   private static final ThreadLocal<RequestMemory> CURRENT = new ThreadLocal<>();
@@ -38,9 +40,12 @@ public final class RequestMemory implements AutoCloseable {
   private final Budget budget;
   private Object user = "";
   private Runnable beforeWaiting = () -> {};
-  private long heldBytes;
-  private boolean isLarge;
-  private boolean hasTurn;
+
+  // The budget's lock guards changes of these fields.
+  private volatile long heldBytes;
+  private volatile boolean isLarge;
+  private volatile boolean hasTurn;
+  private volatile boolean isClosed;
 
   /** The memory and the turn that all requests share. This class is thread-safe. */
   public static final class Budget {
@@ -77,6 +82,19 @@ public final class RequestMemory implements AutoCloseable {
     return memory;
   }
 
+  /** Returns a task that draws on the current request's share, whichever thread runs it. */
+  public static <T> Supplier<T> carriedInto(Supplier<T> task) {
+    RequestMemory memory = current();
+    return () -> {
+      CURRENT.set(memory);
+      try {
+        return task.get();
+      } finally {
+        CURRENT.remove();
+      }
+    };
+  }
+
   /** Returns the share of the request that the current thread serves. */
   public static RequestMemory current() {
     return Objects.requireNonNull(CURRENT.get(), "this thread serves no request");
@@ -92,7 +110,7 @@ public final class RequestMemory implements AutoCloseable {
    */
   public static void reserveInTurn(long bytes) {
     RequestMemory memory = CURRENT.get();
-    if (memory != null) {
+    if (memory != null && !memory.isClosed) {
       try {
         memory.awaitTurnAndMemory(bytes);
       } catch (InterruptedException e) {
@@ -135,6 +153,9 @@ public final class RequestMemory implements AutoCloseable {
     }
     long overdraft = bytes <= MODEST_SHARE_BYTES_MAX ? budget.totalBytes / OVERDRAFT_DIVISOR : 0;
     synchronized (budget) {
+      if (isClosed) {
+        return true;
+      }
       long used = budget.usedBytes - heldBytes + bytes;
       if (bytes < heldBytes) {
         budget.notifyAll();
@@ -142,8 +163,8 @@ public final class RequestMemory implements AutoCloseable {
         return false;
       }
       budget.usedBytes = used;
+      heldBytes = bytes;
     }
-    heldBytes = bytes;
     return true;
   }
 
@@ -156,6 +177,9 @@ public final class RequestMemory implements AutoCloseable {
       hasTurn = budget.turn.tryAcquire(budget.timeout.toNanos(), TimeUnit.NANOSECONDS);
       if (!hasTurn) {
         throw busyException();
+      }
+      if (isClosed) {
+        endTurn();
       }
     }
     synchronized (budget) {
@@ -171,7 +195,7 @@ public final class RequestMemory implements AutoCloseable {
 
   private void admitAsLarge() {
     synchronized (budget) {
-      if (!isLarge) {
+      if (!isLarge && !isClosed) {
         List<Object> users = budget.largeRequestUsers;
         if (users.size() >= LARGE_REQUESTS_MAX
             || Collections.frequency(users, user) >= LARGE_REQUESTS_PER_USER_MAX) {
@@ -189,20 +213,23 @@ public final class RequestMemory implements AutoCloseable {
 
   /** Lets the next large request begin, because this one only has to be sent. */
   public void endTurn() {
-    if (hasTurn) {
-      hasTurn = false;
-      budget.turn.release();
+    synchronized (budget) {
+      if (hasTurn) {
+        hasTurn = false;
+        budget.turn.release();
+      }
     }
   }
 
   /** Returns everything that the request holds. It may be called more than once. */
   @Override
   public void close() {
-    boolean _ = tryResize(0);
-    endTurn();
-    if (isLarge) {
-      isLarge = false;
-      synchronized (budget) {
+    synchronized (budget) {
+      boolean _ = tryResize(0);
+      isClosed = true;
+      endTurn();
+      if (isLarge) {
+        isLarge = false;
         budget.largeRequestUsers.remove(user);
       }
     }

@@ -2,16 +2,20 @@ package hotline.node.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -111,5 +115,26 @@ class RequestMemoryTest {
     assertThat(new Request("d").prepareAndSend(0)).isEqualTo("busy");
     assertThat(requests.getFirst().run(RequestMemory::close)).isEqualTo("ok");
     assertThat(new Request("d").prepareAndSend(0)).isEqualTo("ok");
+  }
+
+  @Test
+  void taskOnAnotherThreadDrawsOnItsRequestUntilThatEnds() {
+    var reservation = new AtomicReference<Supplier<Boolean>>();
+    Request page = new Request("a");
+    var _ =
+        page.run(_ ->
+            reservation.set(
+                RequestMemory.carriedInto(() -> {
+                  RequestMemory.reserveInTurn(60 * MIB);
+                  return true;
+                })));
+    Supplier<Boolean> task = Objects.requireNonNull(reservation.get());
+
+    assertThat(CompletableFuture.supplyAsync(task).join()).isTrue();
+    assertThat(new Request("b").prepareAndSend(MIB)).isEqualTo(RefusalCodes.BUSY);
+
+    assertThat(page.run(RequestMemory::close)).isEqualTo("ok");
+    assertThat(CompletableFuture.supplyAsync(task).join()).isTrue();
+    assertThat(new Request("c").prepareAndSend(60 * MIB)).isEqualTo("ok");
   }
 }

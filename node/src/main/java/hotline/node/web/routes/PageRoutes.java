@@ -8,6 +8,7 @@ import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
 import hotline.api.request.Right;
 import hotline.api.view.Content;
+import hotline.node.base.RequestMemory;
 import hotline.node.web.auth.AccessGuard;
 import hotline.node.web.auth.Sessions;
 import hotline.node.web.auth.VisitorLookup;
@@ -317,7 +318,8 @@ public final class PageRoutes {
    */
   private WebResponse renderUnlessRecordStalls(Sessions.Session session, Pages.Request page) {
     if (line.urgentOnly().isEmpty()) {
-      var rendering = new BackgroundQuery<>(() -> renderPage(session, page));
+      var rendering =
+          new BackgroundQuery<>(RequestMemory.carriedInto(() -> renderPage(session, page)));
       try {
         while (line.urgentOnly().isEmpty()) {
           Optional<WebResponse> response = rendering.await(STALL_POLL_INTERVAL);

@@ -3,6 +3,7 @@ package hotline.node.web.routes;
 import hotline.api.RefusalCodes;
 import hotline.api.auth.Visitor;
 import hotline.api.query.LineApi;
+import hotline.node.base.RequestMemory;
 import hotline.node.officer.SignedAction;
 import hotline.node.officer.SignedActions;
 import hotline.node.web.auth.Sessions;
@@ -57,7 +58,9 @@ public final class SignedForms {
             ? findEnrolledOfficerKey(visitor, PageRoutes.singleFieldValue(fields, "with"))
             : null;
     SignedAction<WebResponse> signedAction =
-        session.recentSignedActions().startIfAbsent(name, request.path(), key, action);
+        session
+            .recentSignedActions()
+            .startIfAbsent(name, request.path(), key, RequestMemory.carriedInto(action));
     if (!signedAction.formUrl().equals(request.path())) {
       throw Problem.newException(
           409, RefusalCodes.DRAFT_OF_ANOTHER_FORM, "Reload the page and try again.");
