@@ -82,7 +82,7 @@ final class LargeData {
       var centre = new Position((30 + 3L * i) * 1_000_000_000, 10_000_000_000L);
       extents.add(
           new Extent(
-              Cells.covering(new Circle(centre, 150_000_000), 10, isLargest ? 32 : 4),
+              Cells.covering(new Circle(centre, 150_000_000), 10, isLargest ? 32 : 6),
               new HeightBand(Datum.STANDARD_PRESSURE, 1_000, 2_000),
               new TimeInterval(startUs + i * MINUTE_US, startUs + 600 * MINUTE_US)));
     }
