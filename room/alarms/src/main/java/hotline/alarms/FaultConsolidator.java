@@ -89,7 +89,8 @@ final class FaultConsolidator {
           || (cause != null && !representativeOf(cause, losses).equals(item.key()))) {
         result.add(item.withState(State.QUIET));
       } else if (isLoss(item)) {
-        result.add(withLoss(withBreakdown(cause == null ? item : item.withKey("cause:" + cause))));
+        result.add(
+            withLoss(withBreakdown(cause == null ? item : item.withKey("cause:" + cause)), items));
       } else {
         result.add(item);
       }
@@ -214,7 +215,7 @@ final class FaultConsolidator {
     return items.stream().anyMatch(item -> kinds.contains(kindOf(item)));
   }
 
-  private TodoItem withLoss(TodoItem item) {
+  private TodoItem withLoss(TodoItem item, List<TodoItem> all) {
     if (item.kind() == ItemKind.RULE_FAILED) {
       return item;
     }
@@ -227,7 +228,7 @@ final class FaultConsolidator {
             ? Sentence.of("todo.loss.others")
             : parties.stream().map(TitleNames::party).toList();
     return item.withTitle(
-        WarningTitles.withLoss(item.title(), ItemConsequences.lossOf(item), whom));
+        WarningTitles.withLoss(item.title(), ItemConsequences.lossOf(item, all), whom));
   }
 
   private List<String> otherParties() {

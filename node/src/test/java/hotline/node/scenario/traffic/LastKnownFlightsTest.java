@@ -85,6 +85,8 @@ class LastKnownFlightsTest extends SharingScenario {
     }
     try {
       line.waitUntil(() -> usesLastKnownFlights(node.api()), "the list reports the outage");
+      assertThat(list(node.api()))
+          .noneMatch(each -> each.title().toString().contains("traffic are not being checked"));
     } catch (AssertionError e) {
       end.close();
       throw e;

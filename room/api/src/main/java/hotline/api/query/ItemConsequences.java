@@ -2,8 +2,10 @@ package hotline.api.query;
 
 import hotline.api.alarm.Consequence;
 import hotline.api.alarm.LostFunction;
+import hotline.api.alarm.WarningKind;
 import hotline.api.query.HealthApi.HealthCheck;
 import hotline.api.view.Views;
+import java.util.List;
 
 /** Determines the {@link Consequence} of the to-do items that report faults. */
 public final class ItemConsequences {
@@ -39,5 +41,20 @@ public final class ItemConsequences {
   /** Returns what an item reports as lost now. Acknowledging the item does not change this. */
   public static LostFunction lossOf(TodoItem item) {
     return item.state() == TodoItem.State.QUIET ? LostFunction.NOTHING : of(item).loss();
+  }
+
+  /**
+   * Returns what an item reports as lost, given the whole list. A closed record does not stop the
+   * traffic alerts if they continue with the last known flights.
+   */
+  public static LostFunction lossOf(TodoItem item, List<TodoItem> all) {
+    LostFunction loss = lossOf(item);
+    return loss == LostFunction.CONFLICT_CHECK_AND_TRAFFIC_ALERTS
+            && all.stream()
+                .anyMatch(each ->
+                    each.subject() instanceof Views.Trouble warning
+                        && warning.id().kind() == WarningKind.LAST_KNOWN_FLIGHTS)
+        ? LostFunction.CONFLICT_CHECK
+        : loss;
   }
 }

@@ -32,7 +32,7 @@ public final class LineWarnings {
   public static List<LostFunction> lossesOf(List<TodoItem> items) {
     return items.stream()
         .filter(item -> !(item.subject() instanceof Views.Trouble each && isUnreachable(each)))
-        .map(ItemConsequences::lossOf)
+        .map(item -> ItemConsequences.lossOf(item, items))
         .filter(loss -> loss != LostFunction.NOTHING)
         .distinct()
         .sorted()
