@@ -9,6 +9,7 @@ import hotline.api.query.NodeQueries;
 import hotline.api.request.RecordRequest;
 import hotline.api.view.LineMode;
 import hotline.api.view.Views;
+import hotline.line.LineState;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.base.Warnings;
@@ -174,7 +175,8 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
    * the terms.
    */
   private List<Views.Trouble> missedLineCheckAlarms() {
-    Optional<Terms> terms = context.terms();
+    // A placeholder knows the last terms but no history, so it would compute another deadline.
+    Optional<Terms> terms = context.read(LineState::terms);
     if (terms.isEmpty()) {
       return List.of();
     }

@@ -1,5 +1,6 @@
 package hotline.node.service;
 
+import hotline.api.RecordUnavailableException;
 import hotline.api.Reply;
 import hotline.api.alarm.WarningKind;
 import hotline.api.query.LineQueries;
@@ -24,7 +25,6 @@ import hotline.node.service.record.RecordService;
 import hotline.node.service.status.StatusService;
 import hotline.text.Sentence;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -64,7 +64,9 @@ public final class UrgentOnlyService implements LineQueries.WatchQueries {
             context.urgent(),
             messageViews,
             watches,
-            _ -> Optional.empty());
+            _ -> {
+              throw new RecordUnavailableException(unavailableReasonSupplier.get());
+            });
     excludedNoticeViews = new ExcludedNoticeViews(context);
     health = HealthService.withoutRecord(context);
     lineSummary =

@@ -30,7 +30,6 @@ import hotline.text.Sentence;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -55,7 +54,7 @@ public final class MessageService {
   private final WatchService watchService;
   private final DeliveryReport deliveryReport;
   private final OwnStops ownStops;
-  private final Function<String, Optional<NoticeRef>> noticeLookup;
+  private final NamedFlights namedFlights;
 
   /** Creates the service. {@code noticeLookup} looks up a notice by ID or reference. */
   public MessageService(
@@ -71,7 +70,7 @@ public final class MessageService {
 
     this.messageViews = messageViews;
     this.watchService = watchService;
-    this.noticeLookup = noticeLookup;
+    namedFlights = new NamedFlights(noticeLookup, threads);
     ownStops = new OwnStops(context, messageViews);
     deliveryReport = new DeliveryReport(context, threads, changeCounter, urgentLane, messageViews);
   }
@@ -113,7 +112,8 @@ public final class MessageService {
       if (kind.allowedLanes() == Kind.Lanes.URGENT) {
         return sendUrgent(kind, to, request);
       }
-      MessageBody.Message body = buildMessageBody(kind, to, request);
+      MessageBody.Message body =
+          buildMessageBody(kind, to, request, namedFlights.find(request.notices()));
       return context.terms().isEmpty()
           ? StatementService.refused(Refusals.NO_TERMS)
           : context.statements().submit(body);
@@ -127,33 +127,34 @@ public final class MessageService {
   /**
    * Sends an urgent message. If any address is unknown, the intended party cannot be identified, so
    * the message is signed without addresses. Nodes of every version then treat it as addressed to
-   * everyone.
+   * everyone. If the record cannot be read, the message is sent without the flights that it names.
    */
   private Reply sendUrgent(Kind kind, List<Address> to, MessageRequest.Send request) {
     List<Address> unknown =
         context.keyring().resolveAddressees(context.party(), to, Lane.URGENT).unknown();
-    Reply reply =
-        context
-            .statements()
-            .submitUrgent(buildMessageBody(kind, unknown.isEmpty() ? to : List.of(), request));
-    if (unknown.isEmpty() || !reply.done()) {
-      return reply;
+    Optional<List<NoticeRef>> flights = namedFlights.findPromptly(request.notices());
+    MessageBody.Message body =
+        buildMessageBody(
+            kind, unknown.isEmpty() ? to : List.of(), request, flights.orElse(List.of()));
+    Reply reply = context.statements().submitUrgent(body);
+
+    if (!unknown.isEmpty()) {
+      List<String> names = unknown.stream().map(MessageViewBuilder::formatAddress).toList();
+      reply = withRemark(reply, Sentence.of("message.report.misaddressed", names));
     }
-    List<String> names = unknown.stream().map(MessageViewBuilder::formatAddress).toList();
-    return reply.withState(
-        reply.state(),
-        reply.sentence().followedBy(Sentence.of("message.report.misaddressed", names)));
+    return flights.isEmpty()
+        ? withRemark(reply, Sentence.of("message.report.without-flights"))
+        : reply;
+  }
+
+  private static Reply withRemark(Reply reply, Sentence remark) {
+    return reply.done()
+        ? reply.withState(reply.state(), reply.sentence().followedBy(remark))
+        : reply;
   }
 
   private MessageBody.Message buildMessageBody(
-      Kind kind, List<Address> to, MessageRequest.Send request) {
-    List<NoticeRef> noticeRefs = new ArrayList<>();
-    for (String notice : request.notices()) {
-      noticeRefs.add(
-          noticeLookup
-              .apply(notice)
-              .orElseThrow(() -> new BadInput("message.refused.unknown-notice", notice)));
-    }
+      Kind kind, List<Address> to, MessageRequest.Send request, List<NoticeRef> noticeRefs) {
     return new MessageBody.Message(
         kind,
         to,
