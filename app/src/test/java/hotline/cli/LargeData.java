@@ -20,6 +20,7 @@ import hotline.node.encounter.EncounterStore;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
 import hotline.node.peer.StatementBatch;
+import hotline.node.stick.OfflineTransferFile;
 import hotline.node.store.NodeDatabase;
 import hotline.record.cbor.CborMap;
 import hotline.record.merkle.Hash;
@@ -126,6 +127,24 @@ final class LargeData {
         waiting.subList(0, batch.size()).clear();
       }
     }
+  }
+
+  /** Returns a file for offline transfer that South has filled with statements. */
+  byte[] packFullTransferFile(HeavyClient north) throws Exception {
+    JsonNode record = north.getJson("line").get("record");
+    var basis = new Basis(record.get("size").asLong(), hashOf(record.get("root")));
+    Hash terms = hashOf(north.getJson("terms").get(0).get("hash"));
+    Chain chain = newChain(Lane.ROUTINE);
+    Body begin = new ChainBody.Begin(List.of(), Optional.empty());
+    List<Statement> all =
+        new ArrayList<>(List.of(sign(chain, 0, null, null, null, begin.kind(), begin.content())));
+    CborMap filler = CborMap.builder().put(0, new byte[2_000]).build();
+    for (int i = 1; i < 600; i++) {
+      all.add(sign(chain, i, all.getLast().id(), basis, terms, Kind.NOTICE, filler));
+    }
+    return OfflineTransferFile.packIntoFiles(lineId, "south", Instant.now(), all)
+        .getFirst()
+        .bytes();
   }
 
   private static Hash hashOf(JsonNode hex) {

@@ -211,6 +211,15 @@ class LargeRequestsTest {
   }
 
   @Test
+  void fullFileForOfflineTransferIsImported() throws Exception {
+    startNorth();
+    byte[] file = data.packFullTransferFile(north);
+
+    assertThat(file.length).isGreaterThan(1_000_000);
+    load("offline transfer, full", _ -> north.post("stick", BodyPublishers.ofByteArray(file)));
+  }
+
+  @Test
   void filesAreImported() throws Exception {
     startNorth();
     String feature =

@@ -6,6 +6,7 @@ import hotline.api.view.Views;
 import hotline.line.body.Body;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
+import hotline.node.base.Loop;
 import hotline.node.base.Micros;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
@@ -61,6 +62,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class UrgentLane implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(UrgentLane.class);
+
+  private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(5);
 
   /** The error code that tells a peer that its statement was received but is not yet durable. */
   static final String NOT_DURABLE_ERROR_CODE = "disk";
@@ -164,6 +167,10 @@ public final class UrgentLane implements Closeable {
   private final PeerTransport transport;
   private final List<UrgentSender> senders = new CopyOnWriteArrayList<>();
   private final UrgentRecorder recorder;
+
+  /** A loop apart from that of the recorder, which waits for the record. */
+  private final Loop maintenance;
+
   private volatile boolean writeFailed;
 
   /** Whether the background loop must look for received messages that lack a DELIVERED receipt. */
@@ -209,8 +216,8 @@ public final class UrgentLane implements Closeable {
     for (String peer : identity.peers()) {
       senders.add(new UrgentSender(peer, store, transport, clock, context, openAlarms));
     }
-    this.recorder =
-        new UrgentRecorder(identity, store, submitter, context, this::performMaintenance);
+    this.recorder = new UrgentRecorder(identity, store, submitter, context);
+    this.maintenance = context.threads().newLoop("urgent maintenance", this::performMaintenance);
     for (Statement each : store.ownStatements()) {
       if (decodeUrgentBody(each).orElse(null)
           instanceof MessageBody.Delivered(StatementId message)) {
@@ -286,6 +293,7 @@ public final class UrgentLane implements Closeable {
     }
     senders.forEach(UrgentSender::start);
     recorder.start();
+    maintenance.start();
     sendMissingReceipts();
   }
 
@@ -352,8 +360,13 @@ public final class UrgentLane implements Closeable {
     if (!durable) {
       onWriteFailed();
     }
-    recorder.wake();
+    wakeLoops();
     return new SendResult(statement, durable);
+  }
+
+  private void wakeLoops() {
+    maintenance.wake();
+    recorder.wake();
   }
 
   private void onWriteFailed() {
@@ -368,7 +381,7 @@ public final class UrgentLane implements Closeable {
   }
 
   /** Compacts the file, retries failed writes, and attends to the alarms and receipts now due. */
-  private void performMaintenance() {
+  private Duration performMaintenance() {
     unusableStatements.soundDeferred(clock.instant());
     store.compactIfNeeded();
     if (writeFailed) {
@@ -380,6 +393,7 @@ public final class UrgentLane implements Closeable {
     if (lateMessagesNeedReview.getAndSet(false)) {
       reviewLateMessages();
     }
+    return MAINTENANCE_INTERVAL;
   }
 
   /**
@@ -388,7 +402,7 @@ public final class UrgentLane implements Closeable {
    */
   public void onPeerClockFurtherBehind() {
     lateMessagesNeedReview.set(true);
-    recorder.wake();
+    wakeLoops();
   }
 
   /**
@@ -503,7 +517,7 @@ public final class UrgentLane implements Closeable {
       onWriteFailed();
     }
     if (isNew && !arrivedViaRecord) {
-      recorder.wake();
+      wakeLoops();
     }
     return durable;
   }
@@ -582,7 +596,7 @@ public final class UrgentLane implements Closeable {
   /** Retries all pending deliveries at once, because a connection may have been restored. */
   public void retryDeliveriesNow() {
     senders.forEach(UrgentSender::wake);
-    recorder.wake();
+    wakeLoops();
   }
 
   /**
@@ -603,6 +617,7 @@ public final class UrgentLane implements Closeable {
   public void close() throws IOException {
     senders.forEach(UrgentSender::close);
     recorder.close();
+    maintenance.close();
     store.close();
   }
 }

@@ -42,22 +42,20 @@ final class UrgentRecorder implements Closeable {
   private final UrgentStore store;
   private final Submitter submitter;
   private final UrgentLane.LaneContext context;
-  private final Runnable maintenanceTask;
+
   private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
   private final Loop loop;
 
   /** The monotonic time at which each statement was last submitted. Accessed only by the loop. */
   private final Map<StatementId, Long> lastSubmittedNsByStatement = new HashMap<>();
 
-  /** Creates a recorder that also runs {@code maintenanceTask} in each iteration of its loop. */
   UrgentRecorder(
       UrgentLane.Identity identity,
       UrgentStore store,
       Submitter submitter,
-      UrgentLane.LaneContext context,
-      Runnable maintenanceTask) {
+      UrgentLane.LaneContext context) {
     this.identity = identity;
-    this.maintenanceTask = maintenanceTask;
+
     this.store = store;
     this.submitter = submitter;
     this.context = context;
@@ -73,7 +71,7 @@ final class UrgentRecorder implements Closeable {
   }
 
   private Duration submitUnrecorded() {
-    maintenanceTask.run();
+
     if (!context.hasTerms()) {
       return IDLE_POLL_INTERVAL;
     }

@@ -81,7 +81,7 @@ class UrgentRecorderTest {
                 Instant.EPOCH,
                 context.warnings(),
                 new DiskThread("test", Duration.ZERO));
-        UrgentRecorder recorder = new UrgentRecorder(self, store, host, context, () -> {})) {
+        UrgentRecorder recorder = new UrgentRecorder(self, store, host, context)) {
       store.addOwnStatement(stop);
       assertThat(store.awaitDurable(stop.id())).isTrue();
       recorder.start();

@@ -15,6 +15,7 @@ import hotline.line.message.KeepOutText;
 import hotline.line.message.MessageMeaning;
 import hotline.line.rule.Refusals;
 import hotline.node.base.ChangeCounter;
+import hotline.node.base.DiskThread;
 import hotline.node.base.Micros;
 import hotline.node.base.Threads;
 import hotline.node.service.common.InputParser;
@@ -49,6 +50,7 @@ public final class MessageService {
 
   private final SigningContext context;
   private final Threads threads;
+  private final DiskThread floodReader;
 
   private final MessageViews messageViews;
   private final WatchService watchService;
@@ -67,6 +69,8 @@ public final class MessageService {
       Function<String, Optional<NoticeRef>> noticeLookup) {
     this.context = context;
     this.threads = threads;
+    floodReader =
+        new DiskThread("flood", threads.allowedBlockingTime(FLOOD_ACKNOWLEDGEMENT_TIMEOUT));
 
     this.messageViews = messageViews;
     this.watchService = watchService;
@@ -276,7 +280,7 @@ public final class MessageService {
     try {
       ids =
           messageViews.findFloodIds(
-              request.flood(), request.through(), FLOOD_ACKNOWLEDGEMENTS_MAX + 1);
+              request.flood(), request.through(), FLOOD_ACKNOWLEDGEMENTS_MAX + 1, floodReader);
     } catch (IOException e) {
       return Reply.refused(
           RefusalCodes.DISK, Sentence.of("warning.message-ledger", String.valueOf(e.getMessage())));

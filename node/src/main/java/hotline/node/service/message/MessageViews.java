@@ -6,6 +6,7 @@ import hotline.api.view.MessagingViews;
 import hotline.api.view.OpenItems;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
+import hotline.node.base.DiskThread;
 import hotline.node.service.common.MessageContext;
 import hotline.node.service.common.ViewContext;
 import hotline.record.statement.Lane;
@@ -139,14 +140,29 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
   }
 
   /** Returns up to {@code limit} of the messages that a flood had when it showed this marker. */
-  List<StatementId> findFloodIds(String flood, long marker, int limit) throws IOException {
+  List<StatementId> findFloodIds(String flood, long marker, int limit, DiskThread reader)
+      throws IOException {
     Optional<List<StatementId>> inMemory = urgent.groups().findIdsUpTo(flood, marker);
     if (inMemory.isPresent()) {
       return inMemory.get();
     }
-    return MessageGroups.isMemoryMarker(marker)
-        ? routineGroups().findIdsUpTo(flood, marker).orElse(List.of())
-        : sources.ledger().readGroupMessageIds(flood, marker, limit);
+    try {
+      return reader
+          .call(() -> readFloodIds(flood, marker, limit))
+          .orElseThrow(() -> new IOException("the disk does not respond"));
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  private List<StatementId> readFloodIds(String flood, long marker, int limit) {
+    try {
+      return MessageGroups.isMemoryMarker(marker)
+          ? routineGroups().findIdsUpTo(flood, marker).orElse(List.of())
+          : sources.ledger().readGroupMessageIds(flood, marker, limit);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   public OpenUrgentMessages urgent() {

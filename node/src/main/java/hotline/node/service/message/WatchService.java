@@ -117,7 +117,10 @@ public final class WatchService implements LineQueries.WatchQueries {
     List<Views.Trouble> all = new ArrayList<>(existingWarnings);
     for (MessagingViews.Watch each : ownPartyWatches()) {
       if (each.handingTo() != null) {
-        Instant since = each.handed() == null ? context.clock().instant() : each.handed();
+        Instant since =
+            Objects.requireNonNullElse(
+                each.handed(),
+                Objects.requireNonNullElseGet(each.since(), context.clock()::instant));
         all.add(
             new Views.Trouble(
                 since,
