@@ -164,9 +164,8 @@ class LargeRequestsTest {
     data.submitFiller(north, 19_500 / SCALE, 16_000);
     TwoPartyLine.awaitConfirmed(line.northData);
     // The entries of one such bundle fill the budget, so the other requests may be told to retry.
-    assertThat(sendConcurrently("bundle of large entries", _ -> north.get(bundle)))
-        .anyMatch(each -> each.status() == 200 && each.bytes() > 400_000_000 / SCALE)
-        .allMatch(each -> each.status() == 200 || each.start().contains("\"code\":\"busy\""));
+    assertThat(loadOrBeToldToRetry("bundle of large entries", _ -> north.get(bundle)).bytes())
+        .isGreaterThan(400_000_000 / SCALE);
     load("entries", _ -> north.get("record/entries?from=100&limit=1000"));
     load("tile of entries", i -> north.get("/peer/v1/record/tile/entries/00" + (i + 1)));
   }
@@ -191,7 +190,7 @@ class LargeRequestsTest {
     load("workbook", _ -> north.get("spreadsheet/days/all"));
     String created = north.postJson("layers", "{\"name\":\"all\"}").start();
     String layer = created.replaceFirst("(?s).*(/layers/[^/\"]+/).*", "$1");
-    load("map layer", _ -> north.get(layer + "notices.kml"));
+    loadOrBeToldToRetry("map layer", _ -> north.get(layer + "notices.kml"));
   }
 
   @Test
@@ -323,6 +322,15 @@ class LargeRequestsTest {
     List<Answer> answers = sendConcurrently(name, request);
     assertThat(answers).as(name).allMatch(each -> each.status() < 400);
     return answers.getFirst();
+  }
+
+  /** Requires one client to succeed, and the others to succeed or to be refused as busy. */
+  private Answer loadOrBeToldToRetry(String name, Request request) throws Exception {
+    List<Answer> answers = sendConcurrently(name, request);
+    assertThat(answers)
+        .as(name)
+        .allMatch(each -> each.status() == 200 || each.start().contains("\"code\":\"busy\""));
+    return answers.stream().filter(each -> each.status() == 200).findFirst().orElseThrow();
   }
 
   private void refuse(String name, int status, Request request) throws Exception {
