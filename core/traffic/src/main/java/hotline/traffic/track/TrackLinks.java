@@ -49,6 +49,9 @@ final class TrackLinks {
    */
   private static final double ABEAM_MAX_M = 500;
 
+  /** Allows for two misaligned radars whose tracks have one discrete code and one velocity. */
+  private static final double RADAR_BIAS_M = 500;
+
   /** An acceleration up to this is the noise of a radar's velocity, or a gentle turn. */
   private static final double ORDINARY_ACCELERATION_MPS2 = 4;
 
@@ -129,7 +132,8 @@ final class TrackLinks {
         reportVelocities ? manoeuvreLagM(other, Math.max(own.speedMps(), theirs.speedMps())) : 0;
     boolean isIdentified = sharesAddress || owner.values.identifies(other.values);
     if (isIdentified) {
-      own = own.widenedBy(lagM);
+      boolean mayBeBiased = !sharesAddress && reportVelocities && moveAlike(own, theirs);
+      own = own.widenedBy(lagM + (mayBeBiased ? RADAR_BIAS_M : 0));
     }
     long lagUs = owner.delayUs() - other.delayUs();
     boolean mayBeLate = timings.delayUs(owner, nowUs) > 0 || timings.delayUs(other, nowUs) > 0;
