@@ -137,7 +137,9 @@ final class ConsoleServers implements AutoCloseable {
       lock.lock();
       try {
         delegate = target.get();
-        if (Features.isFeatureAccessor(method) || method.getReturnType() == CallConnection.class) {
+        if (Features.isFeatureAccessor(method)
+            || method.getReturnType() == LineApi.class
+            || method.getReturnType() == CallConnection.class) {
           Object feature = Objects.requireNonNull(invokeUnwrapped(delegate, method, args));
           return createProxy(method.getReturnType(), lockingHandler(() -> feature));
         }

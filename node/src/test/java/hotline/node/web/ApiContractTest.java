@@ -154,6 +154,8 @@ class ApiContractTest {
       reached.add("acknowledge");
       // Only the rules of the to-do list use these methods.
       reached.addAll(List.of("isRestoringConflicts", "stripsNeedingAttention"));
+      // Only the pages and the signed forms use these methods.
+      reached.addAll(List.of("fromMemory", "isEnrolledOfficerKey"));
       Set<String> all =
           Stream.concat(
                   Stream.of(LineApi.class),

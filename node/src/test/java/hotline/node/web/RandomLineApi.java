@@ -64,7 +64,12 @@ public final class RandomLineApi {
   }
 
   public LineApi api() {
-    return newProxy(LineApi.class, (_, method, arguments) -> answerCall(method, arguments));
+    return newProxy(
+        LineApi.class,
+        (proxy, method, arguments) ->
+            method.isDefault() && method.getDeclaringClass() == LineApi.class
+                ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                : answerCall(method, arguments));
   }
 
   private static <T> T newProxy(Class<T> type, InvocationHandler handler) {

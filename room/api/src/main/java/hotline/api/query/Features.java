@@ -14,11 +14,12 @@ public final class Features {
 
   /**
    * Returns whether the method is a feature accessor, such as {@code notices()}. These are the
-   * methods that {@link LineApi} or {@link LineView} declares directly.
+   * abstract methods that {@link LineApi} or {@link LineView} declares directly.
    */
   public static boolean isFeatureAccessor(Method method) {
-    return method.getDeclaringClass() == LineApi.class
-        || method.getDeclaringClass() == LineView.class;
+    return !method.isDefault()
+        && (method.getDeclaringClass() == LineApi.class
+            || method.getDeclaringClass() == LineView.class);
   }
 
   /**
