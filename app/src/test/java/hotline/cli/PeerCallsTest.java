@@ -48,7 +48,8 @@ class PeerCallsTest {
   @Test
   void onlyTheListedClassesReadAClaim() {
     assertThat(callersOf(Claimed.class, "unverified"))
-        .containsExactlyInAnyOrder("JoinService", "RecordService", "RecordView", "TelemetrySender");
+        .containsExactlyInAnyOrder(
+            "JoinService", "MessageViewBuilder", "RecordService", "TelemetrySender");
   }
 
   @Test

@@ -34,6 +34,13 @@ record Reading(String party, String command, JsonNode output) {
   /** Matches the times that a running node holds more precisely than it stores them. */
   private static final Pattern ROUNDED_TIME_PATH_PATTERN = Pattern.compile(".*/(ended|since)");
 
+  /**
+   * Matches the spoken form of a keep-out's area, which 0.6.0 worded so that it could miss the real
+   * one. It must only be present; {@code exactWhere} is compared instead.
+   */
+  private static final Pattern SPOKEN_AREA_PATH_PATTERN =
+      Pattern.compile(".*/label/(change/)?where");
+
   private static final Duration ROUNDING_MAX = Duration.ofSeconds(10);
 
   static Reading take(LineSite site, String party, String command) throws IOException {
@@ -132,7 +139,11 @@ record Reading(String party, String command, JsonNode output) {
       for (int i = 0; i < Math.min(saved.size(), other.size()); i++) {
         compare(path + "/" + i, saved.get(i), other.get(i), isOlder, differences);
       }
-    } else if (!saved.equals(other) && !isSameRoundedTime(path, saved, other)) {
+    } else if (!saved.equals(other)
+        && !isSameRoundedTime(path, saved, other)
+        && !(SPOKEN_AREA_PATH_PATTERN.matcher(path).matches()
+            && saved.isString()
+            && other.isString())) {
       differences.add(path + " was " + saved + ", is " + other);
     }
   }

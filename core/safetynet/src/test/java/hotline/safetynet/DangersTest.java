@@ -105,7 +105,9 @@ class DangersTest {
     assertThat(register.stream())
         .hasSizeGreaterThan(200)
         .allSatisfy(each ->
-            assertThat(soundsByCause.get(each.cause()) - each.raisedUs() / SECOND_US)
+            assertThat(
+                    soundsByCause.getOrDefault(each.cause(), Integer.MAX_VALUE)
+                        - each.raisedUs() / SECOND_US)
                 .isBetween(0L, 60L + periodS));
     assertThat(soundsByCause).hasSizeLessThanOrEqualTo(periodS == 1 ? 16 : 32);
   }

@@ -11,6 +11,7 @@ import hotline.api.query.GuidanceApi;
 import hotline.api.view.BoundaryViews;
 import hotline.api.view.FlightViews;
 import hotline.api.view.KeepOutViews;
+import hotline.api.view.StripViews.StripState;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.PositionViews;
 import hotline.node.web.LineServer;
@@ -55,7 +56,7 @@ class RightsTest {
       officer supervisor: messages/*/details keep-out keep-outs/*/change keep-outs/*/checking
       officer supervisor: calls calls/*/answer calls/*/decline calls/*/hang-up calls/*/summaries
       supervisor working-group investigator: calls/*/attach
-      officer supervisor: notices notices/** disputes import import/* stick
+      officer supervisor: notices notices/** strips/* disputes import import/* stick
       officer supervisor: plan plan/*/apply plan/*/unable pilot-instructions/confirm
       officer supervisor: third-parties/*/reach relays waiting-items/*/seen
       officer supervisor: watch/*/take watch/*/handover
@@ -181,6 +182,7 @@ class RightsTest {
     line.sharedTraffic =
         new PositionViews.SharedTraffic(Samples.NOW, links, List.of(), List.of(), null, 0);
     addKeepOutAndInstruction();
+    line.strips = List.of(SampleStrips.strip(1, StripState.NOT_SEEN, null));
     line.channelWords.addAll(SampleChannel.zoneSuspensionAndRestoration("No patrols."));
     line.boundaries.counts =
         List.of(

@@ -85,7 +85,11 @@ class BoundaryWorkTest {
           .containsPattern("TEST1 .* has 5.[0-2] NM to fly");
       set(sky, BoundaryWatch.LINE_WARNING, warning.entity(), false);
       sky.disturb(Disturbance.RESTART);
-      assertThat(sky.soundsUntil(120, TodoItem::isDanger)).isEmpty();
+      // The aircraft also leaves its declared volume, which is another danger.
+      assertThat(
+              sky.soundsUntil(
+                  120, each -> each.isDanger() && each.kind() != ItemKind.OWN_AIRCRAFT_OFF_PLAN))
+          .isEmpty();
       assertThat(sky.north().boundaries().boundarySwitches()).hasSize(1);
       set(sky, BoundaryWatch.LINE_WARNING, warning.entity(), true);
       assertThat(sky.soundsUntil(125, TodoItem::isDanger)).hasSize(1);

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Predicate;
@@ -111,6 +112,8 @@ class LastKnownFlightsTest extends SharingScenario {
   static Closeable hold(Lock lock) {
     CompletableFuture<Boolean> held = new CompletableFuture<>();
     CompletableFuture<Boolean> released = new CompletableFuture<>();
+    Thread test = Thread.currentThread();
+    AtomicReference<List<StackTraceElement>> stuckAt = new AtomicReference<>(List.of());
     Thread.ofPlatform()
         .daemon()
         .start(() -> {
@@ -118,13 +121,18 @@ class LastKnownFlightsTest extends SharingScenario {
           try {
             held.complete(true);
             // The limit lets a test fail whose own thread waits for the lock.
-            released.orTimeout(50, TimeUnit.SECONDS).join();
+            if (!released.completeOnTimeout(false, 50, TimeUnit.SECONDS).join()) {
+              stuckAt.set(List.of(test.getStackTrace()));
+            }
           } finally {
             lock.unlock();
           }
         });
     held.join();
-    return () -> assertThat(released.complete(true)).as("the lock was held throughout").isTrue();
+    return () ->
+        assertThat(released.complete(true))
+            .as("the lock was held throughout, but the test waited at %s", stuckAt.get())
+            .isTrue();
   }
 
   static Object read(Object start, String... path) throws ReflectiveOperationException {
