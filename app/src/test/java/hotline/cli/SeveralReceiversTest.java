@@ -102,4 +102,19 @@ class SeveralReceiversTest {
     assertThat(Cli.run("replay", Files.write(temp.resolve("feed"), lines)).err())
         .contains("receivers have different clocks");
   }
+
+  @Test
+  void receiverThatRestartsBesideAnotherKeepsTheTrueDuration() throws IOException {
+    record(0, 30_000, 100, List.of(counter(5_000_000), counter(9_000_000)));
+    record(30_000, 75_000, 100, List.of(counter(5_000_000), counter(-29_000)));
+
+    assertPlaysFor(75);
+  }
+
+  @Test
+  void receiversThatHearLittleKeepTheTrueDuration() throws IOException {
+    record(0, 300_000, 1_000, List.of(counter(5_000_000), counter(9_000_000)));
+
+    assertPlaysFor(300);
+  }
 }

@@ -75,7 +75,7 @@ public final class LineServer implements AutoCloseable {
   private final ScopedTokenGuard scopedTokens;
   private final Tickets tickets;
   private final AuditFollower auditFollower;
-  private final RenderLimiter renderLimiter = new RenderLimiter();
+  private final RenderLimiter renderLimiter;
   private final PageRoutes pageRoutes;
   private final PeerRoutes peerRoutes;
   private final List<Route> routes;
@@ -118,6 +118,7 @@ public final class LineServer implements AutoCloseable {
             hostNames);
     VisitorLookup visitors =
         new VisitorLookup(Accounts.inDataFolder(settings.dataFolder()), clock, singleSignOn);
+    renderLimiter = new RenderLimiter(() -> line.urgentOnly().isPresent());
     apiAuthenticator = new ApiAuthenticator(accessGuard, visitors, line);
     SignInRoutes signIn = new SignInRoutes(pages, accessGuard, tickets, visitors, singleSignOn);
     OwnAccountRoutes ownAccount =

@@ -98,4 +98,20 @@ class DroppedAircraftTest {
             });
     assertThat(dropped).containsExactly("ffffff MALFORMED");
   }
+
+  @Test
+  void aircraftInQuotedColumnsOrWithoutAnIcaoAddressIsNamed() {
+    String quoted = SBS.formatted("\"4B1805\"", "46.9N").replace("\n", "\r\n");
+
+    assertThat(play(FeedKind.SBS, 30, _ -> quoted + SBS.formatted("~A1B2", "96.9")))
+        .containsExactlyInAnyOrder("4b1805 MALFORMED", "~00a1b2 IMPOSSIBLE");
+  }
+
+  @Test
+  void aircraftThatReportsEveryHalfMinuteIsNamed() {
+    String other = SBS.formatted("4B1805", "46.9");
+
+    assertThat(play(FeedKind.SBS, 200, i -> i % 60 == 0 ? SBS.formatted("A1B2", "x") : other))
+        .containsExactly("00a1b2 MALFORMED");
+  }
 }

@@ -9,13 +9,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Renders the alarms for one subscriber of the event stream, so that a STOP waits for nothing else.
  *
  * <p>Some cards, such as that of a conflict, read the record. The complete rendering therefore runs
- * in the background. If it is late, the alarms are rendered from memory instead, where those cards
- * have fewer details. It is late at once if the sounding messages have changed.
+ * in the background. If it fails or is late, the alarms are rendered from memory instead, where
+ * those cards have fewer details. It is late at once if the sounding messages have changed.
  *
  * <p>While hundreds of flights are declared or moved, the line changes continuously, and rendering
  * every change would occupy a whole processor in the node and another in the browser. Renderings
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <p>An instance belongs to one stream, and is not thread-safe.
  */
 final class AlarmRenderer {
+  private static final Logger LOG = LoggerFactory.getLogger(AlarmRenderer.class);
+
   private static final Duration WAIT_WITH_NEW_ALARM = Duration.ofMillis(250);
 
   /** The longest wait for a rendering. A page that hears nothing for longer reports a failure. */
@@ -42,6 +46,7 @@ final class AlarmRenderer {
 
   private List<String> renderedIds = List.of();
   private long renderingStartNs;
+  private boolean hasLoggedFailure;
 
   AlarmRenderer(LineApi line, EventStreams.AlarmSource source) {
     this.memory = line.fromMemory();
@@ -54,11 +59,18 @@ final class AlarmRenderer {
     if (overtaken == null || overtaken.isDone()) {
       List<String> ids = soundingIds();
       var complete = new BackgroundQuery<>(() -> source.render(false));
-      while (!isLate(complete)) {
-        Optional<Optional<Pages.Response>> result = complete.await(POLL_INTERVAL);
-        if (result.isPresent()) {
-          renderedIds = ids;
-          return result.get();
+      try {
+        while (!isLate(complete)) {
+          Optional<Optional<Pages.Response>> result = complete.await(POLL_INTERVAL);
+          if (result.isPresent()) {
+            renderedIds = ids;
+            return result.get();
+          }
+        }
+      } catch (RuntimeException e) {
+        if (!hasLoggedFailure) {
+          hasLoggedFailure = true;
+          LOG.warn("the alarms are rendered from memory, because their rendering failed", e);
         }
       }
       overtaken = complete;

@@ -7,6 +7,7 @@ import hotline.node.base.RequestMemory;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -14,17 +15,31 @@ import java.util.function.Supplier;
  * behind all of them. Users who may acknowledge alarms have their own permits, so they never wait
  * for other users. A request that turns out to be {@linkplain RequestMemory large} gives up its
  * permit, so no page waits for an export.
+ *
+ * <p>There is a second set of permits for the time in which the record is unavailable, because a
+ * request that waits for a record that hangs does not return its permit.
  */
 public final class RenderLimiter {
   private static final int CONCURRENT_RENDERS_MAX = 4;
   private static final long PERMIT_TIMEOUT_S = 10;
 
-  private final Semaphore officerPermits = new Semaphore(CONCURRENT_RENDERS_MAX, true);
-  private final Semaphore otherUserPermits = new Semaphore(CONCURRENT_RENDERS_MAX, true);
+  private static final class Permits {
+    private final Semaphore officers = new Semaphore(CONCURRENT_RENDERS_MAX, true);
+    private final Semaphore otherUsers = new Semaphore(CONCURRENT_RENDERS_MAX, true);
+  }
+
+  private final Permits withRecord = new Permits();
+  private final Permits withoutRecord = new Permits();
+  private final BooleanSupplier isRecordUnavailable;
+
+  public RenderLimiter(BooleanSupplier isRecordUnavailable) {
+    this.isRecordUnavailable = isRecordUnavailable;
+  }
 
   /** Runs {@code renderer} once a permit is available, or refuses the request after a timeout. */
   public WebResponse runWithPermit(Visitor visitor, Supplier<WebResponse> renderer) {
-    Semaphore permits = visitor.hasRight(Right.URGENT) ? officerPermits : otherUserPermits;
+    Permits current = isRecordUnavailable.getAsBoolean() ? withoutRecord : withRecord;
+    Semaphore permits = visitor.hasRight(Right.URGENT) ? current.officers : current.otherUsers;
     try {
       if (!permits.tryAcquire(PERMIT_TIMEOUT_S, TimeUnit.SECONDS)) {
         throw Problem.newException(

@@ -74,25 +74,39 @@ public final class KeepOutForm {
    */
   public FormResponse submit(@Nullable String changedId) {
     String page = changedId == null ? PATH : PATH + "/" + changedId;
-    FieldFeedback notes = new FieldFeedback();
-    if (preview(notes).isEmpty()) {
+    // The preview reads the record, so it follows the sending, and only to explain a refusal.
+    Optional<Reply> reply =
+        form.formField("do").equals("send") ? sendIfReadable(changedId) : Optional.empty();
+    if (reply.isPresent() && reply.get().done()) {
+      String id = reply.get().id();
+      return new FormResponse(FormResult.of(reply.get()), id == null ? "/" : "/messages/" + id);
+    }
+    if (preview(new FieldFeedback()).isEmpty()) {
       return new FormResponse(
           FormResult.refused(RefusalCodes.NOT_UNDERSTOOD, Sentence.of("field.correct")), page);
     }
-    if (!form.formField("do").equals("send")) {
-      return new FormResponse(FormResult.preview(Sentence.of("keep-out.form.previewed")), page);
-    }
-    KeepOutVolume volume =
-        volumeOf(form.formField("where"), form.formField("levels"), form.formField("when"));
-    Reply reply =
-        api.submit(
-            changedId == null
-                ? new SendKeepOut(volume, form.form().getOrDefault("to", List.of()))
-                : new ChangeKeepOut(
-                    changedId, volume, !form.formField("confirmed").equals(fingerprintOf(form))));
     return new FormResponse(
-        FormResult.of(reply),
-        !reply.done() ? page : reply.id() == null ? "/" : "/messages/" + reply.id());
+        reply
+            .map(FormResult::of)
+            .orElseGet(() -> FormResult.preview(Sentence.of("keep-out.form.previewed"))),
+        page);
+  }
+
+  /** Submits the keep-out, or returns empty if a field cannot be read. */
+  private Optional<Reply> sendIfReadable(@Nullable String changedId) {
+    return new FieldFeedback()
+        .parseOrRecordError(
+            "where",
+            () ->
+                volumeOf(form.formField("where"), form.formField("levels"), form.formField("when")))
+        .map(volume ->
+            api.submit(
+                changedId == null
+                    ? new SendKeepOut(volume, form.form().getOrDefault("to", List.of()))
+                    : new ChangeKeepOut(
+                        changedId,
+                        volume,
+                        !form.formField("confirmed").equals(fingerprintOf(form)))));
   }
 
   /**

@@ -360,4 +360,23 @@ class KeepOutCallTest {
     assertThat(callFor(new KeepOutArea(corners, 0, band, period), WORDING).toString())
         .contains("the corners 40°00'N 030°00'W – 40°00'N 029°00'W – 40°06'N 029°00'W, from");
   }
+
+  @Test
+  void callContainsAnAreaOnATownTheEquatorOrAWholeDegree() {
+    var band = new HeightBand(Datum.STANDARD_PRESSURE, Datum.STANDARD_PRESSURE.least(), 10_000);
+    Position town = INPUT.position("Tadmur");
+    for (List<Position> points :
+        List.of(
+            List.of(town),
+            List.of(town.toward(359_800, 20 * 1_852_000L)),
+            List.of(town, town.toward(90_000, 80 * 1_852_000L)),
+            List.of(Position.ofDegrees(-0.004, -0.004)),
+            List.of(Position.ofDegrees(39.9999, -30.9999)))) {
+      var area = new KeepOutArea(points, 500_000, band, new TimeInterval(0, TimeInterval.MAX_US));
+      WORDS.forEach((code, words) -> {
+        String text = Languages.BUILT_IN.get(code).format(callFor(area, WORDING));
+        assertContainsGround(readArea(text, words, area), area, text);
+      });
+    }
+  }
 }
