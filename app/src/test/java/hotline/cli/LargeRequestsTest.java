@@ -55,8 +55,13 @@ class LargeRequestsTest {
 
   @TempDir private Path temp;
   private TwoPartyLine line;
+
+  @SuppressWarnings("NullAway.Init") // Each test calls startNorth after it has prepared its data.
   private NodeSubprocess node;
+
+  @SuppressWarnings("NullAway.Init")
   private HeavyClient north;
+
   private LargeData data;
 
   /** One of the concurrent requests. */

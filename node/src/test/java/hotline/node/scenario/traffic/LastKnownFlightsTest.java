@@ -193,6 +193,9 @@ class LastKnownFlightsTest extends SharingScenario {
           ScriptedFlights.activate(line, line.api(other), "THEIRS", "47 N 8.15 E", 30_000);
       String own = ScriptedFlights.activate(line, api, "OURS", "47 N 8 E", 30_000);
       line.awaitAllEntriesConfirmedAtSouth();
+      // Until the overlap is known, their coarse extent applies only outside our own volume.
+      line.waitUntil(() -> !api.conflicts().conflicts(false).isEmpty(), "the conflict is known");
+
       assertSucceeded(api.submit(new TrafficRequest.FlownBy(own, "OURS", null, null, null, null)));
 
       try (Closeable _ = begin(outage, line, party)) {

@@ -46,10 +46,9 @@ class TrafficReloadTest extends SharingScenario {
         secret-file = 'pager.secret'
         alarms = ['traffic']
         after = '0s'
-        """;
-    return NodeConfigFile.parse(settings.formatted(pager.url()))
-        .toNodeConfig(Path.of("."))
-        .connectors();
+        """
+            .formatted(pager.url());
+    return NodeConfigFile.parse(settings).toNodeConfig(Path.of(".")).connectors();
   }
 
   private static void reload(TwoNodes line) {
