@@ -7,8 +7,10 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
+import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
+import hotline.api.request.NoticeRequest;
 import hotline.api.view.MessageKind;
 import hotline.node.Node;
 import hotline.node.record.LocalRecord;
@@ -20,6 +22,8 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
@@ -159,6 +163,7 @@ class HangingDiskTest {
       line.agreeOnFirstTerms();
       Node receiver = party.equals("north") ? north : south;
       LineApi sender = (party.equals("north") ? south : north).api();
+      declareConflict(sender, receiver.api());
       try (StopWitness witness = new StopWitness(browser, folder.resolve(party))) {
         line.reloadNode(folder.resolve(party));
         for (int run = 0; run < RUNS; run++) {
@@ -169,6 +174,29 @@ class HangingDiskTest {
         witness.printTimes(party + " ROLLBACK");
       }
     }
+  }
+
+  /** Gives the list a card that was built from the record, and is shown beside the STOP. */
+  private static void declareConflict(LineApi one, LineApi other) {
+    Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(600);
+    var circle =
+        new NoticeRequest.Volume(
+            List.of("47 N 8 E"),
+            "5 NM",
+            "FL200",
+            "FL220",
+            start.toString(),
+            start.plusSeconds(1_800).toString(),
+            null);
+    for (LineApi party : List.of(one, other)) {
+      Reply reply =
+          party.submit(new NoticeRequest.Declare(null, "transit", "HAWK1", List.of(circle), null));
+      assertThat(reply.done()).as("%s", reply).isTrue();
+    }
+    awaitCondition(
+        () ->
+            other.todo().todoItems().stream().anyMatch(each -> each.key().startsWith("conflict:")),
+        "the conflict is listed");
   }
 
   private static String stopDuringRollback(

@@ -12,11 +12,13 @@ import hotline.api.view.FlightViews.Conflict;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Creates the to-do items for conflicts between declared flights. There can be hundreds, so only
- * the most pressing ones become cards, and a flight is looked up only when its item is rendered.
+ * the most pressing ones become cards.
  */
 final class ConflictItems {
   private static final int CARDS_MAX = 2;
@@ -25,9 +27,15 @@ final class ConflictItems {
 
   static List<TodoItem> of(RuleContext context) {
     boolean restoring = isRestoring(context);
+    Map<String, Sentence> titlesByFlight = new HashMap<>();
     return context.api().conflicts().conflicts(false).stream()
         .filter(conflict -> conflict.overlapEnd().isAfter(context.now()))
-        .map(conflict -> toItem(context, conflict, restoring))
+        .map(conflict ->
+            toItem(
+                context,
+                conflict,
+                titlesByFlight.computeIfAbsent(conflict.ownEntity(), _ -> title(context, conflict)),
+                restoring))
         .toList();
   }
 
@@ -49,7 +57,8 @@ final class ConflictItems {
             && conflict.state() != ConflictState.UNABLE);
   }
 
-  private static TodoItem toItem(RuleContext context, Conflict conflict, boolean restoring) {
+  private static TodoItem toItem(
+      RuleContext context, Conflict conflict, Sentence title, boolean restoring) {
     boolean soon = TodoSection.isImminent(conflict.overlapStart(), context.now());
     boolean due =
         !conflict.quiet()
@@ -57,7 +66,7 @@ final class ConflictItems {
             && (soon || conflict.toBeAnsweredHere() || conflict.offersMoveToThisParty());
     String stage = conflict.unresolvable() ? "UNRESOLVABLE" : conflict.state().name();
     TodoSection distant = isForThisParty(conflict) ? TodoSection.LATER : TodoSection.WAITING;
-    return TodoItem.withDeferredTitle(
+    return TodoItem.of(
             due ? ItemKind.CONFLICT : ItemKind.DISTANT_CONFLICT,
             "conflict:"
                 + conflict.reference()
@@ -68,7 +77,7 @@ final class ConflictItems {
                 + "-"
                 + soon,
             conflict,
-            () -> title(context, conflict))
+            title)
         .withTime(conflict.overlapStart())
         .withStatement(conflict.conflictMessageIdForThisParty())
         .inSection(soon ? TodoSection.NEXT : distant);

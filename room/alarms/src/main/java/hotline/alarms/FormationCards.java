@@ -144,7 +144,7 @@ final class FormationCards {
             worst.item().kind(),
             key,
             lead.subject(),
-            () -> title,
+            title,
             lead.rank(),
             worst.item().severity(),
             lead.state(),

@@ -14,6 +14,7 @@ import hotline.api.request.KeepOutRequest;
 import hotline.api.request.TodoRequest;
 import hotline.api.request.TrafficRequest;
 import hotline.api.view.ConformanceViews;
+import hotline.api.view.FlightViews;
 import hotline.api.view.traffic.AlertViews;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews;
@@ -193,8 +194,10 @@ class LastKnownFlightsTest extends SharingScenario {
           ScriptedFlights.activate(line, line.api(other), "THEIRS", "47 N 8.15 E", 30_000);
       String own = ScriptedFlights.activate(line, api, "OURS", "47 N 8 E", 30_000);
       line.awaitAllEntriesConfirmedAtSouth();
-      // Until the overlap is known, their coarse extent applies only outside our own volume.
-      line.waitUntil(() -> !api.conflicts().conflicts(false).isEmpty(), "the conflict is known");
+      // The item of a conflict comes from the record, and stays in the list during the outage.
+      line.waitUntil(
+          () -> list(api).anyMatch(each -> each.subject() instanceof FlightViews.Conflict),
+          "the conflict is listed");
 
       assertSucceeded(api.submit(new TrafficRequest.FlownBy(own, "OURS", null, null, null, null)));
 

@@ -21,24 +21,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An item of the officers' to-do list.
+ * An item of the officers' to-do list. It holds only values, so showing it never runs a query.
  *
  * @param key identifies what an officer acknowledges. An item sounds again if its key changes, and
  *     also if it ends and later returns with the same key. Items whose keys are equal up to the
  *     colon share one quota of rows beside a page.
  * @param subject what the item is about, of the type that its kind states; for a flood, its newest
  *     message
- * @param titleSource computes the title, which can need a query
  */
 public record TodoItem(
     ItemKind kind,
     String key,
     @Nullable Object subject,
-    Supplier<Sentence> titleSource,
+    Sentence title,
     Rank rank,
     Severity severity,
     State state,
@@ -104,12 +102,7 @@ public record TodoItem(
 
   /** Creates an item with the rank, severity and state that its kind states. */
   public static TodoItem of(ItemKind kind, String key, @Nullable Object subject, Sentence title) {
-    return withDeferredTitle(kind, key, subject, () -> title);
-  }
 
-  /** Creates an item whose title is computed only if it is needed. */
-  public static TodoItem withDeferredTitle(
-      ItemKind kind, String key, @Nullable Object subject, Supplier<Sentence> title) {
     Facts none = new Facts(null, null, null, null, null, null, null, List.of());
     return new TodoItem(
         kind,
@@ -123,27 +116,27 @@ public record TodoItem(
   }
 
   public TodoItem withKey(String next) {
-    return new TodoItem(kind, next, subject, titleSource, rank, severity, state, facts);
+    return new TodoItem(kind, next, subject, title, rank, severity, state, facts);
   }
 
   public TodoItem withTitle(Sentence next) {
-    return new TodoItem(kind, key, subject, () -> next, rank, severity, state, facts);
+    return new TodoItem(kind, key, subject, next, rank, severity, state, facts);
   }
 
   public TodoItem withRank(Rank next) {
-    return new TodoItem(kind, key, subject, titleSource, next, severity, state, facts);
+    return new TodoItem(kind, key, subject, title, next, severity, state, facts);
   }
 
   public TodoItem withSeverity(Severity next) {
-    return new TodoItem(kind, key, subject, titleSource, rank, next, state, facts);
+    return new TodoItem(kind, key, subject, title, rank, next, state, facts);
   }
 
   public TodoItem withState(State next) {
-    return new TodoItem(kind, key, subject, titleSource, rank, severity, next, facts);
+    return new TodoItem(kind, key, subject, title, rank, severity, next, facts);
   }
 
   private TodoItem withFacts(Facts next) {
-    return new TodoItem(kind, key, subject, titleSource, rank, severity, state, next);
+    return new TodoItem(kind, key, subject, title, rank, severity, state, next);
   }
 
   public TodoItem withRaised(@Nullable Instant next) {
@@ -305,10 +298,6 @@ public record TodoItem(
    */
   public static String occurrenceIdOf(PagingTopic topic, String name) {
     return idPrefixOf(topic) + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
-  }
-
-  public Sentence title() {
-    return titleSource.get();
   }
 
   public PagingTopic topic() {
