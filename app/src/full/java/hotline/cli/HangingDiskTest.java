@@ -14,6 +14,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.MessageKind;
 import hotline.node.Node;
 import hotline.node.record.LocalRecord;
+import hotline.testkit.Await;
 import hotline.testkit.GateTest;
 import hotline.testkit.InBrowser;
 import hotline.testkit.PreloadLibrary;
@@ -22,11 +23,14 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -206,7 +210,8 @@ class HangingDiskTest {
             field(field(field(field(receiver, "wiring"), "recordState"), "record"), "record");
     var rollback =
         new FutureTask<>(() -> {
-          record.rollBack(record.size());
+          Await.atMost(Duration.ofMinutes(1))
+              .until(() -> rollBackIfIdle(record), "no entry is being added");
           return true;
         });
     String id;
@@ -223,6 +228,22 @@ class HangingDiskTest {
     }
     assertThat(rollback.get()).isTrue();
     return id;
+  }
+
+  /** A node rolls back only on the thread that adds entries, and so never in the middle of one. */
+  private static boolean rollBackIfIdle(LocalRecord record) throws Exception {
+    Lock lock = ((ReadWriteLock) field(record, "lock")).writeLock();
+    lock.lock();
+    try {
+      long size = record.size();
+      if (record.entries().publishedSize() != size || record.entries().size() != size) {
+        return false;
+      }
+      record.rollBack(size);
+      return true;
+    } finally {
+      lock.unlock();
+    }
   }
 
   private static Object field(Object owner, String name) throws ReflectiveOperationException {
