@@ -3,7 +3,8 @@
  * wait for as long as a control file exists.
  *
  *   HANG_PREFIX   the start of the affected paths; symbolic links must not lead to them
- *   HANG_CONTROL  the control file. Writes and syncs wait, and so do reads if it begins with "r"
+ *   HANG_CONTROL  the control file. Writes and syncs wait. If it begins with "r", so do reads
+ *                 of data and of attributes
  *   HANG_MARKER   a file that is created when a call begins to wait
  */
 #define _GNU_SOURCE
@@ -12,6 +13,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -24,15 +26,24 @@ static int is_hanging(const char *control, int is_read) {
   return !is_read || mode == 'r';
 }
 
-static void await_disk(int descriptor, int is_read) {
+/* Waits for the file with the given path or, if that is NULL, with the given descriptor. */
+static void await_file(int descriptor, const char *path, int is_read) {
   const char *prefix = getenv("HANG_PREFIX"), *control = getenv("HANG_CONTROL");
   const char *marker = getenv("HANG_MARKER");
   if (!prefix || !control || !marker || !is_hanging(control, is_read)) return;
-  char link[64], path[PATH_MAX] = "";
+  char link[64], target[PATH_MAX] = "";
   snprintf(link, sizeof link, "/proc/self/fd/%d", descriptor);
-  if (readlink(link, path, sizeof path - 1) < 0 || strncmp(path, prefix, strlen(prefix))) return;
+  if (!path && readlink(link, target, sizeof target - 1) < 0) return;
+  if (strncmp(path ? path : target, prefix, strlen(prefix))) return;
   close(open(marker, O_CREAT | O_WRONLY, 0600));
   while (is_hanging(control, is_read)) usleep(50000);
+}
+
+static void await_disk(int descriptor, int is_read) { await_file(descriptor, NULL, is_read); }
+
+int statx(int fd, const char *path, int flags, unsigned mask, struct statx *attributes) {
+  await_file(fd, *path ? path : NULL, 1);
+  return syscall(SYS_statx, fd, path, flags, mask, attributes);
 }
 
 int fsync(int fd) {

@@ -1,7 +1,7 @@
 package hotline.node.account;
 
 import hotline.node.keys.OwnerOnlyJsonFile;
-import hotline.node.store.StoredFiles;
+import hotline.node.store.FileCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stores a node's user accounts in the {@code officers} subfolder of its data folder. Only the
@@ -33,13 +32,7 @@ public final class Accounts {
   private final Path folder;
   private final OwnerOnlyJsonFile<AccountsFileContent> accountsFile;
   private final OwnerOnlyJsonFile<UsedCodes> usedCodesFile;
-  private volatile @Nullable CachedAccounts cachedAccounts;
-
-  /**
-   * The accounts that were last read from the accounts file. The stamp holds the file's
-   * modification time, size and identity, and is used to detect that the file has changed.
-   */
-  private record CachedAccounts(Object stamp, List<Account> accounts) {}
+  private final FileCache<List<Account>> cache;
 
   /** The JSON content of the accounts file. */
   private record AccountsFileContent(List<Account> accounts) {
@@ -70,6 +63,7 @@ public final class Accounts {
             folder.resolve("used-codes.json"),
             UsedCodes.class,
             "Delete it once 30 seconds have passed since the last sign-in.");
+    this.cache = new FileCache<>(folder.resolve(ACCOUNTS_FILE_NAME), this::readAccounts);
   }
 
   /** Returns the account store of a data folder. The folder need not contain any accounts. */
@@ -101,13 +95,7 @@ public final class Accounts {
    * @throws IOException if the file cannot be read; the message explains how to repair it
    */
   public List<Account> listAll() throws IOException {
-    Object stamp = StoredFiles.readChangeStamp(folder.resolve(ACCOUNTS_FILE_NAME));
-    CachedAccounts cached = cachedAccounts;
-    if (cached == null || !cached.stamp().equals(stamp)) {
-      cached = new CachedAccounts(stamp, readAccounts());
-      cachedAccounts = cached;
-    }
-    return cached.accounts();
+    return cache.get();
   }
 
   private List<Account> readAccounts() throws IOException {
@@ -173,7 +161,7 @@ public final class Accounts {
       throws IOException {
     AccountFolderLock.runLocked(
         folder, () -> accountsFile.write(new AccountsFileContent(update.apply(readAccounts()))));
-    cachedAccounts = null;
+    cache.invalidate();
   }
 
   /**

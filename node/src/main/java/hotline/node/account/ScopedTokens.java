@@ -4,7 +4,7 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.auth.TokenScope;
 import hotline.node.keys.OwnerOnlyJsonFile;
-import hotline.node.store.StoredFiles;
+import hotline.node.store.FileCache;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -36,11 +36,9 @@ public final class ScopedTokens {
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private final Path folder;
-  private final Path path;
-  private final OwnerOnlyJsonFile<TokenFileContent> file;
-  private volatile @Nullable CachedTokens cache;
 
-  private record CachedTokens(Object stamp, List<ScopedToken> tokens) {}
+  private final OwnerOnlyJsonFile<TokenFileContent> file;
+  private final FileCache<List<ScopedToken>> cache;
 
   private record TokenFileContent(List<ScopedToken> tokens) {
     TokenFileContent {
@@ -61,10 +59,11 @@ public final class ScopedTokens {
 
   private ScopedTokens(Path folder) {
     this.folder = folder;
-    this.path = folder.resolve("tokens.json");
+    Path path = folder.resolve("tokens.json");
     this.file =
         new OwnerOnlyJsonFile<>(
             path, TokenFileContent.class, "Delete it, and create the tokens again.");
+    this.cache = new FileCache<>(path, this::readFile);
   }
 
   /** Returns the token store of a data folder. The folder need not contain any tokens. */
@@ -74,13 +73,7 @@ public final class ScopedTokens {
 
   /** Returns all tokens, including expired ones, sorted by name. */
   public List<ScopedToken> listAll() throws IOException {
-    Object stamp = StoredFiles.readChangeStamp(path);
-    CachedTokens cached = cache;
-    if (cached == null || !cached.stamp().equals(stamp)) {
-      cached = new CachedTokens(stamp, readFile());
-      cache = cached;
-    }
-    return cached.tokens();
+    return cache.get();
   }
 
   private List<ScopedToken> readFile() throws IOException {
@@ -167,7 +160,7 @@ public final class ScopedTokens {
   private void writeFile(Stream<ScopedToken> tokens) throws IOException {
     file.write(
         new TokenFileContent(tokens.sorted(Comparator.comparing(ScopedToken::name)).toList()));
-    cache = null;
+    cache.invalidate();
   }
 
   private static byte[] randomBytes(int count) {

@@ -80,7 +80,7 @@ public final class StoredFiles {
    * Returns a value that differs whenever the file has been created, changed, replaced or deleted.
    * It consists of the file's modification time, size and identity.
    */
-  public static Object readChangeStamp(Path file) throws IOException {
+  static Object readChangeStamp(Path file) throws IOException {
     try {
       BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
       return List.of(

@@ -3,6 +3,7 @@ package hotline.node.tls;
 import hotline.line.disclosure.PartyFile;
 import hotline.line.disclosure.TlsAuthority;
 import hotline.node.keys.LineFolder;
+import hotline.node.store.FileCache;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ public final class PartyTrust {
   /** The authentication type used outside a handshake. The JDK uses the same value for TLS 1.3. */
   private static final String ANY_AUTH_TYPE = "UNKNOWN";
 
-  private final LineFolder folder;
+  private final FileCache<Map<String, X509Certificate>> partyFiles;
   private final String ownParty;
   private final InstantSource clock;
 
@@ -53,12 +54,6 @@ public final class PartyTrust {
    * The other parties' authority certificates, by party. This object's monitor guards the field.
    */
   private Map<String, X509Certificate> authorityByParty = Map.of();
-
-  /**
-   * A stamp that identifies the state of the party files when {@link #authorityByParty} was read
-   * from them. Guarded by this object's lock.
-   */
-  private String partyFilesChangeStamp = "";
 
   /**
    * The monotonic time at which the party files are next checked. This object's monitor guards it.
@@ -74,7 +69,8 @@ public final class PartyTrust {
    * authority.
    */
   PartyTrust(Path dataFolder, String ownParty, X509Certificate ownAuthority, InstantSource clock) {
-    this.folder = new LineFolder(dataFolder);
+    LineFolder folder = new LineFolder(dataFolder);
+    this.partyFiles = new FileCache<>(folder::partyFilesChangeStamp, () -> readAuthorities(folder));
     this.ownParty = ownParty;
     this.ownAuthority = ownAuthority;
     this.clock = clock;
@@ -100,23 +96,30 @@ public final class PartyTrust {
 
   private void refreshAuthorities() {
     try {
-      String version = folder.partyFilesChangeStamp();
-      if (version.equals(partyFilesChangeStamp)) {
-        return;
+      Map<String, X509Certificate> found = partyFiles.get();
+      if (!found.equals(authorityByParty)) {
+        authorityByParty = found;
+        issuerByVerifiedCertificate.clear();
       }
-      Map<String, X509Certificate> found = new HashMap<>();
+    } catch (IOException e) {
+      LOG.atError().setCause(e).log("cannot read the party files; the previous ones remain in use");
+    }
+  }
+
+  private static Map<String, X509Certificate> readAuthorities(LineFolder folder)
+      throws IOException {
+    Map<String, X509Certificate> found = new HashMap<>();
+    try {
       for (PartyFile file : folder.readPartyFiles().values()) {
         Optional<TlsAuthority> tlsAuthority = file.authority();
         if (tlsAuthority.isPresent()) {
           found.put(file.party(), TlsFiles.parseCertificate(tlsAuthority.get().derBytes()));
         }
       }
-      authorityByParty = Map.copyOf(found);
-      issuerByVerifiedCertificate.clear();
-      partyFilesChangeStamp = version;
-    } catch (IOException | CertificateException e) {
-      LOG.atError().setCause(e).log("cannot read the party files; the previous ones remain in use");
+    } catch (CertificateException e) {
+      throw new IOException(e);
     }
+    return Map.copyOf(found);
   }
 
   /** The role of the peer in a TLS connection. */

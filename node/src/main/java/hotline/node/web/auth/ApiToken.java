@@ -2,6 +2,7 @@ package hotline.node.web.auth;
 
 import hotline.node.base.TextFiles;
 import hotline.node.keys.SecretFiles;
+import hotline.node.store.FileCache;
 import hotline.node.store.StoredFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,26 +27,23 @@ public final class ApiToken {
   /** The file that preserves {@link #fingerprint} when the token is rotated. */
   private static final String FINGERPRINT_FILE_NAME = "cookie.id";
 
-  private final Path file;
+  private final FileCache<String> cache;
   private final String fingerprint;
-  private volatile LoadedToken loaded;
+  private volatile String lastValidToken;
 
-  /** The change stamp of the file when it was last reported as unusable. */
-  private volatile @Nullable Object reportedStamp;
-
-  /** A token, and the change stamp of the file when it was read. */
-  private record LoadedToken(Object stamp, String token) {}
+  /** The fault of the file that has been logged, or null if the file is usable. */
+  private volatile @Nullable String reportedFault;
 
   private ApiToken(Path file) throws IOException {
-    this.file = file;
-    this.loaded = new LoadedToken(StoredFiles.readChangeStamp(file), readAndValidateToken(file));
+    this.cache = new FileCache<>(file, () -> readAndValidateToken(file));
+    this.lastValidToken = cache.get();
     Path saved = file.resolveSibling(FINGERPRINT_FILE_NAME);
     String text =
         Files.isReadable(saved) ? TextFiles.readIgnoringEncodingErrors(saved).strip() : "";
     this.fingerprint =
         text.matches("[0-9a-f]{6}")
             ? text
-            : Secrets.digest("mark of " + loaded.token()).substring(0, 6);
+            : Secrets.digest("mark of " + lastValidToken).substring(0, 6);
   }
 
   /** Reads the token in {@code file}, and generates it if the file does not exist. */
@@ -82,24 +80,20 @@ public final class ApiToken {
    * so that a fault of the disk does not prevent a program from sending a STOP.
    */
   private String currentToken() {
-    LoadedToken before = loaded;
-    Object stamp = before.stamp();
     try {
-      stamp = StoredFiles.readChangeStamp(file);
-      if (stamp.equals(before.stamp())) {
-        return before.token();
-      }
-      LoadedToken fresh = new LoadedToken(stamp, readAndValidateToken(file));
-      loaded = fresh;
-      return fresh.token();
+      String token = cache.get();
+      lastValidToken = token;
+      reportedFault = null;
+      return token;
     } catch (IOException e) {
-      if (!stamp.equals(reportedStamp)) {
-        reportedStamp = stamp;
+      String fault = StoredFiles.describeFileError(e);
+      if (!fault.equals(reportedFault)) {
+        reportedFault = fault;
         LOG.atError()
-            .addKeyValue("error", StoredFiles.describeFileError(e))
+            .addKeyValue("error", fault)
             .log("the token file cannot be used, so the previous token remains valid");
       }
-      return before.token();
+      return lastValidToken;
     }
   }
 
