@@ -199,7 +199,8 @@ class HangingDiskTest {
     }
     awaitCondition(
         () ->
-            other.todo().todoItems().stream().anyMatch(each -> each.key().startsWith("conflict:")),
+            other.todo().todoItems().stream()
+                .anyMatch(each -> String.valueOf(each.key()).startsWith("conflict:")),
         "the conflict is listed");
   }
 
