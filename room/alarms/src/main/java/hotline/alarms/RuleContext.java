@@ -43,8 +43,12 @@ final class RuleContext {
     this.api = api;
     this.now = now;
     this.line = memoize(line);
-    this.openItems = memoize(() -> api.messages().openItems());
+    this.openItems = memoize(() -> queryOpenItems(api));
     this.memory = memory == null ? this : memory;
+  }
+
+  private static OpenItems queryOpenItems(LineApi api) {
+    return api.messages().openItems();
   }
 
   /** Returns the context that reads {@link LineApi#fromMemory}, and so never waits. */

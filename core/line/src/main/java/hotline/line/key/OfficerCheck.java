@@ -38,9 +38,10 @@ public sealed interface OfficerCheck {
       return new Invalid(
           Refusals.OFFICER_UNKNOWN.refuse(statement.header().chain().party(), officer.keyId()));
     }
-    if (revoked.isPresent() && revoked.get().index() < index) {
+    Revocation revocation = precedingRevocation(revoked, index).orElse(null);
+    if (revocation != null) {
       return new Invalid(
-          Refusals.OFFICER_REVOKED.refuse(officer.keyId(), key.officer(), revoked.get().index()));
+          Refusals.OFFICER_REVOKED.refuse(officer.keyId(), key.officer(), revocation.index()));
     }
     if (!officer.signedBy(key.key(), statement.act())) {
       return new Invalid(Refusals.OFFICER_SIGNATURE.refuse(key.officer()));
@@ -49,5 +50,10 @@ public sealed interface OfficerCheck {
     return ageUs < 0 || ageUs > OfficerRules.SIGNATURE_AGE_MAX_US
         ? new Invalid(Refusals.OFFICER_STALE.refuse(key.officer()))
         : new Signed(key, OfficerUse.of(officer, index));
+  }
+
+  private static Optional<Revocation> precedingRevocation(
+      Optional<Revocation> revoked, long index) {
+    return revoked.filter(each -> each.index() < index);
   }
 }
