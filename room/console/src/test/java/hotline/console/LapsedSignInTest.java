@@ -1,5 +1,6 @@
 package hotline.console;
 
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.access.Rights;
@@ -34,7 +35,7 @@ class LapsedSignInTest {
   }
 
   private Visitor visitor(String name, Role role, SignIn.State state) {
-    SignIn signIn = new SignIn(state, Samples.NOW, Samples.NOW.plusSeconds(3_600));
+    SignIn signIn = new SignIn(state, Samples.NOW, Samples.NOW.plusSeconds(3_600), Instant.MAX);
     return Rights.consideringWatch(Visitor.of(name, role, signIn), line);
   }
 
@@ -168,7 +169,7 @@ class LapsedSignInTest {
   private String listBeforeLapse(String name, Role role, int idleInS, int expiresInS) {
     SignIn.State state = idleInS > 0 ? SignIn.State.ACTIVE : SignIn.State.IDLE;
     SignIn signIn =
-        new SignIn(state, Samples.NOW.plusSeconds(idleInS), Samples.NOW.plusSeconds(expiresInS));
+        new SignIn(state, Samples.NOW.plusSeconds(idleInS), Samples.NOW.plusSeconds(expiresInS), Instant.MAX);
     return listOf(Rights.consideringWatch(Visitor.of(name, role, signIn), line));
   }
 

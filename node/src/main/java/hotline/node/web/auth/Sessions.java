@@ -285,7 +285,7 @@ public final class Sessions implements AutoCloseable {
       return new OwnAccount.BrowserSession(openedAt, lastActivity, current);
     }
 
-    private synchronized Instant expiresAt() {
+    synchronized Instant expiresAt() {
       return account == null
           ? lastActivity.plus(LINK_SESSION_LIFETIME)
           : openedAt.plus(READ_ONLY_ACCESS_LIFETIME);
@@ -334,7 +334,7 @@ public final class Sessions implements AutoCloseable {
       } else if (hasElapsed(lastActivity, SIGN_IN_IDLE_TIMEOUT, now)) {
         state = SignIn.State.IDLE;
       }
-      return new SignIn(state, lastActivity.plus(SIGN_IN_IDLE_TIMEOUT), openedAt.plus(lifetime));
+      return new SignIn(state, lastActivity.plus(SIGN_IN_IDLE_TIMEOUT), openedAt.plus(lifetime), expiresAt());
     }
 
     /** Returns whether the user's sign-in has lapsed, through either age or inactivity. */

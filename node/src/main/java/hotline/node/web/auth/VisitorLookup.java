@@ -61,7 +61,7 @@ public final class VisitorLookup {
   public Optional<Visitor> findVisitor(Sessions.Session session) {
     if (session.account().isEmpty()) {
       if (hasAccounts()) {
-        return Optional.of(Visitor.LINK);
+        return Optional.of(Visitor.ofLink(session.expiresAt()));
       }
       session.extendLinkSession(clock.instant());
       return Optional.of(Visitor.ANYBODY);

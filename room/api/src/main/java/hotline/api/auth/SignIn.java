@@ -10,10 +10,11 @@ import java.time.Instant;
  *
  * @param idleAt when the sign-in becomes or became idle, unless the user submits a form before then
  * @param expiresAt when the sign-in reaches or reached its total age
+ * @param endsAt when the session ends, after which its screen shows no alarms
  */
-public record SignIn(State state, Instant idleAt, Instant expiresAt) {
+public record SignIn(State state, Instant idleAt, Instant expiresAt, Instant endsAt) {
   /** The sign-in of a visitor who has no account. */
-  public static final SignIn NEVER_LAPSING = new SignIn(State.ACTIVE, Instant.MAX, Instant.MAX);
+  public static final SignIn NEVER_LAPSING = new SignIn(State.ACTIVE, Instant.MAX, Instant.MAX, Instant.MAX);
 
   /** The steps of a lapse. */
   public enum State {
@@ -38,6 +39,6 @@ public record SignIn(State state, Instant idleAt, Instant expiresAt) {
   }
 
   public SignIn withState(State newState) {
-    return new SignIn(newState, idleAt, expiresAt);
+    return new SignIn(newState, idleAt, expiresAt, endsAt);
   }
 }

@@ -50,6 +50,11 @@ public record Visitor(Way way, @Nullable String officer, @Nullable Role role, Si
     }
   }
 
+  /** Returns a visitor who used a one-time link, and has all rights until the session ends. */
+  public static Visitor ofLink(Instant endsAt) {
+    return new Visitor(Way.LINK, null, null, new SignIn(SignIn.State.ACTIVE, Instant.MAX, Instant.MAX, endsAt));
+  }
+
   /** Returns a visitor who has signed in. */
   public static Visitor of(String officer, Role role, SignIn signIn) {
     return new Visitor(Way.SIGNED_IN, officer, role, signIn);
@@ -61,7 +66,7 @@ public record Visitor(Way way, @Nullable String officer, @Nullable Role role, Si
         officer,
         role,
         expired
-            ? new SignIn(SignIn.State.EXPIRED, Instant.EPOCH, Instant.EPOCH)
+            ? new SignIn(SignIn.State.EXPIRED, Instant.EPOCH, Instant.EPOCH, Instant.MAX)
             : SignIn.NEVER_LAPSING);
   }
 

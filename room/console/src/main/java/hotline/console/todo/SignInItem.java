@@ -1,5 +1,6 @@
 package hotline.console.todo;
 
+import hotline.console.page.Html;
 import hotline.api.access.Rights;
 import hotline.api.alarm.TodoSection;
 import hotline.api.auth.SignIn;
@@ -15,17 +16,30 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Announces that the sign-in of a screen's user is about to lapse. A lapse that withdraws none of
+ * Announces that the sign-in of a screen's user is about to lapse or to end. A lapse that withdraws none of
  * the user's rights is not announced, so the quiet hours of an officer on watch produce no item.
  */
 final class SignInItem {
   private static final Duration LEAD_TIME = Duration.ofMinutes(10);
 
+  /** The end is announced earlier, because a new link may have to come from the administrator. */
+  private static final Duration END_LEAD_TIME = Duration.ofHours(1);
+
   private SignInItem() {}
+
+  /** Returns the explanation, which promises alarms only until the session ends. */
+  static Html explain(PageContext page) {
+    return page.text(isEnding(page) ? "todo.sign-in.ending.why" : "todo.sign-in.why");
+  }
+
+  private static boolean isEnding(PageContext page) {
+    return !page.visitor().signIn().endsAt().isAfter(page.now().plus(END_LEAD_TIME));
+  }
 
   static Optional<TodoItem> of(PageContext page) {
     Visitor visitor = page.visitor();
     SignIn signIn = visitor.signIn();
+ if (isEnding(page)) { return Optional.of(item("todo.sign-in.ending").withTime(signIn.endsAt())); }
     if (signIn.state() == SignIn.State.EXPIRED) {
       return Rights.holdsWatch(visitor, page.api())
           ? Optional.of(item("todo.sign-in.expired"))
