@@ -9,7 +9,11 @@
     @if(replay != null)<div><a href="${replay}">${page.text("menu.replay")}</a></div>@endif
   </th>
   <td class="wrap-ok">
-    ${page.word("encounters.kind", row.kind())} ${row.number()}
+    @if(row.kind() == hotline.api.view.traffic.EncounterViews.EncounterKind.ALERT)
+      <a href="/alerts/${row.number()}">${page.word("encounters.kind", row.kind())} ${row.number()}</a>
+    @else
+      ${page.word("encounters.kind", row.kind())} ${row.number()}
+    @endif
     @if(row.reportedBy() != null)${page.partyBadge(row.reportedBy(), true)}@endif
     @for(var finding : row.findings())<div><b>${page.word("encounters.finding", finding)}</b></div>@endfor
   </td>

@@ -68,7 +68,7 @@
         <button class="btn go big">${page.text("traffic.warn.send")}</button>
       `)
     @endif
-    @template.traffic.accept(page, List.of(alert))
+    @if(page.api().alerts().alerts(true).stream().anyMatch(each -> each.number() == alert.number()))@template.traffic.accept(page, List.of(alert))@endif
     @template.traffic.join(page, List.of(alert))
     !{var form = page.form(AlertRequest.Nuisance.class, alert.number());}
     !{boolean marked = alert.life().nuisance() != null;}

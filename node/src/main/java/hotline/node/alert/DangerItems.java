@@ -70,6 +70,16 @@ public final class DangerItems {
     return find(danger, danger.revision());
   }
 
+  /** Returns the acknowledgement in the history of a danger that is no longer open. */
+  public static Optional<Acknowledgement> finalAcknowledgementOf(Danger danger) {
+    return danger
+        .latest(DangerEvent.Type.ACKNOWLEDGED)
+        .filter(each -> !danger.isOpen() && each.revision() == danger.revision())
+        .map(each ->
+            new Acknowledgement(
+                each.name().isEmpty() ? null : each.name(), Micros.toInstant(each.atUs())));
+  }
+
   private Optional<Acknowledgement> find(Danger danger, int revision) {
     PagingTopic topic =
         switch (danger.kind()) {

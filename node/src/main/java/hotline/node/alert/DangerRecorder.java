@@ -188,6 +188,16 @@ public final class DangerRecorder implements Closeable {
     }
   }
 
+  /** Reads an alert from the disk. */
+  public Optional<LoggedAlert> findAlert(long number) throws IOException {
+    return isStarted.get() ? store().findAlert(number) : Optional.empty();
+  }
+
+  /** Replaces a stored alert that the checks no longer list. This method waits for the disk. */
+  public void update(LoggedAlert alert) throws IOException {
+    store().update(alert);
+  }
+
   /** Returns the log of encounters, or empty if the node has never had a source of positions. */
   public Optional<EncounterStore> encounters() throws IOException {
     return isStarted.get() ? Optional.of(store().encounters()) : Optional.empty();

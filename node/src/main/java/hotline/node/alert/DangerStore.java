@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
@@ -166,6 +167,34 @@ final class DangerStore implements Closeable {
       });
       log.onSaved(added.getFirst().number());
     }
+  }
+
+  Optional<LoggedAlert> findAlert(long number) throws IOException {
+    return database.readFirst(
+        """
+        SELECT danger.json, encounter.at_us FROM danger, alert, encounter
+          WHERE (danger.kind, danger.party, danger.number) = ('ALERT', '', ?1) AND alert.id = ?1
+          AND (encounter.kind, encounter.party, encounter.raised_us, encounter.number)
+            = ('ALERT', '', alert.raised_us, ?1)
+        """,
+        row ->
+            new LoggedAlert(
+                JsonMapper.shared().readValue(row.getString(1), Danger.class),
+                Micros.toInstant(row.getLong(2))),
+        number);
+  }
+
+  /** Replaces a stored alert, without extending its retention. */
+  void update(LoggedAlert logged) throws IOException {
+    Danger alert = logged.danger();
+    database.inTransaction(() -> {
+      database.executeUpdate(
+          "UPDATE danger SET json = ? WHERE (kind, party, number) = ('ALERT', '', ?)",
+          JsonMapper.shared().writeValueAsString(alert),
+          alert.number());
+      encounters.save(alert, logged.raisedAt());
+      saveStatistics(alert, Micros.fromInstant(logged.raisedAt()));
+    });
   }
 
   private void saveStatistics(Danger alert, long nowUs) throws IOException {

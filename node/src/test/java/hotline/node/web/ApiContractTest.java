@@ -147,7 +147,14 @@ class ApiContractTest {
       reached.addAll(List.of("readList", "acknowledgeItems", "findAcknowledgement"));
       reached.addAll(
           List.of("displayImport", "noticeDeclaredAt", "enteredFlight", "watchedAircraftOf"));
-      reached.addAll(List.of("pastSharedTraffic", "flightEvents", "ownTrackIds", "updateReply"));
+      reached.addAll(
+          List.of(
+              "pastSharedTraffic",
+              "flightEvents",
+              "loggedAlert",
+              "recentAlarms",
+              "ownTrackIds",
+              "updateReply"));
       reached.addAll(
           List.of("onLine", "forFlight", "ifSuspended", "responsesTo", "departedParties"));
       // The node calls this method when it executes a TodoRequest.

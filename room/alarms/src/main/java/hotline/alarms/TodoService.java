@@ -49,6 +49,7 @@ public final class TodoService implements TodoApi {
   private final AcknowledgedItems acknowledgedItems;
   private final List<RuleRunner> runners;
   private final FaultConsolidator faults;
+  private final AlarmCounter alarmCounter;
   private final LongSupplier nanoTime;
   private final UnaryOperator<Duration> allowedWait;
   private final Executor executor;
@@ -87,6 +88,7 @@ public final class TodoService implements TodoApi {
     this.clock = clock;
     this.acknowledgedItems = acknowledgedItems;
     faults = new FaultConsolidator(nanoTime);
+    alarmCounter = new AlarmCounter(clock.instant());
     this.nanoTime = nanoTime;
     this.executor = executor;
     occurrences = new Occurrences(acknowledgedItems);
@@ -105,6 +107,7 @@ public final class TodoService implements TodoApi {
       evaluation = new Evaluation(runners, faults, now);
       latest = evaluation;
       open = FormationCards.merge(occurrences.update(evaluation, nanoTime.getAsLong()));
+      alarmCounter.update(observer ? List.of() : open, now);
       latestCards = open.stream().filter(item -> item.parts().size() > 1).toList();
     }
     persistInBackground();
@@ -115,6 +118,12 @@ public final class TodoService implements TodoApi {
             .toList();
     return new Listing(
         ConflictItems.withMostPressingAsCards(items, now), evaluation.incompleteTopics());
+  }
+
+  @Override
+  public RecentAlarms recentAlarms() {
+    var _ = readList(Patience.BRIEF);
+    return alarmCounter.count(clock.instant());
   }
 
   /** Stores the ends of occurrences. A reader must not wait for the disk. */

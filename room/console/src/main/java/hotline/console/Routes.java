@@ -329,7 +329,8 @@ final class Routes {
   private Optional<Page> findAlertPage(String number) {
     return Optional.of(number)
         .filter(digits -> digits.matches("[0-9]{1,18}"))
-        .flatMap(digits -> page.api().alerts().alert(Long.parseLong(digits)))
+        .map(Long::parseLong)
+        .flatMap(it -> page.api().alerts().alert(it).or(() -> page.api().alerts().loggedAlert(it)))
         .map(detail -> Template.of("traffic/alert", page, "detail", detail))
         .map(main -> new Page(page.text("traffic.alert", number), "/traffic", main));
   }

@@ -24,6 +24,7 @@ import hotline.api.query.TrafficApi;
 import hotline.api.query.UnrecordedStatementApi;
 import hotline.api.request.KeepOutRequest;
 import hotline.api.view.KeepOutViews;
+import hotline.api.view.traffic.AlertViews;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -296,5 +297,10 @@ public abstract class FakeFeatures
   @Override
   public BoundaryApi boundaries() {
     return requireRecordOpen().boundaries;
+  }
+
+  @Override
+  public Optional<AlertViews.Detail> loggedAlert(long number) {
+    return Optional.empty();
   }
 }

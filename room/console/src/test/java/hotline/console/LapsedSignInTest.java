@@ -1,6 +1,5 @@
 package hotline.console;
 
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.access.Rights;
@@ -12,6 +11,7 @@ import hotline.api.page.SignInOptions;
 import hotline.api.view.MessagingViews;
 import hotline.testkit.GateTest;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -169,7 +169,11 @@ class LapsedSignInTest {
   private String listBeforeLapse(String name, Role role, int idleInS, int expiresInS) {
     SignIn.State state = idleInS > 0 ? SignIn.State.ACTIVE : SignIn.State.IDLE;
     SignIn signIn =
-        new SignIn(state, Samples.NOW.plusSeconds(idleInS), Samples.NOW.plusSeconds(expiresInS), Instant.MAX);
+        new SignIn(
+            state,
+            Samples.NOW.plusSeconds(idleInS),
+            Samples.NOW.plusSeconds(expiresInS),
+            Instant.MAX);
     return listOf(Rights.consideringWatch(Visitor.of(name, role, signIn), line));
   }
 

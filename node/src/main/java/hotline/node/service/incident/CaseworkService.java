@@ -7,6 +7,7 @@ import hotline.api.query.CaseworkApi;
 import hotline.api.query.TrafficApi;
 import hotline.api.request.IncidentRequest;
 import hotline.api.view.MessagingViews;
+import hotline.api.view.traffic.AlertViews;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.line.Outcome;
 import hotline.line.base.Reference;
@@ -99,7 +100,8 @@ public final class CaseworkService implements CaseworkApi {
     // Listing the alerts costs more than this test, which nearly always fails.
     String prefix = IncidentDrafts.titlePrefixForAlert(number);
     return findOwnIncident(opening -> opening.title().startsWith(prefix))
-        .flatMap(_ -> findAlert(number))
+        .flatMap(_ ->
+            findAlert(number).or(() -> alerts.loggedAlert(number).map(AlertViews.Detail::alert)))
         .flatMap(this::findOwnIncidentFor)
         .map(Reference::ofIncident);
   }
@@ -156,7 +158,7 @@ public final class CaseworkService implements CaseworkApi {
       return alert != null
           ? openFromAlert(alert)
           : openFromMessage(message.orElseThrow().toLowerCase(Locale.ROOT));
-    } catch (IOException e) {
+    } catch (IOException | UncheckedIOException e) {
       return Reply.refused(RefusalCodes.DISK, Sentence.of("incident.from.disk", e.getMessage()));
     }
   }
@@ -164,12 +166,24 @@ public final class CaseworkService implements CaseworkApi {
   private Reply openFromAlert(long number) throws IOException {
     TrafficViews.Alert alert = findAlert(number).orElse(null);
     if (alert == null) {
-      return Reply.refused(RefusalCodes.ALERT_UNKNOWN, Sentence.of("alert.reply.unknown"));
+      return openFromLoggedAlert(number);
     }
     Optional<StatementId> earlier = findOwnIncidentFor(alert);
     return earlier.isPresent()
         ? alreadyOpenReply(earlier.get())
         : open(drafts.fromAlert(alert, ownFlightsIn(alert)));
+  }
+
+  /** The incident names no flight, because the present matches say nothing about that time. */
+  private Reply openFromLoggedAlert(long number) throws IOException {
+    AlertViews.Detail logged = alerts.loggedAlert(number).orElse(null);
+    if (logged == null) {
+      return Reply.refused(RefusalCodes.ALERT_UNKNOWN, Sentence.of("alert.reply.unknown"));
+    }
+    Optional<StatementId> earlier = findOwnIncidentFor(logged.alert());
+    return earlier.isPresent()
+        ? alreadyOpenReply(earlier.get())
+        : open(drafts.fromAlert(logged.alert(), List.of(), logged.at()));
   }
 
   private List<Notice> ownFlightsIn(TrafficViews.Alert alert) {

@@ -102,10 +102,15 @@ final class IncidentDrafts {
    * @param flights this party's flights that its aircraft were flying
    */
   Draft fromAlert(TrafficViews.Alert alert, List<Notice> flights) throws IOException {
+    return fromAlert(alert, flights, traffic.trafficSummary().at());
+  }
+
+  /** Drafts the incident about an alert, given the present time by the clock of its tracks. */
+  Draft fromAlert(TrafficViews.Alert alert, List<Notice> flights, @Nullable Instant trafficNow)
+      throws IOException {
     // A replayed feed has its own clock, whereas the history and the record use the node's.
     Instant now = context.clock().instant();
-    Duration offset =
-        Duration.between(Objects.requireNonNullElse(traffic.trafficSummary().at(), now), now);
+    Duration offset = Duration.between(Objects.requireNonNullElse(trafficNow, now), now);
     Instant raised = alert.raised().plus(offset);
     Period period = periodAround(raised, alert.last().plus(offset), now);
     TrackEvidenceFile first = new TrackEvidenceFile();

@@ -14,6 +14,7 @@ import hotline.api.view.traffic.AlertViews;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.node.alert.DangerItems;
 import hotline.node.alert.DangerRecorder;
+import hotline.node.alert.LoggedAlert;
 import hotline.node.base.Micros;
 import hotline.node.config.AlertConfig;
 import hotline.node.feed.LiveTraffic;
@@ -35,7 +36,10 @@ import hotline.traffic.watch.Approach;
 import hotline.traffic.watch.Scene;
 import hotline.traffic.watch.Situation;
 import hotline.traffic.watch.Surroundings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -197,7 +201,12 @@ public final class AlertService implements AlertApi {
   }
 
   private TrafficViews.Life officerActionsView(Danger alert) {
-    TodoApi.Acknowledgement accepted = recorder.items().acknowledgementOf(alert).orElse(null);
+    TodoApi.Acknowledgement accepted =
+        recorder
+            .items()
+            .acknowledgementOf(alert)
+            .or(() -> DangerItems.finalAcknowledgementOf(alert))
+            .orElse(null);
     DangerEvent nuisance = alert.nuisance().orElse(null);
     DangerEvent warned = alert.latest(DangerEvent.Type.WARNED).orElse(null);
     Optional<MessagingViews.Delivery> delivery =
@@ -294,6 +303,37 @@ public final class AlertService implements AlertApi {
                     .toList(),
             AlertText.minimaBetween(first, second, context.terms(), context.config().traffic()),
             !alertConfig().advises()));
+  }
+
+  @Override
+  public Optional<AlertViews.Detail> loggedAlert(long number) {
+    try {
+      return recorder.findAlert(number).map(this::toDetail);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the log of encounters", e);
+    }
+  }
+
+  /** Omits the live tracks, because the same aircraft may be on another flight by now. */
+  private AlertViews.Detail toDetail(LoggedAlert logged) {
+    TrafficViews.Alert alert = toView(logged.danger(), Map.of());
+    Instant nowByItsClock =
+        alert.raised().plus(Duration.between(logged.raisedAt(), context.clock().instant()));
+    return new AlertViews.Detail(
+        alert,
+        nowByItsClock,
+        null,
+        null,
+        null,
+        null,
+        null,
+        List.of(),
+        null,
+        List.of(),
+        AlertTimeline.of(alert, logged.danger()),
+        List.of(),
+        null,
+        false);
   }
 
   private AlertViews.Coordinated toView(
@@ -402,17 +442,28 @@ public final class AlertService implements AlertApi {
         .orElseGet(AlertService::unknownAlertRefusal);
   }
 
-  /** The mark only acknowledges the alert as it is now, and is counted. */
+  /** Marks an alert. If it is still listed, the mark also acknowledges it as it is now. */
   private Reply markNuisance(long alertNumber, boolean isNuisance, String officer) {
-    Danger alert = dangers.find(alertNumber).orElse(null);
-    if (alert == null) {
-      return unknownAlertRefusal();
-    }
     DangerEvent.Type type = isNuisance ? DangerEvent.Type.NUISANCE : DangerEvent.Type.NO_NUISANCE;
     long nowUs = Micros.fromInstant(context.clock().instant());
-    dangers.record(
-        Map.of(alertNumber, new DangerEvent(type, nowUs, alert.revision(), officer, "")));
-    acknowledge(each -> each.number() == alertNumber, officer);
+    Function<Danger, DangerEvent> mark =
+        alert -> new DangerEvent(type, nowUs, alert.revision(), officer, "");
+    Danger listed = dangers.find(alertNumber).orElse(null);
+    if (listed != null) {
+      dangers.record(Map.of(alertNumber, mark.apply(listed)));
+      acknowledge(each -> each.number() == alertNumber, officer);
+    } else {
+      try {
+        LoggedAlert logged = recorder.findAlert(alertNumber).orElse(null);
+        if (logged == null) {
+          return unknownAlertRefusal();
+        }
+        recorder.update(logged.withMark(mark.apply(logged.danger())));
+      } catch (IOException e) {
+        return Reply.refused(
+            RefusalCodes.DISK, Sentence.of("reply.disk-unwritable", e.getMessage()));
+      }
+    }
     return Reply.ok(Sentence.of(isNuisance ? "alert.reply.nuisance" : "alert.reply.no-nuisance"));
   }
 

@@ -334,7 +334,8 @@ public final class Sessions implements AutoCloseable {
       } else if (hasElapsed(lastActivity, SIGN_IN_IDLE_TIMEOUT, now)) {
         state = SignIn.State.IDLE;
       }
-      return new SignIn(state, lastActivity.plus(SIGN_IN_IDLE_TIMEOUT), openedAt.plus(lifetime), expiresAt());
+      return new SignIn(
+          state, lastActivity.plus(SIGN_IN_IDLE_TIMEOUT), openedAt.plus(lifetime), expiresAt());
     }
 
     /** Returns whether the user's sign-in has lapsed, through either age or inactivity. */

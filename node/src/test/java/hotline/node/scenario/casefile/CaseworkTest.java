@@ -31,6 +31,7 @@ import hotline.api.view.casefile.BreachWord;
 import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.casefile.ExhibitSort;
 import hotline.api.view.casefile.SealedSort;
+import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.FeedKind;
 import hotline.node.config.AlertConfig;
 import hotline.node.config.ConformanceConfig;
@@ -63,7 +64,7 @@ class CaseworkTest {
   }
 
   /** Starts a line on which North has a feed of two aircraft that fly head-on along 7° E. */
-  private TwoNodes startLineWithFeed() throws IOException {
+  private TwoNodes startLineWithFeed(int speed) throws IOException {
     StringBuilder rows =
         new StringBuilder(
             "time_s,icao24,callsign,lat_deg,lon_deg,baro_alt_ft,ground_speed_kt,track_deg,"
@@ -83,7 +84,7 @@ class CaseworkTest {
     TwoNodes line = new TwoNodes(folder);
     line.northTrafficConfig =
         new TrafficConfig(
-            List.of(new FeedConfig("near", FeedKind.CSV, file.toString(), null, 5, false)),
+            List.of(new FeedConfig("near", FeedKind.CSV, file.toString(), null, speed, false)),
             TrafficConfig.DEFAULT_MINIMA,
             TrafficConfig.DEFAULT_JITTER_FT,
             TrafficConfig.DEFAULT_LOOK_AHEAD_S,
@@ -107,7 +108,7 @@ class CaseworkTest {
   @Test
   @GateTest
   void incidentFromAlertHasBothTracksAndTheWarningButRevealsNoAircraft() throws IOException {
-    try (TwoNodes line = startLineWithFeed()) {
+    try (TwoNodes line = startLineWithFeed(5)) {
       LineApi north = line.north();
       assertSucceeded(north.submit(new TrafficRequest.RunFeed("near", true)));
       line.waitUntil(
@@ -153,6 +154,40 @@ class CaseworkTest {
       assertThat(north.incidents().allIncidents()).hasSize(1);
       assertThat(north.submit(new IncidentRequest.OpenFrom(99L, null)).code())
           .isEqualTo("alert-unknown");
+    }
+  }
+
+  @Test
+  @GateTest
+  void loggedAlertCanBeMarkedAndOpensAnIncidentAfterARestart() throws IOException {
+    try (TwoNodes line = startLineWithFeed(20)) {
+      assertSucceeded(line.north().submit(new TrafficRequest.RunFeed("near", true)));
+      line.waitUntil(
+          () ->
+              line.north()
+                  .alerts()
+                  .loggedAlert(1)
+                  .filter(each -> each.alert().state() == AlertState.PAST)
+                  .isPresent(),
+          "the end of the alert is stored");
+      line.stop(NORTH);
+      line.start(NORTH);
+      LineApi north = line.north();
+      assertThat(north.alerts().alert(1)).isEmpty();
+
+      for (boolean isMarked : List.of(true, false)) {
+        assertSucceeded(north.submit(new AlertRequest.Nuisance(1, isMarked, "duty", "Ann")));
+        assertThat(
+                north.encounters().encounterLog("", "", "", false, "", 0, 9).totals().nuisances())
+            .isEqualTo(isMarked ? 1 : 0);
+      }
+      assertThat(north.submit(new AlertRequest.Nuisance(2, true, "duty", "Ann")).code())
+          .isEqualTo("alert-unknown");
+
+      String id = submitForId(north, new IncidentRequest.OpenFrom(1L, null));
+      CaseViews.Incident incident = awaitIncidentAtSouth(line, id, 3);
+      assertThat(north.casework().incidentForAlert(1)).contains(incident.reference());
+      assertThat(submitForId(north, new IncidentRequest.OpenFrom(1L, null))).isEqualTo(id);
     }
   }
 
@@ -246,7 +281,7 @@ class CaseworkTest {
   @Test
   @GateTest
   void incidentFromAlertNamesOurFlightAndNoDistantMessage() throws IOException {
-    try (TwoNodes line = startLineWithFeed()) {
+    try (TwoNodes line = startLineWithFeed(5)) {
       LineApi north = line.north();
       var area =
           new NoticeRequest.Volume(

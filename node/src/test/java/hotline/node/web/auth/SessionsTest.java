@@ -118,7 +118,8 @@ class SessionsTest {
     }
     accounts.add(ANNA_ACCOUNT);
     now = now.plus(Sessions.LINK_SESSION_LIFETIME).minusSeconds(1);
-    assertThat(visitors.findVisitor(findSession(sessionSecret))).contains(Visitor.ofLink(now.plusSeconds(1)));
+    assertThat(visitors.findVisitor(findSession(sessionSecret)))
+        .contains(Visitor.ofLink(now.plusSeconds(1)));
     now = now.plusSeconds(1);
     assertThat(sessions.find(sessionSecret)).isEmpty();
   }
@@ -254,7 +255,12 @@ class SessionsTest {
     now = NOON.plus(lifetime).minusSeconds(1);
     session.recordActivity(now);
     assertThat(session.signIn(lifetime, now))
-        .isEqualTo(new SignIn(SignIn.State.IDLE, NOON.plusSeconds(3_600), NOON.plus(lifetime), NOON.plus(Duration.ofDays(7))));
+        .isEqualTo(
+            new SignIn(
+                SignIn.State.IDLE,
+                NOON.plusSeconds(3_600),
+                NOON.plus(lifetime),
+                NOON.plus(Duration.ofDays(7))));
     assertThat(session.signIn(lifetime, now.plusSeconds(1)).state())
         .isEqualTo(SignIn.State.EXPIRED);
   }

@@ -14,7 +14,8 @@ import java.time.Instant;
  */
 public record SignIn(State state, Instant idleAt, Instant expiresAt, Instant endsAt) {
   /** The sign-in of a visitor who has no account. */
-  public static final SignIn NEVER_LAPSING = new SignIn(State.ACTIVE, Instant.MAX, Instant.MAX, Instant.MAX);
+  public static final SignIn NEVER_LAPSING =
+      new SignIn(State.ACTIVE, Instant.MAX, Instant.MAX, Instant.MAX);
 
   /** The steps of a lapse. */
   public enum State {

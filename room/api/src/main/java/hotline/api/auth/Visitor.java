@@ -52,7 +52,8 @@ public record Visitor(Way way, @Nullable String officer, @Nullable Role role, Si
 
   /** Returns a visitor who used a one-time link, and has all rights until the session ends. */
   public static Visitor ofLink(Instant endsAt) {
-    return new Visitor(Way.LINK, null, null, new SignIn(SignIn.State.ACTIVE, Instant.MAX, Instant.MAX, endsAt));
+    return new Visitor(
+        Way.LINK, null, null, new SignIn(SignIn.State.ACTIVE, Instant.MAX, Instant.MAX, endsAt));
   }
 
   /** Returns a visitor who has signed in. */

@@ -17,6 +17,12 @@ public interface AlertApi {
       summary = "One alert in detail, with possible manoeuvres for each side")
   Optional<AlertViews.Detail> alert(long number);
 
+  /**
+   * Returns an alert as it was last stored, for as long as the node keeps it. Unlike {@link
+   * #alert}, this method reads the disk. Only the node itself and its pages use it.
+   */
+  Optional<AlertViews.Detail> loggedAlert(long number);
+
   @Query(
       value = "/alerts/counts",
       urgent = true,

@@ -46,6 +46,12 @@ public interface TodoApi {
   /** Returns the acknowledgement for a {@link TodoItem#occurrenceId}, without blocking. */
   Optional<Acknowledgement> findAcknowledgement(String occurrenceId);
 
+  /** Counts the items that have begun to sound in the last hour. */
+  RecentAlarms recentAlarms();
+
+  /** A number of alarms; {@code since} is when the node started, if that was within the hour. */
+  record RecentAlarms(int count, @Nullable Instant since) {}
+
   /** How long a reader waits for a slow part of the list. */
   enum Patience {
     /** A fraction of a second, for a reader that delivers alarms and reads again every second. */

@@ -1,6 +1,5 @@
 package hotline.console.todo;
 
-import hotline.console.page.Html;
 import hotline.api.access.Rights;
 import hotline.api.alarm.TodoSection;
 import hotline.api.auth.SignIn;
@@ -8,6 +7,7 @@ import hotline.api.auth.Visitor;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.request.Right;
+import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.text.Sentence;
 import java.time.Duration;
@@ -16,8 +16,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Announces that the sign-in of a screen's user is about to lapse or to end. A lapse that withdraws none of
- * the user's rights is not announced, so the quiet hours of an officer on watch produce no item.
+ * Announces that the sign-in of a screen's user is about to lapse or to end. A lapse that withdraws
+ * none of the user's rights is not announced, so the quiet hours of an officer on watch produce no
+ * item.
  */
 final class SignInItem {
   private static final Duration LEAD_TIME = Duration.ofMinutes(10);
@@ -39,7 +40,9 @@ final class SignInItem {
   static Optional<TodoItem> of(PageContext page) {
     Visitor visitor = page.visitor();
     SignIn signIn = visitor.signIn();
- if (isEnding(page)) { return Optional.of(item("todo.sign-in.ending").withTime(signIn.endsAt())); }
+    if (isEnding(page)) {
+      return Optional.of(item("todo.sign-in.ending").withTime(signIn.endsAt()));
+    }
     if (signIn.state() == SignIn.State.EXPIRED) {
       return Rights.holdsWatch(visitor, page.api())
           ? Optional.of(item("todo.sign-in.expired"))

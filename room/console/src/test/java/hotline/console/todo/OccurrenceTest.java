@@ -86,6 +86,17 @@ class OccurrenceTest {
     node.answers.putAll(scenario.raised());
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"SEPARATION_LOSS", "PROXIMITY", "SUSPENSION", "STOP"})
+  void alarmOfAnyKindIsCountedOnceForEachOccurrence(ItemKind kind) {
+    int before = todo.recentAlarms().count();
+    show(ItemScenarios.of(kind));
+    var _ = read();
+    assertThat(todo.recentAlarms().count()).isEqualTo(before + 1);
+    node.answers.clear();
+    assertThat(todo.recentAlarms().count()).isEqualTo(before + 1);
+  }
+
   /** The model is two booleans: whether the cause exists, and whether it has been acknowledged. */
   @GateTest
   @ParameterizedTest
