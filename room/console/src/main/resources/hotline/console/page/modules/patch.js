@@ -14,6 +14,7 @@ function keyOf(node) {
   return (
     node.getAttribute("id") ||
     node.getAttribute("data-key") ||
+    (node.matches("main form") && node.querySelector("input[name=form]")?.getAttribute("value")) ||
     (ROWS.has(node.tagName) && node.querySelector("a[href]")?.getAttribute("href")) ||
     ""
   );
@@ -52,12 +53,13 @@ const isSameItem = (old, next) =>
 
 /**
  * Patches an element. One that has the attribute data-kept belongs to a script, and is left alone.
+ * So is a form that has the attribute data-edited.
  *
  * @param {Element} old
  * @param {Element} next
  */
 export function patch(old, next) {
-  if (next.hasAttribute("data-kept")) return;
+  if (next.hasAttribute("data-kept") || old.hasAttribute("data-edited")) return;
   patchAttributes(old, next);
   const children = [...next.childNodes];
   const lastIndexes = new Map(children.map((child, i) => [keyOf(child), i]));
