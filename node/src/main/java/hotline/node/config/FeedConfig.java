@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind the format of the feed
  * @param at {@code host:port} for {@code sbs} and {@code beast}; the address and port to listen on
  *     for {@code cat062} and {@code cat021}, which may be a multicast group; the URL for {@code
- *     aircraft-json}; the file for {@code csv} and {@code pcap}; the connector for {@code tak}
+ *     aircraft-json}; the file for a recording; the connector for {@code tak}
  * @param network the interface on which to join a multicast group, or null to let the system choose
  * @param speed the replay speed of a recording relative to real time, from 1 to {@link
  *     #REPLAY_SPEED_MAX}
@@ -64,7 +64,7 @@ public record FeedConfig(
       }
       case AIRCRAFT_JSON ->
           require(isHttpUrl(at), name, "at: not an http:// or https:// address: " + at);
-      case CSV, PCAP, TAK -> {}
+      case CSV, PCAP, RECORDING, TAK -> {}
     }
   }
 

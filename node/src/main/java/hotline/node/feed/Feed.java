@@ -111,6 +111,11 @@ public final class Feed implements Closeable {
     }
 
     @Override
+    public void onReport(TargetReport report) {
+      queue.addWithoutDelay(report);
+    }
+
+    @Override
     public void onFailure(Sentence reason) {
       status.markFailed(reason);
     }
@@ -139,7 +144,7 @@ public final class Feed implements Closeable {
 
     /**
      * Opens the feed's source and reads it until it ends or fails. Returns true if the source is a
-     * recording and was read to its end.
+     * recording that has been played as far as it can be.
      */
     private boolean readSourceUntilEnd() {
       status.markConnecting();
@@ -152,6 +157,8 @@ public final class Feed implements Closeable {
         status.markFailed(Sentence.of("feed.trouble.closed"));
       } catch (IOException e) {
         status.markFailed(FeedException.describeFailure(e));
+        // Another attempt would raise the alerts of the readable part again.
+        return config.kind() == FeedKind.RECORDING && queue.statistics().reports() > 0;
       } catch (RuntimeException | LinkageError e) {
         // Malformed input from the untrusted source may have caused this exception. Retry this feed
         // later, without affecting the other feeds.

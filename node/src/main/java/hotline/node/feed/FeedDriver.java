@@ -1,6 +1,7 @@
 package hotline.node.feed;
 
 import hotline.text.Sentence;
+import hotline.traffic.report.TargetReport;
 
 /**
  * Supplies the input of a feed that has been started. A real node reads each feed's source on a
@@ -36,6 +37,9 @@ public interface FeedDriver {
 
     /** Passes a part of a stream, a datagram or a downloaded file to the feed's decoder. */
     void onBytesReceived(byte[] bytes);
+
+    /** Passes on a report that needs no decoding, such as a row of a table. */
+    void onReport(TargetReport report);
 
     /** Reports that the source could not be opened, or was lost. */
     void onFailure(Sentence reason);

@@ -69,6 +69,12 @@ public final class FeedQueue {
 
   private final LongSupplier trafficClockOffsetUs;
 
+  /** When a piece of a recording arrives, on the recording's clock and on the monotonic one. */
+  private record Arrival(long recordedUs, long monotonicUs) {}
+
+  /** The arrival of the piece that is being decoded; null if input is dated by the clock. */
+  private volatile @Nullable Arrival playedArrival;
+
   /**
    * The aircraft reports that are waiting to be processed. This field and all following fields are
    * guarded by this object's lock.
@@ -130,7 +136,27 @@ public final class FeedQueue {
    * by this clock when they enter the queue, and by the monotonic time when they leave it.
    */
   long nowUs() {
-    return monotonicUs() + trafficClockOffsetUs.getAsLong();
+    return arrivalUs() + sourceOffsetUs();
+  }
+
+  /**
+   * Dates the following input by a recording's own clock. The decoders then see the times of the
+   * recording, however fast or unevenly it is played.
+   */
+  void setPlayedArrival(long recordedUs, long dueMonotonicUs) {
+    playedArrival = new Arrival(recordedUs, dueMonotonicUs);
+  }
+
+  private long arrivalUs() {
+    Arrival played = playedArrival;
+    return played == null ? monotonicUs() : played.monotonicUs();
+  }
+
+  private long sourceOffsetUs() {
+    Arrival played = playedArrival;
+    return played == null
+        ? trafficClockOffsetUs.getAsLong()
+        : played.recordedUs() - played.monotonicUs();
   }
 
   long monotonicUs() {
@@ -155,8 +181,8 @@ public final class FeedQueue {
 
   /** Works like {@link #add}, for a recording, which is never late. */
   void addWithoutDelay(TargetReport report) {
-    long nowMonotonicUs = monotonicUs();
-    long timeUs = report.timeUs() - trafficClockOffsetUs.getAsLong();
+    long nowMonotonicUs = arrivalUs();
+    long timeUs = report.timeUs() - sourceOffsetUs();
     boolean isTimestampImplausible =
         timeUs < nowMonotonicUs - MAX_TIMESTAMP_LAG_US
             || timeUs > nowMonotonicUs + MAX_TIMESTAMP_LEAD_US;
@@ -172,11 +198,9 @@ public final class FeedQueue {
    * plausibility.
    */
   void addWithTrustedTime(TargetReport report) {
-    long nowMonotonicUs = monotonicUs();
+    long nowMonotonicUs = arrivalUs();
     add(
-        withTime(
-            report,
-            Math.clamp(report.timeUs() - trafficClockOffsetUs.getAsLong(), 0, nowMonotonicUs)),
+        withTime(report, Math.clamp(report.timeUs() - sourceOffsetUs(), 0, nowMonotonicUs)),
         nowMonotonicUs,
         false);
   }

@@ -34,7 +34,7 @@ public interface FeedSource extends Closeable {
       case CAT021 -> new UdpSource(config.endpoint(), config.network(), 21);
       case AIRCRAFT_JSON -> new AircraftJsonSource(config.at());
       case TAK -> new TakSource(trackRelays.apply(config.at()));
-      case CSV, PCAP -> new RecordingSource(config, clock);
+      case CSV, PCAP, RECORDING -> new RecordingSource(config, clock);
     };
   }
 }

@@ -25,7 +25,8 @@ interface FeedStreamDecoder {
         AircraftJsonReader reader = new AircraftJsonReader();
         yield (bytes, length, queue) -> reader.decodeFile(Arrays.copyOf(bytes, length), queue);
       }
-      case TAK, CSV, PCAP -> throw new IllegalArgumentException(kind + " reads no byte stream");
+      case TAK, CSV, PCAP, RECORDING ->
+          throw new IllegalArgumentException(kind + " reads no byte stream");
     };
   }
 }

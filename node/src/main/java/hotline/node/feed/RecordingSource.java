@@ -1,5 +1,6 @@
 package hotline.node.feed;
 
+import hotline.api.RefusedException;
 import hotline.api.view.traffic.FeedKind;
 import hotline.node.config.FeedConfig;
 import hotline.traffic.asterix.Asterix;
@@ -11,7 +12,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Plays a recording as if it were live. The first report is delivered at once, and the others at
@@ -55,15 +58,47 @@ final class RecordingSource implements FeedSource {
   @Override
   public void read(FeedQueue queue, Runnable onOpened) throws IOException {
     try (RecordingFile file = new RecordingFile(Path.of(config.at()))) {
-      if (config.kind() == FeedKind.PCAP) {
-        playPacketCapture(file, queue, onOpened);
-      } else {
-        playCsv(file, queue, onOpened);
+      switch (config.kind()) {
+        case PCAP -> playPacketCapture(file, queue, onOpened);
+        case CSV -> playCsv(file, queue, onOpened);
+        default -> playAnyFormat(RecordedFeed.of(file, FeedKind.RECORDING), queue, onOpened);
       }
+    } catch (RefusedException e) {
+      throw new FeedException(e.reply().sentence());
     } catch (UncheckedIOException e) {
       throw e.getCause();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  private void playAnyFormat(RecordedFeed feed, FeedQueue queue, Runnable onOpened)
+      throws InterruptedException {
+    var timeline = new RecordedTimeline(feed);
+    Map<FeedKind, FeedStreamDecoder> decoders = new EnumMap<>(FeedKind.class);
+    RecordedInput input = timeline.next();
+    onOpened.run();
+    long previousUs = input == null ? 0 : input.timeUs();
+    long dueUs = clock.monotonicUs();
+    for (; input != null; input = timeline.next()) {
+      long stepUs = input.timeUs() - previousUs;
+      previousUs = input.timeUs();
+      // Where recordings were joined, the old tracks are lost first, or they would seem to jump.
+      dueUs += stepUs < 0 ? 2 * config.limits().lostUs() : Math.min(stepUs, MAX_REPLAYED_GAP_US);
+      if (stepUs < 0) {
+        decoders.clear();
+      }
+      if (!waitUntil(dueUs)) {
+        return;
+      }
+      queue.setPlayedArrival(input.timeUs(), dueUs);
+      if (input.report() != null) {
+        queue.addWithoutDelay(input.report());
+      } else {
+        decoders
+            .computeIfAbsent(input.kind(), FeedStreamDecoder::create)
+            .decodeChunk(input.bytes(), input.bytes().length, queue);
+      }
     }
   }
 

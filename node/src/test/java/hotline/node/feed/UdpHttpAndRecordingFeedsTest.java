@@ -258,7 +258,8 @@ class UdpHttpAndRecordingFeedsTest {
     assertThatThrownBy(() ->
             NodeConfigFile.parse("party='a'\nfeeds.t={kind='adsb',at='a:1'}")
                 .toNodeConfig(Path.of("x")))
-        .hasMessageContaining("sbs, beast, cat062, cat021, aircraft-json, csv, pcap or tak");
+        .hasMessageContaining(
+            "sbs, beast, cat062, cat021, aircraft-json, csv, pcap, tak or recording");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package hotline.demo.evaluation;
 
-import hotline.demo.replay.AsterixDatagrams;
+import hotline.node.feed.AsterixDatagrams;
+import hotline.node.feed.LoggedSbsLine;
 import hotline.node.feed.ReceiverOutput;
 import hotline.node.feed.RecordingFile;
 import hotline.traffic.asterix.Asterix;
@@ -88,7 +89,7 @@ final class DecodedTable {
     rowConsumer.accept(REPORT_HEADER);
     file.lines()
         .forEachRemaining(line -> {
-          switch (SbsLine.parse(line)) {
+          switch (SbsLine.parse(LoggedSbsLine.split(line).message())) {
             case SbsLine.Message(TargetReport report) ->
                 emitRow(
                     formatRow(report, report.timeUs() == 0 ? "" : formatScaled(report.timeUs(), 6)),

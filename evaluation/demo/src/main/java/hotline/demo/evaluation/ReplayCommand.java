@@ -11,9 +11,7 @@ import hotline.cli.client.FileException;
 import hotline.cli.print.Output;
 import hotline.cli.print.Table;
 import hotline.demo.replay.FeedReplay;
-import hotline.demo.replay.RecordedFeed;
-import hotline.demo.replay.RecordedJsonFolder;
-import hotline.demo.replay.ReplayedEncounters;
+import hotline.node.feed.RecordedFeed;
 import hotline.node.feed.RecordingFile;
 import hotline.traffic.csv.CsvColumns;
 import hotline.traffic.watch.Alert;
@@ -26,6 +24,8 @@ import hotline.traffic.watch.Replay;
 import hotline.traffic.watch.ReplayCoverage;
 import hotline.traffic.watch.Score;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,8 +56,8 @@ import tools.jackson.databind.json.JsonMapper;
     name = "replay",
     description = {
       "Runs the traffic checks over a recording.",
-      "A recorded feed (Beast, BaseStation, ASTERIX or aircraft.json) is played as a node would receive it. The result is what would have sounded, the doubts, and what could not be checked.",
-      "A table with the columns time_s, icao24, callsign, … (docs/reference/feeds.md) is scored instead. The result is its losses of separation, the alerts and their accuracy."
+      "A recorded feed (Beast, BaseStation, ASTERIX, the JSON of readsb or ADSBExchange, or OpenSky's table) is played as a node would receive it. The result is what would have sounded, the doubts, and what could not be checked.",
+      "A table with the columns time_s, icao24, callsign, … (docs/reference/feeds.md) is scored instead. The result is its losses of separation, the alerts and their accuracy. With --ours or --format csv, it is played as a feed."
     },
     footer = "hotline replay receiver.beast.gz --ours FIN7TV,4601f6")
 public final class ReplayCommand implements Callable<Integer> {
@@ -81,21 +81,21 @@ public final class ReplayCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE",
       description =
-          "The recording, which may be compressed (.gz), or a folder with copies of aircraft.json.")
+          "The recording, which may be compressed (gzip, xz, bzip2 or zip), or a folder with copies of aircraft.json or readsb's traces.")
   private Path file = Path.of("");
 
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
       description =
-          "The format of a feed, if it is not recognised: beast, sbs, cat062, cat021 or aircraft-json.")
+          "The format of a feed, if it is not recognised: beast, sbs, cat062, cat021, aircraft-json or csv.")
   private @Nullable FeedKind format;
 
   @Option(
       names = "--ours",
       paramLabel = "AIRCRAFT",
       split = ",",
-      description = "Our aircraft in a feed, by call sign, address or squawk.")
+      description = "Our aircraft, by call sign, address or squawk.")
   private List<String> ours = new ArrayList<>();
 
   @Option(
@@ -191,9 +191,7 @@ public final class ReplayCommand implements Callable<Integer> {
         throw new CommandLine.ParameterException(
             spec.commandLine(), "--encounters names the recording itself. Give another file.");
       }
-      return Files.isDirectory(file)
-          ? replayFeed(RecordedJsonFolder.open(file))
-          : TrafficFiles.read(file, this::replayFile);
+      return TrafficFiles.read(file, this::replayFile);
     } catch (IOException e) {
       throw new FileException(file, e);
     } catch (OutOfMemoryError e) {
@@ -207,8 +205,10 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   private int replayFile(RecordingFile open) throws IOException {
-    Optional<RecordedFeed> feed =
-        format == null ? RecordedFeed.recognise(open) : Optional.of(RecordedFeed.of(open, format));
+    if (format != null || !ours.isEmpty()) {
+      return replayFeed(RecordedFeed.of(open, format == null ? FeedKind.RECORDING : format));
+    }
+    Optional<RecordedFeed> feed = RecordedFeed.recognise(open);
     return feed.isPresent() ? replayFeed(feed.get()) : replayTable(readRecording(open));
   }
 
@@ -219,15 +219,19 @@ public final class ReplayCommand implements Callable<Integer> {
         throw new CommandLine.ParameterException(
             command,
             each.longestName()
-                + " applies only to tables, and this recording is a feed. Leave it out.");
+                + " applies only to tables that are scored, and this recording is played as a feed. Leave it out.");
       }
     }
 
+    return play(feed, command.getOut());
+  }
+
+  private int play(RecordedFeed feed, PrintWriter out) throws IOException {
     FeedReplay.run(
         feed,
         new FeedReplay.Options(givenMinima(), lookAheadS, ours, json, encountersFile),
-        command.getOut(),
-        command.getErr());
+        out,
+        spec.commandLine().getErr());
     return 0;
   }
 
@@ -235,7 +239,7 @@ public final class ReplayCommand implements Callable<Integer> {
     return spec.commandLine().getParseResult().hasMatchedOption("--minima") ? minima : null;
   }
 
-  private void writeEncountersOfTable(Path out) {
+  private void writeEncountersOfTable() {
     if (!Files.isRegularFile(file)
         || Stream.of("--above", "--fold", "--declared")
             .anyMatch(spec.commandLine().getParseResult()::hasMatchedOption)) {
@@ -244,18 +248,18 @@ public final class ReplayCommand implements Callable<Integer> {
           "--encounters plays a table again as it was recorded. Give a file rather than a pipe,"
               + " and leave out --above, --fold and --declared.");
     }
-    TrafficFiles.read(file, open -> ReplayedEncounters.ofTable(open, givenMinima(), lookAheadS))
-        .writeTo(out);
+    var _ =
+        TrafficFiles.read(
+            file,
+            open ->
+                play(RecordedFeed.of(open, FeedKind.CSV), new PrintWriter(Writer.nullWriter())));
   }
 
   private int replayTable(Recording recording) {
-    if (!ours.isEmpty()) {
-      throw new CommandLine.ParameterException(
-          spec.commandLine(),
-          "--ours applies only to feeds, and this recording is a table. Leave it out.");
-    }
     ReplayCoverage coverage = requireSufficientCoverage(recording);
-    Optional.ofNullable(encountersFile).ifPresent(this::writeEncountersOfTable);
+    if (encountersFile != null) {
+      writeEncountersOfTable();
+    }
     Replay replay =
         Replay.of(recording, new Replay.Settings(minima, lookAheadS, aboveFt, useDeclarations));
     TrafficFiles.write(
@@ -312,7 +316,7 @@ public final class ReplayCommand implements Callable<Integer> {
           RefusalCodes.MALFORMED,
           file
               + ": the aircraft are sampled at different times, so they cannot be compared."
-              + " Resample them to the same instants, or play the file as a feed of kind csv.");
+              + " Resample them to the same instants, or play the file as a feed with --format csv.");
     }
     return coverage;
   }

@@ -5,6 +5,9 @@ import hotline.api.RefusedException;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.TrafficViews;
+import hotline.node.feed.RecordedFeed;
+import hotline.node.feed.RecordedInput;
+import hotline.node.feed.RecordedTimeline;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.flight.MemberNames;
 import hotline.simulator.Simulator;
@@ -90,7 +93,7 @@ public final class FeedReplay {
               for (RecordedInput each = first; each != null; each = timeline.next()) {
                 replay.play(each);
               }
-              return replay.finish(feed.skipped(), timeline.isCutOff());
+              return replay.finish(feed, timeline.isCutOff());
             });
       }
       if (options.json()) {
@@ -139,16 +142,16 @@ public final class FeedReplay {
     }
   }
 
-  private ReplayReport.Played finish(Map<String, Long> skipped, boolean isCutOff) {
+  private ReplayReport.Played finish(RecordedFeed feed, boolean isCutOff) {
     double seconds = clock.elapsedUs() / 1e6;
     boolean _ = clock.moveTo(clock.recordedUs() + RUN_OUT_US);
     stopNode();
-    skipped.forEach((reason, count) -> rejects.merge(reason, count, Long::sum));
+    feed.skipped().forEach((reason, count) -> rejects.merge(reason, count, Long::sum));
     if (reports == 0) {
       throw noReports(rejects);
     }
     Optional.ofNullable(options.encounters()).ifPresent(encounters::writeTo);
-    List<String> notes = new ArrayList<>();
+    List<String> notes = new ArrayList<>(feed.notes());
     if (options.ours().isEmpty()) {
       notes.add("Some alarms concern only our own aircraft. Name them with --ours.");
     }

@@ -1,5 +1,6 @@
 package hotline.demo.replay;
 
+import hotline.node.feed.RecordedFeed;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.time.Duration;

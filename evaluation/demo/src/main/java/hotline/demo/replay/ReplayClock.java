@@ -14,20 +14,10 @@ final class ReplayClock implements InstantSource, Threads {
   /** Only this much of a gap is played, because every track has been lost by then. */
   private static final long GAP_PLAYED_US = 900_000_000;
 
-  private static final long HOUR_US = 3_600_000_000L;
-  private static final int BACKWARD_JUMPS_PER_HOUR_MAX = 20;
-
-  /** The most that one step adds to {@link #busyUs}. */
-  private static final long BUSY_STEP_MAX_US = 10_000_000;
-
   private final List<ManualLoop> loops = new ArrayList<>();
   private long recordedUs;
   private long elapsedUs;
   private int jumps;
-  private int backwardJumps;
-
-  /** The elapsed time without its gaps, which two interleaved clocks would inflate. */
-  private long busyUs;
 
   ReplayClock(long startUs) {
     recordedUs = startUs;
@@ -39,7 +29,6 @@ final class ReplayClock implements InstantSource, Threads {
    */
   boolean moveTo(long timeUs) {
     long untilUs = elapsedUs + Math.clamp(timeUs - recordedUs, 0, GAP_PLAYED_US);
-    busyUs += Math.min(untilUs - elapsedUs, BUSY_STEP_MAX_US);
     for (ManualLoop loop : loops) {
       while (loop.dueUs < untilUs) {
         elapseUntil(loop.dueUs);
@@ -51,11 +40,6 @@ final class ReplayClock implements InstantSource, Threads {
       return true;
     }
     jumps++;
-    if (timeUs < recordedUs
-        && ++backwardJumps > BACKWARD_JUMPS_PER_HOUR_MAX * (1 + busyUs / HOUR_US)) {
-      throw RecordedFeed.refusal(
-          "The times in the recording keep going backwards, as they do if its receivers have different clocks. Sort it by time, or record each receiver separately.");
-    }
     recordedUs = timeUs;
     return false;
   }

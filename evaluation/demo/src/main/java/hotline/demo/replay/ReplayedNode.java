@@ -12,6 +12,7 @@ import hotline.node.feed.DroppedAircraft;
 import hotline.node.feed.FeedDriver;
 import hotline.node.feed.Feeds;
 import hotline.node.feed.LiveTraffic;
+import hotline.node.feed.RecordedInput;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.flight.DeclaredPlans;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ final class ReplayedNode {
               options.lookAheadS(),
               ConformanceConfig.DEFAULT.withOurs(options.ours())));
     }
-    Objects.requireNonNull(sessions.get(name)).onBytesReceived(input.bytes());
+    input.deliverTo(Objects.requireNonNull(sessions.get(name)));
   }
 
   List<DroppedAircraft.Drop> droppedAircraft() {

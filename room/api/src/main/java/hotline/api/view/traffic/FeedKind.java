@@ -22,7 +22,9 @@ public enum FeedKind {
   /** A recording of ASTERIX datagrams. */
   PCAP,
   /** A feed of the air tracks that a connector receives from a TAK server. */
-  TAK;
+  TAK,
+  /** A recording in any format, which is recognised from its contents. */
+  RECORDING;
 
   /**
    * Returns the name of this feed format as used in the settings and in JSON, such as {@code
@@ -35,6 +37,6 @@ public enum FeedKind {
 
   /** Returns whether this format is a recording rather than a live feed. */
   public boolean isRecorded() {
-    return this == CSV || this == PCAP;
+    return this == CSV || this == PCAP || this == RECORDING;
   }
 }

@@ -1,4 +1,4 @@
-package hotline.demo.replay;
+package hotline.node.feed;
 
 import java.io.EOFException;
 import java.io.UncheckedIOException;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Gives each piece of a recording the time at which it is played. A single wrong timestamp must not
  * move the clock, so a jump is believed only if the following pieces confirm it.
  */
-final class RecordedTimeline {
+public final class RecordedTimeline {
   /** How far the pieces may be out of order before the recording's clock counts as set back. */
   private static final long DISORDER_MAX_US = 60_000_000;
 
@@ -19,6 +19,12 @@ final class RecordedTimeline {
   private static final int BYTES_AHEAD_MAX = 1 << 20;
   private static final long YEAR_2200_US = 7_258_118_400_000_000L;
 
+  private static final long HOUR_US = 3_600_000_000L;
+  private static final int BACKWARD_JUMPS_PER_HOUR_MAX = 20;
+
+  /** The most that one step adds to {@link #busyUs}. */
+  private static final long BUSY_STEP_MAX_US = 10_000_000;
+
   private final RecordedFeed feed;
   private final Deque<RecordedInput> ahead = new ArrayDeque<>();
   private final Deque<Long> timesAheadUs = new ArrayDeque<>();
@@ -26,13 +32,17 @@ final class RecordedTimeline {
   private long nowUs;
   private boolean isAtEnd;
   private boolean isCutOff;
+  private int backwardJumps;
 
-  RecordedTimeline(RecordedFeed feed) {
+  /** The elapsed time without its gaps, which two interleaved clocks would inflate. */
+  private long busyUs;
+
+  public RecordedTimeline(RecordedFeed feed) {
     this.feed = feed;
   }
 
   /** Returns the next piece with its corrected time, or null at the end. */
-  @Nullable RecordedInput next() {
+  public @Nullable RecordedInput next() {
     readAhead();
     RecordedInput input = ahead.poll();
     if (input == null) {
@@ -58,14 +68,25 @@ final class RecordedTimeline {
           timeUs >= nowUs
               ? timeUs - nowUs <= UNCONFIRMED_STEP_MAX_US || timeUs <= medianAheadUs()
               : nowUs - timeUs > DISORDER_MAX_US && nowUs - medianAheadUs() > DISORDER_MAX_US;
-      nowUs = isBelieved ? timeUs : nowUs;
+      if (isBelieved) {
+        moveTo(timeUs);
+      }
       timesAheadUs.remove();
     }
-    return new RecordedInput(input.kind(), nowUs, input.bytes());
+    return new RecordedInput(input.kind(), nowUs, input.bytes(), input.report());
+  }
+
+  private void moveTo(long timeUs) {
+    busyUs += Math.clamp(timeUs - nowUs, 0, BUSY_STEP_MAX_US);
+    if (timeUs < nowUs && ++backwardJumps > BACKWARD_JUMPS_PER_HOUR_MAX * (1 + busyUs / HOUR_US)) {
+      throw RecordedFeed.refusal(
+          "The times in the recording keep going backwards, as they do if its receivers have different clocks. Sort it by time, or record each receiver separately.");
+    }
+    nowUs = timeUs;
   }
 
   /** Returns whether a compressed file ended early, as it does when its recorder is killed. */
-  boolean isCutOff() {
+  public boolean isCutOff() {
     return isCutOff;
   }
 

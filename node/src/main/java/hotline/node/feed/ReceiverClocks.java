@@ -1,4 +1,4 @@
-package hotline.demo.replay;
+package hotline.node.feed;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,10 +1,8 @@
-package hotline.demo.replay;
+package hotline.node.feed;
 
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.view.traffic.FeedKind;
-import hotline.node.feed.ReceiverOutput;
-import hotline.node.feed.RecordingFile;
 import hotline.text.Sentence;
 import hotline.traffic.modes.BeastClock;
 import hotline.traffic.modes.BeastStream;
@@ -15,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
@@ -24,31 +23,46 @@ import java.util.function.DoubleSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Divides a recording into the pieces that its receiver sent, without altering their bytes. */
+/**
+ * Divides a recording into the pieces that a feed would have received. Both {@code hotline replay}
+ * and a node's feed of the kind {@code recording} read through it. This class is not thread-safe.
+ */
 public abstract class RecordedFeed {
   private static final int HEAD_BYTES = 1 << 17;
   private static final Pattern TABLE = Pattern.compile("(?i)\\btime_s\\b|\\bicao24\\b");
-  private static final Pattern JSON = Pattern.compile("\"aircraft\"\\s*:\\s*\\[");
+  private static final Pattern JSON =
+      Pattern.compile("\"(?:aircraft|ac)\"\\s*:\\s*\\[|\"hex\"\\s*:\\s*\"");
+
+  private static final int NOTES_MAX = 10;
 
   private final DoubleSupplier progress;
+  private final List<String> notes = new ArrayList<>();
 
   RecordedFeed(DoubleSupplier progress) {
     this.progress = progress;
   }
 
-  /** Returns the feed that a file contains, or empty if it does not look like one. */
+  /**
+   * Returns the feed that a file contains, or empty if it can only be a table with Hotline's
+   * columns.
+   *
+   * @throws RefusedException if the file has a format that is not read
+   */
   public static Optional<RecordedFeed> recognise(RecordingFile file) throws IOException {
+    if (file.members().isPresent()) {
+      return Optional.of(RecordedJsonFolder.open(file));
+    }
     byte[] head = file.peek(HEAD_BYTES);
-    // Without its zero bytes, UTF-16 can be recognised like any other text.
-    String text = new String(head, StandardCharsets.ISO_8859_1).replace("\0", "");
+    String text = headOf(file);
     if (file.isPacketCapture()) {
       return Optional.of(new RecordedAsterix(file, 0));
     }
-    if (JSON.matcher(text).find()) {
+    UnreadFormats.refuseText(file.name(), text);
+    if (RecordedTraces.isTrace(text) || JSON.matcher(text).find()) {
       return Optional.of(of(file, FeedKind.AIRCRAFT_JSON));
     }
     if (TABLE.matcher(text).find()) {
-      return Optional.empty();
+      return OpenSkyRows.hasHeader(text) ? Optional.of(of(file, FeedKind.CSV)) : Optional.empty();
     }
     byte[] narrowed = text.getBytes(StandardCharsets.ISO_8859_1);
     Optional<ReceiverOutput> output =
@@ -58,14 +72,23 @@ public abstract class RecordedFeed {
       return Optional.of(new RecordedAsterix(file, 0));
     }
     if (output.isEmpty()) {
+      UnreadFormats.refuseUnlessTable(file.name(), text);
       return Optional.empty();
     }
     return Optional.of(
         of(file, output.get() == ReceiverOutput.SBS_TEXT ? FeedKind.SBS : FeedKind.BEAST));
   }
 
+  /** Returns the start of a file as text. Without its zero bytes, UTF-16 looks like any other. */
+  static String headOf(RecordingFile file) throws IOException {
+    return new String(file.peek(HEAD_BYTES), StandardCharsets.ISO_8859_1).replace("\0", "");
+  }
+
   /** Reads a file as a feed of the given kind. */
   public static RecordedFeed of(RecordingFile file, FeedKind kind) throws IOException {
+    if (file.members().isPresent()) {
+      return RecordedJsonFolder.open(file);
+    }
     byte[] head = file.peek(HEAD_BYTES);
     if (ReceiverOutput.recognise(head, head.length).orElse(null) == ReceiverOutput.AVR_TEXT) {
       throw refusal("The recording is " + Sentence.of("feed.reason.avr-text") + ".");
@@ -76,14 +99,20 @@ public abstract class RecordedFeed {
       case CAT062 -> new RecordedAsterix(file, 62);
       case CAT021 -> new RecordedAsterix(file, 21);
       case PCAP -> new RecordedAsterix(file, 0);
-      case AIRCRAFT_JSON -> new RecordedJsonLines(file);
-      case CSV, TAK ->
+      case AIRCRAFT_JSON ->
+          RecordedTraces.isTrace(headOf(file))
+              ? new RecordedTraces(List.of(() -> file))
+              : new RecordedJsonLines(file);
+      case CSV -> new RecordedTable(file, OpenSkyRows.hasHeader(headOf(file)));
+      case RECORDING -> recognise(file).orElseGet(() -> new RecordedTable(file, false));
+      case TAK ->
           throw refusal(
-              "Give --format as beast, sbs, cat062, cat021 or aircraft-json, or leave it out.");
+              "Give --format as beast, sbs, cat062, cat021, aircraft-json or csv, or leave it out.");
     };
   }
 
-  static RefusedException refusal(String message) {
+  /** Returns the exception that refuses a recording. */
+  public static RefusedException refusal(String message) {
     return new RefusedException(RefusalCodes.MALFORMED, message);
   }
 
@@ -91,12 +120,23 @@ public abstract class RecordedFeed {
   abstract @Nullable RecordedInput next();
 
   /** Returns what was skipped before it could reach a decoder, by reason. */
-  Map<String, Long> skipped() {
+  public Map<String, Long> skipped() {
     return Map.of();
   }
 
+  /** Returns what the user should know about the parts that were not used. */
+  public List<String> notes() {
+    return List.copyOf(notes);
+  }
+
+  final void addNote(String note) {
+    if (notes.size() < NOTES_MAX) {
+      notes.add(note);
+    }
+  }
+
   /** Returns the share of the recording that has been read. */
-  double progress() {
+  public double progress() {
     return progress.getAsDouble();
   }
 
@@ -113,11 +153,14 @@ public abstract class RecordedFeed {
       if (!lines.hasNext()) {
         return null;
       }
-      String line = lines.next();
+      LoggedSbsLine logged = LoggedSbsLine.split(lines.next());
+      String line = logged.message();
       long timeUs =
           SbsLine.parse(line) instanceof SbsLine.Message(TargetReport report) ? report.timeUs() : 0;
       return new RecordedInput(
-          FeedKind.SBS, timeUs, (line + "\n").getBytes(StandardCharsets.UTF_8));
+          FeedKind.SBS,
+          timeUs == 0 ? logged.timeUs() : timeUs,
+          (line + "\n").getBytes(StandardCharsets.UTF_8));
     }
   }
 

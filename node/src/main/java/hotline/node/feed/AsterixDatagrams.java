@@ -1,6 +1,5 @@
-package hotline.demo.replay;
+package hotline.node.feed;
 
-import hotline.node.feed.RecordingFile;
 import hotline.traffic.asterix.Asterix;
 import hotline.traffic.pcap.Capture;
 import hotline.traffic.pcap.CaptureReader;

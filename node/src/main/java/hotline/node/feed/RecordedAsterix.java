@@ -1,7 +1,6 @@
-package hotline.demo.replay;
+package hotline.node.feed;
 
 import hotline.api.view.traffic.FeedKind;
-import hotline.node.feed.RecordingFile;
 import hotline.traffic.asterix.Asterix;
 import hotline.traffic.pcap.Capture;
 import hotline.traffic.report.TargetReport;
@@ -86,7 +85,7 @@ final class RecordedAsterix extends RecordedFeed {
   }
 
   @Override
-  Map<String, Long> skipped() {
+  public Map<String, Long> skipped() {
     return skipped;
   }
 }

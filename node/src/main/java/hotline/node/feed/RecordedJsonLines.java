@@ -1,8 +1,8 @@
-package hotline.demo.replay;
+package hotline.node.feed;
 
 import hotline.api.view.traffic.FeedKind;
-import hotline.node.feed.RecordingFile;
 import hotline.traffic.readsb.AircraftJson;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -10,9 +10,13 @@ import java.util.Iterator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Successive versions of {@code aircraft.json} in one file, each on one line or on several. */
+/**
+ * Successive JSON objects in one file, each on one line or on several. An object is a version of
+ * {@code aircraft.json}, or one aircraft with its own timestamp, as readsb's JSON port sends it.
+ */
 final class RecordedJsonLines extends RecordedFeed {
-  private static final Pattern FIRST_LINE = Pattern.compile("\\{\\s*\"(?:now|aircraft)\"");
+  private static final Pattern FIRST_LINE = Pattern.compile("\\{\\s*\"(?:now|aircraft|ac|icao)\"");
+  private static final Pattern LIST = Pattern.compile("\"(?:aircraft|ac|trace)\"\\s*:");
 
   private final Iterator<String> lines;
   private final Deque<RecordedInput> complete = new ArrayDeque<>();
@@ -26,6 +30,12 @@ final class RecordedJsonLines extends RecordedFeed {
 
   static RecordedInput toInput(byte[] json) {
     return new RecordedInput(FeedKind.AIRCRAFT_JSON, AircraftJson.writtenUs(json).orElse(0), json);
+  }
+
+  /** Returns a version of {@code aircraft.json} that lists one aircraft. */
+  static RecordedInput ofOneAircraft(long timeUs, CharSequence aircraft) {
+    String json = "{\"now\":" + BigDecimal.valueOf(timeUs, 6) + ",\"aircraft\":[" + aircraft + "]}";
+    return new RecordedInput(FeedKind.AIRCRAFT_JSON, timeUs, json.getBytes(StandardCharsets.UTF_8));
   }
 
   @Override
@@ -63,7 +73,9 @@ final class RecordedJsonLines extends RecordedFeed {
 
   private void finishVersion() {
     if (!partial.isEmpty()) {
-      complete.add(toInput(partial.toString().getBytes(StandardCharsets.UTF_8)));
+      RecordedInput object = toInput(partial.toString().getBytes(StandardCharsets.UTF_8));
+      boolean isOneAircraft = object.timeUs() > 0 && !LIST.matcher(partial).find();
+      complete.add(isOneAircraft ? ofOneAircraft(object.timeUs(), partial) : object);
     }
     partial.setLength(0);
     depth = 0;
