@@ -127,7 +127,7 @@ public final class ReportWatch {
   }
 
   /** Returns the seen tracks that show a reported aircraft in the present update. */
-  private Set<String> twinsOf(String reportedId) {
+  public Set<String> twinsOf(String reportedId) {
     Set<String> seenIds = new HashSet<>(twins.matchesOf(reportedId));
     seenIds.addAll(lateTwins.matchesOf(reportedId));
     return seenIds;

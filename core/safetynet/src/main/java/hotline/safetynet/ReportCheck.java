@@ -58,6 +58,7 @@ public final class ReportCheck {
   ReportCheck(String party, DangerRegister dangers, AdviceMemory memory) {
     this.party = party;
     tracks = new ReportedTracks(party);
+    pairWatch.checkCourses();
     alerts = dangers.of(DangerKind.REPORTED_ALERT, party);
     intrusions = dangers.of(DangerKind.REPORTED_AREA, party);
     advisor = new AlertAdvisor(alerts, memory);
@@ -93,7 +94,11 @@ public final class ReportCheck {
 
   /** Checks the reported tracks against what this node knows without them. */
   public void update(
-      Collection<Track> reported, OwnPicture own, FeedOutages ofFeeds, long clockOffsetUs) {
+      Collection<Track> reported,
+      OwnPicture own,
+      FeedOutages ofFeeds,
+      long clockOffsetUs,
+      PairFindings.Context context) {
     long utcUs = own.nowUs() + clockOffsetUs;
     FeedOutages outages = withSilence(ofFeeds, reported, utcUs);
     pairWatch.setOutages(outages);
@@ -101,6 +106,7 @@ public final class ReportCheck {
     pairWatch.setClockOffsetUs(clockOffsetUs);
     areaWatch.setClockOffsetUs(clockOffsetUs);
     ReportWatch.Result result = watch.update(reported, own);
+    reported.forEach(each -> watch.twinsOf(each.id()).forEach(context.foreign()::mark));
     Function<Boolean, CheckedTraffic> traffic =
         isComplete ->
             new CheckedTraffic(
@@ -115,7 +121,8 @@ public final class ReportCheck {
     alerts.update(
         new PairFindings(
             traffic.apply(pairWatch.isWhole()),
-            pairWatch.situations(),
+            pairWatch,
+            context,
             Set.of(),
             each -> !distinct.contains(each.number()),
             alerts.list(),
@@ -130,6 +137,7 @@ public final class ReportCheck {
             areaWatch,
             areas::get,
             intrusions.list(),
+            alerts.list(),
             areaSightings),
         own.nowUs(),
         utcUs);

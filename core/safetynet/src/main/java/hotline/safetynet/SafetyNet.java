@@ -10,6 +10,7 @@ import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerKind;
 import hotline.safetynet.danger.DangerRegister;
 import hotline.safetynet.danger.Dangers;
+import hotline.safetynet.danger.ForeignAircraft;
 import hotline.safetynet.danger.PairFindings;
 import hotline.safetynet.danger.Sightings;
 import hotline.safetynet.flight.AircraftChecks;
@@ -31,10 +32,12 @@ import hotline.traffic.watch.LiveWatch;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The tracks, the checks and the dangers of one node, for as long as it runs.
@@ -51,9 +54,12 @@ public final class SafetyNet {
    * What must survive a restart, besides the dangers and the strips.
    *
    * @param checked always empty; release 0.6.0 cannot read a stored value without it
+   * @param foreign the {@linkplain ForeignAircraft#marks marks} of strangers; null if release 0.6.0
+   *     stored the value
    */
-  public record Carried(List<DoubtEvidence> doubts, List<Object> checked) {
-    public static final Carried NOTHING = new Carried(List.of(), List.of());
+  public record Carried(
+      List<DoubtEvidence> doubts, List<Object> checked, @Nullable Map<String, String> foreign) {
+    public static final Carried NOTHING = new Carried(List.of(), List.of(), Map.of());
   }
 
   private final Tracks tracks = new Tracks();
@@ -63,6 +69,7 @@ public final class SafetyNet {
       new LiveWatch(WatchSettings.DEFAULT_MINIMA, WatchSettings.DEFAULT.lookAheadS());
 
   private final UnreliableTracks unreliableTracks = new UnreliableTracks();
+  private final ForeignAircraft foreign = new ForeignAircraft();
   private final Sightings sightings = new Sightings();
   private final AdviceMemory adviceMemory = new AdviceMemory();
   private final Map<String, ReportCheck> reportsByParty = new HashMap<>();
@@ -94,8 +101,12 @@ public final class SafetyNet {
     this.airfields = airfields;
     dangers = new DangerRegister(onChange);
     advisor = new AlertAdvisor(dangers.of(DangerKind.ALERT, ""), adviceMemory);
-    crossings = new CrossingLog(onChange);
-    areaCheck = new AreaCheck(dangers.of(DangerKind.AREA, ""), crossings);
+    crossings =
+        new CrossingLog(each -> {
+          foreign.mark(each.track());
+          onChange.run();
+        });
+    areaCheck = new AreaCheck(dangers.of(DangerKind.AREA, ""), alerts(), crossings);
   }
 
   /** Continues from what an earlier run has stored. This must precede the first report. */
@@ -104,6 +115,7 @@ public final class SafetyNet {
         .filter(each -> nowUs - each.seenUs() < Contacts.LOST_RETENTION_US)
         .forEach(tracks::restore);
 
+    Optional.ofNullable(stored.foreign()).ifPresent(marks -> marks.forEach(foreign::markDeclared));
     carried = stored;
   }
 
@@ -145,6 +157,7 @@ public final class SafetyNet {
     pairWatch.setOwnFlights(flights.formationTrackIds());
     pairWatch.update(nowUs, all, track -> ownIds.contains(track.id()));
     adviceMemory.followMergers(all);
+    foreign.update(all, nowUs);
     var totals =
         new TrafficPicture.Totals(
             pairWatch.watched(), tracks.forgotten(), tracks.refused(), pairWatch.isWhole());
@@ -164,7 +177,8 @@ public final class SafetyNet {
     var findings =
         new PairFindings(
             traffic,
-            picture.situations(),
+            pairWatch,
+            soundContext(settings),
             pairWatch.trustedSituations(),
             _ -> false,
             alerts().list(),
@@ -208,11 +222,14 @@ public final class SafetyNet {
   }
 
   private void reviewDoubts() {
-    // The alerts of a flood are left out, because they would sound through this item instead.
+    // Silent alerts and those of a flood are left out, because they would sound through this item.
     unreliable =
         unreliableTracks.update(
             picture,
-            openAlerts().filter(each -> each.cause() == null).map(Danger::situation).toList());
+            openAlerts()
+                .filter(each -> each.cause() == null && !each.facts().isQuiet())
+                .map(Danger::situation)
+                .toList());
     Set<String> addresses =
         unreliable.doubtful().stream()
             .flatMap(each -> Stream.ofNullable(each.address()))
@@ -222,7 +239,8 @@ public final class SafetyNet {
             tracks.evidenceAgainst(addresses, picture.clockOffsetUs()).stream()
                 .limit(CARRIED_DOUBTS_MAX)
                 .toList(),
-            List.of());
+            List.of(),
+            foreign.marks());
   }
 
   private Stream<Danger> openAlerts() {
@@ -256,6 +274,15 @@ public final class SafetyNet {
   /** Returns the alerts between the aircraft of this node's feeds. */
   public Dangers alerts() {
     return dangers.of(DangerKind.ALERT, "");
+  }
+
+  /** Returns what decides whether an alert sounds under the given settings. */
+  public PairFindings.Context soundContext(WatchSettings settings) {
+    return new PairFindings.Context(settings.soundsAll(), foreign, airfields::isLanding);
+  }
+
+  public ForeignAircraft foreignAircraft() {
+    return foreign;
   }
 
   public Tracks tracks() {

@@ -9,6 +9,8 @@ import hotline.positions.OwnPicture;
 import hotline.positions.ReportWatch;
 import hotline.positions.ReportedTracks;
 import hotline.safetynet.danger.Danger;
+import hotline.safetynet.danger.ForeignAircraft;
+import hotline.safetynet.danger.PairFindings;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.LostContact;
@@ -144,7 +146,12 @@ class ReportCheckTest {
   }
 
   private List<Danger> update(List<Track> reported, OwnPicture own) {
-    check.update(reported, own, FeedOutages.NONE, 0);
+    check.update(
+        reported,
+        own,
+        FeedOutages.NONE,
+        0,
+        new PairFindings.Context(false, new ForeignAircraft(), _ -> false));
     check.advise(own.ownTrackIds()::contains, Surroundings.UNKNOWN, own.nowUs());
     return check.alerts().list();
   }

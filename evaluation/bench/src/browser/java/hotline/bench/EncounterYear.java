@@ -138,6 +138,7 @@ public final class EncounterYear {
         null,
         new DangerFacts(pair, null, null, aircraft, true, false, place),
         place,
-        events);
+        events,
+        null);
   }
 }

@@ -7,17 +7,20 @@ import hotline.api.query.TodoItem;
 import hotline.api.request.TodoRequest;
 import hotline.api.view.traffic.AlertAlarm;
 import hotline.api.view.traffic.DangerOccurrence;
+import hotline.api.view.traffic.PredictedMiss;
 import hotline.node.base.Micros;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerEvent;
 import hotline.safetynet.danger.DangerKind;
 import hotline.safetynet.danger.Dangers;
+import hotline.safetynet.danger.Outlook;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Relates dangers to their items in the to-do list, which alone holds their acknowledgements. Each
@@ -36,7 +39,21 @@ public final class DangerItems {
         keyOf(danger, danger.revision()),
         danger.cause(),
         danger.lossCause().orElse(null),
-        danger.soundsAfterItsEnd() || !danger.departed().isEmpty() ? danger.departed() : null);
+        danger.soundsAfterItsEnd() || !danger.departed().isEmpty() ? danger.departed() : null,
+        danger.facts().isQuiet() ? true : null,
+        missOf(danger));
+  }
+
+  private static @Nullable PredictedMiss missOf(Danger danger) {
+    Outlook outlook = danger.facts().outlook();
+    if (!danger.isOpen() || outlook == null || outlook.threat() == null || outlook.miss() == null) {
+      return null;
+    }
+    return new PredictedMiss(
+        PredictedMiss.MissThreat.valueOf(outlook.threat().name()),
+        Micros.toInstant(outlook.miss().atUs()),
+        outlook.miss().horizontalMm(),
+        outlook.miss().verticalFt());
   }
 
   /** Returns the id of a danger that rests on a report. It changes with the revision. */
@@ -49,7 +66,11 @@ public final class DangerItems {
   private static String keyOf(Danger danger, int revision) {
     return switch (danger.kind()) {
       case ALERT ->
-          (danger.has(DangerEvent.Type.CONTACT_LOST, revision) ? "contact-lost:" : "traffic:")
+          (danger.facts().isQuiet() && revision == danger.revision()
+                  ? "traffic-silent:"
+                  : danger.has(DangerEvent.Type.CONTACT_LOST, revision)
+                      ? "contact-lost:"
+                      : "traffic:")
               + danger.number()
               + (revision == 1 ? "" : "." + revision);
       case AIRCRAFT_LOSS, DEVIATION, EMERGENCY ->
@@ -67,6 +88,13 @@ public final class DangerItems {
 
   /** Returns the acknowledgement of a danger's latest revision. */
   public Optional<Acknowledgement> acknowledgementOf(Danger danger) {
+    if (danger.facts().isQuiet()) {
+      // The list needs no acknowledgement of a silent danger, so only its history has one.
+      return danger
+          .latest(DangerEvent.Type.ACKNOWLEDGED)
+          .filter(each -> each.revision() == danger.revision())
+          .map(each -> new Acknowledgement(each.name(), Micros.toInstant(each.atUs())));
+    }
     return find(danger, danger.revision());
   }
 
@@ -101,7 +129,7 @@ public final class DangerItems {
   public void acknowledge(List<Danger> dangers, String officer) {
     List<String> keys =
         dangers.stream()
-            .filter(each -> acknowledgementOf(each).isEmpty())
+            .filter(each -> !each.facts().isQuiet() && acknowledgementOf(each).isEmpty())
             .map(each -> occurrenceOf(each).key())
             .toList();
     if (!keys.isEmpty()) {

@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -149,9 +150,11 @@ public final class DangerRecorder implements Closeable {
       lastPictureUs = picture.nowUs();
       SafetyNet.Carried carried = net.carried();
       List<?> summary =
-          carried.doubts().stream()
-              .map(each -> each.address() + each.jumpUs() + each.hasLostIntegrity())
-              .toList();
+          Arrays.asList(
+              carried.foreign(),
+              carried.doubts().stream()
+                  .map(each -> each.address() + each.jumpUs() + each.hasLostIntegrity())
+                  .toList());
       if (!summary.equals(savedSummary) || (isUpkeep && !carried.doubts().isEmpty())) {
         opened.save(carried);
         savedSummary = summary;
@@ -177,7 +180,7 @@ public final class DangerRecorder implements Closeable {
   public AlertViews.Counts countAlerts() {
     long unacknowledged =
         net.alerts().list().stream()
-            .filter(each -> items.acknowledgementOf(each).isEmpty())
+            .filter(each -> !each.facts().isQuiet() && items.acknowledgementOf(each).isEmpty())
             .count();
     var none = new AlertViews.Counts(null, 0, 0, 0, 0, 0, unacknowledged);
     DangerStore opened = store;

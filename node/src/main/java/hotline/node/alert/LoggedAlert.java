@@ -28,7 +28,8 @@ public record LoggedAlert(Danger danger, Instant raisedAt) {
             danger.cause(),
             danger.facts(),
             danger.place(),
-            events),
+            events,
+            danger.sounds()),
         raisedAt);
   }
 }

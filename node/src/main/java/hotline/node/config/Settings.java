@@ -223,12 +223,17 @@ record Settings(
       @Setting(help = "Whether a WARNING includes call signs.", defaultValue = "false")
           Boolean callsigns,
       @Setting(help = "Whether alerts propose manoeuvres (on) or not (off).", defaultValue = "'on'")
-          String advice) {
+          String advice,
+      @Setting(
+              help = "Which alerts sound: those that may need action (threats) or all.",
+              defaultValue = "'threats'")
+          String sound) {
     AlertConfig toAlertConfig() {
       return new AlertConfig(
           SettingValues.parseEnum("alerts: warn", warn, AlertConfig.WarningSender.values()),
           callsigns,
-          SettingValues.parseEnum("alerts: advice", advice, AlertConfig.AdviceSwitch.values()));
+          SettingValues.parseEnum("alerts: advice", advice, AlertConfig.AdviceSwitch.values()),
+          SettingValues.parseEnum("alerts: sound", sound, AlertConfig.SoundChoice.values()));
     }
   }
 

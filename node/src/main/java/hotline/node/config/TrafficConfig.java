@@ -91,6 +91,7 @@ public record TrafficConfig(
         new ConformanceLimits(
             conformance.tolerance(), conformance.afterS(), conformance.contingentS()),
         feeds.stream().collect(Collectors.toMap(FeedConfig::name, FeedConfig::limits)),
-        conformance.ours());
+        conformance.ours(),
+        alerts.sound() == AlertConfig.SoundChoice.ALL);
   }
 }

@@ -19,6 +19,7 @@ import hotline.safetynet.danger.DangerEvent;
 import hotline.safetynet.danger.DangerFacts;
 import hotline.safetynet.danger.DangerKind;
 import hotline.traffic.report.Place;
+import hotline.traffic.watch.Approach;
 import hotline.traffic.watch.AvoidingAction;
 import hotline.traffic.watch.HeightBasis;
 import hotline.traffic.watch.Manoeuvre;
@@ -63,7 +64,7 @@ public final class EncounterRows {
     if (pair != null
         && earlier != null
         && earlier.closestMm() != null
-        && earlier.closestMm() <= pair.closestMm()) {
+        && isCloser(earlier, earlier.closestMm(), pair, danger)) {
       closestMm = earlier.closestMm();
       closestFt = earlier.closestFt();
       place = earlier.place();
@@ -82,13 +83,31 @@ public final class EncounterRows {
         closestMm,
         closestFt,
         findingsOf(danger),
-        danger.facts().isQuiet() ? 0 : danger.revision(),
-        danger.facts().isQuiet()
+        danger.soundCount(),
+        danger.soundCount() == 0
             ? null
-            : secondsUntil(danger, DangerEvent.Type.INFRINGED, danger.raisedUs()),
+            : secondsUntil(danger, DangerEvent.Type.INFRINGED, danger.firstSoundUs()),
         eventsOf(danger, DangerEvent.Type.ADVISED).map(each -> adviceOf(danger, each)).toList(),
-        secondsUntil(danger, DangerEvent.Type.ACKNOWLEDGED, Micros.fromInstant(at)),
+        secondsUntil(
+            danger,
+            DangerEvent.Type.ACKNOWLEDGED,
+            Micros.fromInstant(at) + danger.firstSoundUs() - danger.raisedUs()),
         danger.nuisance().isPresent());
+  }
+
+  /**
+   * Returns whether an earlier summary has a closer point, which the watch has forgotten in a
+   * restart.
+   */
+  private static boolean isCloser(
+      LoggedEncounter earlier, long earlierMm, Situation pair, Danger danger) {
+    var before = new Approach(0, earlierMm, Objects.requireNonNullElse(earlier.closestFt(), 0));
+    boolean isFirstLoss =
+        !earlier.findings().contains(EncounterFinding.INFRINGED)
+            && danger.latest(DangerEvent.Type.INFRINGED).isPresent();
+    return !isFirstLoss
+        && before.weightedDistanceM()
+            <= new Approach(0, pair.closestMm(), pair.closestFt()).weightedDistanceM();
   }
 
   static LoggedEncounter of(SeenCrossing crossing, Instant at) {

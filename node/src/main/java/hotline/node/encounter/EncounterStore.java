@@ -247,7 +247,9 @@ public final class EncounterStore {
                     + "GROUP BY at_us / 3600000000)",
                 row -> row.getLong(1))
             .getFirst();
-    EncounterTimes warning = times(selection, "warning_s");
+    // An encounter can have an area warning beside its alert, and must count only once.
+    EncounterTimes warning =
+        times(selection, "CASE WHEN ?3 IS NOT NULL OR kind LIKE '%ALERT' THEN warning_s END");
     EncounterTimes acknowledgement = times(selection, "acknowledged_s");
     return select(
             selection,

@@ -12,10 +12,14 @@ import hotline.safetynet.flight.Strips;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.terrain.Terrain;
 import hotline.text.BadInput;
+import hotline.traffic.report.Place;
+import hotline.traffic.track.Track;
+import hotline.traffic.watch.Situation;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The airports near our aircraft that have just fallen silent, with their elevations. The gazetteer
@@ -50,6 +54,20 @@ public final class KnownAirfields implements Airfields {
           && picture.nowUs() - last.atUs() >= SILENCE_US) {
         Map<Position, Integer> known = elevationsFtByLastPosition.get(last.position());
         next.put(last.position(), known == null ? lookUp(last.position(), surface) : known);
+      }
+    }
+    Stream<String> alerted =
+        picture.situations().stream()
+            .filter(each ->
+                each.state() != Situation.State.PAST
+                    && picture.isOwn(each.first()) != picture.isOwn(each.second()))
+            .map(each -> picture.isOwn(each.first()) ? each.second() : each.first());
+    for (Track stranger : picture.find(alerted).values()) {
+      Place place = stranger.place();
+      if (place != null && picture.nowUs() - stranger.placeUs() >= SILENCE_US) {
+        var last = new Position(place.latNanodegrees(), place.lngNanodegrees());
+        Map<Position, Integer> known = elevationsFtByLastPosition.get(last);
+        next.put(last, known == null ? lookUp(last, surface) : known);
       }
     }
     elevationsFtByLastPosition = next;

@@ -53,8 +53,9 @@ public final class ProximityMonitor implements Closeable {
 
   private volatile @Nullable DeclaredAreas areaCollector;
 
-  // The next two fields are accessed only by the thread of the checking loop.
+  // The next three fields are accessed only by the thread of the checking loop.
   private final StoredCorridors corridors;
+  private final DeclaredStrangers strangers;
   private long lastCheckedSceneUs;
 
   private volatile long lastCheckNs;
@@ -69,6 +70,7 @@ public final class ProximityMonitor implements Closeable {
     this.traffic = traffic;
     this.databaseOpener = databaseOpener;
     corridors = new StoredCorridors(context);
+    strangers = new DeclaredStrangers(context);
     // The loop does not use a virtual thread, because a long computation there would block a core
     // that all virtual threads share.
     checkLoop = threads.newDiskWriterLoop("proximity", Duration.ZERO, this::checkLatestScene);
@@ -139,6 +141,7 @@ public final class ProximityMonitor implements Closeable {
         !result.isComplete() || !source.hasIncludedAllForeignNotices(),
         Sentence.of("proximity.incomplete"));
     flightsOffTheirPaths = Set.copyOf(result.offTheirPaths());
+    strangers.markNext(picture, traffic.net().foreignAircraft(), marginFt);
   }
 
   /**

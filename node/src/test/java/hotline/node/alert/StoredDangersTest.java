@@ -83,7 +83,8 @@ class StoredDangersTest {
     SafetyNet net = new SafetyNet(() -> {});
     try (var store = new DangerStore(file, NodeDatabase.Opener.FILE_OPENER)) {
       store.save(
-          List.of(new Danger(DangerKind.EMERGENCY, "", 7, 1, null, facts, null, List.of(raised))),
+          List.of(
+              new Danger(DangerKind.EMERGENCY, "", 7, 1, null, facts, null, List.of(raised), null)),
           STORED_US,
           Micros::toInstant);
       store.restore(net, STORED_US);

@@ -97,7 +97,8 @@ class EncounterStoreTest {
             null,
             facts,
             new Place(-47_000_000_000L, 8_000_000_000L),
-            events),
+            events,
+            null),
         START.plusSeconds(second));
   }
 

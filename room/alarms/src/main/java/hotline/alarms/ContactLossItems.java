@@ -2,6 +2,7 @@ package hotline.alarms;
 
 import hotline.api.alarm.Severity;
 import hotline.api.query.TodoItem;
+import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.DangerOccurrence;
 import hotline.api.view.traffic.TrafficViews.ContactLoss;
 import hotline.text.Sentence;
@@ -39,6 +40,11 @@ final class ContactLossItems {
   static TodoItem complete(
       TodoItem item, @Nullable DangerOccurrence occurrence, @Nullable ContactLoss loss) {
     TodoItem next = occurrence == null ? item : item.withKey(occurrence.key());
+    if (occurrence != null && !occurrence.sounds()) {
+      return next.withState(TodoItem.State.QUIET)
+          .withRank(TodoItem.Rank.STANDING)
+          .withSeverity(Severity.MINOR);
+    }
     if (loss != null) {
       String ofAircraft = occurrence == null ? null : occurrence.lossCause();
       next =
@@ -54,6 +60,12 @@ final class ContactLossItems {
         : next.withCause(occurrence.flood())
             .withRank(TodoItem.Rank.DUE)
             .withSeverity(Severity.MAJOR);
+  }
+
+  /** Returns whether an alert has an item. A silent one leaves the list when it ends. */
+  static boolean isListed(
+      AlertState state, @Nullable DangerOccurrence occurrence, @Nullable ContactLoss loss) {
+    return state != AlertState.PAST || loss != null || occurrence == null || occurrence.sounds();
   }
 
   /** Makes an item sound for what passed while its sound was delayed, and names those aircraft. */

@@ -33,6 +33,13 @@ final class Evaluation {
     items = faults.apply(HealthItems.consolidate(List.copyOf(itemsByKey.values())));
   }
 
+  /** Creates a complete evaluation that has found the given items. */
+  Evaluation(List<TodoItem> items) {
+    this.items = items;
+    EnumSet.allOf(Rule.class)
+        .forEach(each -> results.put(each, new RuleRunner.Result(List.of(), true)));
+  }
+
   List<TodoItem> items() {
     return items;
   }

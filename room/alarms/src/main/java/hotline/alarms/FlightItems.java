@@ -27,7 +27,15 @@ final class FlightItems {
   static List<TodoItem> alertItems(RuleContext context) {
     List<TrafficViews.Alert> alerts = context.api().alerts().alerts(true);
     Duration timeOffset = alerts.isEmpty() ? Duration.ZERO : recordingTimeOffset(context);
-    return alerts.stream().map(alert -> toAlertItem(alert, timeOffset)).toList();
+    return alertItems(alerts, timeOffset);
+  }
+
+  static List<TodoItem> alertItems(List<TrafficViews.Alert> alerts, Duration timeOffset) {
+    return alerts.stream()
+        .filter(
+            each -> ContactLossItems.isListed(each.state(), each.occurrence(), each.contactLost()))
+        .map(alert -> toAlertItem(alert, timeOffset))
+        .toList();
   }
 
   /**

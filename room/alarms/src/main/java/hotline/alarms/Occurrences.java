@@ -87,7 +87,10 @@ final class Occurrences {
         acknowledged.remove(entry.occurrenceId());
         return false;
       }
-      return entry.covers(item);
+      // An alert begins a new occurrence whenever it must sound again, so its severity may rise in
+      // silence.
+      return entry.covers(
+          item.topic() == PagingTopic.TRAFFIC ? item.withSeverity(entry.severity()) : item);
     }
     if (!endedById.isEmpty()) {
       endedById.remove(item.occurrenceId());

@@ -48,7 +48,7 @@ final class OwnAircraftItems {
     return items;
   }
 
-  private static TodoItem toItem(AircraftDanger danger) {
+  static TodoItem toItem(AircraftDanger danger) {
     TitleNames.Identifier name = nameOf(danger.aircraft());
     TodoItem item =
         switch (danger.concern()) {

@@ -23,7 +23,10 @@ public final class PositionItems {
     Duration timeOffset =
         shared.alerts().isEmpty() ? Duration.ZERO : FlightItems.recordingTimeOffset(context);
     return Stream.concat(
-            shared.alerts().stream().map(each -> toItem(each, timeOffset)),
+            shared.alerts().stream()
+                .filter(each ->
+                    ContactLossItems.isListed(each.state(), each.occurrence(), each.contactLost()))
+                .map(each -> toItem(each, timeOffset)),
             shared.links().stream()
                 .filter(PositionItems::needsAttention)
                 .map(PositionItems::toItem))

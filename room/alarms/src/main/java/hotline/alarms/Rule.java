@@ -64,7 +64,7 @@ enum Rule {
       case UNDECLARED -> UncheckedFlightItems.undeclaredItems(context);
       case UNSEEN -> FlightItems.unseenItems(context);
       case FORMATIONS -> FlightItems.splitFormationItems(context);
-      case UNRELIABLE -> UnreliableTrafficItems.of(context);
+      case UNRELIABLE -> UnreliableTrafficItems.of(context.api().traffic().unreliableTraffic());
       case TRAFFIC -> FlightItems.alertItems(context);
       case PROXIMITY -> ProximityItems.of(context);
       case CROSSINGS -> CrossingItems.seen(context);

@@ -16,8 +16,7 @@ final class UnreliableTrafficItems {
    * Returns the item, if there is such an aircraft. It is silent unless an own aircraft or an open
    * alert is affected, and then sounds again for each further aircraft.
    */
-  static List<TodoItem> of(RuleContext context) {
-    UnreliableTraffic traffic = context.api().traffic().unreliableTraffic();
+  static List<TodoItem> of(UnreliableTraffic traffic) {
     if (traffic.affected().isEmpty()) {
       Sentence title = Sentence.of("todo.unreliable.count", traffic.doubtful());
       return traffic.doubtful() == 0

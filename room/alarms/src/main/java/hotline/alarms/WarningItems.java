@@ -70,7 +70,7 @@ final class WarningItems {
         .anyMatch(flight -> flight.withdrawn() == withdrawn);
   }
 
-  private static TodoItem toItem(Views.Trouble warning) {
+  static TodoItem toItem(Views.Trouble warning) {
     String code = warning.code();
     String key = code.split("-", 2)[0] + ":" + code + "-" + warning.since().getEpochSecond();
     TodoItem item =

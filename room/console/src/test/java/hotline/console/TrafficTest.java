@@ -203,7 +203,10 @@ class TrafficTest {
     line.alerts.set(
         1,
         SampleTraffic.alert(
-            9, "CURRENT", "UNACCEPTED", new DangerOccurrence("traffic:9.2", null, null, null)));
+            9,
+            "CURRENT",
+            "UNACCEPTED",
+            new DangerOccurrence("traffic:9.2", null, null, null, null, null)));
     var _ =
         screen.postForm("/act/todo/acknowledge", "items=traffic:8 traffic:9&post=duty&officer=Ann");
     assertThat(screen.fetchHtml("/todo"))

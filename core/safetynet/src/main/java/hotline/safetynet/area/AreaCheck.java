@@ -47,6 +47,8 @@ public final class AreaCheck {
       Map<String, Intrusion> intrusions) {}
 
   private final Dangers dangers;
+  private final Dangers alerts;
+  private final RepeatedApproaches approaches = new RepeatedApproaches();
   private final AgreedLineAreas lines;
   private final ClosedAreas closedAreas = new ClosedAreas();
   private final AreaWatch watch = new AreaWatch();
@@ -54,7 +56,8 @@ public final class AreaCheck {
   private final Sightings sightings = new Sightings();
   private final CorridorWatch corridors = new CorridorWatch();
 
-  public AreaCheck(Dangers dangers, CrossingLog crossings) {
+  public AreaCheck(Dangers dangers, Dangers alerts, CrossingLog crossings) {
+    this.alerts = alerts;
     this.dangers = dangers;
     lines = new AgreedLineAreas(crossings);
   }
@@ -77,6 +80,7 @@ public final class AreaCheck {
     landings.update(picture, dangers.list());
     List<Searched> searched =
         new ArrayList<>(lines.update(picture, flights, lineWatch, dangers.list(), datumMarginFt));
+    approaches.update(searched, picture.nowUs());
     searched.addAll(
         closedAreas.update(
             picture,
@@ -114,7 +118,13 @@ public final class AreaCheck {
             picture.outages(),
             isComplete);
     dangers.update(
-        new AreaFindings(traffic, watch, new CurrentAreas(byId, source), dangers.list(), sightings),
+        new AreaFindings(
+            traffic,
+            watch,
+            new CurrentAreas(byId, source),
+            dangers.list(),
+            alerts.list(),
+            sightings),
         picture.nowUs(),
         picture.utcUs());
     return new Result(offTheirPaths, isComplete);
@@ -165,6 +175,11 @@ public final class AreaCheck {
                   .allMatch(each -> wasThereWhenSent(warning.area(), each.track()))
               || corridors.isSeparatedFromIntruders(
                   Objects.requireNonNull(byId.get(warning.area())), warning, source));
+    }
+
+    @Override
+    public boolean isRepeated(String area, Intrusion intrusion) {
+      return approaches.isRepeated(area, intrusion.track());
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /** The crossings of the last day. This class is thread-safe. */
@@ -12,13 +13,13 @@ public final class CrossingLog {
   public static final int CROSSINGS_MAX = 20_000;
 
   private final Deque<SeenCrossing> crossings = new ArrayDeque<>();
-  private final Runnable onChange;
+  private final Consumer<SeenCrossing> listener;
   private long lastNumber;
   private long savedNumber;
 
   /** Creates an empty log. The listener runs after each crossing, and must not block. */
-  public CrossingLog(Runnable onChange) {
-    this.onChange = onChange;
+  public CrossingLog(Consumer<SeenCrossing> listener) {
+    this.listener = listener;
   }
 
   /** Continues from the latest stored crossings, which are given with the oldest first. */
@@ -33,7 +34,7 @@ public final class CrossingLog {
     if (crossings.size() > CROSSINGS_MAX) {
       crossings.removeFirst();
     }
-    onChange.run();
+    listener.accept(crossings.getLast());
   }
 
   /** Returns the crossings of the day before a time, the oldest first. */

@@ -6,10 +6,15 @@ import hotline.traffic.area.Intrusion;
 import hotline.traffic.area.ProtectedArea;
 import hotline.traffic.track.LostContact;
 import hotline.traffic.watch.Situation;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +41,11 @@ public final class AreaFindings implements Check {
       return false;
     }
 
+    /** Returns whether an aircraft approaches no more closely than it did when it last sounded. */
+    default boolean isRepeated(String area, Intrusion intrusion) {
+      return false;
+    }
+
     /** Returns whether an intruder is on the ground. */
     default boolean hasLanded(String track) {
       return false;
@@ -53,17 +63,33 @@ public final class AreaFindings implements Check {
   private final Sightings sightings;
   private final Map<Long, AreaWarning> warnings = new TreeMap<>();
 
-  /** Takes the warnings of a watch, given the dangers of this check. */
+  /** For each aircraft, those with which it has an open alert that has had a sound of its own. */
+  private final Map<String, Set<String>> alertedWith = new HashMap<>();
+
+  /**
+   * Takes the warnings of a watch, given the dangers of this check and the alerts of the same
+   * source.
+   */
   public AreaFindings(
       CheckedTraffic traffic,
       AreaWatch watch,
       Areas areas,
       List<Danger> known,
+      List<Danger> alerts,
       Sightings sightings) {
     this.traffic = traffic;
     this.watch = watch;
     this.areas = areas;
     this.sightings = sightings;
+    for (Danger each : alerts) {
+      if (each.isOpen() && !each.facts().isQuiet() && each.cause() == null) {
+        each.trackIds()
+            .forEach(id ->
+                alertedWith
+                    .computeIfAbsent(id, _ -> new HashSet<>())
+                    .addAll(each.trackIds().toList()));
+      }
+    }
     watch.warnings().stream()
         .filter(each -> areas.find(each.area()) != null)
         .forEach(each -> warnings.put(each.number(), each));
@@ -136,7 +162,7 @@ public final class AreaFindings implements Check {
             areas.titleOf(warning),
             traffic.involved(ids, watch.lostIntrudersOf(warning)),
             false,
-            areas.isQuiet(warning),
+            false,
             traffic.placeOf(ids)));
   }
 
@@ -146,28 +172,39 @@ public final class AreaFindings implements Check {
     boolean isOwnKeepOut = title != null && title.forStrangers();
     Set<String> lost = watch.lostIntrudersOf(warning);
     long displaced = traffic.countDisplaced(idsOf(warning));
+    boolean sounds = !areas.isQuiet(warning);
+    Set<String> occupants =
+        isOwnKeepOut ? Set.of() : Objects.requireNonNull(areas.find(warning.area())).members();
     for (Intrusion each : warning.intrusions()) {
       String id = each.track();
       String ration = isOwnKeepOut ? warning.area() : traffic.rationOf(id, displaced);
       if (lost.contains(id)) {
         if (each.exact()) {
-          found.with(new Aspect(DangerEvent.Type.CONTACT_LOST, id, 0), ration);
+          found.withIf(sounds, new Aspect(DangerEvent.Type.CONTACT_LOST, id, 0), ration);
         }
       } else if (!areas.wasThereWhenSent(warning.area(), id)) {
+        // An alert with the aircraft that flies in the area is the same encounter.
+        boolean isAlerted =
+            !Collections.disjoint(occupants, alertedWith.getOrDefault(id, Set.of()));
+        BiConsumer<Aspect, String> add =
+            isAlerted
+                ? (aspect, _) -> found.withCovered(aspect)
+                : (aspect, name) ->
+                    found.withIf(sounds && !areas.isRepeated(warning.area(), each), aspect, name);
         // An exact volume is worse than a coarse extent, and includes it. A landed aircraft
         // has only the lower degree, so that its take-off sounds.
         for (int degree = 0; degree <= (each.exact() && !areas.hasLanded(id) ? 1 : 0); degree++) {
-          found.with(new Aspect(DangerEvent.Type.RAISED, id, degree), ration);
+          add.accept(new Aspect(DangerEvent.Type.RAISED, id, degree), ration);
           if (each.inside()) {
             // Aircraft that merely approach must not use up the sound for one that has entered.
-            found.with(
+            add.accept(
                 new Aspect(DangerEvent.Type.INFRINGED, id, degree),
                 isOwnKeepOut ? ration + "/inside" : ration);
           }
         }
-      } else if (found.facts.isQuiet()) {
+      } else if (!sounds) {
         // This only lists the danger, and leaves the sound for the first arrival.
-        found.with(new Aspect(DangerEvent.Type.RAISED, "", 0));
+        found.withCovered(new Aspect(DangerEvent.Type.RAISED, "", 0));
       }
     }
     return found;

@@ -78,11 +78,18 @@ public final class CheckedTraffic {
   }
 
   private boolean isDisplacedStranger(@Nullable Track track) {
-    return track != null
-        && (track.doubt() == Doubt.JUMP
-            || track.doubt() == Doubt.COMMON_POINT
-            || track.doubt() == Doubt.IMPOSSIBLE_MOTION)
-        && !ownIds.contains(track.id());
+    return track != null && isDisplaced(track) && !ownIds.contains(track.id());
+  }
+
+  static boolean isDisplaced(Track track) {
+    return track.doubt() == Doubt.JUMP
+        || track.doubt() == Doubt.COMMON_POINT
+        || track.doubt() == Doubt.IMPOSSIBLE_MOTION;
+  }
+
+  /** Returns those of the indexed tracks that still exist. */
+  List<Track> tracksOf(List<String> ids) {
+    return ids.stream().flatMap(id -> Stream.ofNullable(tracksById.get(id))).toList();
   }
 
   /** Returns the ration for an aircraft of a danger in which so many strangers are displaced. */
@@ -148,8 +155,7 @@ public final class CheckedTraffic {
   }
 
   @Nullable Place placeOf(List<String> ids) {
-    return ids.stream()
-        .flatMap(id -> Stream.ofNullable(tracksById.get(id)))
+    return tracksOf(ids).stream()
         .min(Comparator.comparing(Track::isDoubtful))
         .map(Track::place)
         .orElse(null);

@@ -10,15 +10,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One danger, from its first sound to its end.
+ * One danger, from its detection to its end.
  *
  * @param party the party on whose reports it rests; empty if it rests on this node's feeds
  * @param number counts the dangers of one kind and party, and is not reused after a restart
- * @param revision starts at 1, and increases whenever the danger must sound again. An
+ * @param revision starts at 1, and increases whenever the danger returns or must sound again. An
  *     acknowledgement covers one revision.
  * @param cause the same for all dangers whose latest revisions share one sound; otherwise null
  * @param place where a pair was closest, or where an area's first intruder was
- * @param events its history, beginning with its first sound
+ * @param events its history
+ * @param sounds its sounds so far; null if release 0.6.0 stored it, which sounded for every
+ *     revision
  */
 public record Danger(
     DangerKind kind,
@@ -28,7 +30,21 @@ public record Danger(
     @Nullable String cause,
     DangerFacts facts,
     @Nullable Place place,
-    List<DangerEvent> events) {
+    List<DangerEvent> events,
+    @Nullable Sounds sounds) {
+  /** The number of a danger's sounds, and the time of the first in µs since 1970 UTC. */
+  public record Sounds(int count, long firstUs) {}
+
+  /** Returns how often the danger has sounded. */
+  public int soundCount() {
+    return sounds != null ? sounds.count() : facts.isQuiet() ? 0 : revision;
+  }
+
+  /** Returns when the danger first sounded, or when it was raised if it never has. */
+  public long firstSoundUs() {
+    return sounds == null || sounds.count() == 0 ? raisedUs() : sounds.firstUs();
+  }
+
   /** Returns the conflict of a danger that concerns a pair. */
   public Situation situation() {
     return Objects.requireNonNull(facts.pair());
@@ -48,7 +64,7 @@ public record Danger(
     var next =
         new DangerFacts(
             null, warning(), title, facts.aircraft(), false, facts.isQuiet(), facts.place());
-    return new Danger(kind, party, number, revision, cause, next, place, events);
+    return new Danger(kind, party, number, revision, cause, next, place, events, sounds);
   }
 
   /** Returns the aircraft that has the given track. */

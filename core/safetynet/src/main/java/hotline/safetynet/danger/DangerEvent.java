@@ -12,8 +12,8 @@ package hotline.safetynet.danger;
  */
 public record DangerEvent(Type type, long atUs, int revision, String name, String detail) {
   /**
-   * The kinds of event, of which the first five begin a revision and therefore sound. The
-   * constants' names are stored, so they must not change.
+   * The kinds of event, of which the first five can begin a revision and sound. The constants'
+   * names are stored, so they must not change.
    */
   public enum Type {
     /** The danger has begun or returned, or involves a further aircraft. */

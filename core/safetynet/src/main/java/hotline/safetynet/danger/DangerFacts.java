@@ -22,9 +22,11 @@ import org.jspecify.annotations.Nullable;
  * @param area the warning for an area; null for other dangers
  * @param isTrusted whether the last check found a pair's conflict between two trusted states.
  *     Nothing else may cause a message.
- * @param isQuiet whether an area's own aircraft has always been seen to stay clear of the intruders
+ * @param isQuiet whether the danger is listed without a sound. {@link DangerLife} decides this.
  * @param place where one of the aircraft is, if that is known
  * @param condition the condition of one aircraft; null for other dangers
+ * @param outlook the course of a pair; null for other dangers, and for those that release 0.6.0
+ *     stored
  */
 public record DangerFacts(
     @Nullable Situation pair,
@@ -34,7 +36,8 @@ public record DangerFacts(
     boolean isTrusted,
     boolean isQuiet,
     @Nullable Place place,
-    @Nullable AircraftCondition condition) {
+    @Nullable AircraftCondition condition,
+    @Nullable Outlook outlook) {
   /** Creates the facts of a pair or an area. */
   public DangerFacts(
       @Nullable Situation pair,
@@ -44,13 +47,14 @@ public record DangerFacts(
       boolean isTrusted,
       boolean isQuiet,
       @Nullable Place place) {
-    this(pair, area, title, aircraft, isTrusted, isQuiet, place, null);
+    this(pair, area, title, aircraft, isTrusted, isQuiet, place, null, null);
   }
 
   /** Returns the facts of a danger that concerns one aircraft. */
   public static DangerFacts of(
       AircraftCondition condition, Involved aircraft, @Nullable Place place) {
-    return new DangerFacts(null, null, null, List.of(aircraft), false, false, place, condition);
+    return new DangerFacts(
+        null, null, null, List.of(aircraft), false, false, place, condition, null);
   }
 
   /** An aircraft of a danger. It is lost if it has vanished from an area. */
@@ -111,7 +115,13 @@ public record DangerFacts(
                     : new Involved(
                         each.id, known.getOrDefault(each.id, each).callsign, each.own, each.isLost))
             .toList();
-    return new DangerFacts(pair, area, title, named, isTrusted, isQuiet, place, condition);
+    return new DangerFacts(pair, area, title, named, isTrusted, isQuiet, place, condition, outlook);
+  }
+
+  DangerFacts withQuiet(boolean quiet) {
+    return quiet == isQuiet
+        ? this
+        : new DangerFacts(pair, area, title, aircraft, isTrusted, quiet, place, condition, outlook);
   }
 
   /** Returns what the danger is about, by which it is recognised if its check has forgotten it. */
@@ -173,9 +183,10 @@ public record DangerFacts(
         title,
         aircraft,
         isTrusted && state != Situation.State.PAST,
-        isQuiet && loss == null,
+        isQuiet,
         place,
-        nextCondition);
+        nextCondition,
+        outlook);
   }
 
   private static Intrusion later(Intrusion of, long byUs) {

@@ -45,6 +45,22 @@ final class DangerLife {
   private final Map<Aspect, Long> lastPresentUs = new HashMap<>();
   private final Map<Aspect, Waiting> waiting = new LinkedHashMap<>();
 
+  /** The aspects that are present, but for which nothing has sounded. */
+  private final Set<Aspect> unannounced = new HashSet<>();
+
+  /** The silent aspects that are new in this update, and are not in the history yet. */
+  private final List<Aspect> unrecorded = new ArrayList<>();
+
+  private Set<Aspect> foreseen = Set.of();
+
+  /**
+   * Whether the danger has begun or returned in this update, and so needs a revision even in
+   * silence.
+   */
+  private boolean hasBegun;
+
+  private Danger.Sounds sounds = new Danger.Sounds(0, 0);
+
   /** The ration under which each subject was last found. The loss of that subject shares it. */
   private final Map<String, String> rationsBySubject = new HashMap<>();
 
@@ -63,11 +79,17 @@ final class DangerLife {
     var loss = new LostContact(stored.trackIds().toList(), "", nowUs);
     this(stored.number(), stored.facts().asPast(-stored.number(), loss));
     events = stored.events();
-    revision = stored.revision() + 1;
+    revision = stored.revision();
+    sounds = new Danger.Sounds(stored.soundCount(), stored.firstSoundUs());
+    beginRevision(soundsFor(loss), nowUs);
     place = stored.place();
     lastUs = nowUs;
     aspectsOf(loss).forEach(each -> lastPresentUs.put(each, nowUs));
     record(new DangerEvent(DangerEvent.Type.CONTACT_LOST, nowUs, revision, "", ""));
+  }
+
+  private boolean soundsFor(LostContact loss) {
+    return facts.pair() == null || SoundTable.soundsForLostContact(facts, loss.tracks());
   }
 
   boolean hasEnded() {
@@ -80,12 +102,18 @@ final class DangerLife {
 
   /** Takes over an answer, and notes the aspects of which the officer has not been told. */
   void apply(Answer answer, long nowUs, long utcUs) {
+    foreseen = Set.of();
     switch (answer) {
       case Finding found -> {
+        hasBegun = revision == 0 || facts.state() == Situation.State.PAST;
+        foreseen = found.foreseen;
         setFacts(found.facts);
         lastUs = nowUs;
         lastPresentUs.replaceAll((each, seenUs) -> found.keeps(each) ? nowUs : seenUs);
         lastPresentUs.entrySet().removeIf(each -> nowUs - each.getValue() > each.getKey().holdUs());
+        unannounced.retainAll(lastPresentUs.keySet());
+        found.silent.forEach(each -> noteSilently(each, nowUs));
+        unannounced.removeAll(found.covered);
         found.rations.forEach((each, ration) -> {
           note(each, ration, "", nowUs);
           if (each.type() == DangerEvent.Type.RAISED) {
@@ -101,13 +129,23 @@ final class DangerLife {
         List<Aspect> lost = aspectsOf(loss);
         lastPresentUs.keySet().retainAll(Set.copyOf(lost));
         String detail = isOutage ? "" : "lost-" + loss.tracks() + loss.sinceUs() / 1_000_000;
-        lost.forEach(
-            each -> note(each, rationsBySubject.getOrDefault(each.subject(), ""), detail, nowUs));
+        for (Aspect each : lost) {
+          if (soundsFor(loss)) {
+            note(each, rationsBySubject.getOrDefault(each.subject(), ""), detail, nowUs);
+          } else {
+            noteSilently(each, nowUs);
+          }
+        }
       }
       case Answer.Clear(DangerFacts last, Evidence evidence) -> {
         setFacts(last.asPast(last.checkNumber(), null));
         lastUs = nowUs;
         lastPresentUs.clear();
+        if (sounds.count() > 0
+            && events.stream().noneMatch(each -> each.type() == DangerEvent.Type.ACKNOWLEDGED)) {
+          // A silent return must not remove a sound that nobody has acknowledged from the list.
+          facts = facts.withQuiet(false);
+        }
         record(new DangerEvent(DangerEvent.Type.ENDED, utcUs, revision, "", evidence.name()));
       }
     }
@@ -119,9 +157,17 @@ final class DangerLife {
         .stream().map(id -> new Aspect(DangerEvent.Type.CONTACT_LOST, id, 0)).toList();
   }
 
+  private void noteSilently(Aspect aspect, long nowUs) {
+    if (lastPresentUs.putIfAbsent(aspect, nowUs) == null) {
+      unannounced.add(aspect);
+      unrecorded.add(aspect);
+    }
+  }
+
   private void note(Aspect aspect, String ration, String detail, long nowUs) {
     Waiting known = waiting.get(aspect);
-    boolean isNew = lastPresentUs.putIfAbsent(aspect, nowUs) == null;
+    boolean wasSilent = unannounced.remove(aspect);
+    boolean isNew = lastPresentUs.putIfAbsent(aspect, nowUs) == null || wasSilent;
     if (known != null && !known.ration.equals(ration)) {
       waiting.put(aspect, new Waiting(ration, nowUs, known.name, known.detail));
     } else if (isNew && known == null && (waiting.size() < WAITING_MAX || ration.isEmpty())) {
@@ -136,14 +182,39 @@ final class DangerLife {
         : facts.aircraft(id).name();
   }
 
+  /** Ends an update, by sounding if that is due and by recording what has happened in silence. */
+  void endUpdate(SoundRations rations, long nowUs, long utcUs) {
+    if (!waiting.isEmpty()) {
+      soundIfDue(rations, nowUs, utcUs);
+    } else if (hasBegun && !unrecorded.isEmpty()) {
+      beginRevision(false, utcUs);
+      cause = null;
+    }
+    for (Aspect each : unrecorded) {
+      if (events.stream()
+          .noneMatch(known -> known.type() == each.type() && known.atUs() == utcUs)) {
+        record(new DangerEvent(each.type(), utcUs, revision, each.subject(), ""));
+      }
+    }
+    unrecorded.clear();
+    hasBegun = false;
+  }
+
+  private void beginRevision(boolean isAudible, long utcUs) {
+    revision++;
+    facts = facts.withQuiet(!isAudible);
+    if (isAudible) {
+      sounds =
+          new Danger.Sounds(sounds.count() + 1, sounds.count() == 0 ? utcUs : sounds.firstUs());
+      unannounced.clear();
+    }
+  }
+
   /**
    * Sounds for all waiting aspects as soon as one of them is due. A new danger that must wait is
    * listed under its ration's latest sound.
    */
-  void soundIfDue(SoundRations rations, long nowUs, long utcUs) {
-    if (waiting.isEmpty()) {
-      return;
-    }
+  private void soundIfDue(SoundRations rations, long nowUs, long utcUs) {
     SoundRations.Turn turn =
         waiting.values().stream().anyMatch(each -> each.ration.isEmpty())
             ? null
@@ -155,8 +226,13 @@ final class DangerLife {
     if (!isDue && revision > 0) {
       return;
     }
-    revision++;
+    beginRevision(true, utcUs);
     cause = turn == null ? null : turn.cause();
+    if (turn == null) {
+      foreseen.stream()
+          .filter(each -> lastPresentUs.putIfAbsent(each, nowUs) == null)
+          .forEach(unrecorded::add);
+    }
     Set<String> present = hasEnded() ? Set.of() : facts.subjects();
     Set<Object> recorded = new HashSet<>();
     waiting.forEach((aspect, each) -> {
@@ -175,21 +251,31 @@ final class DangerLife {
   private void setFacts(DangerFacts next) {
     Situation before = facts.pair();
     Situation now = next.pair();
-    if (place == null || (before != null && now != null && now.closestMm() < before.closestMm())) {
+    if (place == null || (before != null && now != null && now.closestMm() != before.closestMm())) {
       place = next.place();
     }
     hasChanged |=
         next.state() != facts.state()
-            || next.isQuiet() != facts.isQuiet()
             || !Objects.equals(next.title(), facts.title())
             || !Objects.equals(next.condition(), facts.condition())
             || !Objects.equals(next.lostContact(), facts.lostContact());
-    facts = next;
+    facts = next.withQuiet(facts.isQuiet());
   }
 
-  /** Sounds because advice must be cancelled. The dangers of a flood share that sound. */
+  /** Ends the silence of an alert, because the other parties have been warned of it. */
+  void soundForWarning(long utcUs) {
+    if (facts.isQuiet()) {
+      beginRevision(true, utcUs);
+      record(new DangerEvent(DangerEvent.Type.RAISED, utcUs, revision, "", ""));
+    }
+  }
+
+  /**
+   * Sounds because advice must be cancelled, unless the alert is silent. The dangers of a flood
+   * share that sound.
+   */
   void soundForAdvice(String aircraft, long sinceUs) {
-    revision++;
+    beginRevision(!facts.isQuiet(), sinceUs);
     cause = cause == null ? null : "advice-" + sinceUs;
     record(new DangerEvent(DangerEvent.Type.ADVICE_CHANGED, sinceUs, revision, aircraft, ""));
   }
@@ -211,6 +297,6 @@ final class DangerLife {
   }
 
   Danger toDanger(DangerKind kind, String party) {
-    return new Danger(kind, party, number, revision, cause, facts, place, events);
+    return new Danger(kind, party, number, revision, cause, facts, place, events, sounds);
   }
 }

@@ -27,6 +27,9 @@ public final class Dangers {
   /** Ended dangers are listed only as far as this total allows. */
   private static final int RETAINED_WITH_ENDED_MAX = 2_000;
 
+  /** How long a lost contact is listed if it is silent, and so cannot be acknowledged. */
+  private static final long SILENT_LOSS_RETENTION_US = 300_000_000;
+
   /** How often the distances of an open danger are stored. */
   private static final long STORE_INTERVAL_US = 10_000_000;
 
@@ -81,7 +84,7 @@ public final class Dangers {
       DangerLife known = notFound.remove(each.facts.key());
       if (known != null) {
         known.apply(each, nowUs, utcUs);
-      } else if (!each.rations.isEmpty()) {
+      } else if (!each.rations.isEmpty() || !each.silent.isEmpty()) {
         added.add(each);
       }
     }
@@ -91,7 +94,7 @@ public final class Dangers {
         apply(each, check.answerFor(toDanger(each)), nowUs, utcUs);
       }
     }
-    lives.values().forEach(each -> each.soundIfDue(rations, nowUs, utcUs));
+    lives.values().forEach(each -> each.endUpdate(rations, nowUs, utcUs));
     expire(nowUs, utcUs);
     boolean storesOpen = nowUs - lastStoredUs >= STORE_INTERVAL_US;
     lastStoredUs = storesOpen ? nowUs : lastStoredUs;
@@ -150,7 +153,9 @@ public final class Dangers {
         if (ageUs > LiveWatch.KEPT_US || lives.size() > RETAINED_WITH_ENDED_MAX) {
           remove(each);
         }
-      } else if (ageUs > Contacts.LOST_RETENTION_US || lives.size() > RETAINED_MAX) {
+      } else if (ageUs
+              > (each.facts.isQuiet() ? SILENT_LOSS_RETENTION_US : Contacts.LOST_RETENTION_US)
+          || lives.size() > RETAINED_MAX) {
         apply(each, new Answer.Clear(each.facts, Evidence.EXPIRED), nowUs, utcUs);
       }
     }
@@ -187,6 +192,12 @@ public final class Dangers {
   public synchronized void soundForAdvice(long number, String aircraft, long sinceUs) {
     Optional.ofNullable(lives.get(number))
         .ifPresent(each -> each.soundForAdvice(aircraft, sinceUs));
+    publish(false);
+  }
+
+  /** Makes a silent alert sound, because the node has warned the other parties of it. */
+  public synchronized void soundForWarning(long number, long utcUs) {
+    Optional.ofNullable(lives.get(number)).ifPresent(each -> each.soundForWarning(utcUs));
     publish(false);
   }
 

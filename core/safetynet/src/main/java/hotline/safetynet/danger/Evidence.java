@@ -18,7 +18,7 @@ public enum Evidence {
   SWITCHED_OFF,
   /** Its tracks have proved to be one aircraft, to belong in the area, or to have another alert. */
   MISTAKEN,
-  /** It has been unknown for a whole shift, or had to make room. No check gives this answer. */
+  /** It has been unknown for too long, or had to make room. No check gives this answer. */
   EXPIRED;
 
   /** Returns whether the danger leaves the list at once, because nobody needs to learn of it. */

@@ -2,6 +2,7 @@ package hotline.safetynet.danger;
 
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -15,6 +16,15 @@ public final class Finding implements Answer {
   /** The aspects that are present, each with the name of its ration, or an empty one. */
   final Map<Aspect, String> rations = new LinkedHashMap<>();
 
+  /** The aspects that are present and are logged, but do not sound now. */
+  final Set<Aspect> silent = new LinkedHashSet<>();
+
+  /** Those of the silent aspects of which another danger's sound has told the officer. */
+  final Set<Aspect> covered = new HashSet<>();
+
+  /** The aspects that are about to be present, and that a sound in this update announces too. */
+  final Set<Aspect> foreseen = new LinkedHashSet<>();
+
   private final Set<Aspect> unrefuted = new HashSet<>();
   private boolean isUnchanged;
 
@@ -24,7 +34,11 @@ public final class Finding implements Answer {
 
   /** Returns the finding that an open danger is as it was, while newer reports are awaited. */
   public static Finding unchanged(Danger danger) {
-    var finding = new Finding(danger.facts());
+    return unchanged(danger.facts());
+  }
+
+  static Finding unchanged(DangerFacts facts) {
+    var finding = new Finding(facts);
     finding.isUnchanged = true;
     return finding;
   }
@@ -40,6 +54,25 @@ public final class Finding implements Answer {
     return this;
   }
 
+  /** Adds an aspect that is silent for as long as {@code sounds} is false. */
+  void withIf(boolean sounds, Aspect aspect, String ration) {
+    if (sounds) {
+      with(aspect, ration);
+    } else {
+      silent.add(aspect);
+    }
+  }
+
+  void withCovered(Aspect aspect) {
+    silent.add(aspect);
+    covered.add(aspect);
+  }
+
+  void withForeseen(Aspect aspect) {
+    foreseen.add(aspect);
+    unrefuted.add(aspect);
+  }
+
   /** Adds an aspect that remains if the danger has it already, but is not gained otherwise. */
   public Finding withUnrefuted(Aspect aspect) {
     unrefuted.add(aspect);
@@ -47,6 +80,9 @@ public final class Finding implements Answer {
   }
 
   boolean keeps(Aspect aspect) {
-    return isUnchanged || rations.containsKey(aspect) || unrefuted.contains(aspect);
+    return isUnchanged
+        || rations.containsKey(aspect)
+        || silent.contains(aspect)
+        || unrefuted.contains(aspect);
   }
 }

@@ -1,11 +1,14 @@
 package hotline.safetynet.danger;
 
-import hotline.airspace.Minima;
-import hotline.traffic.separation.RelativeMotion;
 import hotline.traffic.track.LostContact;
+import hotline.traffic.track.Track;
+import hotline.traffic.watch.Course;
+import hotline.traffic.watch.Course.Stage;
+import hotline.traffic.watch.Course.Threat;
 import hotline.traffic.watch.LiveWatch;
 import hotline.traffic.watch.Situation;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,59 +16,23 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Answers for the conflicts of pairs after an update of their watch. It is not thread-safe. */
 public final class PairFindings implements Check {
   /**
-   * A level of a collision course. It has ended once the course misses clearly, or the closure has
-   * halved.
+   * What the {@link SoundTable} needs to know besides the traffic.
    *
-   * @param closureMps the least horizontal closure, unless the vertical one suffices; 0 for none
+   * @param soundsAll whether the settings make every alert sound
+   * @param isLanding tests whether an aircraft is about to land
    */
-  private record Level(
-      Minima within, Minima clearMiss, double horizonS, double closureMps, double closureFps) {
-    boolean isReachedBy(RelativeMotion motion) {
-      return leadsWithin(motion, within, horizonS) && closes(motion, 1);
-    }
+  public record Context(boolean soundsAll, ForeignAircraft foreign, Predicate<Track> isLanding) {}
 
-    boolean isKeptBy(RelativeMotion motion) {
-      return leadsWithin(motion, clearMiss, COURSE_HORIZON_S) && closes(motion, 0.5);
-    }
+  private final Context context;
+  private final Map<Long, Course> courses;
 
-    private boolean closes(RelativeMotion motion, double share) {
-      return closureMps == 0
-          || motion.horizontalM(0) - motion.horizontalM(1) > share * closureMps
-          || motion.vertical(0) - motion.vertical(1) > share * closureFps;
-    }
-
-    private static boolean leadsWithin(RelativeMotion motion, Minima limits, double seconds) {
-      return motion
-          .lost(limits)
-          .filter(each -> each.untilS() > 0 && each.fromS() < seconds)
-          .isPresent();
-    }
-  }
-
-  private static final double COURSE_HORIZON_S = 180;
-  private static final Minima COURSE = new Minima(1_852_000, 500);
-  private static final Minima COURSE_MISSED = new Minima(2_778_000, 700);
-  private static final Minima CONTACT = new Minima(277_800, 200);
-  private static final Minima CONTACT_MISSED = new Minima(555_600, 400);
-
-  /** A collision course, and one on which the aircraft close at 50 kt or 1,500 ft/min. */
-  private static final List<Level> LEVELS =
-      List.of(
-          new Level(COURSE, COURSE_MISSED, COURSE_HORIZON_S, 0, 0),
-          new Level(COURSE, COURSE_MISSED, COURSE_HORIZON_S, 26, 25));
-
-  /** This party's aircraft also have an imminent collision, and one at 20 kt or 600 ft/min. */
-  private static final List<Level> LEVELS_WITH_OWN =
-      Stream.concat(
-              LEVELS.stream(),
-              Stream.of(
-                  new Level(CONTACT, CONTACT_MISSED, 30, 0, 0),
-                  new Level(CONTACT, CONTACT_MISSED, 30, 10, 10)))
-          .toList();
+  /** The facts of the dangers that have not ended, by the numbers of their situations. */
+  private final Map<Long, DangerFacts> earlier = new HashMap<>();
 
   private final CheckedTraffic traffic;
   private final Sightings sightings;
@@ -82,17 +49,22 @@ public final class PairFindings implements Check {
    */
   public PairFindings(
       CheckedTraffic traffic,
-      List<Situation> all,
+      LiveWatch watch,
+      Context context,
       Set<Long> trusted,
       Predicate<Situation> isMistaken,
       List<Danger> known,
       Sightings sightings) {
     this.traffic = traffic;
+    this.context = context;
+    courses = watch.courses();
+    List<Situation> all = watch.situations();
     this.trusted = trusted;
     this.isMistaken = isMistaken;
     this.sightings = sightings;
     all.forEach(each -> situations.put(each.number(), each));
     List<Danger> open = known.stream().filter(each -> !each.hasEnded()).toList();
+    open.forEach(each -> earlier.put(each.situation().number(), each.facts()));
     traffic.index(
         Stream.concat(
             all.stream().flatMap(each -> Stream.of(each.first(), each.second())),
@@ -134,35 +106,102 @@ public final class PairFindings implements Check {
             traffic.involved(ids, Set.of()),
             trusted.contains(pair.number()),
             false,
-            traffic.placeOf(ids)));
+            traffic.placeOf(ids),
+            null,
+            outlookOf(pair, ids)));
+  }
+
+  private @Nullable Outlook outlookOf(Situation pair, List<String> ids) {
+    Course course = courses.get(pair.number());
+    if (course == null) {
+      DangerFacts last = earlier.get(pair.number());
+      if (strangersAmong(ids).anyMatch(Track::onGround)) {
+        return new Outlook(null, null, true);
+      }
+      return last == null ? null : last.outlook();
+    }
+    return Outlook.of(
+        course,
+        ids.stream().anyMatch(traffic::isOwn) && strangersAmong(ids).anyMatch(context.isLanding()));
+  }
+
+  private Stream<Track> strangersAmong(List<String> ids) {
+    return traffic.tracksOf(ids).stream().filter(each -> !traffic.isOwn(each.id()));
   }
 
   private Finding judge(Situation pair) {
+    Course course = courses.get(pair.number());
+    DangerFacts last = earlier.get(pair.number());
+    if (course == null) {
+      return Finding.unchanged(factsOf(pair));
+    }
     List<String> ids = List.of(pair.first(), pair.second());
+    String own = ids.stream().filter(traffic::isOwn).collect(Collectors.joining());
+    String mark =
+        strangersAmong(ids)
+            .flatMap(each -> Stream.ofNullable(context.foreign().reasonFor(each)))
+            .findFirst()
+            .orElse(null);
+    SoundTable row = rowOf(course, ids, mark != null);
+
     long displaced = traffic.countDisplaced(ids);
     String ration =
         Collections.max(ids.stream().map(id -> traffic.rationOf(id, displaced)).toList());
-    var found = new Finding(factsOf(pair)).with(new Aspect(DangerEvent.Type.RAISED, "", 0), ration);
+    boolean isOnlyDeclared =
+        mark != null
+            && !mark.equals(ForeignAircraft.OBSERVED)
+            && rowOf(course, ids, false) == SoundTable.OWN
+            && !course.has(Threat.CLOSE_PASS, Stage.PRESENT);
+    String lossRation = isOnlyDeclared ? "declared-" + mark : ration;
+    var found = new Finding(factsOf(pair));
+    found.withIf(
+        row.soundsForPredictedLoss(), new Aspect(DangerEvent.Type.RAISED, "", 0), lossRation);
     if (pair.state() == Situation.State.CURRENT) {
-      found.with(new Aspect(DangerEvent.Type.INFRINGED, "", 0), ration);
+      boolean hasSounded = last != null && !last.isQuiet() && last.lostContact() == null;
+      found.withIf(
+          row.soundsForLoss(hasSounded), new Aspect(DangerEvent.Type.INFRINGED, "", 0), lossRation);
     }
-    // Ghosts elsewhere must not use up the sound for a collision course with our aircraft.
-    String own = ids.stream().filter(traffic::isOwn).collect(Collectors.joining());
+    // Ghosts elsewhere must not use up the sound for a threat to our aircraft.
     judgeCourse(
-        pair,
-        own.isEmpty() ? LEVELS : LEVELS_WITH_OWN,
+        course,
+        row,
+        !own.isEmpty(),
         ration.equals(CheckedTraffic.SPOOFING) ? ration + own : ration,
         found);
     return found;
   }
 
-  private void judgeCourse(Situation pair, List<Level> levels, String ration, Finding found) {
-    List<RelativeMotion> motions = traffic.scene.possibleMotions(pair.first(), pair.second());
-    for (int degree = 0; degree < levels.size(); degree++) {
-      var aspect = new Aspect(DangerEvent.Type.COLLISION_COURSE, "", degree);
-      if (motions.stream().anyMatch(levels.get(degree)::isReachedBy)) {
+  private SoundTable rowOf(Course course, List<String> ids, boolean mayBeForeign) {
+
+    return context.soundsAll()
+        ? SoundTable.EVERY_ALERT
+        : SoundTable.rowOf(
+            course.areMembers(),
+            ids.stream().anyMatch(traffic::isOwn),
+            mayBeForeign,
+            traffic.tracksOf(ids));
+  }
+
+  private static void judgeCourse(
+      Course course, SoundTable row, boolean involvesOwn, String ration, Finding found) {
+    List<Threat> threats = List.of(Threat.values());
+    for (Threat threat : threats) {
+      if (!row.soundsFor(threat, involvesOwn) || !course.has(threat, Stage.NEAR)) {
+        continue;
+      }
+      boolean isPass = threat == Threat.CLOSE_PASS;
+      var aspect =
+          new Aspect(
+              isPass ? DangerEvent.Type.RAISED : DangerEvent.Type.COLLISION_COURSE,
+              "",
+              1 + threats.indexOf(threat));
+      boolean soundsEarly =
+          row == SoundTable.EVERY_ALERT && threat.compareTo(Threat.IMMINENT_COLLISION) < 0;
+      if (course.has(threat, soundsEarly ? Stage.FORESEEN : Stage.PRESENT)) {
         found.with(aspect, ration);
-      } else if (motions.isEmpty() || motions.stream().anyMatch(levels.get(degree)::isKeptBy)) {
+      } else if (course.has(threat, isPass ? Stage.FORESEEN : Stage.UNCONFIRMED)) {
+        found.withForeseen(aspect);
+      } else {
         found.withUnrefuted(aspect);
       }
     }

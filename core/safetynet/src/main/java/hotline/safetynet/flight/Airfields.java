@@ -1,6 +1,7 @@
 package hotline.safetynet.flight;
 
 import hotline.airspace.Position;
+import hotline.traffic.track.Track;
 import java.util.OptionalInt;
 
 /** Knows where aircraft can land. An implementation must not block. */
@@ -13,4 +14,9 @@ public interface Airfields {
    * is none. An unknown elevation is 0, which errs towards an alarm.
    */
   OptionalInt elevationFtNear(Position position, double rangeNm);
+
+  /** Returns whether a trusted track is descending slowly and is low near an airfield. */
+  default boolean isLanding(Track track) {
+    return ExpectedLosses.isLanding(track, this);
+  }
 }

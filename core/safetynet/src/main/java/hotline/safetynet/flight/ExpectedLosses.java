@@ -1,6 +1,9 @@
 package hotline.safetynet.flight;
 
+import hotline.airspace.Position;
 import hotline.safetynet.flight.Strip.ExpectedLoss;
+import hotline.traffic.report.Place;
+import hotline.traffic.track.Track;
 import java.util.Objects;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +26,27 @@ final class ExpectedLosses {
   private static final long ROUTE_END_MARGIN_US = 120_000_000;
 
   private ExpectedLosses() {}
+
+  /**
+   * Returns whether an aircraft without a strip is on a normal approach that is low at an airfield.
+   */
+  static boolean isLanding(Track track, Airfields airfields) {
+    Place place = track.place();
+    Integer heightFt = track.pressureFt();
+    int climbFpm = Objects.requireNonNullElse(track.climbFpm(), 0);
+    return place != null
+        && heightFt != null
+        && !track.isDoubtful()
+        && climbFpm < 0
+        && climbFpm >= -APPROACH_DESCENT_MAX_FPM
+        && Objects.requireNonNullElse(track.speedMilliknots(), Integer.MAX_VALUE)
+            <= APPROACH_SPEED_MAX_KNOTS * 1000
+        && airfields
+            .elevationFtNear(
+                new Position(place.latNanodegrees(), place.lngNanodegrees()), AIRFIELD_RANGE_NM)
+            .stream()
+            .anyMatch(each -> heightFt - each <= APPROACH_HEIGHT_MAX_FT);
+  }
 
   /** Returns why the loss of a strip's track is expected, or null if it is not. */
   static @Nullable ExpectedLoss of(Strip strip, Airfields airfields, long clockOffsetUs) {

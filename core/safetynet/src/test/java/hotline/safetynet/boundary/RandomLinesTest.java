@@ -144,7 +144,7 @@ class RandomLinesTest {
                   Position.ofDegrees(random.nextDouble(45.8, 47.8), random.nextDouble(6, 10.5)))
               .limit(random.nextInt(2, 6))
               .toList();
-      var log = new CrossingLog(() -> {});
+      var log = new CrossingLog(_ -> {});
       var check =
           new BoundaryCheck(
               new AgreedLine(

@@ -22,6 +22,11 @@ final class DoubtMonitor {
   /** Only a balloon or a very light aircraft is slower than this at such a level. */
   static final double SLOW_KNOTS = 100;
 
+  /**
+   * The strongest wind that is allowed for. An orbit changes the ground speed by twice the wind.
+   */
+  private static final double WIND_MAX_KNOTS = 110;
+
   private static final double FAST_KNOTS = 250;
   private static final double HIGH_FT = 25_000;
   private static final double STEEP_FPM = 3_000;
@@ -88,7 +93,7 @@ final class DoubtMonitor {
       }
     }
     if (state.pressureFt() > HIGH_FT) {
-      wasFastAndHigh |= knots > FAST_KNOTS;
+      wasFastAndHigh |= knots > SLOW_KNOTS + 2 * WIND_MAX_KNOTS;
       if (wasFastAndHigh && knots < SLOW_KNOTS && Math.abs(state.climbFps()) * 60 < STEEP_FPM) {
         tooSlowUs = timeUs;
       }

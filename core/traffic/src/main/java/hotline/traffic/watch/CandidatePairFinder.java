@@ -8,6 +8,8 @@ import hotline.traffic.separation.RelativeMotion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Selects the pairs of aircraft that {@link ProbabilisticPredictor} must examine: every pair for
@@ -52,6 +54,13 @@ final class CandidatePairFinder {
   }
 
   /**
+   * Returns a finder that also selects every pair that may have a {@linkplain ThreatLimits threat}.
+   */
+  static CandidatePairFinder withThreats(Minima minima) {
+    return new CandidatePairFinder(minima.larger(ThreatLimits.LARGEST), MAX_LOOK_AHEAD_S);
+  }
+
+  /**
    * The candidate pairs.
    *
    * @param isComplete false if some pairs were omitted because a limit was reached
@@ -67,12 +76,23 @@ final class CandidatePairFinder {
    * or by the largest difference between the two heights of any aircraft.
    */
   CandidatePairs findPairs(List<AircraftSnapshot> snapshots, long datumMarginFt) {
-    return findPairs(snapshots, datumMarginFt, _ -> Uncertainty.NONE);
+    return findPairs(snapshots, datumMarginFt, _ -> Uncertainty.NONE, _ -> false);
   }
 
-  /** Finds the pairs, given the uncertainty of the position at each index. */
+  /**
+   * Finds the pairs, given the uncertainty of the position at each index.
+   *
+   * @param isOwn selects the aircraft whose collision courses are sought further ahead
+   */
   CandidatePairs findPairs(
-      List<AircraftSnapshot> snapshots, long datumMarginFt, IntFunction<Uncertainty> uncertainty) {
+      List<AircraftSnapshot> snapshots,
+      long datumMarginFt,
+      IntFunction<Uncertainty> uncertainty,
+      IntPredicate isOwn) {
+    int sweptS =
+        IntStream.range(0, snapshots.size()).anyMatch(isOwn)
+            ? ThreatLimits.OWN_HORIZON_S
+            : effectiveLookAheadS;
     double[] errorM = new double[snapshots.size()];
     double slackFt = (double) datumMarginFt;
     boolean[] mayTurn = new boolean[snapshots.size()];
@@ -103,10 +123,9 @@ final class CandidatePairFinder {
                   * (1 + PredictorParameters.VERTICAL_SIGMA_PER_FT_CLIMBED)
               + (each.geometricOnly() ? slackFt : 0);
       if (mayTurn[i]) {
-        boxes.set(
-            i, 0, 0, nearM / 2 + errorM[i] + each.maxTravelDistanceM(effectiveLookAheadS), feet);
+        boxes.set(i, 0, 0, nearM / 2 + errorM[i] + each.maxTravelDistanceM(sweptS), feet);
       } else {
-        boxes.set(i, 0, effectiveLookAheadS, nearM / 2 + errorM[i], feet);
+        boxes.set(i, 0, sweptS, nearM / 2 + errorM[i], feet);
       }
     }
     List<int[]> pairs = new ArrayList<>();
@@ -115,12 +134,19 @@ final class CandidatePairFinder {
             COMPARISONS_MAX,
             (first, second) -> {
               RelativeMotion motion = movers.seen(first, second);
-              double nearestM =
-                  mayTurn[first] || mayTurn[second]
-                      ? motion.horizontalM(0)
-                          - snapshots.get(first).maxTravelDistanceM(effectiveLookAheadS)
-                          - snapshots.get(second).maxTravelDistanceM(effectiveLookAheadS)
-                      : motion.horizontalM(motion.nearest(0, effectiveLookAheadS));
+              int untilS =
+                  sweptS > effectiveLookAheadS && (isOwn.test(first) || isOwn.test(second))
+                      ? sweptS
+                      : effectiveLookAheadS;
+              double nearestM = motion.horizontalM(motion.nearest(0, untilS));
+              if (mayTurn[first] || mayTurn[second]) {
+                nearestM =
+                    Math.min(
+                        nearestM,
+                        motion.horizontalM(0)
+                            - snapshots.get(first).maxTravelDistanceM(effectiveLookAheadS)
+                            - snapshots.get(second).maxTravelDistanceM(effectiveLookAheadS));
+              }
               return nearestM > nearM + errorM[first] + errorM[second]
                   || tryAddPair(pairs, first, second);
             });

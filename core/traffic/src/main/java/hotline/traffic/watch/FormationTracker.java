@@ -111,7 +111,7 @@ final class FormationTracker {
     flightsByMember = byMember;
   }
 
-  private boolean areMembers(TrackIdPair pair) {
+  boolean areMembers(TrackIdPair pair) {
     return !Collections.disjoint(
         flightsByMember.getOrDefault(pair.first(), Set.of()),
         flightsByMember.getOrDefault(pair.second(), Set.of()));

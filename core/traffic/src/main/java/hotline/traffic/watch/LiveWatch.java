@@ -4,7 +4,6 @@ import hotline.airspace.HeightBand;
 import hotline.airspace.Minima;
 import hotline.airspace.Position;
 import hotline.traffic.report.Place;
-import hotline.traffic.separation.RelativeMotion;
 import hotline.traffic.track.Contacts;
 import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.Track;
@@ -65,19 +64,14 @@ public final class LiveWatch {
    */
   public static final long DEFAULT_DATUM_MARGIN_FT = 3_000;
 
-  /** The maximum number of cached predictors, one for each distinct set of minima. */
-  private static final int CACHED_PREDICTORS_MAX = 256;
-
-  /** The step with which a climb or descent is followed through the levels of a zone. */
-  private static final int LEVEL_SAMPLE_S = 5;
-
   /** How long a track counts as new. The motion of one on a slow feed takes this long to derive. */
   private static final long FIRST_SIGHT_US = 30_000_000;
 
   private int lookAheadS;
   private long clockOffsetUs;
   private final FormationTracker formationTracker = new FormationTracker();
-  private final Map<Minima, Predictor> predictorsByMinima = new HashMap<>();
+  private MinimaCheck minimaCheck;
+  private boolean checksCourses;
   private long datumMarginFt = DEFAULT_DATUM_MARGIN_FT;
   private CandidatePairFinder candidateFinder;
   private MinimaByPlace minimaLookup;
@@ -105,6 +99,7 @@ public final class LiveWatch {
     largestMinima = minima;
     candidateFinder = new CandidatePairFinder(minima, lookAheadS);
     minimaLookup = (_, _) -> minima;
+    minimaCheck = new MinimaCheck(minimaLookup, lookAheadS, datumMarginFt);
   }
 
   /** Creates a watch with the older minima class. This overload is retained for compatibility. */
@@ -162,9 +157,23 @@ public final class LiveWatch {
    */
   public void minima(Minima largestMinima, MinimaByPlace minimaByPosition) {
     this.largestMinima = largestMinima;
-    candidateFinder = new CandidatePairFinder(largestMinima, lookAheadS);
+    candidateFinder =
+        checksCourses
+            ? CandidatePairFinder.withThreats(largestMinima)
+            : new CandidatePairFinder(largestMinima, lookAheadS);
     minimaLookup = minimaByPosition;
-    predictorsByMinima.clear();
+    minimaCheck = new MinimaCheck(minimaLookup, lookAheadS, datumMarginFt);
+  }
+
+  /**
+   * Makes every {@linkplain Course.Threat threat} raise an alert from now on, however small the
+   * minima and the look-ahead are.
+   *
+   * @see #courses
+   */
+  public void checkCourses() {
+    checksCourses = true;
+    minima(largestMinima, minimaLookup);
   }
 
   /**
@@ -178,6 +187,7 @@ public final class LiveWatch {
       throw new IllegalArgumentException("the datum margin must be 0 to 100,000 ft, not " + feet);
     }
     datumMarginFt = feet;
+    minima(largestMinima, minimaLookup);
   }
 
   private static int requireLookAhead(int seconds) {
@@ -234,50 +244,6 @@ public final class LiveWatch {
     contacts.setOutages(outages);
   }
 
-  private Minima minimaAt(AircraftSnapshot one, AircraftSnapshot other) {
-    return minimaAt(one).larger(minimaAt(other));
-  }
-
-  private Minima minimaAt(AircraftSnapshot at) {
-    Position place = Position.ofDegrees(at.latDegrees(), at.lngDegrees());
-    int heightFt = (int) Math.round(at.heightFt());
-    return at.geometricOnly()
-        ? minimaLookup.atGeometricHeight(place, heightFt)
-        : minimaLookup.at(place, heightFt);
-  }
-
-  /**
-   * Predicts a loss that begins when an aircraft passes the floor or ceiling of a zone's minima.
-   * The minima at the closest approach do not reveal it, because it can occur long before or after.
-   */
-  private Optional<Prediction> predictLossAtOtherLevels(
-      AircraftSnapshot one, AircraftSnapshot other, RelativeMotion motion, HeightBasis basis) {
-    if (!minimaLookup.hasZonesWithLevels()
-        || (one.filteredClimbFps() == 0 && other.filteredClimbFps() == 0)) {
-      return Optional.empty();
-    }
-    double nearestS = motion.nearest(0, lookAheadS);
-    Minima examined = minimaAt(one.extrapolatedBy(nearestS), other.extrapolatedBy(nearestS));
-    for (int inS = LEVEL_SAMPLE_S; inS <= lookAheadS; inS += LEVEL_SAMPLE_S) {
-      Minima minima = minimaAt(one.extrapolatedBy(inS), other.extrapolatedBy(inS));
-      if (!examined.larger(minima).equals(examined)
-          && basis
-              .applyTo(minima, datumMarginFt)
-              .areLost(motion.horizontalM(inS) * 1000, motion.vertical(inS))) {
-        return Optional.of(new Prediction(inS, Cause.STRAIGHT));
-      }
-    }
-    return Optional.empty();
-  }
-
-  private Predictor predictorFor(Minima minima) {
-    if (predictorsByMinima.size() >= CACHED_PREDICTORS_MAX) {
-      predictorsByMinima.clear();
-    }
-    return predictorsByMinima.computeIfAbsent(
-        minima, each -> new ProbabilisticPredictor(each, lookAheadS));
-  }
-
   /**
    * Checks all pairs at the given time, which must be later than that of the previous update.
    *
@@ -320,7 +286,10 @@ public final class LiveWatch {
     expireSituations(nowUs);
     var pairs =
         candidateFinder.findPairs(
-            withHeight, datumMarginFt, i -> readings.get(i).largestUncertainty());
+            withHeight,
+            datumMarginFt,
+            i -> readings.get(i).largestUncertainty(),
+            i -> checksCourses && own.test(readings.get(i).track()));
     pairs = HeightlessPairs.addTo(pairs, readings, withHeight.size(), own);
     pairs = AlertedPairs.addTo(pairs, readings, openSituations);
     lastUpdateComplete &= pairs.isComplete();
@@ -425,29 +394,21 @@ public final class LiveWatch {
       Reading first, Reading second, boolean sameParty, boolean involvesOwn, long nowUs) {
     TrackIdPair aircraft = TrackIdPair.of(first.track().mainId(), second.track().mainId());
     OpenSituation known = openSituations.get(aircraft);
-    if (known != null && known.hasAppliedAt(nowUs)) {
+    var pair = ComparedPair.of(first, second);
+    boolean wasRaised = known != null && known.alertState.isRaised();
+    CourseTracker course = known == null ? new CourseTracker() : known.course;
+    double threatS =
+        checksCourses
+            ? course.observe(
+                pair.paths(), pair.uncertainty(wasRaised, datumMarginFt, nowUs), involvesOwn, nowUs)
+            : Double.POSITIVE_INFINITY;
+    if (known != null && known.hasInfringedAt(nowUs)) {
       return;
     }
-    boolean wasRaised = known != null && known.alertState.isRaised();
-    HeightBasis basis = first.state().heightBasisWith(second.state());
-    AircraftSnapshot one = first.state().withHeightAlignedTo(second.state());
-    AircraftSnapshot other = second.state().withHeightAlignedTo(first.state());
-    RelativeMotion motion = one.relativeTo(other);
-    double inS = motion.nearest(0, lookAheadS);
-    Minima minima =
-        basis.applyTo(minimaAt(one.extrapolatedBy(inS), other.extrapolatedBy(inS)), datumMarginFt);
     Optional<Prediction> predicted =
-        basis == HeightBasis.UNKNOWN
-            ? HeightlessPairs.predict(motion, lookAheadS, wasRaised)
-            : predictorFor(minima)
-                .predict(one, other, sameParty, wasRaised)
-                .or(() -> predictLossAtOtherLevels(one, other, motion, basis))
-                .or(() ->
-                    Uncertainty.ofPair(first, second, wasRaised, nowUs)
-                        .predict(motion, minima, lookAheadS));
-    double metres = motion.horizontalM(0);
-    double feet = motion.vertical(0);
-    boolean lost = basis.applyTo(minimaAt(one, other), datumMarginFt).areLost(metres * 1000, feet);
+        minimaCheck.predict(
+            pair, sameParty, known != null && wasRaised && known.hasEverInfringed(), nowUs);
+    boolean lost = minimaCheck.isLost(pair);
     boolean wasLost = known != null && known.state == Situation.State.CURRENT;
     if (!lost && known != null && wasLost && known.awaitsReportOf(first, second)) {
       return;
@@ -457,26 +418,32 @@ public final class LiveWatch {
       lost = false;
       predicted = Optional.of(new Prediction(0, Cause.STRAIGHT));
     }
-    if (predicted.isEmpty() && !lost) {
-      return;
+    boolean infringes = lost || predicted.isPresent();
+    if (!infringes) {
+      if (Double.isInfinite(threatS) || (known != null && known.hasAppliedAt(nowUs))) {
+        return;
+      }
+      predicted =
+          Optional.of(
+              new Prediction(
+                  Math.min(threatS, minimaCheck.secondsUntilStraightLoss(pair)), Cause.STRAIGHT));
     }
     TrackIdPair tracks = TrackIdPair.of(first.track().id(), second.track().id());
     if (known == null) {
-      known = new OpenSituation(tracks, nowUs);
+      known = new OpenSituation(tracks, course, nowUs);
       openSituations.put(aircraft, known);
     }
     known.tracks = tracks;
-
     known.involvesOwn = involvesOwn;
     if (predicted.isPresent()) {
       known.recordPrediction(predicted.get(), nowUs, lastUpdateUs);
     }
-    known.recordState(lost, nowUs);
+    known.recordState(lost, infringes, nowUs);
     if (!wasRaised && known.alertState.isRaised()) {
       known.alertNumber = ++raisedAlertCount;
     }
-    known.recordReadings(first, second, basis, metres, feet);
-    known.recordApproach(motion, lookAheadS, nowUs);
+    known.recordReadings(pair, Math.min(1, (nowUs - lastUpdateUs) / 1e6));
+    known.recordApproach(pair.motion(), lookAheadS, nowUs);
   }
 
   /**
@@ -528,10 +495,32 @@ public final class LiveWatch {
     return all;
   }
 
-  /** Returns the numbers of the situations that the last update found between trusted states. */
+  /**
+   * Returns the course of each alerted pair that the last update has compared, by the number of its
+   * situation. The result is empty unless {@link #checkCourses} has been called.
+   */
+  public Map<Long, Course> courses() {
+    Map<Long, Course> courses = new HashMap<>();
+    openSituations.forEach((pair, each) -> {
+      if (each.alertState.isRaised() && each.course.wasObservedAt(lastUpdateUs)) {
+        courses.put(
+            each.alertNumber,
+            each.course.toCourse(
+                each.hasInfringedAt(lastUpdateUs),
+                formationTracker.areMembers(pair),
+                clockOffsetUs));
+      }
+    });
+    return courses;
+  }
+
+  /**
+   * Returns the numbers of the situations in which the last update found or predicted a loss of
+   * separation between trusted states.
+   */
   public Set<Long> trustedSituations() {
     return openSituations.values().stream()
-        .filter(each -> each.isTrusted && each.hasAppliedAt(lastUpdateUs))
+        .filter(each -> each.isTrusted && each.hasInfringedAt(lastUpdateUs))
         .map(each -> each.alertNumber)
         .collect(Collectors.toSet());
   }

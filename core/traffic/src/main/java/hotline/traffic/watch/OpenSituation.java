@@ -30,6 +30,7 @@ final class OpenSituation {
           .thenComparingLong(each -> each.lossStartUs);
 
   final PairAlertState alertState;
+  final CourseTracker course;
 
   /** Whether the situation last applied to two trusted states. */
   boolean isTrusted;
@@ -54,11 +55,18 @@ final class OpenSituation {
   private @Nullable Long closestApproachUs;
 
   private Cause cause = Cause.STRAIGHT;
-  private double minHorizontalDistanceM = Double.POSITIVE_INFINITY;
-  private double verticalDistanceAtClosestFt;
+
+  /**
+   * When the minima were last found or predicted to be lost, which a threat alone does not imply.
+   */
+  private long lastInfringedUs = Long.MIN_VALUE;
+
+  private Approach closest = new Approach(0, Long.MAX_VALUE, 0);
+  private boolean wasLostAtClosest;
   private HeightBasis heightBasis = HeightBasis.PRESSURE;
 
-  OpenSituation(TrackIdPair tracks, long timeUs) {
+  OpenSituation(TrackIdPair tracks, CourseTracker course, long timeUs) {
+    this.course = course;
     this.tracks = tracks;
 
     alertState = new PairAlertState(timeUs);
@@ -143,15 +151,6 @@ final class OpenSituation {
     }
   }
 
-  /** Records the present distance between the two aircraft. */
-  void recordDistance(double metres, double feet, HeightBasis basis) {
-    heightBasis = basis;
-    if (metres < minHorizontalDistanceM) {
-      minHorizontalDistanceM = metres;
-      verticalDistanceAtClosestFt = feet;
-    }
-  }
-
   /** Records when the aircraft will be closest, given their present relative motion per second. */
   void recordApproach(RelativeMotion motion, int lookAheadS, long nowUs) {
     double horizontalS = motion.nearest(0, lookAheadS);
@@ -178,6 +177,14 @@ final class OpenSituation {
             each.kind() == Reading.Kind.EXTRAPOLATED && each.track().placeUs() <= lastAppliedUs);
   }
 
+  boolean hasInfringedAt(long nowUs) {
+    return lastInfringedUs == nowUs;
+  }
+
+  boolean hasEverInfringed() {
+    return lastInfringedUs != Long.MIN_VALUE;
+  }
+
   boolean hasAppliedAt(long nowUs) {
     return lastAppliedUs == nowUs;
   }
@@ -192,14 +199,15 @@ final class OpenSituation {
         alertState.raisedAtUs(),
         alertState.lastPredictedUs(),
         lossStartUs,
-        Math.round(minHorizontalDistanceM * 1000),
-        (int) Math.round(verticalDistanceAtClosestFt),
+        closest.horizontalMm(),
+        closest.verticalFt(),
         heightBasis,
         closestApproachUs,
         lostContact);
   }
 
-  void recordState(boolean isLost, long nowUs) {
+  void recordState(boolean isLost, boolean infringes, long nowUs) {
+    lastInfringedUs = infringes ? nowUs : lastInfringedUs;
     if (isLost) {
       recordLoss(nowUs);
     } else {
@@ -207,15 +215,29 @@ final class OpenSituation {
     }
   }
 
-  /** Notes on which readings the conflict rests, and how far apart they are. */
-  void recordReadings(
-      Reading first, Reading second, HeightBasis basis, double metres, double feet) {
+  /**
+   * Notes on which readings the conflict rests, and how close their tracks came in the last {@code
+   * sinceS} seconds.
+   */
+  void recordReadings(ComparedPair pair, double sinceS) {
+    Reading first = pair.first();
+    Reading second = pair.second();
     isTrusted = first.isTrusted() && second.isTrusted();
     boolean isDerived =
         first.track().speedMilliknots() == null || second.track().speedMilliknots() == null;
     lapseUs = isDerived ? DERIVED_LAPSE_US : PREDICTION_LAPSE_US;
-    restsOnHeights |= basis != HeightBasis.UNKNOWN;
+    restsOnHeights |= pair.basis() != HeightBasis.UNKNOWN;
     boolean lacksHeight = first.shown().hasNoHeight() || second.shown().hasNoHeight();
-    recordDistance(metres, feet, lacksHeight ? HeightBasis.UNKNOWN : basis);
+    heightBasis = lacksHeight ? HeightBasis.UNKNOWN : pair.basis();
+    boolean isLost = state == Situation.State.CURRENT;
+    Approach point =
+        RelativePath.closest(pair.shownMotion(), isLost && wasLostAtClosest ? -sinceS : 0, 0, 0);
+    // A point at which separation was lost is worse than any at which it was not.
+    if (isLost == wasLostAtClosest
+        ? point.weightedDistanceM() < closest.weightedDistanceM()
+        : isLost) {
+      closest = point;
+      wasLostAtClosest = isLost;
+    }
   }
 }

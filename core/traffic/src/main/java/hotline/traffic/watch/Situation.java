@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param firstUs when the alert was raised, in µs since 1970 UTC
  * @param lastUs when it last applied
  * @param beginsUs the latest prediction of when the loss begins, or its actual start
- * @param closestMm the minimum horizontal distance while the alert applied
+ * @param closestMm the horizontal distance at which the tracks were closest while the alert
+ *     applied. A foot of height counts as five feet of horizontal distance.
  * @param closestFt the vertical distance at that moment
  * @param heights how the heights were compared when the alert last applied
  * @param closestApproachUs the latest prediction of when the aircraft will be closest; null if they

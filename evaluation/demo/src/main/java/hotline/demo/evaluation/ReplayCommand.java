@@ -11,6 +11,7 @@ import hotline.cli.client.FileException;
 import hotline.cli.print.Output;
 import hotline.cli.print.Table;
 import hotline.demo.replay.FeedReplay;
+import hotline.node.config.AlertConfig;
 import hotline.node.feed.RecordedFeed;
 import hotline.node.feed.RecordingFile;
 import hotline.traffic.csv.CsvColumns;
@@ -74,7 +75,7 @@ public final class ReplayCommand implements Callable<Integer> {
   private static final int ROWS_MAX = 200_000_000;
 
   private static final Set<String> FEED_OPTIONS =
-      Set.of("--format", "--ours", "--minima", "--lookahead", "--encounters", "--json");
+      Set.of("--format", "--ours", "--sound", "--minima", "--lookahead", "--encounters", "--json");
 
   @Spec private CommandSpec spec;
 
@@ -97,6 +98,12 @@ public final class ReplayCommand implements Callable<Integer> {
       split = ",",
       description = "Our aircraft, by call sign, address or squawk.")
   private List<String> ours = new ArrayList<>();
+
+  @Option(
+      names = "--sound",
+      paramLabel = "WHICH",
+      description = "Which alerts sound: threats (the default) or all.")
+  private AlertConfig.SoundChoice sound = AlertConfig.SoundChoice.THREATS;
 
   @Option(
       names = "--minima",
@@ -205,7 +212,9 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   private int replayFile(RecordingFile open) throws IOException {
-    if (format != null || !ours.isEmpty()) {
+    if (format != null
+        || !ours.isEmpty()
+        || spec.commandLine().getParseResult().hasMatchedOption("--sound")) {
       return replayFeed(RecordedFeed.of(open, format == null ? FeedKind.RECORDING : format));
     }
     Optional<RecordedFeed> feed = RecordedFeed.recognise(open);
@@ -229,7 +238,7 @@ public final class ReplayCommand implements Callable<Integer> {
   private int play(RecordedFeed feed, PrintWriter out) throws IOException {
     FeedReplay.run(
         feed,
-        new FeedReplay.Options(givenMinima(), lookAheadS, ours, json, encountersFile),
+        new FeedReplay.Options(givenMinima(), lookAheadS, ours, sound, json, encountersFile),
         out,
         spec.commandLine().getErr());
     return 0;

@@ -5,6 +5,7 @@ import hotline.api.RefusedException;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.TrafficViews;
+import hotline.node.config.AlertConfig;
 import hotline.node.feed.RecordedFeed;
 import hotline.node.feed.RecordedInput;
 import hotline.node.feed.RecordedTimeline;
@@ -43,6 +44,7 @@ public final class FeedReplay {
       @Nullable Minima minima,
       int lookAheadS,
       List<String> ours,
+      AlertConfig.SoundChoice sound,
       boolean json,
       @Nullable Path encounters) {}
 
@@ -81,9 +83,10 @@ public final class FeedReplay {
       throw noReports(feed.skipped());
     }
     try (var sounds = new FindingSpool();
+        var silent = new FindingSpool();
         var doubts = new FindingSpool();
         var unchecked = new FindingSpool()) {
-      var report = new ReplayReport(sounds, doubts, unchecked);
+      var report = new ReplayReport(sounds, silent, doubts, unchecked);
       ReplayReport.Played played;
       try (var progress = new PlaybackProgress(feed, err)) {
         var replay = new FeedReplay(first, options, report, progress::show);
@@ -134,6 +137,7 @@ public final class FeedReplay {
   }
 
   private void stopNode() {
+    observer.onNodeStopped();
     for (TrafficViews.Feed feed : node.stop()) {
       formats.add(feed.name());
       reports += feed.reports();

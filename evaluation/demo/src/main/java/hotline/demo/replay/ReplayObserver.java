@@ -1,13 +1,17 @@
 package hotline.demo.replay;
 
+import hotline.api.query.TodoItem;
+import hotline.api.view.StripViews;
 import hotline.api.view.Views;
+import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.TrackDoubt;
 import hotline.api.view.traffic.TrackEmergency;
+import hotline.api.view.traffic.TrafficViews;
 import hotline.node.feed.DroppedAircraft;
+import hotline.node.service.traffic.ReplayedList;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerEvent;
-import hotline.safetynet.danger.DangerKind;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.safetynet.picture.UnreliableTracks;
 import hotline.text.Sentence;
@@ -25,12 +29,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Notes what the checks show after each update, as an officer would who acknowledges every sound at
- * once.
- */
+/** Notes what the checks and the to-do list show after each update. */
 final class ReplayObserver {
   /** A new track needs a few messages before it can be checked, which is not worth listing. */
   private static final double UNCHECKED_LISTED_AFTER_S = 15;
@@ -40,8 +42,14 @@ final class ReplayObserver {
   private final Map<String, ReplayFinding> openDoubts = new TreeMap<>();
   private final Map<String, ReplayFinding> openShortfalls = new TreeMap<>();
   private final Map<String, ReplayFinding> openDrops = new TreeMap<>();
-  private Set<Object> sounded = new HashSet<>();
-  private Set<Object> sounding = new HashSet<>();
+  private ReplayedList list = new ReplayedList();
+
+  /** The silent alerts that are listed, by their numbers. */
+  private final Map<String, ReplayFinding> openSilent = new TreeMap<>();
+
+  /** The aircraft that a sound has named as not reliably checked, and that still are. */
+  private final Set<String> namedIds = new HashSet<>();
+
   private Set<String> trackIds = Set.of();
   private TrafficPicture picture = TrafficPicture.EMPTY;
   private double nowS;
@@ -56,26 +64,35 @@ final class ReplayObserver {
   void observe(SafetyNet net, List<Views.Trouble> warnings, double atS) {
     picture = net.picture();
     nowS = atS;
-    sounded = sounding;
-    sounding = new HashSet<>();
-    net.alerts().list().forEach(this::observeAlert);
-    observeUnreliable(net.unreliable());
-    for (Track each : picture.ownEmergencies()) {
-      TrackEmergency emergency = TrackEmergency.valueOf(each.assessment().emergency().name());
-      if (isNew(List.of(each.id(), emergency))) {
-        sound(
-            "EMERGENCY",
-            List.of(each.id()),
-            Sentence.of("todo.emergency", nameOf(each), emergency.describe()));
+    namedIds.retainAll(
+        net.unreliable().affected().stream().map(UnreliableTracks.Affected::id).toList());
+    Set<String> silent = new HashSet<>();
+    for (TodoItem item : list.update(net, warnings)) {
+      if (item.sounds()) {
+        report.sounds().add(describeSound(item, net));
+      }
+      for (TodoItem part : item.parts()) {
+        if (part.subject() instanceof TrafficViews.Alert alert
+            && alert.state() != AlertState.PAST
+            && (part.state() == TodoItem.State.QUIET || part.state() == TodoItem.State.UNSEEN)) {
+          String key = Long.toString(alert.number());
+          silent.add(key);
+          ReplayFinding known = openSilent.get(key);
+          if (known == null || alert.state() == AlertState.CURRENT) {
+            ReplayFinding now = describeAlert(part, alert, net);
+            openSilent.put(key, known == null ? now : now.beginningWith(known));
+          }
+        }
       }
     }
-    net.dangers().of(DangerKind.AIRCRAFT_LOSS, "").list().forEach(this::observeLoss);
-    for (Views.Trouble each : warnings) {
-      if (each.alarm() && isNew(each.code())) {
-        sound("FEED_FAULT", List.of(), each.sentence());
-      }
-    }
+    closePeriods(openSilent, silent, 0, report.silent());
     observeTracks(net.unreliable().doubtful());
+  }
+
+  /** Forgets the acknowledgements, because new checks number their dangers afresh. */
+  void onNodeStopped() {
+    list = new ReplayedList();
+    closePeriods(openSilent, Set.of(), 0, report.silent());
   }
 
   /**
@@ -106,31 +123,48 @@ final class ReplayObserver {
     return hasSeenDrops;
   }
 
-  private boolean isNew(Object key) {
-    return sounding.add(key) && !sounded.contains(key);
+  private ReplayFinding describeSound(TodoItem item, SafetyNet net) {
+    return switch (item.subject()) {
+      case TrafficViews.Alert alert -> describeAlert(item, alert, net);
+      case StripViews.AircraftDanger danger -> describeDanger(item, danger);
+      case Views.Trouble warning -> finding("FEED_FAULT", List.of(), warning.sentence());
+      case null, default -> describeUnreliable(net.unreliable().affected());
+    };
   }
 
-  private void observeLoss(Danger loss) {
-    String cause = Objects.requireNonNull(loss.facts().condition()).detail();
-    // A loss with a cause shares the sound of a failed feed or of a lost contact.
-    if (!loss.hasEnded()
-        && isNew(List.of(loss.kind(), loss.number(), loss.revision()))
-        && cause.isEmpty()) {
-      String words =
-          Sentence.of("todo.aircraft.lost", loss.facts().aircraft().getFirst().name()).toString();
-      sound("AIRCRAFT_LOST", loss.trackIds().toList(), words);
+  private ReplayFinding describeDanger(TodoItem item, StripViews.AircraftDanger danger) {
+    List<String> ids = List.of(Objects.requireNonNull(danger.aircraft().track()));
+    TrackEmergency emergency = danger.emergency();
+    if (emergency == null) {
+      return finding(
+          danger.concern() == StripViews.Concern.LOSS ? "AIRCRAFT_LOST" : danger.concern().name(),
+          ids,
+          titleOf(item));
     }
+    String name =
+        picture.find(ids.stream()).values().stream()
+            .map(ReplayObserver::nameOf)
+            .findAny()
+            .orElse(danger.aircraft().name());
+    return finding("EMERGENCY", ids, Sentence.of("todo.emergency", name, emergency.describe()));
   }
 
-  private void observeAlert(Danger alert) {
-    boolean hasOwnSound = alert.cause() == null || isNew(alert.cause());
-    if (!isNew(List.of(alert.number(), alert.revision()))) {
-      return;
-    }
+  /** Returns a title without the marks that keep its names in order in right-to-left text. */
+  private static String titleOf(TodoItem item) {
+    return item.title().toString().replaceAll("\\p{Cf}", "");
+  }
+
+  private ReplayFinding describeAlert(TodoItem item, TrafficViews.Alert view, SafetyNet net) {
+    Danger alert = net.alerts().find(view.number()).orElseThrow();
     Situation pair = alert.situation();
-    List<String> ids = List.of(pair.first(), pair.second());
-    String first = nameIn(alert, pair.first());
-    String second = nameIn(alert, pair.second());
+    List<String> ids =
+        item.parts().stream()
+            .map(each -> each.subjectAs(TrafficViews.Alert.class))
+            .flatMap(each -> Stream.of(each.first().id(), each.second().id()))
+            .distinct()
+            .toList();
+    String first = alert.aircraft(pair.first()).name();
+    String second = alert.aircraft(pair.second()).name();
     List<String> words = new ArrayList<>();
     String cause;
     LostContact lost = pair.lostContact();
@@ -139,7 +173,7 @@ final class ReplayObserver {
       words.add(
           Sentence.of(
                   "todo.contact-lost",
-                  lost.tracks().stream().map(id -> nameIn(alert, id)).toList(),
+                  lost.tracks().stream().map(id -> alert.aircraft(id).name()).toList(),
                   first,
                   second)
               .toString());
@@ -168,43 +202,32 @@ final class ReplayObserver {
         words.add(describeShortfall(each, shortfall));
       }
     }
-    if (!hasOwnSound) {
+    if (item.state() == TodoItem.State.UNSEEN) {
       words.add("shares the previous sound");
     }
-    sound(cause, ids, String.join("; ", words));
+    return finding(cause, ids, String.join("; ", words))
+        .withDistances(AlertDistances.describe(view, item.sounds(), picture));
   }
 
-  private void observeUnreliable(UnreliableTracks.Result unreliable) {
-    // An aircraft stays affected after it has left, so each sound names only the new ones.
-    List<UnreliableTracks.Affected> unnamed = new ArrayList<>();
-    boolean sounds = isNew(unreliable.lastAffectedUs()) && !unreliable.affected().isEmpty();
-    for (UnreliableTracks.Affected each : unreliable.affected()) {
-      List<String> key = List.of(each.id());
-      if ((sounds || sounded.contains(key)) && isNew(key)) {
-        unnamed.add(each);
-      }
-    }
-    if (sounds) {
-      List<UnreliableTracks.Affected> named = unnamed.isEmpty() ? unreliable.affected() : unnamed;
-      sound(
-          "NOT_RELIABLY_CHECKED",
-          named.stream().map(UnreliableTracks.Affected::id).toList(),
-          Sentence.of(
-              "todo.unreliable",
-              named.stream()
-                  .map(each ->
-                      each.doubtful() != null
-                          ? describeDoubt(each.doubtful())
-                          : each.name()
-                              + " "
-                              + Sentence.displayNameOf("traffic.unreliable", each.reason()))
-                  .distinct()
-                  .collect(Collectors.joining("; "))));
-    }
-  }
-
-  private void sound(String cause, List<String> ids, CharSequence words) {
-    report.sounds().add(finding(cause, ids, words));
+  /** Names only the aircraft that are new, because an aircraft stays affected after it has left. */
+  private ReplayFinding describeUnreliable(List<UnreliableTracks.Affected> affected) {
+    List<UnreliableTracks.Affected> unnamed =
+        affected.stream().filter(each -> namedIds.add(each.id())).toList();
+    List<UnreliableTracks.Affected> named = unnamed.isEmpty() ? affected : unnamed;
+    return finding(
+        "NOT_RELIABLY_CHECKED",
+        named.stream().map(UnreliableTracks.Affected::id).toList(),
+        Sentence.of(
+            "todo.unreliable",
+            named.stream()
+                .map(each ->
+                    each.doubtful() != null
+                        ? describeDoubt(each.doubtful())
+                        : each.name()
+                            + " "
+                            + Sentence.displayNameOf("traffic.unreliable", each.reason()))
+                .distinct()
+                .collect(Collectors.joining("; "))));
   }
 
   private ReplayFinding finding(String cause, List<String> ids, CharSequence words) {
@@ -215,7 +238,8 @@ final class ReplayObserver {
         cause,
         ids,
         ids.stream().anyMatch(picture::isOwn),
-        words.toString());
+        words.toString(),
+        null);
   }
 
   private void observeTracks(List<Track> doubtful) {
@@ -289,9 +313,5 @@ final class ReplayObserver {
 
   private static String nameOf(Track track) {
     return track.callsign() == null ? track.id() : track.callsign() + " (" + track.id() + ")";
-  }
-
-  private static String nameIn(Danger alert, String id) {
-    return Objects.requireNonNullElse(alert.aircraft(id).callsign(), id);
   }
 }

@@ -16,7 +16,8 @@ import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The findings of a replay, and their printed forms. */
-record ReplayReport(FindingSpool sounds, FindingSpool doubts, FindingSpool unchecked) {
+record ReplayReport(
+    FindingSpool sounds, FindingSpool silent, FindingSpool doubts, FindingSpool unchecked) {
   /**
    * What was played.
    *
@@ -35,6 +36,7 @@ record ReplayReport(FindingSpool sounds, FindingSpool doubts, FindingSpool unche
     Map<String, Object> result = new LinkedHashMap<>();
     result.put("recording", played);
     result.put("sounds", sounds.read());
+    result.put("silent", silent.read());
     result.put("doubts", doubts.read());
     result.put("unchecked", unchecked.read());
     JsonMapper.shared()
@@ -58,6 +60,7 @@ record ReplayReport(FindingSpool sounds, FindingSpool doubts, FindingSpool unche
     // The most important part comes last, where it stays on the screen.
     printSection("not checked", unchecked, output, totals);
     printSection("doubtful", doubts, output, totals);
+    printSection("listed in silence", silent, output, totals);
     printSection("would have sounded", sounds, output, totals);
     output.printTable(totals, "");
     played.notes().forEach(output::printLine);
@@ -80,7 +83,12 @@ record ReplayReport(FindingSpool sounds, FindingSpool doubts, FindingSpool unche
           String length =
               each.seconds() == null ? "" : String.format(Locale.ROOT, "%5.0f s  ", each.seconds());
           output.printLine(
-              each.time() + "  " + length + each.words() + (each.ours() ? " [ours]" : ""));
+              each.time()
+                  + "  "
+                  + length
+                  + each.words()
+                  + (each.ours() ? " [ours]" : "")
+                  + (each.distances() == null ? "" : " (" + each.distances() + ")"));
         });
     output.printLine("");
   }

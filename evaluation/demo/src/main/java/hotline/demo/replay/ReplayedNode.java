@@ -5,6 +5,7 @@ import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.node.base.Heartbeats;
 import hotline.node.base.Warnings;
+import hotline.node.config.AlertConfig;
 import hotline.node.config.ConformanceConfig;
 import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
@@ -75,7 +76,8 @@ final class ReplayedNode {
               options.minima(),
               TrafficConfig.DEFAULT_JITTER_FT,
               options.lookAheadS(),
-              ConformanceConfig.DEFAULT.withOurs(options.ours())));
+              ConformanceConfig.DEFAULT.withOurs(options.ours()),
+              AlertConfig.DEFAULT.withSound(options.sound())));
     }
     input.deliverTo(Objects.requireNonNull(sessions.get(name)));
   }

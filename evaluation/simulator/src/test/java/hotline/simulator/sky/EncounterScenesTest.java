@@ -37,6 +37,7 @@ class EncounterScenesTest {
 
   @Test
   void landingEndsAnAlertWithoutALostContact() {
+    scene.set("alerts", Map.of("sound", "all"));
     var ours = scene.aircraft("HAWK1", 0, 0).flies(0, 140, 1_100).heightTo(500, 800);
     ours.at(45).onGround(true).speedTo(12, 4);
     scene.aircraft("OTHER", 3, 2).flies(0, 60, 1_000);

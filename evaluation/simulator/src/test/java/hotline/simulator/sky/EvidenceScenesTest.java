@@ -11,6 +11,7 @@ import hotline.api.request.KeepOutRequest;
 import hotline.api.request.ProximityRequest;
 import hotline.api.view.BoundaryViews.BoundaryWatch;
 import hotline.testkit.GateTest;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -146,6 +147,7 @@ class EvidenceScenesTest {
 
   @Test
   void oneAircraftThatIsLostInTwoAlertsSoundsOnce() {
+    scene.set("alerts", Map.of("sound", "all"));
     scene.aircraft("OTHER", 0, 0).flies(0, 90, 1_500).at(30).vanishes();
     scene.aircraft("WEST", -3, 0).flies(0, 90, 1_500);
     scene.aircraft("EAST", 3, 0).flies(0, 90, 1_500);
@@ -172,6 +174,7 @@ class EvidenceScenesTest {
 
   @Test
   void twoUnrelatedLossesBothSound() {
+    scene.set("alerts", Map.of("sound", "all"));
     scene.aircraft("LIGHT1", 40, 0).flies(0, 90, 1_500).at(30).vanishes();
     scene.aircraft("LIGHT2", 43, 0).flies(0, 90, 1_500);
     scene.aircraft("OTHER", 0, 16).flies(180, 200, 15_300).at(40).vanishes();

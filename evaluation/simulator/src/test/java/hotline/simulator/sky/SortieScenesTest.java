@@ -5,10 +5,13 @@ import static hotline.simulator.sky.SceneFeed.ADSB;
 import static hotline.simulator.sky.SceneFeed.RADAR;
 
 import hotline.testkit.GateTest;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scenes of routine flying, which must make few sounds or none. */
 @GateTest
@@ -49,6 +52,66 @@ class SortieScenesTest {
     scene.north.launches(circuit("HAWK1", 0, 0, null, ADSB, RADAR));
     scene.playUntil(530);
     scene.assertSounds().hasSizeLessThanOrEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 4})
+  void membersThatFlyACircuitInTrailAreSilent(int count) {
+    SceneFeed[] feeds = count < 4 ? new SceneFeed[] {ADSB, RADAR} : new SceneFeed[] {ADSB};
+    scene.north.launches(
+        circuit("HAWK1", 0, 0, ADSB, feeds),
+        IntStream.range(1, count)
+            .mapToObj(i -> circuit("HAWK" + (i + 1), 15 * i, 0.04 * i / count, ADSB, feeds))
+            .toArray(SceneAircraft[]::new));
+    scene.playUntil(550);
+    scene.assertSounds().isEmpty();
+  }
+
+  @Test
+  void twoFlightsOnOneRunwaySoundAtMostOnce() {
+    scene.north.launches(circuit("HAWK1", 0, 0, ADSB, ADSB));
+    scene.north.launches(circuit("HAWK2", 60, 0.02, ADSB, ADSB));
+    scene.playUntil(530);
+    scene.assertSounds().hasSizeLessThanOrEqualTo(1);
+  }
+
+  @Test
+  void rejoinSoundsAtMostOnce() {
+    var wingman = scene.aircraft("HAWK2", 0.1, -4).flies(0, 300, 21_000);
+    wingman.at(10).speedTo(390).at(70).heightTo(21_900, 1_000).at(150).speedTo(300, 2);
+    scene.north.launches(scene.aircraft("HAWK1", 0, 0).flies(0, 300, 22_000), wingman);
+    scene.playUntil(260);
+    scene.assertSounds().hasSizeLessThanOrEqualTo(1);
+  }
+
+  @Test
+  void tacticalTurnsAreSilent() {
+    var leader = scene.aircraft("HAWK1", 0, 0).flies(0, 400, 20_000);
+    var wingman = scene.aircraft("HAWK2", 1, 0).flies(0, 400, 20_400);
+    leader.at(40).turnsTo(90, 8).at(139).turnsTo(180, 8).at(220).turnsTo(270, 8);
+    wingman.at(49).turnsTo(90, 8).at(130).turnsTo(180, 8).at(229).turnsTo(270, 8);
+    scene.north.launches(leader, wingman);
+    scene.playUntil(330);
+    scene.assertSounds().isEmpty();
+  }
+
+  @Test
+  void orbitBesideTheLineSoundsOnceUntilTheAircraftRollsOutTowardsIt() {
+    scene.agreeOnRiver();
+    var drone = scene.aircraft("HAWK1", -2.9, 0).flies(0, 180, 18_000).turns(3).at(390).turns(0);
+    scene.north.launches(circle(1.8).around(-2, 0), drone);
+    scene.playUntil(450);
+    scene.assertSounds(0, 390, "").hasSize(1);
+    scene.assertSounds(391, 412, "River").hasSize(1);
+    scene.assertSounds(425, 450, "has crossed River").hasSize(1);
+  }
+
+  @Test
+  void orbitInAStrongWindIsSilent() {
+    scene.north.launches(
+        scene.aircraft("HAWK1", 0, 0).flies(60, 170, 27_000).turns(1.5).driftsEast(85));
+    scene.playUntil(500);
+    scene.assertSounds().isEmpty();
   }
 
   @Test

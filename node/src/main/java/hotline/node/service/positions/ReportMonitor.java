@@ -16,6 +16,7 @@ import hotline.safetynet.PositionLack;
 import hotline.safetynet.ReportCheck;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.picture.TrafficPicture;
+import hotline.safetynet.picture.WatchSettings;
 import hotline.traffic.track.Track;
 import hotline.traffic.track.Tracks;
 import hotline.traffic.watch.Surroundings;
@@ -103,13 +104,10 @@ final class ReportMonitor {
         ReportCheck check = net.reportsOf(party);
         Map<EntityId, Track> reported = check.tracks().tracksAt(nowUs);
         reported.keySet().retainAll(receiver.liveFlightsOf(party, reported.keySet()));
-        context
-            .node()
-            .config()
-            .traffic()
-            .toWatchSettings()
-            .applyTo(check.pairWatch(), context.node().terms());
-        check.update(reported.values(), own, picture.outages(), offsetUs);
+        WatchSettings settings = context.node().config().traffic().toWatchSettings();
+        settings.applyTo(check.pairWatch(), context.node().terms());
+        check.update(
+            reported.values(), own, picture.outages(), offsetUs, net.soundContext(settings));
         Set<String> contested = net.alertedApartFrom(party);
         if (context.node().config().traffic().alerts().advises()) {
           check.advise(id -> picture.isOwn(id) && !contested.contains(id), surroundings, nowUs);

@@ -97,6 +97,7 @@ final class ReportViews {
     return dangers.list().stream()
         .sorted(
             Comparator.comparing(Danger::hasEnded)
+                .thenComparing(each -> each.facts().isQuiet())
                 .thenComparing(each -> !each.isOpen())
                 .thenComparing(
                     each -> each.facts().aircraft().stream().noneMatch(DangerFacts.Involved::own))

@@ -7,9 +7,6 @@ import hotline.api.query.TodoApi;
 import hotline.api.request.AlertRequest;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.traffic.AdviceEffect;
-import hotline.api.view.traffic.AlertCause;
-import hotline.api.view.traffic.AlertHeights;
-import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.AlertViews;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.node.alert.DangerItems;
@@ -51,6 +48,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -135,35 +133,21 @@ public final class AlertService implements AlertApi {
     Map<String, Track> tracks = traffic.picture().find(all.stream().flatMap(Danger::trackIds));
     return all.stream()
         .filter(each ->
-            includeEnded || each.isOpen() || recorder.items().acknowledgementOf(each).isEmpty())
+            includeEnded
+                || each.isOpen()
+                || (!each.facts().isQuiet() && recorder.items().acknowledgementOf(each).isEmpty()))
         .map(each -> toView(each, tracks))
         .sorted(Comparator.comparing(each -> each.first().own() == each.second().own()))
         .toList();
   }
 
   private TrafficViews.Alert toView(Danger alert, Map<String, Track> tracks) {
-    Situation situation = alert.situation();
-    Function<String, TrafficViews.Aircraft> aircraft =
-        id ->
-            DangerViews.toView(
-                alert.aircraft(id), tracks.get(id), traffic.picture().formations().idOf(id));
-    return new TrafficViews.Alert(
-        alert.number(),
-        AlertState.valueOf(situation.state().name()),
-        aircraft.apply(situation.first()),
-        aircraft.apply(situation.second()),
-        AlertCause.valueOf(situation.cause().name()),
-        AircraftText.toInstant(alert.raisedUs()),
-        AircraftText.toInstant(situation.lastUs()),
-        AircraftText.toInstant(situation.beginsUs()),
-        situation.closestMm(),
-        situation.closestFt(),
+    return DangerViews.toAlertView(
+        alert,
+        tracks,
+        traffic.picture(),
         officerActionsView(alert),
-        AlertHeights.valueOf(situation.heights().name()),
-        DangerViews.closestApproach(situation),
-        DangerViews.lossOf(alert),
-        findJoinable(situation, tracks),
-        DangerItems.occurrenceOf(alert));
+        findJoinable(alert.situation(), tracks));
   }
 
   /**
@@ -417,6 +401,16 @@ public final class AlertService implements AlertApi {
   private int acknowledge(Predicate<Danger> isMeant, String officer) {
     List<Danger> meant = dangers.list().stream().filter(isMeant).toList();
     recorder.items().acknowledge(meant, officer);
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    dangers.record(
+        meant.stream()
+            .filter(each -> each.facts().isQuiet())
+            .collect(
+                Collectors.toMap(
+                    Danger::number,
+                    each ->
+                        new DangerEvent(
+                            DangerEvent.Type.ACKNOWLEDGED, nowUs, each.revision(), officer, ""))));
     recorder.wake();
     return meant.size();
   }

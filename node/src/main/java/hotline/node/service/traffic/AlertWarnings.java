@@ -92,6 +92,7 @@ final class AlertWarnings {
           && each.facts().isTrusted()
           && !each.facts().aircraft().stream().allMatch(DangerFacts.Involved::own)
           && sendWarning(each.number(), AUTOMATIC_SENDER_NAME, true).done()) {
+        traffic.net().alerts().soundForWarning(each.number(), traffic.picture().utcUs());
         warned.add(formationsOf(each.situation()));
       }
     }

@@ -157,7 +157,7 @@ public final class StripService {
         unlocated);
   }
 
-  private static AircraftDanger toView(
+  static AircraftDanger toView(
       Danger danger, AircraftStrip aircraft, @Nullable Deviation deviation) {
     AircraftCondition condition = Objects.requireNonNull(danger.facts().condition());
     String detail = condition.detail();

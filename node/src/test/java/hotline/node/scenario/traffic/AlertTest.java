@@ -260,7 +260,13 @@ class AlertTest {
   void automaticWarningIsSentOnce() throws IOException {
     try (TwoNodes line =
         startLine(
-            new AlertConfig(WarningSender.AUTOMATIC, true, AlertConfig.AdviceSwitch.ON), 240, 20)) {
+            new AlertConfig(
+                WarningSender.AUTOMATIC,
+                true,
+                AlertConfig.AdviceSwitch.ON,
+                AlertConfig.SoundChoice.THREATS),
+            240,
+            20)) {
       replayFeedUntilAlertIsRaised(line);
       line.waitUntil(
           () -> !line.south().messages().alarms().isEmpty(), "the alarm sounds at South");

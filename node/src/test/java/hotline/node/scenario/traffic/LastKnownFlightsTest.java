@@ -185,7 +185,10 @@ class LastKnownFlightsTest extends SharingScenario {
               feed.lookAheadS(),
               feed.conformance(),
               new AlertConfig(
-                  AlertConfig.WarningSender.AUTOMATIC, true, AlertConfig.AdviceSwitch.ON));
+                  AlertConfig.WarningSender.AUTOMATIC,
+                  true,
+                  AlertConfig.AdviceSwitch.ON,
+                  AlertConfig.SoundChoice.THREATS));
       line.northTrafficConfig = automatic;
       line.southTrafficConfig = automatic;
       start(line).agreeOnTerms();

@@ -323,7 +323,7 @@ class OccurrenceTest {
                 "number",
                 1L,
                 "occurrence",
-                new DangerOccurrence("contact-lost:1", null, null, null)),
+                new DangerOccurrence("contact-lost:1", null, null, null, null, null)),
             with(lost, "number", 2L)));
     node.answers.put("line", ItemScenarios.warning(WarningKind.FEED_FAULT.about("mast")));
     assertThat(sounding()).extracting(TodoItem::key).containsExactly("contact-lost:1");
@@ -345,7 +345,7 @@ class OccurrenceTest {
                 "number",
                 3L,
                 "occurrence",
-                new DangerOccurrence("contact-lost:3", null, null, null),
+                new DangerOccurrence("contact-lost:3", null, null, null, null, null),
                 "contactLost",
                 later)));
     assertThat(sounding()).extracting(TodoItem::key).containsExactly("contact-lost:3");

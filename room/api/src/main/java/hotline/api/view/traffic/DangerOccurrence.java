@@ -1,6 +1,7 @@
 package hotline.api.view.traffic;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,9 +14,18 @@ import org.jspecify.annotations.Nullable;
  *     contact is not lost, or was lost in an outage
  * @param delayed null unless the sound was delayed until after what it announces had passed. It
  *     then names the aircraft that have left the area, if the danger concerns one.
+ * @param silent true if the danger is listed without a sound; otherwise null
+ * @param miss null unless the danger is an open alert with a close pass or worse ahead
  */
 public record DangerOccurrence(
     String key,
     @Nullable String flood,
     @Nullable String lossCause,
-    @Nullable List<String> delayed) {}
+    @Nullable List<String> delayed,
+    @Nullable Boolean silent,
+    @Nullable PredictedMiss miss) {
+  /** Returns whether the danger is an alarm, whether or not that has been acknowledged. */
+  public boolean sounds() {
+    return !Objects.equals(silent, true);
+  }
+}
