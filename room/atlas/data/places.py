@@ -73,6 +73,7 @@ def read_airports(folder, towns):
             major = international or served >= 150_000
             yield {
                 "lat": float(airport["lat"]), "lng": float(airport["lon"]),
+                "elevation": round(float(airport["elevation"])),
                 "weight": (bool(airport["iata"]), international, served),
                 "zoom": 10 if not airport["iata"] else 8 if major else 9,
                 "fields": [" ".join(airport["name"].split()), airport["country"], "", icao, airport["iata"]],
@@ -118,6 +119,7 @@ if __name__ == "__main__":
         out.write(struct.pack(">i", len(rows)))
         for axis in "lat", "lng":
             out.write(struct.pack(f">{len(rows)}i", *(round(place[axis] * 1e5) for place in rows)))
+        out.write(struct.pack(f">{len(rows)}h", *(place.get("elevation", 0) for place in rows)))
         out.write(bytes(place["zoom"] for place in rows))
         out.write("".join("\t".join(place["fields"]) + "\n" for place in rows).encode())
     print(len(all_towns), "towns,", len(all_airports), "airports")

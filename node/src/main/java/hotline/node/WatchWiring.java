@@ -34,7 +34,6 @@ import java.util.function.Supplier;
  * own. {@link ServiceWiring} then keeps their flights up to date.
  */
 final class WatchWiring implements Closeable {
-  private static final Duration AIRFIELD_INTERVAL = Duration.ofSeconds(2);
 
   private final CloseStack resources = new CloseStack();
   private final WatchContext context;
@@ -44,7 +43,7 @@ final class WatchWiring implements Closeable {
   private final PositionService positions;
   private final WatchServices services;
   private final Loop adviceLoop;
-  private final Loop airfieldLoop;
+
   private boolean isAdviceLoopStarted;
 
   /**
@@ -92,9 +91,7 @@ final class WatchWiring implements Closeable {
     adviceLoop =
         resources.register(
             threads.newDiskWriterLoop("advice", Duration.ZERO, services::reviewAdvice));
-    airfieldLoop =
-        resources.register(
-            threads.newDiskWriterLoop("airfields", Duration.ZERO, this::lookUpAirfields));
+
     var conformance = new ConformanceMonitor(context);
     traffic.attach(
         context::plansAt,
@@ -103,11 +100,6 @@ final class WatchWiring implements Closeable {
           conformance.onChecked(traffic.picture().flights());
           context.reportIfNotCurrent();
         });
-  }
-
-  private Duration lookUpAirfields() {
-    traffic.airfields().prepareFor(traffic.picture(), context.surface());
-    return AIRFIELD_INTERVAL;
   }
 
   private static MessageDesk deskOf(Supplier<KeepOutService.Services> current) {
@@ -125,7 +117,11 @@ final class WatchWiring implements Closeable {
     };
   }
 
-  /** Returns whether the checks need the flights, because they have or have had a source. */
+  /**
+   * Returns whether the flights must be published to the checks. That is so while there is a feed.
+   * Once they have been published, it remains so, because the checks would otherwise keep outdated
+   * flights.
+   */
   boolean needsFlights() {
     return context.hasFlights() || hasFeeds();
   }
@@ -148,7 +144,6 @@ final class WatchWiring implements Closeable {
       if (!isAdviceLoopStarted) {
         isAdviceLoopStarted = true;
         adviceLoop.start();
-        airfieldLoop.start();
       }
     }
     traffic.configure(context.config().traffic());

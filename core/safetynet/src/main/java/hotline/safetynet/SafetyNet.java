@@ -213,7 +213,7 @@ public final class SafetyNet {
                 outages,
                 settings.limitsByFeed(),
                 airfields,
-                strip -> AircraftChecks.isEndangered(strip, dangers)));
+                strip -> AircraftChecks.isEndangered(strip, dangers, clockOffsetUs)));
     List<Object> summary = strips.summary();
     if (!summary.equals(stripSummary)) {
       stripSummary = summary;

@@ -6,6 +6,7 @@ import hotline.api.alarm.WarningKind;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.FeedState;
 import hotline.api.view.traffic.TrafficViews;
+import hotline.atlas.WorldGazetteer;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
@@ -39,7 +40,7 @@ public final class LiveTraffic implements Closeable {
 
   private final Feeds feeds;
   private final SafetyNet net;
-  private final KnownAirfields airfields = new KnownAirfields();
+
   private final Warnings warnings;
   private final Runnable changeListener;
   private final Loop loop;
@@ -69,7 +70,7 @@ public final class LiveTraffic implements Closeable {
     this.feeds = feeds;
     this.warnings = warnings;
     this.changeListener = changeListener;
-    net = new SafetyNet(changeListener, airfields);
+    net = new SafetyNet(changeListener, WorldGazetteer::airportElevationFtNear);
     outageTracker = new OutageTracker(clock);
     // This loop is CPU-bound. On a virtual thread it would starve the other virtual threads.
     loop = threads.newDiskWriterLoop("traffic", Duration.ZERO, this::poll);
@@ -91,6 +92,7 @@ public final class LiveTraffic implements Closeable {
     }
     if (!isStarted && !feeds.isEmpty()) {
       isStarted = true;
+      WorldGazetteer.load();
       loop.start();
     }
   }
@@ -199,10 +201,6 @@ public final class LiveTraffic implements Closeable {
       lastDoubtSummary = summary;
       changeListener.run();
     }
-  }
-
-  public KnownAirfields airfields() {
-    return airfields;
   }
 
   public Feeds feeds() {

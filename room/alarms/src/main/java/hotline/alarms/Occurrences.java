@@ -43,6 +43,12 @@ final class Occurrences {
   /** How long the acknowledgement of an ended occurrence can still be found by a pager. */
   private static final Duration ENDED_RETENTION = Duration.ofMinutes(1);
 
+  /**
+   * How long the item for unreliable traffic stays acknowledged while it is absent. Its key changes
+   * whenever it must sound again, so a return under the same key is intermittent jamming.
+   */
+  private static final Duration UNRELIABLE_GAP_MAX = Duration.ofMinutes(20);
+
   /** The latest appearance of an acknowledged occurrence. */
   private record Sighting(TodoItem item, List<Rule> rules, long atNs) {}
 
@@ -144,6 +150,9 @@ final class Occurrences {
       return possibleRulesOf(id).allMatch(evaluation::isComplete);
     }
     ItemKind kind = last.item().kind();
+    if (kind == ItemKind.UNRELIABLE_TRAFFIC) {
+      return nowNs - last.atNs() > UNRELIABLE_GAP_MAX.toNanos();
+    }
     boolean passesBetweenRules =
         kind == ItemKind.UNRECORDED_SUSPENSION || id.equals(causeIdOf(last.item()));
     if (kind.endsWithProcess()) {

@@ -11,9 +11,9 @@ import java.util.stream.IntStream;
 /**
  * The towns and airports in {@code places.bin}, sorted by latitude. The file holds the number of
  * rows, all latitudes, and all longitudes, as big-endian integers of four bytes; angles are in 10⁻⁵
- * degree. They are followed by a byte for each row's {@link #labelZoom}, and a line of UTF-8 text
- * with each row's {@link Names}, separated by tabs. Rows are decoded on demand, so loading is
- * quick. Instances are immutable.
+ * degree. They are followed by two bytes for each row's {@link #elevationFt}, a byte for each row's
+ * {@link #labelZoom}, and a line of UTF-8 text with each row's {@link Names}, separated by tabs.
+ * Rows are decoded on demand, so loading is quick. Instances are immutable.
  */
 final class PlaceTable {
   static final PlaceTable WORLD = new PlaceTable(AtlasFiles.read("places.bin"));
@@ -24,6 +24,7 @@ final class PlaceTable {
   private final byte[] file;
   private final int[] latitudes;
   private final int[] longitudes;
+  private final int elevationsOffset;
   private final int zoomsOffset;
   private final int[] lineOffsets;
 
@@ -54,7 +55,8 @@ final class PlaceTable {
     latitudes = new int[size];
     longitudes = new int[size];
     numbers.asIntBuffer().get(latitudes).get(longitudes);
-    zoomsOffset = Integer.BYTES * (1 + 2 * size);
+    elevationsOffset = Integer.BYTES * (1 + 2 * size);
+    zoomsOffset = elevationsOffset + Short.BYTES * size;
     lineOffsets = new int[size + 1];
     lineOffsets[0] = zoomsOffset + size;
     int row = 0;
@@ -104,6 +106,11 @@ final class PlaceTable {
   /** Returns the first zoom level at which the map labels the place; lower is more prominent. */
   int labelZoom(int row) {
     return file[zoomsOffset + row];
+  }
+
+  /** Returns the elevation of an airport, or 0 for a town. */
+  int elevationFt(int row) {
+    return ByteBuffer.wrap(file).getShort(elevationsOffset + Short.BYTES * row);
   }
 
   Names names(int row) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -157,15 +158,20 @@ public final class WorldGazetteer implements PlaceDirectory {
         .map(table::landmark);
   }
 
-  /** Returns the positions of the airports within a distance of a position. */
-  public static List<Position> airportsNear(Position position, double rangeNm) {
+  /** Reads the places into memory, so that no later search for airports waits for the disk. */
+  public static void load() {
+    var _ = PlaceTable.WORLD;
+  }
+
+  /** Returns the lowest elevation of the airports within a distance, or empty if there is none. */
+  public static OptionalInt airportElevationFtNear(Position position, double rangeNm) {
     PlaceTable table = PlaceTable.WORLD;
     double lat = position.latNanodegrees() / 1e9;
     return table
         .rowsBetween(lat - rangeNm / NM_PER_DEGREE, lat + rangeNm / NM_PER_DEGREE)
         .filter(row -> distanceNm(row, position) <= rangeNm && table.names(row).isAirport())
-        .mapToObj(table::position)
-        .toList();
+        .map(table::elevationFt)
+        .min();
   }
 
   /** Returns the distance on a sphere, which is accurate enough for ranking. */

@@ -50,6 +50,9 @@ public final class AircraftChecks {
   /** How far apart two checks may notice that one aircraft has vanished. */
   private static final long SAME_LOSS_US = 20_000_000;
 
+  /** How long after a lost contact the aircraft may still have met the other one. */
+  private static final long RELATED_LOSS_US = 180_000_000;
+
   private final Map<Long, Followed> byNumber = new LinkedHashMap<>();
   private final Strips strips;
   private final Map<Long, Deviation> deviations = new HashMap<>();
@@ -87,11 +90,19 @@ public final class AircraftChecks {
     return Objects.requireNonNull(danger.facts().condition());
   }
 
-  /** Returns whether a strip's aircraft is in an emergency, or in an alarm that has not ended. */
-  public static boolean isEndangered(Strip strip, DangerRegister dangers) {
+  /**
+   * Returns whether a strip's aircraft is in an emergency, or in an alarm that has not ended. A
+   * contact that was lost long before the aircraft's last report does not count.
+   */
+  public static boolean isEndangered(Strip strip, DangerRegister dangers, long clockOffsetUs) {
     LastSeen seen = strip.seen();
     return seen != null
         && dangers.stream()
+            .filter(each -> {
+              LostContact loss = each.facts().lostContact();
+              return loss == null
+                  || seen.heardUs() + clockOffsetUs - loss.sinceUs() <= RELATED_LOSS_US;
+            })
             .filter(each -> !each.hasEnded() && !each.facts().isQuiet())
             .anyMatch(each -> each.trackIds().anyMatch(seen.track()::equals));
   }

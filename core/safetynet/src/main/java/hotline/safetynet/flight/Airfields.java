@@ -11,7 +11,7 @@ public interface Airfields {
 
   /**
    * Returns the elevation in feet of an airfield within a distance of a position, or empty if there
-   * is none. An unknown elevation is 0, which errs towards an alarm.
+   * is none.
    */
   OptionalInt elevationFtNear(Position position, double rangeNm);
 

@@ -22,6 +22,23 @@ final class ExpectedLosses {
   /** An aircraft that has not descended for this long is passing the airfield. */
   private static final long DESCENT_AGE_MAX_US = 60_000_000;
 
+  /** The same limit for an aircraft that is flagged as on the ground, and is still rolling out. */
+  private static final long ROLL_OUT_MAX_US = 150_000_000;
+
+  /** An approaching aircraft is within {@link #INBOUND_RANGE_NM} once it has flown this far. */
+  private static final double LOOK_AHEAD_NM = 1.5;
+
+  private static final double INBOUND_RANGE_NM = 4;
+  private static final double APRON_RANGE_NM = 2.5;
+
+  /** Allows for the day's pressure in the height of an aircraft on the ground. */
+  private static final int APRON_HEIGHT_MAX_FT = 400;
+
+  private static final int TAXI_SPEED_MAX_KNOTS = 30;
+
+  /** An aircraft that descends faster than this at the end of its route may be out of control. */
+  private static final int ROUTE_END_DESCENT_MAX_FPM = 5_000;
+
   private static final double ROUTE_END_RANGE_NM = 5;
   private static final long ROUTE_END_MARGIN_US = 120_000_000;
 
@@ -55,12 +72,14 @@ final class ExpectedLosses {
     if (seen == null || last == null || !seen.isTrusted() || strip.isUnconfirmed()) {
       return null;
     }
-    if (isNormalApproach(seen, last)
-        && (seen.onGround() || isLowAtAirfield(last, strip.ground(), airfields))) {
+    if ((isNormalApproach(seen, last)
+            && (seen.onGround() || isInbound(seen, last, strip.ground(), airfields)))
+        || (seen.descendedUs() != 0 && isTaxiing(last, strip.ground(), airfields))) {
       return ExpectedLoss.PRESUMED_LANDED;
     }
     PositionFix end = strip.routeEnd();
     return end != null
+            && Objects.requireNonNullElse(last.climbFpm(), 0) >= -ROUTE_END_DESCENT_MAX_FPM
             && last.distanceNm(end) <= ROUTE_END_RANGE_NM
             && Math.abs(last.atUs() + clockOffsetUs - end.atUs()) <= ROUTE_END_MARGIN_US
         ? ExpectedLoss.END_OF_ROUTE
@@ -73,20 +92,42 @@ final class ExpectedLosses {
         && last.knots() <= APPROACH_SPEED_MAX_KNOTS
         && climbFpm >= -APPROACH_DESCENT_MAX_FPM
         && climbFpm < GO_AROUND_CLIMB_FPM
-        && last.atUs() - seen.descendedUs() <= DESCENT_AGE_MAX_US;
+        && seen.hasDescendedWithin(seen.onGround() ? ROLL_OUT_MAX_US : DESCENT_AGE_MAX_US);
   }
 
-  /** The place from which the aircraft took off counts as an airfield too. */
-  private static boolean isLowAtAirfield(
-      PositionFix last, @Nullable PositionFix departure, Airfields airfields) {
+  /** Returns whether an aircraft is low near an airfield, and is not flying away from it. */
+  private static boolean isInbound(
+      LastSeen seen, PositionFix last, @Nullable PositionFix departure, Airfields airfields) {
+    Integer direction = seen.trackMillidegrees();
+    PositionFix ahead = direction == null ? last : last.movedBy(direction, LOOK_AHEAD_NM);
+    return heightAboveAirfieldFt(last, AIRFIELD_RANGE_NM, departure, airfields)
+            <= APPROACH_HEIGHT_MAX_FT
+        && heightAboveAirfieldFt(ahead, INBOUND_RANGE_NM, departure, airfields)
+            <= APPROACH_HEIGHT_MAX_FT;
+  }
+
+  /**
+   * Returns whether an aircraft is slow and level on an airfield, whatever its ground flag says.
+   */
+  static boolean isTaxiing(PositionFix fix, @Nullable PositionFix departure, Airfields airfields) {
+    return fix.knots() != null
+        && fix.knots() <= TAXI_SPEED_MAX_KNOTS
+        && Math.abs(Objects.requireNonNullElse(fix.climbFpm(), 0)) < GO_AROUND_CLIMB_FPM
+        && heightAboveAirfieldFt(fix, APRON_RANGE_NM, departure, airfields) <= APRON_HEIGHT_MAX_FT;
+  }
+
+  /**
+   * Returns the height above an airfield within a distance, or NaN if there is none or the height
+   * is unknown. The place from which the aircraft took off counts as an airfield too.
+   */
+  private static double heightAboveAirfieldFt(
+      PositionFix fix, double rangeNm, @Nullable PositionFix departure, Airfields airfields) {
     OptionalInt elevationFt =
-        departure != null
-                && departure.heightFt() != null
-                && last.distanceNm(departure) <= AIRFIELD_RANGE_NM
+        departure != null && departure.heightFt() != null && fix.distanceNm(departure) <= rangeNm
             ? OptionalInt.of(departure.heightFt())
-            : airfields.elevationFtNear(last.position(), AIRFIELD_RANGE_NM);
-    return last.heightFt() != null
-        && elevationFt.isPresent()
-        && last.heightFt() - elevationFt.getAsInt() <= APPROACH_HEIGHT_MAX_FT;
+            : airfields.elevationFtNear(fix.position(), rangeNm);
+    return fix.heightFt() == null || elevationFt.isEmpty()
+        ? Double.NaN
+        : fix.heightFt() - elevationFt.getAsInt();
   }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,11 +43,18 @@ final class FlightAircraft {
   private record Lead(OwnNotice flight, Match match, boolean isStandIn) {}
 
   private final Strips strips;
+  private final Map<String, Strips.Followed> copiesByTrack = new HashMap<>();
   private final Map<EntityId, Match> leaders = new HashMap<>();
   private final Map<Long, Lead> leadsByStrip = new HashMap<>();
 
   FlightAircraft(List<OwnNotice> current, Strips strips, long utcUs) {
     this.strips = strips;
+    for (Strips.Followed each : strips.all()) {
+      LastSeen seen = each.strip().seen();
+      if (seen != null && strips.flightsOf(each.strip()).findAny().isEmpty()) {
+        copiesByTrack.put(seen.track(), each);
+      }
+    }
     Comparator<Lead> priority =
         Comparator.comparing(Lead::isStandIn)
             .thenComparing(each -> each.flight.flownBy().track() == null)
@@ -89,6 +97,15 @@ final class FlightAircraft {
     Map<String, Match> byName = new LinkedHashMap<>();
     flight.members().forEach(name -> byName.put(name, matchOf(AircraftRole.ofName(flight, name))));
     return byName;
+  }
+
+  /** Returns the aircraft that a flight's identifiers fit, but that have no role in any flight. */
+  List<Strips.Followed> copiesOf(OwnNotice flight) {
+    return copiesByTrack.isEmpty()
+        ? List.of()
+        : identify(flight, strips).tracks().stream()
+            .flatMap(id -> Stream.ofNullable(copiesByTrack.get(id)))
+            .toList();
   }
 
   boolean leadsAnotherActiveFlight(Match member, OwnNotice flight) {

@@ -16,6 +16,10 @@ public final class FlightWatch {
   /** The number of flights that are checked: first the active ones, then the nearest in time. */
   private static final int CHECKED_MAX = 1_000;
 
+  /** A further aircraft that fits the identifiers of a flight. */
+  private record Copy(EntityId flight, long strip) {}
+
+  private Map<Copy, WatchedNotice> watchedCopies = Map.of();
   private final Map<EntityId, WatchedNotice> watchedNotices = new HashMap<>();
   private final Map<EntityId, WatchedFormation> watchedFormations = new HashMap<>();
 
@@ -42,7 +46,8 @@ public final class FlightWatch {
     Map<EntityId, ConformanceStatus> statuses = new LinkedHashMap<>();
     Map<EntityId, FormationStatus> formations = new LinkedHashMap<>();
     List<Deviation> deviations = new ArrayList<>();
-    for (OwnNotice each : due.subList(0, Math.min(due.size(), CHECKED_MAX))) {
+    List<OwnNotice> checked = due.subList(0, Math.min(due.size(), CHECKED_MAX));
+    for (OwnNotice each : checked) {
       EntityId entity = each.notice().entity();
       WatchedNotice leader = watchedNotices.computeIfAbsent(entity, _ -> new WatchedNotice(nowUs));
       ConformanceStatus status = leader.updateConformance(each, tracks.leaderOf(each), check);
@@ -58,6 +63,7 @@ public final class FlightWatch {
       }
       statuses.put(entity, status);
     }
+    deviations.addAll(checkCopies(checked, tracks, check));
     watchedNotices.keySet().retainAll(statuses.keySet());
     watchedFormations.keySet().retainAll(formations.keySet());
     return new MatchedFlights(
@@ -68,5 +74,28 @@ public final class FlightWatch {
         new Declarations(tracks.declaredPaths(due), plans.disclosedPaths()),
         () -> all.stream().map(each -> FlightAircraft.identify(each, strips)).toList(),
         due.size() <= CHECKED_MAX);
+  }
+
+  /**
+   * Checks the further aircraft that fit a flight's identifiers. One that has never been inside its
+   * volumes may be a stranger, and does not deviate.
+   */
+  private List<Deviation> checkCopies(
+      List<OwnNotice> flights, FlightAircraft aircraft, FlightCheckContext check) {
+    Map<Copy, WatchedNotice> next = new HashMap<>();
+    List<Deviation> deviations = new ArrayList<>();
+    for (OwnNotice flight : flights) {
+      for (Strips.Followed each : aircraft.copiesOf(flight)) {
+        var copy = new Copy(flight.notice().entity(), each.strip().number());
+        WatchedNotice watched = watchedCopies.getOrDefault(copy, new WatchedNotice(check.nowUs()));
+        next.put(copy, watched);
+        var _ =
+            watched.updateConformance(
+                flight, new FlightAircraft.Match(each.track(), null, 0, each.strip()), check);
+        watched.deviation().filter(_ -> watched.hasEntered()).ifPresent(deviations::add);
+      }
+    }
+    watchedCopies = next;
+    return deviations;
   }
 }

@@ -55,10 +55,17 @@ public record MatchedFlights(
         .collect(Collectors.toMap(Deviation::strip, each -> each, BinaryOperator.maxBy(order)));
   }
 
+  /** Returns whether a track may be an aircraft of an active flight. */
   public boolean fliesActiveFlight(String trackId) {
+    Set<String> flights =
+        strips.claims().entrySet().stream()
+            .filter(each -> each.getValue().trackIds().contains(trackId))
+            .flatMap(each -> Stream.ofNullable(each.getKey().flight()))
+            .collect(Collectors.toSet());
     return statuses.stream()
-        .anyMatch(each ->
-            each.notice().state() != NoticeState.ACCEPTED && tracksOf(each).containsKey(trackId));
+        .map(ConformanceStatus::notice)
+        .anyMatch(
+            each -> each.state() != NoticeState.ACCEPTED && flights.contains(each.entity().hex()));
   }
 
   /** Returns the further aircraft of a flight. */

@@ -32,6 +32,26 @@ final class OpenStrip {
   private static final int LIFT_OFF_HEIGHT_FT = 300;
   private static final double LIFT_OFF_DISTANCE_NM = 1.5;
 
+  /**
+   * Receivers repeat a landing speed of up to this value, so a run of some length must confirm it.
+   */
+  private static final int LANDING_MAX_KNOTS = 200;
+
+  private static final double TAKE_OFF_RUN_MIN_NM = 0.2;
+  private static final long TAKE_OFF_RUN_MAX_US = 60_000_000;
+
+  /** How long before a landing an aircraft that still reports a height must have descended. */
+  private static final long FINAL_DESCENT_US = 300_000_000;
+
+  /**
+   * How long a missing aircraft must be heard without a position before its loss ends. At the edge
+   * of coverage, single replies come and go for minutes.
+   */
+  private static final long UNLOCATED_RETURN_US = 180_000_000;
+
+  /** How long further messages may arrive with the timestamp of the last one. */
+  private static final long SAME_REPORT_US = 5_000_000;
+
   private static final int FLOWN_MAX = 16;
   private static final int FORMER_TRACKS_MAX = 4;
 
@@ -59,6 +79,7 @@ final class OpenStrip {
 
   private boolean isInContact;
   private boolean hasActiveRole;
+  private long contactSinceUs;
 
   /** Opens an expected strip for the aircraft of a role, without giving it that role. */
   OpenStrip(long number, AircraftRole role, long nowUs) {
@@ -86,13 +107,24 @@ final class OpenStrip {
   }
 
   /** Takes the aircraft's track of this update, which may be lost or missing. */
-  void follow(@Nullable Track next, long nowUs) {
+  void follow(@Nullable Track next, Airfields airfields, long nowUs) {
+    contactSinceUs = isInContact ? contactSinceUs : nowUs;
     track = next;
     isInContact = next != null && TrackSuccession.isInContact(next, nowUs);
     if (next == null || !TrackSuccession.isCurrent(next, nowUs)) {
+      if (!state.mayBeFlying() && wasLastSeenTakingOff()) {
+        takeOff(nowUs);
+      }
       return;
     }
     LastSeen before = seen;
+    // Without a new report, a track changes only because its values or sources expire.
+    if (before != null
+        && before.track().equals(next.id())
+        && before.heardUs() == next.lastUs()
+        && nowUs - next.lastUs() > SAME_REPORT_US) {
+      return;
+    }
     noteFormerTrack(before, next.id());
     LastSeen now = LastSeen.of(next, before);
     seen = now;
@@ -102,17 +134,63 @@ final class OpenStrip {
             && before != null
             && (isUnconfirmed
                 || (before.squawk() != null && !before.squawk().equals(now.squawk())));
-    if (next.hasLanded()) {
+    if (isOnGround(next, now, airfields)) {
       ground = now.fix();
+      seen = now.withoutDescent();
       enter(state == State.EXPECTED ? state : State.LANDED, nowUs);
-    } else if (state != State.AIRBORNE && isFlying(next)) {
-      if (state != State.NOT_SEEN) {
-        flown.clear();
-        routeEnd = null;
-        ground = ground == null || !isNear(now.fix(), ground) ? ground : withHeightOf(ground, now);
+    } else if (state == State.NOT_SEEN) {
+      boolean isLocated = next.place() != null && next.state() == Track.State.LIVE;
+      if (isFlying(next)
+          && (isLocated
+              || isExpectedLoss()
+              || next.lastUs() - contactSinceUs >= UNLOCATED_RETURN_US)) {
+        enter(State.AIRBORNE, nowUs);
       }
-      enter(State.AIRBORNE, nowUs);
+    } else if (state != State.AIRBORNE && isFlying(next)) {
+      ground = ground == null || !isNear(now.fix(), ground) ? ground : withHeightOf(ground, now);
+      takeOff(nowUs);
     }
+  }
+
+  private void takeOff(long nowUs) {
+    flown.clear();
+    routeEnd = null;
+    enter(State.AIRBORNE, nowUs);
+  }
+
+  /**
+   * Returns whether the aircraft stands or taxis. An aircraft that is first seen on an airfield
+   * needs no ground flag. The flag does not land one that a feed still shows at the height at which
+   * it flew.
+   */
+  private boolean isOnGround(Track next, LastSeen now, Airfields airfields) {
+    PositionFix fix = now.fix();
+    if (!next.hasLanded()) {
+      return state == State.EXPECTED
+          && ground == null
+          && fix != null
+          && ExpectedLosses.isTaxiing(fix, null, airfields);
+    }
+    return state != State.AIRBORNE
+        || !next.hasHeight()
+        || fix == null
+        || !now.isTrusted()
+        || now.hasDescendedWithin(FINAL_DESCENT_US)
+        || ExpectedLosses.isTaxiing(fix, ground, airfields);
+  }
+
+  private boolean wasLastSeenTakingOff() {
+    PositionFix last = seen == null ? null : seen.fix();
+    return last != null
+        && ground != null
+        && last.atUs() - ground.atUs() <= TAKE_OFF_RUN_MAX_US
+        && hasFlyingSpeed(last, ground);
+  }
+
+  private static boolean hasFlyingSpeed(PositionFix fix, PositionFix parked) {
+    int knots = Objects.requireNonNullElse(fix.knots(), 0);
+    return knots > LANDING_MAX_KNOTS
+        || (knots >= FLYING_KNOTS && fix.distanceNm(parked) >= TAKE_OFF_RUN_MIN_NM);
   }
 
   private void noteFormerTrack(@Nullable LastSeen former, String presentId) {
@@ -153,7 +231,7 @@ final class OpenStrip {
     if (fix == null || fix.knots() == null) {
       return next.hasHeight() || (fix != null && !isNear(fix, parked));
     }
-    return fix.knots() >= FLYING_KNOTS
+    return hasFlyingSpeed(fix, parked)
         || Objects.requireNonNullElse(fix.climbFpm(), 0) >= LIFT_OFF_CLIMB_FPM
         || !isNear(fix, parked)
         || (fix.heightFt() != null

@@ -35,6 +35,12 @@ public record PositionFix(
     return position.distanceMm(other.position) / 1_852e3;
   }
 
+  /** Returns this fix at a distance in the given direction. */
+  PositionFix movedBy(int millidegrees, double nm) {
+    return new PositionFix(
+        position.toward(millidegrees, Math.round(nm * 1_852e3)), atUs, heightFt, knots, climbFpm);
+  }
+
   PositionFix withHeight(@Nullable Integer feet) {
     return new PositionFix(position, atUs, feet, knots, climbFpm);
   }

@@ -88,7 +88,9 @@ public final class StripBoard {
   private final Map<Long, OpenStrip> strips = new TreeMap<>();
   private final Set<String> spentNumbers = new HashSet<>();
   private final Deque<Release> unsavedReleases = new ArrayDeque<>();
+  private final TrackOrigins origins = new TrackOrigins();
   private AircraftRoles roles = AircraftRoles.NONE;
+  private Airfields airfields = Airfields.NONE;
   private long lastNumber;
   private long restoredUs = Long.MIN_VALUE;
   private long clockOffsetUs;
@@ -119,6 +121,8 @@ public final class StripBoard {
     clockOffsetUs = input.clockOffsetUs();
     long utcUs = input.nowUs() + clockOffsetUs;
     roles = roles.updated(input.flights(), input.standing());
+    airfields = input.airfields();
+    origins.update(strips.isEmpty() && roles.all().isEmpty() ? List.of() : input.tracks());
     TrackIndex index = indexOf(input.tracks());
     Map<String, OpenStrip> byTrack = followTracks(index, input.nowUs());
     noteLosses(input);
@@ -162,17 +166,17 @@ public final class StripBoard {
   private TrackIndex indexOf(List<Track> tracks) {
     var index = new TrackIndex();
     for (AircraftRole role : roles.all()) {
-      index.want(kind -> TrackIndex.identifierOf(role.identifiers(), kind));
+      index.register(kind -> TrackIndex.identifierOf(role.identifiers(), kind));
     }
     for (OpenStrip strip : strips.values()) {
       LastSeen seen = strip.seen();
       if (seen != null) {
-        index.want(kind -> TrackIndex.identifierOf(seen, kind));
-        index.want(kind -> TrackIndex.identifierOf(strip.identifiers(), kind));
+        index.register(kind -> TrackIndex.identifierOf(seen, kind));
+        index.register(kind -> TrackIndex.identifierOf(strip.identifiers(), kind));
         strip
             .formerTracks
             .keySet()
-            .forEach(id -> index.want(kind -> kind == IdentifierKind.HAND ? id : null));
+            .forEach(id -> index.register(kind -> kind == IdentifierKind.HAND ? id : null));
       }
     }
     index.fill(tracks);
@@ -181,13 +185,8 @@ public final class StripBoard {
 
   /** Moves each strip to its track, and returns the strips that are in contact by track. */
   private Map<String, OpenStrip> followTracks(TrackIndex index, long nowUs) {
-    Set<String> followedIds = new HashSet<>();
-    for (OpenStrip each : strips.values()) {
-      if (each.isInContact() && each.track() != null && each.state().mayBeFlying()) {
-        followedIds.add(each.track().id());
-      }
-    }
-    var succession = new TrackSuccession(index, followedIds, spentNumbers, nowUs);
+    var succession = new TrackSuccession(index, origins, spentNumbers, restoredUs, nowUs);
+    strips.values().forEach(succession::noteFollower);
     Map<String, OpenStrip> byTrack = new HashMap<>();
     // Of two strips for one aircraft, that with the longer history of flight survives.
     for (OpenStrip strip :
@@ -199,7 +198,8 @@ public final class StripBoard {
       boolean isInContact = track != null && TrackSuccession.isInContact(track, nowUs);
       OpenStrip same = track != null && isInContact ? byTrack.putIfAbsent(track.id(), strip) : null;
       if (same == null) {
-        strip.follow(track, nowUs);
+        strip.follow(track, airfields, nowUs);
+        succession.noteFollower(strip);
       } else {
         same.absorb(strip);
         strips.remove(strip.number);
@@ -219,7 +219,7 @@ public final class StripBoard {
                 && !input.outages().failedSinceUs().containsKey(seen.feed())
                 && !input.isEndangered().test(last);
         strip.lose(
-            mayBeExpected ? ExpectedLosses.of(last, input.airfields(), clockOffsetUs) : null,
+            mayBeExpected ? ExpectedLosses.of(last, airfields, clockOffsetUs) : null,
             input.nowUs());
         expected += strip.isExpectedLoss() ? 1 : 0;
       }
@@ -312,7 +312,8 @@ public final class StripBoard {
 
   /**
    * Returns the strip that holds a role from now on. An aircraft that may be flying gives up a role
-   * only while it is seen, and only to a flying track that a stronger identifier fits.
+   * only while it is seen, and only to a flying track that a stronger identifier fits. After an
+   * expected loss, another aircraft may take over the role, as after a landing.
    */
   private OpenStrip bind(
       AircraftRole role,
@@ -329,6 +330,9 @@ public final class StripBoard {
     IdentifierKind by = holder.by();
     boolean mayMove =
         !holder.state().mayBeFlying()
+            || (holder.isExpectedLoss()
+                && !flying.isEmpty()
+                && found.kind() != IdentifierKind.SQUAWK)
             || (holder.state() == State.AIRBORNE
                 && !flying.isEmpty()
                 && by != null
@@ -340,7 +344,7 @@ public final class StripBoard {
     OpenStrip next = byTrack.get(track.id());
     if (next == null) {
       next = holder.seen() == null ? holder : open(role, nowUs);
-      next.follow(track, nowUs);
+      next.follow(track, airfields, nowUs);
       byTrack.put(track.id(), next);
     }
     holder.roles.remove(role);
@@ -359,7 +363,7 @@ public final class StripBoard {
           && !track.onGround()
           && (!track.isDoubtful() || track.assessment().emergency() != Emergency.NONE)) {
         OpenStrip copy = open(role, nowUs);
-        copy.follow(track, nowUs);
+        copy.follow(track, airfields, nowUs);
         byTrack.put(track.id(), copy);
         count++;
       }

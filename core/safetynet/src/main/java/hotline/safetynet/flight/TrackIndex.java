@@ -1,5 +1,6 @@
 package hotline.safetynet.flight;
 
+import hotline.traffic.report.AircraftStatus.Emergency;
 import hotline.traffic.track.Track;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,8 +16,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the tracks of one update by their identifiers. Only the identifiers that have been asked
- * for are indexed, because most tracks are strangers.
+ * Finds the tracks of one update by their identifiers. Only the identifiers that have been
+ * registered are indexed, because most tracks are strangers.
  */
 final class TrackIndex {
   private static final List<IdentifierKind> KINDS = List.of(IdentifierKind.values());
@@ -24,6 +25,7 @@ final class TrackIndex {
   private final Map<IdentifierKind, Map<String, List<Track>>> byKind =
       new EnumMap<>(IdentifierKind.class);
   private final List<Track> aliases = new ArrayList<>();
+  private final List<Track> emergencies = new ArrayList<>();
 
   TrackIndex() {
     KINDS.forEach(each -> byKind.put(each, new HashMap<>()));
@@ -59,8 +61,13 @@ final class TrackIndex {
     };
   }
 
-  /** Asks for the identifiers that a function returns. This must precede {@link #fill}. */
-  void want(Function<IdentifierKind, @Nullable String> identifiers) {
+  /**
+   * Registers the identifiers of one aircraft, so that {@link #fill} indexes the tracks that have
+   * them.
+   *
+   * @param identifiers returns the identifier of each kind, or null if the aircraft has none
+   */
+  void register(Function<IdentifierKind, @Nullable String> identifiers) {
     for (IdentifierKind kind : KINDS) {
       String identifier = identifiers.apply(kind);
       if (identifier != null) {
@@ -79,6 +86,9 @@ final class TrackIndex {
       }
       for (IdentifierKind kind : KINDS) {
         add(kind, identifierOf(track, kind), track);
+      }
+      if (track.assessment().emergency() != Emergency.NONE) {
+        emergencies.add(track);
       }
       for (String merged : track.assessment().mergedIds()) {
         add(IdentifierKind.HAND, merged, track);
@@ -114,6 +124,11 @@ final class TrackIndex {
         : found.stream()
             .filter(each -> each.address() == null || address.equals(each.address()))
             .toList();
+  }
+
+  /** Returns the tracks that report an emergency. */
+  List<Track> emergencies() {
+    return emergencies;
   }
 
   /** Returns the given IDs, and those of the false positions of the same aircraft. */

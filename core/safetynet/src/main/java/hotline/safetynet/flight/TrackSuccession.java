@@ -2,7 +2,9 @@ package hotline.safetynet.flight;
 
 import hotline.traffic.track.Track;
 import hotline.traffic.track.Tracks;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -10,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which track continues the aircraft of a strip, across feeds, gaps, new track numbers and
- * restarts. A succeeding track shares an identifier with the aircraft, has no other address, and is
- * at a position that the aircraft can have reached. Lost tracks succeed nothing.
+ * restarts. A succeeding track shares an identifier with the aircraft or reports an emergency, and
+ * has no other address. Unless it has the same address, it must have begun after the aircraft was
+ * last seen, at a position that the aircraft can have reached. Lost tracks succeed nothing.
  */
 final class TrackSuccession {
   /** How far apart two feeds may show one aircraft. */
@@ -31,22 +34,49 @@ final class TrackSuccession {
 
   private static final long CALLSIGN_GAP_MAX_US = 43_200_000_000L;
 
+  /** The longest gap after which a new track with an emergency code is taken for the aircraft. */
+  private static final long EMERGENCY_GAP_MAX_US = 120_000_000;
+
+  /** How far from its stand a departing aircraft may first appear with only its squawk. */
+  private static final double DEPARTURE_RANGE_NM = 10;
+
+  /** Allows for the difference between a pressure altitude and a geometric height. */
+  private static final int HEIGHT_MARGIN_FT = 3_000;
+
+  private static final int CLIMB_MARGIN_FPM = 6_000;
+
   private final TrackIndex index;
-  private final Set<String> followedIds;
+  private final TrackOrigins origins;
+  private final Map<String, OpenStrip> followersByTrack = new HashMap<>();
   private final Set<String> spentNumbers;
+  private final long restoredUs;
   private final long nowUs;
 
   /**
    * Creates the rules for one update.
    *
-   * @param followedIds the tracks that strips followed at the previous update
    * @param spentNumbers the track numbers that no longer identify an aircraft
+   * @param restoredUs when the node was restarted
    */
-  TrackSuccession(TrackIndex index, Set<String> followedIds, Set<String> spentNumbers, long nowUs) {
+  TrackSuccession(
+      TrackIndex index,
+      TrackOrigins origins,
+      Set<String> spentNumbers,
+      long restoredUs,
+      long nowUs) {
     this.index = index;
-    this.followedIds = followedIds;
+    this.origins = origins;
     this.spentNumbers = spentNumbers;
+    this.restoredUs = restoredUs;
     this.nowUs = nowUs;
+  }
+
+  /** Notes the track that a strip follows, so that it does not continue a second aircraft. */
+  void noteFollower(OpenStrip strip) {
+    Track track = strip.track();
+    if (track != null && strip.isInContact() && strip.state().mayBeFlying()) {
+      followersByTrack.put(track.id(), strip);
+    }
   }
 
   /** Returns whether a track is not lost, or is still heard without positions, as under jamming. */
@@ -108,18 +138,83 @@ final class TrackSuccession {
               : index.find(kind, TrackIndex.identifierOf(seen, kind));
       List<Track> found =
           Stream.concat(entered.stream(), learnt.stream())
-              .filter(each -> isCurrent(each, nowUs) && !seen.conflictsWith(each))
-              .filter(each ->
-                  (followedIds.contains(each.id()) && !hasSameAddress(seen, each))
-                      ? entered.contains(each) && isCopy(seen, each)
-                      : isReachable(seen, each))
+              .filter(each -> succeeds(strip, seen, each, kind, entered.contains(each)))
               .distinct()
               .toList();
       if (!found.isEmpty()) {
         return found.size() == 1 ? found.getFirst() : null;
       }
     }
-    return null;
+    return strip.state().mayBeFlying() && gapUs <= EMERGENCY_GAP_MAX_US
+        ? successorInEmergency(strip, seen)
+        : null;
+  }
+
+  /** Finds the aircraft after an emergency code has replaced the squawk that identified it. */
+  private @Nullable Track successorInEmergency(OpenStrip strip, LastSeen seen) {
+    List<Track> found =
+        index.emergencies().stream()
+            .filter(
+                each -> seen.fix() != null && (each.callsign() == null || seen.callsign() == null))
+            .filter(each -> succeeds(strip, seen, each, IdentifierKind.SQUAWK, false))
+            .toList();
+    return found.size() == 1 ? found.getFirst() : null;
+  }
+
+  /**
+   * Returns whether a track that shares an identifier with a strip's aircraft continues it.
+   *
+   * @param isEntered whether an officer has entered that identifier, so that the track may already
+   *     have received a strip as a copy
+   */
+  private boolean succeeds(
+      OpenStrip strip, LastSeen seen, Track track, IdentifierKind kind, boolean isEntered) {
+    if (!isCurrent(track, nowUs) || seen.conflictsWith(track)) {
+      return false;
+    }
+    if (hasSameAddress(seen, track)) {
+      return isReachable(seen, track);
+    }
+    OpenStrip follower = followersByTrack.getOrDefault(track.id(), strip);
+    return (follower.equals(strip)
+            ? isReachable(seen, track)
+            : isEntered && follower.formerTracks.isEmpty() && isCopy(seen, track))
+        && (kind == IdentifierKind.HAND || beganAsSuccessor(strip, seen, track, kind));
+  }
+
+  /** Returns whether a track began after the aircraft's last trusted position, and within reach. */
+  private boolean beganAsSuccessor(
+      OpenStrip strip, LastSeen seen, Track track, IdentifierKind kind) {
+    PositionFix from = seen.fix();
+    PositionFix origin = origins.of(track);
+    if (from == null || origin == null) {
+      return origin != null;
+    }
+    // A track that is there at a restart may have been there when the aircraft was lost.
+    boolean mayBeOlder =
+        strip.state() == Strip.State.NOT_SEEN && origin.atUs() <= restoredUs + Tracks.HELD_US;
+    boolean isFarFromStand =
+        !strip.state().mayBeFlying() && from.distanceNm(origin) > DEPARTURE_RANGE_NM;
+    if (kind == IdentifierKind.SQUAWK && (mayBeOlder || isFarFromStand)) {
+      return false;
+    }
+    // Two feeds may overlap too briefly for the tracker to merge their tracks.
+    long overlapUs = track.source().equals(seen.feed()) ? 0 : Tracks.HELD_US;
+    return origin.atUs() > from.atUs() - overlapUs
+        && canFly(from, origin, track)
+        && canChangeHeight(from, origin);
+  }
+
+  private static boolean canChangeHeight(PositionFix from, PositionFix to) {
+    int fpm =
+        CLIMB_MARGIN_FPM
+            + Math.max(
+                Math.abs(Objects.requireNonNullElse(from.climbFpm(), 0)),
+                Math.abs(Objects.requireNonNullElse(to.climbFpm(), 0)));
+    return from.heightFt() == null
+        || to.heightFt() == null
+        || Math.abs(to.heightFt() - from.heightFt())
+            <= HEIGHT_MARGIN_FT + Math.abs(to.atUs() - from.atUs()) / 60e6 * fpm;
   }
 
   private static boolean hasSameAddress(LastSeen seen, Track track) {
@@ -133,6 +228,10 @@ final class TrackSuccession {
     if (from == null || to == null) {
       return to != null || hasSameAddress(seen, track);
     }
+    return canFly(from, to, track);
+  }
+
+  private static boolean canFly(PositionFix from, PositionFix to, Track track) {
     return isWithin(from, to, SPEED_FACTOR * speedKnots(from, to) + SPEED_MARGIN_KNOTS, track);
   }
 

@@ -42,6 +42,7 @@ final class WatchedNotice {
   // An aircraft that is on its way to the volumes has not left them.
   private boolean wasInside;
   private boolean seemedInside;
+  private boolean hasEntered;
 
   private @Nullable Deviation deviation;
 
@@ -125,6 +126,11 @@ final class WatchedNotice {
     return status;
   }
 
+  /** Returns whether the aircraft has ever been seen inside the volumes. */
+  boolean hasEntered() {
+    return hasEntered;
+  }
+
   /** Returns the result of the last update for the aircraft's strip, if it has one. */
   Optional<Deviation> deviation() {
     return Optional.ofNullable(deviation);
@@ -137,6 +143,7 @@ final class WatchedNotice {
       FlightCheckContext check) {
     Track track = status.track();
     wasInside |= isInside(observation.state);
+    hasEntered |= wasInside;
     if (observation.state == PlanAdherence.DOUBTFUL && track != null) {
       compareDoubtfulPosition(notice, track, check);
     } else if (isInside(observation.state) || observation.state == PlanAdherence.OUTSIDE) {
@@ -242,7 +249,7 @@ final class WatchedNotice {
           null,
           null);
     }
-    if (matchedTrack.onGround()) {
+    if (matchedTrack.onGround() || (strip != null && strip.state() == Strip.State.EXPECTED)) {
       return Observation.ofState(PlanAdherence.ON_GROUND);
     }
     if (matchedTrack.isDoubtful()) {

@@ -1,5 +1,6 @@
 package hotline.safetynet.picture;
 
+import hotline.safetynet.flight.LastSeen;
 import hotline.safetynet.flight.Strip;
 import hotline.safetynet.flight.Strips;
 import hotline.safetynet.picture.UnreliableTracks.Affected;
@@ -20,6 +21,9 @@ final class UncheckedAircraft {
 
   /** How long a landing aircraft may take to slow down, and a new track to show its motion. */
   private static final long SETTLING_US = 45_000_000;
+
+  /** How long after its final descent a flagged aircraft may still be rolling out. */
+  private static final long ROLL_OUT_US = 90_000_000;
 
   /** Since when an aircraft has not been checked, and whether it was checked until then. */
   private record Lapse(long sinceUs, boolean wasChecked) {}
@@ -49,7 +53,14 @@ final class UncheckedAircraft {
           !lapse.wasChecked()
               || track.onGround()
               || (track.hasHeight() && track.speedMilliknots() == null);
+      LastSeen seen = strip.seen();
+      boolean isRollingOut =
+          track.onGround()
+              && seen != null
+              && seen.hasDescendedWithin(ROLL_OUT_US)
+              && nowUs - lapse.sinceUs() <= ROLL_OUT_US;
       if (reason != null
+          && !isRollingOut
           && nowUs - lapse.sinceUs() > (isSettling ? SETTLING_US : CONFIRMATION_US)) {
         unchecked.add(new Affected(track.id(), UnreliableTracks.nameOf(track), true, reason, null));
       }

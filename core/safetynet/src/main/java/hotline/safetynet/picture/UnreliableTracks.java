@@ -1,10 +1,13 @@
 package hotline.safetynet.picture;
 
 import hotline.safetynet.flight.LastSeen;
+import hotline.safetynet.flight.Strip;
 import hotline.safetynet.flight.Strips;
+import hotline.traffic.track.Doubt;
 import hotline.traffic.track.Track;
 import hotline.traffic.track.Tracks;
 import hotline.traffic.watch.Situation;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +30,9 @@ public final class UnreliableTracks {
   /** How long an aircraft must have been unaffected before it counts as newly affected. */
   private static final long REMEMBERED_US = 60_000_000;
 
+  /** The same period for jamming, which comes and goes during a flight. A landing ends it. */
+  private static final long JAMMING_REMEMBERED_US = 900_000_000;
+
   /** With more affected aircraft than this, further ones count as new at most once a minute. */
   private static final int SINGLY_REPORTED_MAX = 4;
 
@@ -45,7 +51,14 @@ public final class UnreliableTracks {
    * @param doubtful for a doubt, its own track or the other one in its alert; otherwise null
    */
   public record Affected(
-      String id, String name, boolean own, Shortfall reason, @Nullable Track doubtful) {}
+      String id, String name, boolean own, Shortfall reason, @Nullable Track doubtful) {
+    private boolean isJammed() {
+      return reason == Shortfall.NO_POSITION
+          || (doubtful != null
+              && doubtful.id().equals(id)
+              && doubtful.doubt() == Doubt.INTEGRITY_LOST);
+    }
+  }
 
   /**
    * The result of one update.
@@ -62,6 +75,7 @@ public final class UnreliableTracks {
 
   private final UncheckedAircraft uncheckedAircraft = new UncheckedAircraft();
   private final Map<String, Long> lastAffectedUsById = new HashMap<>();
+  private final Map<String, Long> lastJammedUsById = new HashMap<>();
   private Map<String, Long> unlocatedSinceUsById = Map.of();
   private long lastNewUs;
   private long lastNewUtcUs;
@@ -81,7 +95,7 @@ public final class UnreliableTracks {
         if (id.equals(track.mainId()) && picture.isOwn(id)) {
           affected.put(id, new Affected(id, nameOf(track), true, Shortfall.DOUBT, track));
         }
-      } else if ((isHeardWithoutPosition(track, nowUs) && mayBeFlying(track))
+      } else if ((isHeardWithoutPosition(track, nowUs) && mayBeFlying(track, picture))
           || hasFallenSilentUnlocated(track)) {
         // A new track may need several messages for its first position.
         long sinceUs = unlocatedSinceUsById.getOrDefault(id, nowUs);
@@ -102,10 +116,17 @@ public final class UnreliableTracks {
           && picture.outages().failedSinceUs().containsKey(seen.feed())) {
         unknownIds.add(seen.track());
       }
+      // A missing aircraft that is heard without a position is named by its loss alone.
+      if (seen != null
+          && each.strip().isMissing()
+          && each.track() != null
+          && unlocated.containsKey(seen.track())) {
+        affected.remove(seen.track());
+      }
     }
 
     addAlerted(picture, alerts, doubtful, affected);
-    noteAffected(affected.keySet(), picture);
+    noteAffected(affected.values(), picture);
     var ordered = affected.values().stream().sorted(Comparator.comparing(each -> !each.own()));
     return new Result(List.copyOf(doubtful.values()), ordered.toList(), lastNewUtcUs, unknownIds);
   }
@@ -141,10 +162,15 @@ public final class UnreliableTracks {
 
   /**
    * Returns whether an aircraft without a position may be airborne. If it has flown without one,
-   * nothing can confirm a ground flag, so the flag is not believed while heights still arrive.
+   * nothing can confirm a ground flag, so the flag is not believed while heights still arrive. The
+   * same applies to the aircraft of an active flight that has never had a position.
    */
-  private boolean mayBeFlying(Track track) {
-    return !track.onGround() || unlocatedSinceUsById.containsKey(track.id());
+  private boolean mayBeFlying(Track track, TrafficPicture picture) {
+    return !track.onGround()
+        || unlocatedSinceUsById.containsKey(track.id())
+        || (track.place() == null
+            && picture.isOwn(track.id())
+            && picture.flights().fliesActiveFlight(track.id()));
   }
 
   /** Adds each doubtful aircraft that is in an open alert, and the other one if it is our own. */
@@ -172,13 +198,23 @@ public final class UnreliableTracks {
   }
 
   /** Notes when an aircraft was last newly affected. */
-  private void noteAffected(Set<String> trackIds, TrafficPicture picture) {
+  private void noteAffected(Collection<Affected> affected, TrafficPicture picture) {
     long nowUs = picture.nowUs();
     lastAffectedUsById.values().removeIf(each -> nowUs - each > REMEMBERED_US);
-    for (String id : trackIds) {
-      hasNew |= lastAffectedUsById.put(id, nowUs) == null;
+    lastJammedUsById.values().removeIf(each -> nowUs - each > JAMMING_REMEMBERED_US);
+
+    for (Strips.Followed each : picture.flights().strips().all()) {
+      LastSeen seen = each.strip().seen();
+      if (seen != null && each.strip().state() == Strip.State.LANDED) {
+        lastJammedUsById.remove(seen.track());
+      }
     }
-    if (hasNew && (trackIds.size() <= SINGLY_REPORTED_MAX || nowUs - lastNewUs >= REMEMBERED_US)) {
+    for (Affected each : affected) {
+
+      boolean isJammedAgain = each.isJammed() && lastJammedUsById.put(each.id(), nowUs) != null;
+      hasNew |= lastAffectedUsById.put(each.id(), nowUs) == null && !isJammedAgain;
+    }
+    if (hasNew && (affected.size() <= SINGLY_REPORTED_MAX || nowUs - lastNewUs >= REMEMBERED_US)) {
       hasNew = false;
       lastNewUs = nowUs;
       lastNewUtcUs = picture.utcUs();

@@ -234,6 +234,7 @@ class StripBoardTest extends StripFixture {
   @CsvSource({
     "3,140,2500,-700,false,PRESUMED_LANDED",
     "6,140,2500,-700,false,NOT_SEEN",
+    "-3,140,2500,-700,false,NOT_SEEN",
     "3,260,2500,-700,false,NOT_SEEN",
     "3,140,3100,-700,false,NOT_SEEN",
     "3,140,2500,-4000,false,NOT_SEEN",
@@ -247,7 +248,7 @@ class StripBoardTest extends StripFixture {
             at.distanceMm(BASE) <= rangeNm * 1_852e3 ? OptionalInt.of(1_000) : OptionalInt.empty();
     isEndangered = inAlarm;
     launch(callsign("ONE"));
-    after(1, named("00000a", "ONE").at(northNm).flying(knots, feet + 100, -700));
+    after(1, named("00000a", "ONE").at(northNm).flying(knots, feet + 200, -700));
     after(8, named("00000a", "ONE").at(northNm).flying(knots, feet, climbFpm));
     after(61);
     assertThat(summary()).containsExactly(expected + " 00000a");
@@ -276,7 +277,7 @@ class StripBoardTest extends StripFixture {
     airfields = (_, _) -> OptionalInt.of(0);
     int count = StripBoard.WITHOUT_ROLE_MAX + 5;
     IntStream.range(0, count).forEach(i -> standing.add("AC" + i));
-    for (int feet : new int[] {1_100, 1_000}) {
+    for (int feet : new int[] {1_200, 1_000}) {
       after(
           5,
           IntStream.range(0, count)
@@ -368,5 +369,27 @@ class StripBoardTest extends StripFixture {
         .isEqualTo("SWR12AB");
     assertThat(AircraftIdentifiers.callsignFromLabel("swr 12 ab")).contains("SWR12AB");
     assertThat(AircraftIdentifiers.callsignFromLabel("the survey of the lake")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5100,EXPECTED", "6000,NOT_SEEN 00000a"})
+  void stationaryAircraftWithoutAGroundFlagIsParkedOnlyAtTheHeightOfAnAirfield(
+      int feet, String expected) {
+    airfields = (_, _) -> OptionalInt.of(5_000);
+    launch(callsign("ONE"));
+    after(1, named("00000a", "ONE").flying(0, feet, 0));
+    after(1, named("00000a", "ONE").flying(0, feet, 0));
+    after(61);
+    assertThat(summary()).containsExactly(expected);
+  }
+
+  @Test
+  void repeatedLandingSpeedWithoutTheGroundFlagIsNoTakeOff() {
+    launch(callsign("ONE"));
+    after(1, named("00000a", "ONE").flying(130, 500, -600));
+    after(30, named("00000a", "ONE").parked());
+    after(1, named("00000a", "ONE").flying(130, 500, 0));
+    after(61);
+    assertThat(summary()).containsExactly("LANDED 00000a");
   }
 }

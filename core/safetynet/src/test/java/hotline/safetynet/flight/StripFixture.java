@@ -74,7 +74,7 @@ abstract class StripFixture {
         List.of());
   }
 
-  /** An aircraft as one feed shows it, at a distance north of the base. */
+  /** An aircraft as one feed shows it, flying south at a distance north of the base. */
   final class Plot {
     final String id;
     @Nullable String callsign;
@@ -111,7 +111,8 @@ abstract class StripFixture {
     }
 
     Track toTrack() {
-      Position at = BASE.toward(0, Math.round(northNm * 1_852_000));
+      Position at =
+          BASE.toward(northNm < 0 ? 180_000 : 0, Math.round(Math.abs(northNm) * 1_852_000));
       return new Track(
           id,
           callsign,
@@ -125,7 +126,7 @@ abstract class StripFixture {
           null,
           null,
           knots * 1_000,
-          0,
+          180_000,
           climbFpm,
           onGround,
           0,

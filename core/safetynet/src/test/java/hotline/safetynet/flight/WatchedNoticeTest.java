@@ -56,7 +56,7 @@ class WatchedNoticeTest {
   /** Returns the match of a strip that has followed a track, and has lost it if it is lost. */
   private static Match matchOf(Track track) {
     var strip = new OpenStrip(1, new AircraftRole(null, null, AircraftIdentifiers.UNKNOWN), NOW_US);
-    strip.follow(track, track.lastUs());
+    strip.follow(track, Airfields.NONE, track.lastUs());
     if (track.state() == Track.State.LOST) {
       strip.lose(null, NOW_US);
     }

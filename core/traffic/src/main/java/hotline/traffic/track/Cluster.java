@@ -130,7 +130,19 @@ final class Cluster {
     if (one.isFresh(nowUs) && demerit(one) != demerit(other)) {
       return demerit(one) < demerit(other);
     }
+    if (outlasts(one, other) || outlasts(other, one)) {
+      return outlasts(one, other);
+    }
     return one.lastSeenUs() - other.lastSeenUs() >= TAKEOVER_DELAY_US;
+  }
+
+  /**
+   * Returns whether a slow source is still on schedule after another has lost the flying aircraft.
+   */
+  private boolean outlasts(SourceTrack slow, SourceTrack other) {
+    return slow.slowIntervalUs(nowUs) > 0
+        && other.state(nowUs) != Track.State.LIVE
+        && !other.isOnGround(other.lastSeenUs());
   }
 
   private int demerit(SourceTrack member) {

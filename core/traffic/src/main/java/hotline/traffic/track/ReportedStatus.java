@@ -15,9 +15,9 @@ final class ReportedStatus {
     private Emergency last = Emergency.NONE;
     private long lastUs = Long.MIN_VALUE / 2;
 
-    void update(Emergency next, long timeUs) {
+    void update(Emergency next, long timeUs, boolean isSlow) {
       if (timeUs > lastUs) {
-        value = next == last ? next : value;
+        value = next == last || isSlow ? next : value;
         last = next;
         lastUs = timeUs;
       }
@@ -29,12 +29,18 @@ final class ReportedStatus {
   private long advisoryUntilUs = Long.MIN_VALUE;
   private long advisoryReportUs = Long.MIN_VALUE;
 
-  void update(TargetReport report) {
+  /**
+   * Applies a report.
+   *
+   * @param isSlow whether the next report may be minutes away, so that this one needs no
+   *     confirmation
+   */
+  void update(TargetReport report, boolean isSlow) {
     long timeUs = report.timeUs();
     AircraftStatus status = report.quality().status();
     if (report.squawk() != null) {
       Emergency before = bySquawk.value;
-      bySquawk.update(Emergency.ofSquawk(report.squawk()), timeUs);
+      bySquawk.update(Emergency.ofSquawk(report.squawk()), timeUs, isSlow);
       // An emergency flag that the squawk had set must not outlast it as a new emergency.
       if (before != Emergency.NONE
           && bySquawk.value == Emergency.NONE
@@ -48,7 +54,7 @@ final class ReportedStatus {
       byStatus = new Confirmed();
     }
     if (status.emergency() != null) {
-      byStatus.update(status.emergency(), timeUs);
+      byStatus.update(status.emergency(), timeUs, isSlow);
     }
     if (status.advisoryAgeUs() != null && timeUs >= advisoryReportUs) {
       advisoryReportUs = timeUs;

@@ -80,7 +80,7 @@ final class ReportedValues {
       squawk = report.squawk();
       squawkUs = timeUs;
     }
-    status.update(report);
+
     if (isUnconfirmedReply(report)) {
       pressureJumps = 1;
       discardedHeights++;

@@ -218,6 +218,9 @@ final class SourceTrack {
 
   private void updateValues(TargetReport report) {
     values.update(report);
+    values.status.update(
+        report,
+        limits.coastingUs() >= Tracks.LOST_US && (intervalUs == 0 || intervalUs > Tracks.HELD_US));
     ground.updateFlag(report.onGround(), report.timeUs());
     trackNumber = report.trackNumber() == null ? trackNumber : report.trackNumber();
   }

@@ -4,7 +4,7 @@ import hotline.airspace.Minima;
 import hotline.api.query.TodoItem;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.TrafficViews;
-import hotline.node.feed.KnownAirfields;
+import hotline.atlas.WorldGazetteer;
 import hotline.node.service.traffic.ReplayedList;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.flight.DeclaredPlans;
@@ -51,8 +51,7 @@ final class Playback {
 
   final Heard hotline = new Heard();
   private final Map<PublishedThresholds, Heard> others = new EnumMap<>(PublishedThresholds.class);
-  private final KnownAirfields airfields = new KnownAirfields();
-  private final SafetyNet net = new SafetyNet(() -> {}, airfields);
+  private final SafetyNet net = new SafetyNet(() -> {}, WorldGazetteer::airportElevationFtNear);
   private final ReplayedList list = new ReplayedList();
 
   Playback(
@@ -79,7 +78,6 @@ final class Playback {
             failure -> {
               throw failure;
             });
-        airfields.prepareFor(net.picture());
         listen(nowUs);
         applyOtherThresholds(net.picture().scene());
       }

@@ -53,11 +53,7 @@ final class ReplayedNode {
     traffic = new LiveTraffic(feeds, clock, clock, warnings, () -> {});
 
     traffic.attach(
-        _ -> DeclaredPlans.NONE,
-        () -> {
-          traffic.airfields().prepareFor(traffic.picture());
-          listener.accept(traffic.net(), warnings.activeWarnings());
-        });
+        _ -> DeclaredPlans.NONE, () -> listener.accept(traffic.net(), warnings.activeWarnings()));
   }
 
   /** Passes input to the feed of its kind, which begins with its first input. */

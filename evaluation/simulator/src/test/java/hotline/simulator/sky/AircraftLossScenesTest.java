@@ -5,40 +5,16 @@ import static hotline.api.view.StripViews.StripState.NOT_SEEN;
 import static hotline.simulator.sky.SceneFeed.ADSB;
 import static hotline.simulator.sky.SceneFeed.RADAR;
 import static hotline.simulator.sky.SceneFeed.SECOND_RADAR;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.request.StripRequest;
 import hotline.api.request.TrafficRequest;
-import hotline.api.view.StripViews.AircraftStrip;
-import hotline.api.view.StripViews.StripState;
 import hotline.testkit.GateTest;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Scenes in which one of our aircraft disappears from a feed. */
 @GateTest
-class AircraftLossScenesTest {
-  @AutoClose private final Scene scene = new Scene();
-
-  private List<AircraftStrip> strips() {
-    return scene.north.api().ownAircraft().strips();
-  }
-
-  private void assertStates(StripState... states) {
-    assertThat(strips()).extracting(AircraftStrip::state).containsExactly(states);
-  }
-
-  /** Adds a helicopter that lifts off at 10 s, and circles its airfield in a climb to 2,000 ft. */
-  private SceneAircraft circuit() {
-    var aircraft = scene.aircraft("HAWK1", 0, 0).isParked();
-    return aircraft.at(10).onGround(false).speedTo(90).heightTo(2_000, 2_000).turns(3);
-  }
-
-  private SceneAircraft cruising(String callsign, double x) {
-    return scene.aircraft(callsign, x, 0).flies(0, 300, 15_000);
-  }
-
+class AircraftLossScenesTest extends OwnAircraftScenes {
   @Test
   void secondLossSoundsAgain() {
     scene.north.launches(

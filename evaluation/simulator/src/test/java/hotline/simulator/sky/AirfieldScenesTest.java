@@ -6,40 +6,13 @@ import static hotline.api.view.StripViews.StripState.LANDED;
 import static hotline.simulator.sky.SceneArea.circle;
 import static hotline.simulator.sky.SceneFeed.ADSB;
 import static hotline.simulator.sky.SceneFeed.RADAR;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.api.view.StripViews.AircraftStrip;
-import hotline.api.view.StripViews.StripState;
 import hotline.testkit.GateTest;
-import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Scenes in which our aircraft land, park and depart again. */
 @GateTest
-class AirfieldScenesTest {
-  @AutoClose private final Scene scene = new Scene();
-
-  private List<AircraftStrip> strips() {
-    return scene.north.api().ownAircraft().strips();
-  }
-
-  private void assertStates(StripState... states) {
-    assertThat(strips()).extracting(AircraftStrip::state).containsExactly(states);
-  }
-
-  /** Adds an aircraft that touches down at 15 s, and brakes to a stop. */
-  private SceneAircraft landing() {
-    var aircraft = scene.aircraft("HAWK1", 0, 0).flies(0, 130, 700).heightTo(500, 800);
-    return aircraft.at(15).onGround(true).speedTo(0);
-  }
-
-  /** Adds a helicopter that lifts off at 10 s, and circles its airfield in a climb to 2,000 ft. */
-  private SceneAircraft circuit() {
-    var aircraft = scene.aircraft("HAWK1", 0, 0).isParked();
-    return aircraft.at(10).onGround(false).speedTo(90).heightTo(2_000, 2_000).turns(3);
-  }
-
+class AirfieldScenesTest extends OwnAircraftScenes {
   @Test
   void touchAndGoOffersNoEndOfTheFlight() {
     var ours = scene.aircraft("HAWK1", 0, 0).flies(0, 130, 700).heightTo(500, 800);

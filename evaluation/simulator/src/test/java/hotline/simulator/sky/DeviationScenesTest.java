@@ -2,32 +2,13 @@ package hotline.simulator.sky;
 
 import static hotline.api.view.StripViews.StripState.AIRBORNE;
 import static hotline.simulator.sky.SceneArea.circle;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.api.view.StripViews.AircraftStrip;
-import hotline.api.view.StripViews.StripState;
 import hotline.testkit.GateTest;
-import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Scenes in which our aircraft are checked against their declared blocks. */
 @GateTest
-class DeviationScenesTest {
-  @AutoClose private final Scene scene = new Scene();
-
-  private List<AircraftStrip> strips() {
-    return scene.north.api().ownAircraft().strips();
-  }
-
-  private void assertStates(StripState... states) {
-    assertThat(strips()).extracting(AircraftStrip::state).containsExactly(states);
-  }
-
-  private SceneAircraft cruising(String callsign, double x) {
-    return scene.aircraft(callsign, x, 0).flies(0, 300, 15_000);
-  }
-
+class DeviationScenesTest extends OwnAircraftScenes {
   @Test
   void wingmanWhoClimbsOutAfterTheLeaderHasStrayedSounds() {
     scene.north.launches(

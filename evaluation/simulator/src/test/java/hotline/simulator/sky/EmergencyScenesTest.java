@@ -4,24 +4,11 @@ import static hotline.simulator.sky.SceneFeed.ADSB;
 import static hotline.simulator.sky.SceneFeed.RADAR;
 
 import hotline.testkit.GateTest;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Scenes in which our aircraft squawk an emergency. */
 @GateTest
-class EmergencyScenesTest {
-  @AutoClose private final Scene scene = new Scene();
-
-  /** Adds an aircraft that touches down at 15 s, and brakes to a stop. */
-  private SceneAircraft landing() {
-    var aircraft = scene.aircraft("HAWK1", 0, 0).flies(0, 130, 700).heightTo(500, 800);
-    return aircraft.at(15).onGround(true).speedTo(0);
-  }
-
-  private SceneAircraft cruising(String callsign, double x) {
-    return scene.aircraft(callsign, x, 0).flies(0, 300, 15_000);
-  }
-
+class EmergencyScenesTest extends OwnAircraftScenes {
   @Test
   void emergencyThatReturnsSoundsAgain() {
     scene.north.launches(

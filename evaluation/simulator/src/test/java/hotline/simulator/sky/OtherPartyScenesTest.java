@@ -7,10 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.request.MessageRequest;
 import hotline.api.request.ProximityRequest;
+import hotline.api.view.NoticeStatus;
 import hotline.testkit.GateTest;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Scenes with South's shared positions and with questions about its aircraft. */
 @GateTest
@@ -66,5 +70,28 @@ class OtherPartyScenesTest {
     scene.south.launches(theirs);
     scene.playUntil(40);
     assertThat(whatSouthKnowsWhenAskedAbout(theirs)).contains("OTHER");
+  }
+
+  /** South never sends such a position, so North can learn only that one is missing. */
+  @Test
+  void reportedAircraftThatNeverHadIntegritySounds() {
+    meetingAt(220).hasIntegrity(false);
+    scene.playUntil(100);
+    scene.mustHaveSounded(0, 100, "(?i)South.*incomplete");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true,1", "false,0"})
+  void automaticWarningIsSentOnlyForAnAircraftWithAnActiveFlight(boolean isActive, int sent) {
+    scene.set("alerts", Map.of("warn", "automatic"));
+    var ours = scene.aircraft("HAWK1", 0, 0).flies(0, 300, 25_000);
+    scene.aircraft("OTHER", 0, 15).flies(180, 300, 25_000);
+    scene.north.declares(circle(60), ours);
+    if (isActive) {
+      scene.north.changesState(ours, NoticeStatus.ACTIVATED);
+    }
+    scene.playUntil(40);
+    scene.mustHaveSounded(0, 40, Scene.ALERT);
+    assertThat(scene.south.api().messages().messages(10)).hasSize(sent);
   }
 }

@@ -3,35 +3,13 @@ package hotline.simulator.sky;
 import static hotline.api.view.StripViews.StripState.AIRBORNE;
 import static hotline.api.view.StripViews.StripState.LANDED;
 import static hotline.simulator.sky.SceneArea.circle;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.api.view.StripViews.AircraftStrip;
-import hotline.api.view.StripViews.StripState;
 import hotline.testkit.GateTest;
-import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Scenes in which our aircraft reports by satellite. */
 @GateTest
-class OwnTrackerScenesTest {
-  @AutoClose private final Scene scene = new Scene();
-
-  private List<AircraftStrip> strips() {
-    return scene.north.api().ownAircraft().strips();
-  }
-
-  private void assertStates(StripState... states) {
-    assertThat(strips()).extracting(AircraftStrip::state).containsExactly(states);
-  }
-
-  private SceneAircraft tracker(int intervalS, int delayS) {
-    return scene
-        .aircraft("HAWK1", 0, 0)
-        .flies(0, 120, 8_900)
-        .reportsBySatellite(2, intervalS, delayS);
-  }
-
+class OwnTrackerScenesTest extends OwnAircraftScenes {
   @Test
   void reportsEveryThreeMinutesAreSilent() {
     scene.north.launches(tracker(180, 20));

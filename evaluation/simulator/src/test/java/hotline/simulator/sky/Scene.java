@@ -47,7 +47,10 @@ final class Scene implements AutoCloseable {
   /** The pattern of an alert between two aircraft, whether the loss is predicted or actual. */
   static final String ALERT = "^(PREDICTED_)?SEPARATION_LOSS";
 
-  /** The time that the officers have before second 0. */
+  /**
+   * How many seconds before second 0 a scene begins, so that flights can be declared before the
+   * aircraft appear.
+   */
   static final int PREPARATION_S = 20;
 
   /** An item of North's list at one second. */

@@ -235,10 +235,6 @@ public final class AlertService implements AlertApi {
     List<AircraftAdvice> forOwnAircraft =
         coordinated.stream()
             .filter(each -> snapshot.isOwn(each.aircraft()))
-            // Our advice would tell the others whose aircraft it is, without an officer's consent.
-            .filter(each ->
-                alertConfig().warn() != AlertConfig.WarningSender.AUTOMATIC
-                    || snapshot.flights().fliesActiveFlight(each.aircraft()))
             .filter(each -> scene.mayBeAdvised(each.aircraft()))
             .toList();
     // A card that says to pass nothing shows no manoeuvre that could be passed by mistake.

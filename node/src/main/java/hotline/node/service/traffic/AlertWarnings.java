@@ -79,8 +79,8 @@ final class AlertWarnings {
 
   /**
    * Sends a WARNING message for each open alert for which none has been sent yet, unless both
-   * aircraft belong to this party or the alert rests on a state that is merely possible. The alerts
-   * between two formations share one WARNING.
+   * aircraft belong to this party, one of ours has no active flight, or the alert rests on a state
+   * that is merely possible. The alerts between two formations share one WARNING.
    */
   void sendAutomaticWarnings(List<Danger> openAlerts) {
     Set<Set<String>> warned = new HashSet<>();
@@ -89,6 +89,7 @@ final class AlertWarnings {
         .forEach(each -> warned.add(formationsOf(each.situation())));
     for (Danger each : openAlerts) {
       if (!warned.contains(formationsOf(each.situation()))
+          && each.trackIds().noneMatch(this::isOursWithoutActiveFlight)
           && each.facts().isTrusted()
           && !each.facts().aircraft().stream().allMatch(DangerFacts.Involved::own)
           && sendWarning(each.number(), AUTOMATIC_SENDER_NAME, true).done()) {
@@ -96,6 +97,11 @@ final class AlertWarnings {
         warned.add(formationsOf(each.situation()));
       }
     }
+  }
+
+  private boolean isOursWithoutActiveFlight(String trackId) {
+    var picture = traffic.picture();
+    return picture.isOwn(trackId) && !picture.flights().fliesActiveFlight(trackId);
   }
 
   private Set<String> formationsOf(Situation situation) {
