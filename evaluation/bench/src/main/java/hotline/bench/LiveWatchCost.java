@@ -22,8 +22,7 @@ import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
 
 /**
- * Compares the processor time from reports to dangers with that of another release's tracker and
- * watch, without what its node adds to them. Both versions run in one process, each in its own
+ * Compares the processor time from reports to dangers with that of another release, from 0.6.0 on. Both versions run in one process, each in its own
  * class loader, and take turns with the same traffic.
  *
  * <p>Each aircraft is reported once a second by every feed, and the watch runs twice a second, as
@@ -36,19 +35,17 @@ public final class LiveWatchCost {
   private LiveWatchCost() {}
 
   /**
-   * Runs the benchmark. Usage: {@code LiveWatchCost JAR [TRACKS [FEEDS]]}, where {@code JAR} is the
-   * other release's {@code hotline-traffic} library. The defaults are 10,000 tracks and one feed.
+   * Runs the benchmark. Usage: {@code LiveWatchCost LIB [TRACKS [FEEDS]]}, where {@code LIB} is the other release's folder of libraries. The defaults are 10,000 tracks and one feed.
    */
   public static void main(String[] args) throws IOException, ReflectiveOperationException {
-    if (args.length == 0 || !Files.exists(Path.of(args[0]))) {
-      throw new IllegalArgumentException("give the hotline-traffic jar of the other release");
+    if (args.length == 0 || !Files.isDirectory(Path.of(args[0]))) {
+      throw new IllegalArgumentException("give the folder lib of the other release");
     }
     int tracks = args.length > 1 ? Integer.parseInt(args[1]) : 10_000;
     int feeds = args.length > 2 ? Integer.parseInt(args[2]) : 1;
-    IntSupplier[] versions = {
-      load(Workload.class, List.of(args[0]), tracks, feeds),
-      load(NetWorkload.class, List.of(), tracks, feeds)
-    };
+    List<String> libraries;
+try (var files = Files.list(Path.of(args[0]))) { libraries = files.map(Path::toString).toList(); }
+IntSupplier[] versions = {load(libraries, tracks, feeds), load(List.of(), tracks, feeds)};
     long[][] cpuNs = new long[2][MEASURED_S];
     int[] alerts = new int[2];
     for (int second = -WARM_UP_S; second < MEASURED_S; second++) {
@@ -73,7 +70,7 @@ public final class LiveWatchCost {
   }
 
   /** Loads the workload with the given libraries ahead of the class path. */
-  private static IntSupplier load(Class<?> workload, List<String> first, int tracks, int feeds)
+  private static IntSupplier load( List<String> first, int tracks, int feeds)
       throws IOException, ReflectiveOperationException {
     List<String> paths = new ArrayList<>(first);
     paths.addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1)));
@@ -82,19 +79,18 @@ public final class LiveWatchCost {
       urls.add(Path.of(each).toUri().toURL());
     }
     return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())
-        .loadClass(workload.getName())
+        .loadClass(Workload.class.getName())
         .asSubclass(IntSupplier.class)
         .getConstructor(int.class, int.class)
         .newInstance(tracks, feeds);
   }
 
-  /** Plays the traffic second by second. It uses only what every release since 0.3.0 has. */
-  public static class Workload implements IntSupplier {
+  /** Plays the traffic second by second. It uses only what every release since 0.6.0 has. */
+  public static final class Workload implements IntSupplier {
     private static final double KNOTS = 450;
     private static final double DEGREES_PER_S = KNOTS / 3_600 / 60;
 
-    private final Tracks tracks = new Tracks();
-    private final LiveWatch watch = new LiveWatch(new Minima(9_260_000, 800), 120);
+    private final SafetyNet net = new SafetyNet(() -> {});
     private final int trackCount;
     private final String[] feeds;
     private int second;
@@ -113,21 +109,16 @@ public final class LiveWatchCost {
       for (int i = 0; i < trackCount; i++) {
         TargetReport report = report(i, nowUs);
         for (String feed : feeds) {
-          tracks().hear(feed, report);
+          net.tracks().hear(feed, report);
         }
       }
       int _ = check(nowUs);
       return check(nowUs + 500_000);
     }
 
-    Tracks tracks() {
-      return tracks;
-    }
-
-    int check(long nowUs) {
-      watch.update(nowUs, tracks.at(nowUs), _ -> false);
-      return watch.situations().size();
-    }
+    private int check(long nowUs) {
+net.update(nowUs, 0, WatchSettings.DEFAULT, DeclaredPlans.NONE, FeedOutages.NONE, failure -> { throw failure; });
+return net.alerts().list().size(); }
 
     private TargetReport report(int index, long nowUs) {
       SplittableRandom random = new SplittableRandom(index);
@@ -146,32 +137,5 @@ public final class LiveWatchCost {
     }
   }
 
-  /** Plays the same traffic through the whole fast check of this version. */
-  public static final class NetWorkload extends Workload {
-    private final SafetyNet net = new SafetyNet(() -> {});
-
-    /** Creates the traffic of the given number of aircraft and feeds. */
-    public NetWorkload(int trackCount, int feedCount) {
-      super(trackCount, feedCount);
-    }
-
-    @Override
-    Tracks tracks() {
-      return net.tracks();
-    }
-
-    @Override
-    int check(long nowUs) {
-      net.update(
-          nowUs,
-          0,
-          WatchSettings.DEFAULT,
-          DeclaredPlans.NONE,
-          FeedOutages.NONE,
-          failure -> {
-            throw failure;
-          });
-      return net.alerts().list().size();
-    }
-  }
+  
 }
