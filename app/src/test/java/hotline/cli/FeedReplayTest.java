@@ -56,7 +56,7 @@ class FeedReplayTest {
   }
 
   private static JsonNode replay(Path path) {
-    return Cli.runSuccessfully("replay", path, "--json --ours test3,ABSENT").outputAsJson();
+    return Cli.runSuccessfully("replay", path, "--json --sound all --ours test3,ABSENT").outputAsJson();
   }
 
   private JsonNode replay(List<String> lines) throws IOException {
@@ -82,12 +82,20 @@ class FeedReplayTest {
     assertThat(result.at("/doubts/0/atS").asDouble()).isBetween(30.0, 32.0);
     assertThat(causes(result, "unchecked")).containsExactly("NO_POSITION 000004");
     assertThat(result.at("/recording/notes").toString()).contains("ABSENT").doesNotContain("test3");
-    assertThat(Cli.runSuccessfully("replay", temp.resolve("sky.jsonl")).out())
+    assertThat(Cli.runSuccessfully("replay", temp.resolve("sky.jsonl"), "--sound all").out())
         .contains("WOULD HAVE SOUNDED", "are too close now")
         .doesNotContain("Not reliably checked");
   }
 
   @Test
+void strangersSoundOnceAndTheirSilentPeriodIsListedWithDistances() throws IOException {
+  JsonNode result = Cli.runSuccessfully("replay", Files.write(temp.resolve("sky.jsonl"), sky()), "--json").outputAsJson();
+  assertThat(causes(result, "sounds")).containsExactly("COLLISION_COURSE 000001");
+  assertThat(causes(result, "silent")).containsExactly("PREDICTED_LOSS 000001");
+  assertThat(result.at("/sounds/0/distances").asString()).matches("FL300 and FL300, 15.* NM apart; .* and 0 ft in 7\\d s");
+}
+
+@Test
   void aircraftThatTheDecoderDropsIsListedAsNotChecked() throws IOException {
     JsonNode result = replay(sky().stream().map(each -> each.replace("\"TEST2\"", "2")).toList());
     assertThat(causes(result, "unchecked")).contains("DROPPED 000002");

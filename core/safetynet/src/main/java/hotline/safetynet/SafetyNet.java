@@ -133,7 +133,7 @@ public final class SafetyNet {
       DeclaredPlans plans,
       FeedOutages outages,
       Consumer<RuntimeException> onFailure) {
-    List<Object> current = List.of(settings, plans.terms().map(Terms::hash));
+    List<Object> current = List.of(settings, plans.terms());
     if (!current.equals(applied)) {
       settings.applyTo(pairWatch, plans.terms());
       tracks.setLimits(settings.limitsByFeed());

@@ -303,7 +303,7 @@ class NodeConfigTest {
             "[feeds.a]\nspeed = 'fast'",
             "feeds: a: speed: give a small whole number",
             "[alerts]\nwran = 1",
-            "alerts: wran: no such setting; there are advice, callsigns, warn",
+            "alerts: wran: no such setting; there are advice, callsigns, sound, warn",
             "party = 'a'\nnode = ",
             "line 2, column 8: ")
         .forEach((toml, error) ->

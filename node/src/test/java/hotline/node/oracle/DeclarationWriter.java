@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
+import hotline.node.service.notice.VolumeRequests;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;

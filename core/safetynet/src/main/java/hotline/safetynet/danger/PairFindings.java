@@ -67,7 +67,7 @@ public final class PairFindings implements Check {
     open.forEach(each -> earlier.put(each.situation().number(), each.facts()));
     traffic.index(
         Stream.concat(
-            all.stream().flatMap(each -> Stream.of(each.first(), each.second())),
+            all.stream().filter(each -> each.state() != Situation.State.PAST || earlier.containsKey(each.number())).flatMap(each -> Stream.of(each.first(), each.second())),
             open.stream().flatMap(Danger::trackIds)));
     sightings.follow(
         open.stream().filter(each -> !situations.containsKey(each.situation().number())).toList(),

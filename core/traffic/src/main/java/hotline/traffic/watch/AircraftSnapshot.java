@@ -86,6 +86,7 @@ record AircraftSnapshot(
 
   /** Returns a copy with the given declared path. */
   AircraftSnapshot withDeclaredPath(@Nullable DeclaredPathSamples by) {
+if (by == null && declaredPath == null) { return this; }
     return new AircraftSnapshot(
         latDegrees,
         lngDegrees,

@@ -46,22 +46,24 @@ final class AlertedPairs {
         indexes.add(i);
       }
     }
-    Set<List<Integer>> missing = new LinkedHashSet<>();
+    Set<Long> missing = new LinkedHashSet<>();
     for (TrackIdPair pair : alerted) {
       for (int one : indexesById.getOrDefault(pair.first(), List.of())) {
         for (int other : indexesById.getOrDefault(pair.second(), List.of())) {
-          missing.add(List.of(Math.min(one, other), Math.max(one, other)));
+          missing.add(keyOf(one, other, readings.size()));
         }
       }
     }
     List<int[]> pairs = new ArrayList<>(candidates.indexPairs());
     pairs.forEach(
-        each -> missing.remove(List.of(Math.min(each[0], each[1]), Math.max(each[0], each[1]))));
-    missing.forEach(each -> pairs.add(new int[] {each.getFirst(), each.getLast()}));
+        each -> missing.remove(keyOf(each[0], each[1], readings.size())));
+    missing.forEach(each -> pairs.add(new int[] {(int) (each / readings.size()), (int) (each % readings.size())}));
     return new CandidatePairFinder.CandidatePairs(pairs, candidates.isComplete());
   }
 
-  /** Transfers the situations of a track that has merged into another, or ends the duplicates. */
+  private static long keyOf(int one, int other, long count) { return Math.min(one, other) * count + Math.max(one, other); }
+
+/** Transfers the situations of a track that has merged into another, or ends the duplicates. */
   static void followMergedTracks(List<Track> tracks, Map<TrackIdPair, OpenSituation> situations) {
     if (situations.isEmpty()) {
       return;

@@ -32,7 +32,9 @@ final class CourseTracker {
   /** The least rate at which the distance increases if the aircraft are parting. This is 20 kt. */
   private static final double PARTING_MPS = 10;
 
-  private final Map<Threat, Stage> stages = new EnumMap<>(Threat.class);
+  private static final List<Threat> THREATS = List.of(Threat.values());
+
+private final Map<Threat, Stage> stages = new EnumMap<>(Threat.class);
   private final Map<Threat, Long> metSinceUs = new EnumMap<>(Threat.class);
   private long updateUs = Long.MIN_VALUE;
   private @Nullable Approach miss;
@@ -58,7 +60,7 @@ final class CourseTracker {
     areParting &= motion.horizontalM(1) - motion.horizontalM(0) > PARTING_MPS;
     double firstS = Double.POSITIVE_INFINITY;
     for (RelativePath path : paths) {
-      for (Threat threat : Threat.values()) {
+      for (Threat threat : THREATS) {
         ThreatLimits limits = ThreatLimits.of(threat, involvesOwn);
         // An uncertain position must not hide a threat, but cannot show that a collision is
         // imminent.

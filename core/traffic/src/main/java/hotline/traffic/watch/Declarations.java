@@ -32,7 +32,7 @@ public record Declarations(Map<String, List<DeclaredWay>> own, List<DeclaredWay>
    * follows none.
    */
   @Nullable DeclaredPathSamples bestMatchingPath(String track, AircraftSnapshot now, long nowUs) {
-    List<DeclaredWay> ownPaths = own.get(track);
+    List<DeclaredWay> ownPaths = own.isEmpty() ? null : own.get(track);
     DeclaredPathSamples nearest = null;
     for (DeclaredWay each : ownPaths == null ? others : ownPaths) {
       DeclaredPathSamples found =

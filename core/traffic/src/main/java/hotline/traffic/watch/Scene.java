@@ -58,6 +58,9 @@ public final class Scene {
   private final PathGenerator possiblePaths;
   private final Formations formations;
 
+/** The result of {@link #possibleStates}, which several checks need. It is computed on demand. */
+private volatile @Nullable List<AircraftState> possibleStates;
+
   /**
    * Creates a scene. {@code trackIds} and {@code snapshots} correspond by index, and no area may
    * have minima above {@code largestMinima}.
@@ -124,9 +127,12 @@ public final class Scene {
    * a danger must use these, so that a false or late source cannot hide one.
    */
   public List<AircraftState> possibleStates() {
-    return states.select(_ -> true).stream()
-        .map(each -> each.state().toAircraftState(each.id()))
-        .toList();
+    List<AircraftState> all = possibleStates;
+if (all == null) {
+ all = states.select(_ -> true).stream().map(each -> each.state().toAircraftState(each.id())).toList();
+ possibleStates = all;
+}
+return all;
   }
 
   /**

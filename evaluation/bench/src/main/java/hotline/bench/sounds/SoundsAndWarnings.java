@@ -84,15 +84,15 @@ public final class SoundsAndWarnings {
    * PublishedThresholds}.
    */
   static List<Result> measure(List<TargetReport> reports, List<NearCollision> cases, Setup setup) {
-    Map<String, Function<Playback, Playback.Heard>> systems = new LinkedHashMap<>();
+    Map<String, Function<SoundCounter, SoundCounter.Heard>> systems = new LinkedHashMap<>();
     systems.put(setup.name(), played -> played.hotline);
     if (setup == Setup.DEFAULT) {
       Stream.of(PublishedThresholds.values())
           .forEach(each -> systems.put(each.name(), played -> played.of(each)));
     }
     double hours = (reports.getLast().timeUs() - reports.getFirst().timeUs()) / 3.6e9;
-    Playback safe = play(reports, Recordings.everyFifth(reports), setup);
-    List<Playback> played =
+    SoundCounter safe = play(reports, Recordings.everyFifth(reports), setup);
+    List<SoundCounter> played =
         cases.stream().map(each -> play(each.reports(), List.of(each.first()), setup)).toList();
     List<Result> results = new ArrayList<>();
     systems.forEach((name, heard) ->
@@ -107,8 +107,8 @@ public final class SoundsAndWarnings {
     return results;
   }
 
-  private static Playback play(List<TargetReport> reports, List<String> ours, Setup setup) {
-    return new Playback(
+  private static SoundCounter play(List<TargetReport> reports, List<String> ours, Setup setup) {
+    return new SoundCounter(
         reports,
         setup == Setup.NONE_OURS ? List.of() : ours,
         setup == Setup.SMALL_ZONE ? SMALL_MINIMA : null,

@@ -1,5 +1,6 @@
 package hotline.demo.chapter;
 
+import hotline.node.service.notice.VolumeRequests;
 import hotline.api.Reply;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;

@@ -50,7 +50,8 @@ final class ReplayObserver {
   /** The aircraft that a sound has named as not reliably checked, and that still are. */
   private final Set<String> namedIds = new HashSet<>();
 
-  private Set<String> trackIds = Set.of();
+  private Set<String> listedKeys = Set.of();
+private Set<String> trackIds = Set.of();
   private TrafficPicture picture = TrafficPicture.EMPTY;
   private double nowS;
   private long trackCount;
@@ -67,14 +68,17 @@ final class ReplayObserver {
     namedIds.retainAll(
         net.unreliable().affected().stream().map(UnreliableTracks.Affected::id).toList());
     Set<String> silent = new HashSet<>();
-    for (TodoItem item : list.update(net, warnings)) {
-      if (item.sounds()) {
-        report.sounds().add(describeSound(item, net));
-      }
+    List<TodoItem> items = list.update(net, warnings);
+for (TodoItem item : items) {
+      // The loss of our aircraft adds nothing to the lost contact or the fault whose sound it shares.
+boolean sharesSound = item.state() == TodoItem.State.UNSEEN && item.facts().cause() != null && !(item.subject() instanceof StripViews.AircraftDanger);
+if (item.sounds() || (sharesSound && !listedKeys.contains(item.key()))) {
+  report.sounds().add(describeSound(item, net));
+}
       for (TodoItem part : item.parts()) {
         if (part.subject() instanceof TrafficViews.Alert alert
             && alert.state() != AlertState.PAST
-            && (part.state() == TodoItem.State.QUIET || part.state() == TodoItem.State.UNSEEN)) {
+            && part.state() == TodoItem.State.QUIET) {
           String key = Long.toString(alert.number());
           silent.add(key);
           ReplayFinding known = openSilent.get(key);
@@ -85,7 +89,8 @@ final class ReplayObserver {
         }
       }
     }
-    closePeriods(openSilent, silent, 0, report.silent());
+    listedKeys = items.stream().map(TodoItem::key).collect(Collectors.toSet());
+closePeriods(openSilent, silent, 0, report.silent());
     observeTracks(net.unreliable().doubtful());
   }
 

@@ -4,6 +4,7 @@ import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.node.service.notice.VolumeRequests;
 import hotline.airspace.FlightPath;
 import hotline.api.alarm.PagingTopic;
 import hotline.api.query.LineApi;
@@ -18,7 +19,6 @@ import hotline.line.terms.TermsDefaults;
 import hotline.node.config.ConformanceConfig;
 import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
-import hotline.node.oracle.VolumeRequests;
 import hotline.node.scenario.PlannerFixture;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.LongTest;

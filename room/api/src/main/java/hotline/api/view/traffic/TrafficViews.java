@@ -125,7 +125,7 @@ public final class TrafficViews {
    * @param number the alert's number at this node, which is stable across restarts
    * @param begins when separation was lost or, if it has not been lost, when the loss is predicted
    *     to begin
-   * @param closestMm the minimum horizontal distance while the alert was active
+   * @param closestMm the horizontal distance at the closest point of the alert
    * @param closestFt the vertical distance at that moment
    * @param life the actions that officers have taken on the alert
    * @param heights how the heights were compared; null for alerts that were stored by release 0.2.0

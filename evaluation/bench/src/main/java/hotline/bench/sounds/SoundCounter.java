@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Plays reports through a node's checks and to-do list, and notes the sounds for pairs of aircraft.
  */
-final class Playback {
+final class SoundCounter {
   private static final long UPDATE_INTERVAL_US = 500_000;
 
   /** How long another system's alert must be absent to sound again, as in Hotline. */
@@ -54,7 +54,7 @@ final class Playback {
   private final SafetyNet net = new SafetyNet(() -> {}, WorldGazetteer::airportElevationFtNear);
   private final ReplayedList list = new ReplayedList();
 
-  Playback(
+  SoundCounter(
       List<TargetReport> reports, List<String> ours, @Nullable Minima minima, boolean soundsAll) {
     WatchSettings usual = WatchSettings.DEFAULT;
     var settings =

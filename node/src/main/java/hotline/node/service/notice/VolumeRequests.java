@@ -1,4 +1,4 @@
-package hotline.demo.chapter;
+package hotline.node.service.notice;
 
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
@@ -13,14 +13,14 @@ import hotline.line.commitment.ExactVolume;
 import java.util.List;
 
 /** Converts volumes to the text form in which a user or a system submits them to the API. */
-final class VolumeRequests {
+public final class VolumeRequests {
   private VolumeRequests() {}
 
-  static List<NoticeRequest.Volume> toRequestVolumes(List<ExactVolume> exactVolumes) {
+  public static List<NoticeRequest.Volume> toRequestVolumes(List<ExactVolume> exactVolumes) {
     return exactVolumes.stream().map(VolumeRequests::toRequestVolume).toList();
   }
 
-  private static NoticeRequest.Volume toRequestVolume(ExactVolume exact) {
+  public static NoticeRequest.Volume toRequestVolume(ExactVolume exact) {
     Datum datum = exact.volume().heights().datum();
     List<String> outline =
         switch (exact.volume().footprint()) {
