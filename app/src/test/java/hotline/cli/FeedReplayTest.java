@@ -56,7 +56,8 @@ class FeedReplayTest {
   }
 
   private static JsonNode replay(Path path) {
-    return Cli.runSuccessfully("replay", path, "--json --sound all --ours test3,ABSENT").outputAsJson();
+    return Cli.runSuccessfully("replay", path, "--json --sound all --ours test3,ABSENT")
+        .outputAsJson();
   }
 
   private JsonNode replay(List<String> lines) throws IOException {
@@ -88,14 +89,17 @@ class FeedReplayTest {
   }
 
   @Test
-void strangersSoundOnceAndTheirSilentPeriodIsListedWithDistances() throws IOException {
-  JsonNode result = Cli.runSuccessfully("replay", Files.write(temp.resolve("sky.jsonl"), sky()), "--json").outputAsJson();
-  assertThat(causes(result, "sounds")).containsExactly("COLLISION_COURSE 000001");
-  assertThat(causes(result, "silent")).containsExactly("PREDICTED_LOSS 000001");
-  assertThat(result.at("/sounds/0/distances").asString()).matches("FL300 and FL300, 15.* NM apart; .* and 0 ft in 7\\d s");
-}
+  void strangersSoundOnceAndTheirSilentPeriodIsListedWithDistances() throws IOException {
+    JsonNode result =
+        Cli.runSuccessfully("replay", Files.write(temp.resolve("sky.jsonl"), sky()), "--json")
+            .outputAsJson();
+    assertThat(causes(result, "sounds")).containsExactly("COLLISION_COURSE 000001");
+    assertThat(causes(result, "silent")).containsExactly("PREDICTED_LOSS 000001");
+    assertThat(result.at("/sounds/0/distances").asString())
+        .matches("FL300 and FL300, 15.* NM apart; .* and 0 ft in 7\\d s");
+  }
 
-@Test
+  @Test
   void aircraftThatTheDecoderDropsIsListedAsNotChecked() throws IOException {
     JsonNode result = replay(sky().stream().map(each -> each.replace("\"TEST2\"", "2")).toList());
     assertThat(causes(result, "unchecked")).contains("DROPPED 000002");

@@ -1,6 +1,5 @@
 package hotline.safetynet;
 
-import hotline.line.terms.Terms;
 import hotline.safetynet.advice.AdviceMemory;
 import hotline.safetynet.advice.AlertAdvisor;
 import hotline.safetynet.area.AreaCheck;

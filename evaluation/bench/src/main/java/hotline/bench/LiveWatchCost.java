@@ -1,14 +1,11 @@
 package hotline.bench;
 
-import hotline.airspace.Minima;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.flight.DeclaredPlans;
 import hotline.safetynet.picture.WatchSettings;
 import hotline.traffic.report.Place;
 import hotline.traffic.report.TargetReport;
 import hotline.traffic.track.FeedOutages;
-import hotline.traffic.track.Tracks;
-import hotline.traffic.watch.LiveWatch;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -22,8 +19,9 @@ import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
 
 /**
- * Compares the processor time from reports to dangers with that of another release, from 0.6.0 on. Both versions run in one process, each in its own
- * class loader, and take turns with the same traffic.
+ * Compares the processor time from reports to dangers with that of another release, from 0.6.0 on.
+ * Both versions run in one process, each in its own class loader, and take turns with the same
+ * traffic.
  *
  * <p>Each aircraft is reported once a second by every feed, and the watch runs twice a second, as
  * in a node. The aircraft fly in all directions, at 20 levels over an area of the size of Europe.
@@ -35,7 +33,8 @@ public final class LiveWatchCost {
   private LiveWatchCost() {}
 
   /**
-   * Runs the benchmark. Usage: {@code LiveWatchCost LIB [TRACKS [FEEDS]]}, where {@code LIB} is the other release's folder of libraries. The defaults are 10,000 tracks and one feed.
+   * Runs the benchmark. Usage: {@code LiveWatchCost LIB [TRACKS [FEEDS]]}, where {@code LIB} is the
+   * other release's folder of libraries. The defaults are 10,000 tracks and one feed.
    */
   public static void main(String[] args) throws IOException, ReflectiveOperationException {
     if (args.length == 0 || !Files.isDirectory(Path.of(args[0]))) {
@@ -44,8 +43,10 @@ public final class LiveWatchCost {
     int tracks = args.length > 1 ? Integer.parseInt(args[1]) : 10_000;
     int feeds = args.length > 2 ? Integer.parseInt(args[2]) : 1;
     List<String> libraries;
-try (var files = Files.list(Path.of(args[0]))) { libraries = files.map(Path::toString).toList(); }
-IntSupplier[] versions = {load(libraries, tracks, feeds), load(List.of(), tracks, feeds)};
+    try (var files = Files.list(Path.of(args[0]))) {
+      libraries = files.map(Path::toString).toList();
+    }
+    IntSupplier[] versions = {load(libraries, tracks, feeds), load(List.of(), tracks, feeds)};
     long[][] cpuNs = new long[2][MEASURED_S];
     int[] alerts = new int[2];
     for (int second = -WARM_UP_S; second < MEASURED_S; second++) {
@@ -70,7 +71,7 @@ IntSupplier[] versions = {load(libraries, tracks, feeds), load(List.of(), tracks
   }
 
   /** Loads the workload with the given libraries ahead of the class path. */
-  private static IntSupplier load( List<String> first, int tracks, int feeds)
+  private static IntSupplier load(List<String> first, int tracks, int feeds)
       throws IOException, ReflectiveOperationException {
     List<String> paths = new ArrayList<>(first);
     paths.addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1)));
@@ -117,8 +118,17 @@ IntSupplier[] versions = {load(libraries, tracks, feeds), load(List.of(), tracks
     }
 
     private int check(long nowUs) {
-net.update(nowUs, 0, WatchSettings.DEFAULT, DeclaredPlans.NONE, FeedOutages.NONE, failure -> { throw failure; });
-return net.alerts().list().size(); }
+      net.update(
+          nowUs,
+          0,
+          WatchSettings.DEFAULT,
+          DeclaredPlans.NONE,
+          FeedOutages.NONE,
+          failure -> {
+            throw failure;
+          });
+      return net.alerts().list().size();
+    }
 
     private TargetReport report(int index, long nowUs) {
       SplittableRandom random = new SplittableRandom(index);
@@ -136,6 +146,4 @@ return net.alerts().list().size(); }
           .build();
     }
   }
-
-  
 }

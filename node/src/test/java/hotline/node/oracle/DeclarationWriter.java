@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
-import hotline.node.service.notice.VolumeRequests;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
@@ -17,6 +16,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.line.planning.FlightPathConverter;
 import hotline.line.terms.TermsDefaults;
 import hotline.node.oracle.Flight.HeightReference;
+import hotline.node.service.notice.VolumeRequests;
 import hotline.terrain.Terrain;
 import java.math.BigDecimal;
 import java.time.ZoneOffset;

@@ -80,7 +80,7 @@ public final class AreaCheck {
     landings.update(picture, dangers.list());
     List<Searched> searched =
         new ArrayList<>(lines.update(picture, flights, lineWatch, dangers.list(), datumMarginFt));
-    approaches.update(searched, picture.nowUs());
+    approaches.update(searched, picture);
     searched.addAll(
         closedAreas.update(
             picture,
@@ -169,12 +169,18 @@ public final class AreaCheck {
 
     @Override
     public boolean isQuiet(AreaWarning warning) {
-      return !sounded.contains(warning.number())
-          && (warning.state() == Situation.State.PAST
-              || warning.intrusions().stream()
-                  .allMatch(each -> wasThereWhenSent(warning.area(), each.track()))
-              || corridors.isSeparatedFromIntruders(
-                  Objects.requireNonNull(byId.get(warning.area())), warning, source));
+      return isLeftToAlerts(warning.area())
+          || (!sounded.contains(warning.number())
+              && (warning.state() == Situation.State.PAST
+                  || warning.intrusions().stream()
+                      .allMatch(each -> wasThereWhenSent(warning.area(), each.track()))
+                  || corridors.isSeparatedFromIntruders(
+                      Objects.requireNonNull(byId.get(warning.area())), warning, source)));
+    }
+
+    @Override
+    public boolean isLeftToAlerts(String area) {
+      return corridors.isFlownInSight(Objects.requireNonNull(byId.get(area)), source);
     }
 
     @Override

@@ -7,7 +7,7 @@ import hotline.safetynet.flight.IdentifiedFlight;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.area.AreaWarning;
 import hotline.traffic.area.AreaWatch;
-import hotline.traffic.area.Intrusion;
+import hotline.traffic.track.Track;
 import hotline.traffic.watch.AircraftState;
 import hotline.traffic.watch.Scene;
 import java.util.HashMap;
@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Compares the tracked aircraft with declared paths, to decide which conflicts and area proximity
@@ -34,6 +35,7 @@ final class CorridorWatch {
   private static final int SEPARATED_FOR_S = 2 * AreaWatch.LOOK_AHEAD_S;
 
   private final Map<EntityId, Long> offPathSinceUs = new HashMap<>();
+  private final Set<EntityId> flightsInSight = new HashSet<>();
   private Scene scene = Scene.EMPTY;
 
   private List<AircraftState> foreignAircraft = List.of();
@@ -53,7 +55,27 @@ final class CorridorWatch {
     foreignAircraft = all.stream().filter(each -> !picture.isOwn(each.id())).toList();
     aircraftByOwnFlight.clear();
 
+    flightsInSight.clear();
+    Set<String> seen = new HashSet<>();
+    picture
+        .find(picture.flights().trackIds().stream())
+        .forEach((id, track) -> {
+          if (byId.containsKey(track.mainId())
+              || (track.onGround() && track.state() != Track.State.LOST)) {
+            seen.add(id);
+          }
+        });
+    Set<String> withUnseen =
+        picture
+            .unseenAircraft()
+            .filter(each -> each.seen() == null || !seen.contains(each.seen().track()))
+            .flatMap(picture.flights().strips()::flightsOf)
+            .collect(Collectors.toSet());
     for (IdentifiedFlight flight : flights) {
+      if (flight.tracks().stream().anyMatch(seen::contains)
+          && !withUnseen.contains(flight.notice().entity().hex())) {
+        flightsInSight.add(flight.notice().entity());
+      }
       aircraftByOwnFlight.put(
           flight.notice().entity(),
           flight.tracks().stream().filter(byId::containsKey).map(byId::get).toList());
@@ -91,30 +113,38 @@ final class CorridorWatch {
   }
 
   /**
-   * Returns whether the aircraft of a warning's corridor is seen on its path, and is predicted to
-   * stay separated from every intruder. The result is false for a block.
+   * Returns whether an area is a corridor of this party whose aircraft are all seen on its path or
+   * on the ground. The alerts between pairs then cover whatever endangers them.
+   */
+  boolean isFlownInSight(DeclaredArea area, CorridorSource source) {
+    Notice notice = area.notice();
+    if (notice == null
+        || !area.area().own()
+        || notice.state().isDeviating()
+        || !flightsInSight.contains(notice.entity())) {
+      return false;
+    }
+    DeclaredCorridor corridor = source.corridorOf(notice.versionRef(), true);
+    return corridor.hasLegs() && !hasStrayingAircraft(notice.versionRef(), corridor);
+  }
+
+  /**
+   * Returns whether the aircraft of another party's corridor is seen on its path, and is predicted
+   * to stay separated from every intruder. The result is false for a block.
    */
   boolean isSeparatedFromIntruders(DeclaredArea area, AreaWarning warning, CorridorSource source) {
     Notice notice = area.notice();
-    if (notice == null || notice.state().isDeviating()) {
+    if (notice == null || area.area().own() || notice.state().isDeviating()) {
       return false;
     }
-    boolean isOwn = area.area().own();
-    List<AircraftState> candidates =
-        isOwn ? aircraftByOwnFlight.getOrDefault(notice.entity(), List.of()) : foreignAircraft;
-    DeclaredCorridor corridor = source.corridorOf(notice.versionRef(), isOwn);
-    List<AircraftState> followers = followersOf(corridor, candidates, 0);
-    if (followers.isEmpty() || (isOwn && hasStrayingAircraft(notice.versionRef(), corridor))) {
-      return false;
-    }
-    List<AircraftState> flying = isOwn ? candidates : followers;
-    for (Intrusion intrusion : warning.intrusions()) {
-      if (flying.stream()
-          .anyMatch(each -> !scene.staySeparated(each.id(), intrusion.track(), SEPARATED_FOR_S))) {
-        return false;
-      }
-    }
-    return true;
+    List<AircraftState> followers =
+        followersOf(source.corridorOf(notice.versionRef(), false), foreignAircraft, 0);
+    return !followers.isEmpty()
+        && warning.intrusions().stream()
+            .allMatch(intruder ->
+                followers.stream()
+                    .allMatch(
+                        each -> scene.staySeparated(each.id(), intruder.track(), SEPARATED_FOR_S)));
   }
 
   private List<AircraftState> followersOf(

@@ -49,6 +49,10 @@ public final class DeclaredCorridor {
     }
   }
 
+  boolean hasLegs() {
+    return !legs.isEmpty();
+  }
+
   /** Returns whether a known leg is flown at the given time. */
   boolean isFlownAt(long nowUs) {
     return legs.stream().anyMatch(leg -> leg.startUs() <= nowUs && nowUs <= leg.endUs());

@@ -12,6 +12,12 @@ public sealed interface Answer permits Finding, Answer.Clear, Answer.Unknown {
    *
    * @param isOutage whether the source of the loss has stopped as a whole. Otherwise, the danger
    *     shares its acknowledgement only with those that have lost the same aircraft.
+   * @param isCovered whether another check sounds for this loss if it matters
    */
-  record Unknown(DangerFacts facts, LostContact loss, boolean isOutage) implements Answer {}
+  record Unknown(DangerFacts facts, LostContact loss, boolean isOutage, boolean isCovered)
+      implements Answer {
+    public Unknown(DangerFacts facts, LostContact loss, boolean isOutage) {
+      this(facts, loss, isOutage, false);
+    }
+  }
 }

@@ -46,6 +46,11 @@ public final class AreaFindings implements Check {
       return false;
     }
 
+    /** Returns whether the alerts between pairs cover every aircraft that an area protects. */
+    default boolean isLeftToAlerts(String area) {
+      return false;
+    }
+
     /** Returns whether an intruder is on the ground. */
     default boolean hasLanded(String track) {
       return false;
@@ -57,13 +62,22 @@ public final class AreaFindings implements Check {
     }
   }
 
+  /**
+   * How long an alert's sound covers an entry. A later entry is news, even if the alert is still
+   * open.
+   */
+  private static final long ENCOUNTER_US = 120_000_000;
+
   private final CheckedTraffic traffic;
   private final AreaWatch watch;
   private final Areas areas;
   private final Sightings sightings;
   private final Map<Long, AreaWarning> warnings = new TreeMap<>();
 
-  /** For each aircraft, those with which it has an open alert that has had a sound of its own. */
+  /**
+   * For each aircraft, those with which it has an open alert that has recently had a sound of its
+   * own.
+   */
   private final Map<String, Set<String>> alertedWith = new HashMap<>();
 
   /**
@@ -82,7 +96,10 @@ public final class AreaFindings implements Check {
     this.areas = areas;
     this.sightings = sightings;
     for (Danger each : alerts) {
-      if (each.isOpen() && !each.facts().isQuiet() && each.cause() == null) {
+      if (each.isOpen()
+          && !each.facts().isQuiet()
+          && each.cause() == null
+          && traffic.utcUs() - each.revisedUs() < ENCOUNTER_US) {
         each.trackIds()
             .forEach(id ->
                 alertedWith
@@ -121,6 +138,9 @@ public final class AreaFindings implements Check {
     if (warning != null) {
       DangerFacts facts = factsOf(warning).withNamesOf(danger.facts());
       LostContact loss = warning.lostContact();
+      if (loss != null && danger.facts().isQuiet() && areas.isLeftToAlerts(warning.area())) {
+        return new Answer.Unknown(facts, loss, false, true);
+      }
       return loss == null ? traffic.clear(facts) : traffic.unknown(facts, loss);
     }
     ProtectedArea area = areas.find(danger.warning().area());

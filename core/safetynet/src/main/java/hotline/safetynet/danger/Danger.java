@@ -80,6 +80,15 @@ public record Danger(
     return events.getFirst().atUs();
   }
 
+  /** Returns when the latest revision began. */
+  long revisedUs() {
+    return events.stream()
+        .filter(each -> each.revision() == revision)
+        .findFirst()
+        .orElse(events.getFirst())
+        .atUs();
+  }
+
   public boolean isOpen() {
     return facts.state() != Situation.State.PAST;
   }

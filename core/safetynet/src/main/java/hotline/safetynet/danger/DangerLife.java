@@ -124,16 +124,21 @@ final class DangerLife {
           rationsBySubject.keySet().retainAll(facts.subjects());
         }
       }
-      case Answer.Unknown(DangerFacts last, LostContact loss, boolean isOutage) -> {
+      case Answer.Unknown(
+              DangerFacts last,
+              LostContact loss,
+              boolean isOutage,
+              boolean isCovered) -> {
         setFacts(last.asPast(last.checkNumber(), loss));
         List<Aspect> lost = aspectsOf(loss);
         lastPresentUs.keySet().retainAll(Set.copyOf(lost));
         String detail = isOutage ? "" : "lost-" + loss.tracks() + loss.sinceUs() / 1_000_000;
         for (Aspect each : lost) {
-          if (soundsFor(loss)) {
+          if (soundsFor(loss) && !isCovered) {
             note(each, rationsBySubject.getOrDefault(each.subject(), ""), detail, nowUs);
           } else {
             noteSilently(each, nowUs);
+            unannounced.remove(each);
           }
         }
       }

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param isStrangerLeaving whether the aircraft that is not this party's was landing or moving away
  */
 public record Outlook(@Nullable Threat threat, @Nullable Approach miss, boolean isStrangerLeaving) {
-  static Outlook of(Course course, boolean isStrangerLanding) {
+  static Outlook of(Course course, boolean isStrangerLeaving) {
     Threat worst =
         Stream.of(Threat.IMMINENT_COLLISION, Threat.COLLISION_COURSE, Threat.CLOSE_PASS)
             .filter(each -> course.miss() != null && course.has(each, Course.Stage.UNCONFIRMED))
             .findFirst()
             .orElse(null);
-    return new Outlook(worst, course.miss(), isStrangerLanding || course.areParting());
+    return new Outlook(worst, course.miss(), isStrangerLeaving);
   }
 }

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -27,6 +28,8 @@ public final class PairFindings implements Check {
    * @param isLanding tests whether an aircraft is about to land
    */
   public record Context(boolean soundsAll, ForeignAircraft foreign, Predicate<Track> isLanding) {}
+
+  private static final long SIGHTING_US = 3_000_000;
 
   private final Context context;
   private final Map<Long, Course> courses;
@@ -67,7 +70,10 @@ public final class PairFindings implements Check {
     open.forEach(each -> earlier.put(each.situation().number(), each.facts()));
     traffic.index(
         Stream.concat(
-            all.stream().filter(each -> each.state() != Situation.State.PAST || earlier.containsKey(each.number())).flatMap(each -> Stream.of(each.first(), each.second())),
+            all.stream()
+                .filter(each ->
+                    each.state() != Situation.State.PAST || earlier.containsKey(each.number()))
+                .flatMap(each -> Stream.of(each.first(), each.second())),
             open.stream().flatMap(Danger::trackIds)));
     sightings.follow(
         open.stream().filter(each -> !situations.containsKey(each.situation().number())).toList(),
@@ -113,16 +119,21 @@ public final class PairFindings implements Check {
 
   private @Nullable Outlook outlookOf(Situation pair, List<String> ids) {
     Course course = courses.get(pair.number());
+    Outlook last =
+        Optional.ofNullable(earlier.get(pair.number())).map(DangerFacts::outlook).orElse(null);
+    Track stranger =
+        ids.stream().anyMatch(traffic::isOwn) ? strangersAmong(ids).findAny().orElse(null) : null;
     if (course == null) {
-      DangerFacts last = earlier.get(pair.number());
-      if (strangersAmong(ids).anyMatch(Track::onGround)) {
-        return new Outlook(null, null, true);
-      }
-      return last == null ? null : last.outlook();
+      return stranger != null && stranger.onGround() ? new Outlook(null, null, true) : last;
     }
-    return Outlook.of(
-        course,
-        ids.stream().anyMatch(traffic::isOwn) && strangersAmong(ids).anyMatch(context.isLanding()));
+    if (stranger == null) {
+      return Outlook.of(course, false);
+    }
+    // An extrapolated position does not show that the stranger has passed.
+    boolean isSeen = traffic.nowUs - stranger.placeUs() <= SIGHTING_US;
+    boolean isMovingAway =
+        course.areParting() && (isSeen || (last != null && last.isStrangerLeaving()));
+    return Outlook.of(course, isMovingAway || context.isLanding().test(stranger));
   }
 
   private Stream<Track> strangersAmong(List<String> ids) {

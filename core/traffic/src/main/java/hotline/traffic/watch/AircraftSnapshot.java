@@ -86,7 +86,9 @@ record AircraftSnapshot(
 
   /** Returns a copy with the given declared path. */
   AircraftSnapshot withDeclaredPath(@Nullable DeclaredPathSamples by) {
-if (by == null && declaredPath == null) { return this; }
+    if (by == null && declaredPath == null) {
+      return this;
+    }
     return new AircraftSnapshot(
         latDegrees,
         lngDegrees,

@@ -55,15 +55,17 @@ final class AlertedPairs {
       }
     }
     List<int[]> pairs = new ArrayList<>(candidates.indexPairs());
-    pairs.forEach(
-        each -> missing.remove(keyOf(each[0], each[1], readings.size())));
-    missing.forEach(each -> pairs.add(new int[] {(int) (each / readings.size()), (int) (each % readings.size())}));
+    pairs.forEach(each -> missing.remove(keyOf(each[0], each[1], readings.size())));
+    missing.forEach(each ->
+        pairs.add(new int[] {(int) (each / readings.size()), (int) (each % readings.size())}));
     return new CandidatePairFinder.CandidatePairs(pairs, candidates.isComplete());
   }
 
-  private static long keyOf(int one, int other, long count) { return Math.min(one, other) * count + Math.max(one, other); }
+  private static long keyOf(int one, int other, long count) {
+    return Math.min(one, other) * count + Math.max(one, other);
+  }
 
-/** Transfers the situations of a track that has merged into another, or ends the duplicates. */
+  /** Transfers the situations of a track that has merged into another, or ends the duplicates. */
   static void followMergedTracks(List<Track> tracks, Map<TrackIdPair, OpenSituation> situations) {
     if (situations.isEmpty()) {
       return;

@@ -25,14 +25,23 @@ record ComparedPair(
 
   /**
    * Returns the ways in which the pair may move. If a height is unknown, they stay at one level.
+   * Only this party's declarations count, so that another party cannot cause a threat.
    */
-  List<RelativePath> paths() {
-    return RelativePath.of(
-        one,
-        other,
-        basis == HeightBasis.UNKNOWN
-            ? new RelativeMotion(motion.xM(), motion.yM(), motion.vxM(), motion.vyM(), 0, 0)
-            : motion);
+  List<RelativePath> paths(boolean isFirstOwn, boolean isSecondOwn) {
+    if (basis == HeightBasis.UNKNOWN) {
+      return RelativePath.of(
+          one,
+          other,
+          new RelativeMotion(motion.xM(), motion.yM(), motion.vxM(), motion.vyM(), 0, 0));
+    }
+    List<RelativePath> paths = RelativePath.of(one, other, motion);
+    // Two of our aircraft may follow one path, which the straight flight of either would cross.
+    AircraftSnapshot own = isFirstOwn ? one : other;
+    DeclaredPathSamples declared = own.declaredPath();
+    if (isFirstOwn != isSecondOwn && declared != null) {
+      paths.add(RelativePath.declared(own, declared, isFirstOwn ? other : one));
+    }
+    return paths;
   }
 
   /** Returns how far the pair may be from these states, including the margin between two datums. */

@@ -33,7 +33,9 @@ public record Course(
 
   /** How far a threat has developed, in ascending order. */
   public enum Stage {
-    /** The course misses the threat's distances, but not clearly. */
+    /**
+     * The course has recently led within the threat's distances, and does not miss them clearly.
+     */
     NEAR,
     /** The course leads within the distances, but not yet within the threat's time. */
     FORESEEN,

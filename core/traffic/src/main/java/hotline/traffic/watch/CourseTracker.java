@@ -24,18 +24,25 @@ final class CourseTracker {
   private static final double URGENT_S = 40;
 
   /**
-   * How far ahead a turn, a climb or a descent is a threat. Most end sooner than a straight leg
-   * does.
+   * How long a near miss of the limits keeps a threat, so that it does not come and go at a
+   * threshold.
    */
-  private static final double MANOEUVRE_HORIZON_S = 75;
+  private static final long NEAR_HOLD_US = 30_000_000;
+
+  /**
+   * The error of a predicted miss as a share of the present distance. It matters only for the
+   * smallest limits.
+   */
+  private static final double AIM_ERROR_SHARE = 0.05;
 
   /** The least rate at which the distance increases if the aircraft are parting. This is 20 kt. */
   private static final double PARTING_MPS = 10;
 
   private static final List<Threat> THREATS = List.of(Threat.values());
 
-private final Map<Threat, Stage> stages = new EnumMap<>(Threat.class);
+  private final Map<Threat, Stage> stages = new EnumMap<>(Threat.class);
   private final Map<Threat, Long> metSinceUs = new EnumMap<>(Threat.class);
+  private final Map<Threat, Long> lastForeseenUs = new EnumMap<>(Threat.class);
   private long updateUs = Long.MIN_VALUE;
   private @Nullable Approach miss;
   private boolean areParting;
@@ -60,40 +67,61 @@ private final Map<Threat, Stage> stages = new EnumMap<>(Threat.class);
     areParting &= motion.horizontalM(1) - motion.horizontalM(0) > PARTING_MPS;
     double firstS = Double.POSITIVE_INFINITY;
     for (RelativePath path : paths) {
-      for (Threat threat : THREATS) {
-        ThreatLimits limits = ThreatLimits.of(threat, involvesOwn);
-        // An uncertain position must not hide a threat, but cannot show that a collision is
-        // imminent.
-        double errorM = threat.compareTo(Threat.IMMINENT_COLLISION) < 0 ? error.metres() : 0;
-        if (path.entryS(limits.clearM() + errorM, limits.clearFt() + error.feet()) > FORESIGHT_S) {
-          // Each threat lies within the previous one.
-          break;
-        }
-        if (limits.isClosing(motion, 0.5)) {
-          double entryS =
-              limits.isClosing(motion, 1)
-                  ? path.entryS(limits.metres() + errorM, limits.feet() + error.feet())
-                  : Double.POSITIVE_INFINITY;
-          Stage stage =
-              entryS <= horizonS(path, limits, error)
-                  ? confirm(threat, entryS)
-                  : entryS <= FORESIGHT_S ? Stage.FORESEEN : Stage.NEAR;
-          stages.merge(threat, stage, BinaryOperator.maxBy(Comparator.<Stage>naturalOrder()));
-          if (stage.compareTo(Stage.UNCONFIRMED) >= 0) {
-            firstS = Math.min(firstS, entryS);
-            noteMiss(path.closest(nowUs));
-          }
+      ThreatLimits widest = ThreatLimits.of(Threat.CLOSE_PASS, involvesOwn);
+      if (path.entryS(widest.clearM() + error.metres(), widest.clearFt() + error.feet())
+          <= FORESIGHT_S) {
+        for (Threat threat : THREATS) {
+          firstS =
+              Math.min(
+                  firstS, judge(threat, ThreatLimits.of(threat, involvesOwn), path, motion, error));
         }
       }
     }
     return firstS;
   }
 
-  private static double horizonS(RelativePath path, ThreatLimits limits, Uncertainty error) {
-    boolean isAtOneLevel = path.legs().getFirst().vertical(0) < limits.feet() + error.feet();
-    return path.isStraight() && isAtOneLevel
-        ? limits.seconds()
-        : Math.min(limits.seconds(), MANOEUVRE_HORIZON_S);
+  /**
+   * Notes the stage of a threat on one path, and returns the seconds until it begins if it meets
+   * all limits.
+   */
+  private double judge(
+      Threat threat,
+      ThreatLimits limits,
+      RelativePath path,
+      RelativeMotion motion,
+      Uncertainty error) {
+    double errorM =
+        switch (threat) {
+          case CLOSE_PASS, COLLISION_COURSE, FAST_COLLISION_COURSE -> error.metres();
+          // An uncertain position has sounded already, and cannot show that a collision is
+          // imminent.
+          case IMMINENT_COLLISION, FAST_IMMINENT_COLLISION -> 0;
+          case FORMATION_COLLISION -> error.metres() + AIM_ERROR_SHARE * motion.horizontalM(0);
+        };
+    double entryS =
+        limits.isClosing(motion, 1)
+            ? path.entryS(limits.metres() + errorM, limits.feet() + error.feet())
+            : Double.POSITIVE_INFINITY;
+    if (entryS <= FORESIGHT_S) {
+      lastForeseenUs.put(threat, updateUs);
+      boolean isAtOneLevel = motion.vertical(0) < limits.feet() + error.feet();
+      if (entryS <= Math.min(limits.seconds(), path.horizonS())
+          && (isAtOneLevel || entryS <= RelativePath.MANOEUVRE_HORIZON_S)) {
+        raise(threat, confirm(threat, entryS));
+        noteMiss(path.closest(updateUs));
+        return entryS;
+      }
+      raise(threat, Stage.FORESEEN);
+    } else if (lastForeseenUs.getOrDefault(threat, Long.MIN_VALUE) >= updateUs - NEAR_HOLD_US
+        && limits.isClosing(motion, 0.5)
+        && path.entryS(limits.clearM() + errorM, limits.clearFt() + error.feet()) <= FORESIGHT_S) {
+      raise(threat, Stage.NEAR);
+    }
+    return Double.POSITIVE_INFINITY;
+  }
+
+  private void raise(Threat threat, Stage stage) {
+    stages.merge(threat, stage, BinaryOperator.maxBy(Comparator.<Stage>naturalOrder()));
   }
 
   private Stage confirm(Threat threat, double entryS) {

@@ -26,6 +26,14 @@ import java.util.function.Predicate;
 final class FormationTracker {
   private static final double SLOW_CLOSURE_MAX_MPS = 50 / AircraftLimits.KNOTS_PER_MPS;
 
+  /**
+   * Members close fast vertically from 3,000 ft/min, unless they are so near that one merely
+   * follows the other's pull-up.
+   */
+  private static final double SLOW_CLOSURE_MAX_FPS = 50;
+
+  private static final double STACK_HEIGHT_FT = 500;
+
   /** How long the motion of a new pair is averaged, to tell a formation from an encounter. */
   private static final long PROBATION_US = 10_000_000;
 
@@ -221,7 +229,10 @@ final class FormationTracker {
     }
     TrackIdPair pair = TrackIdPair.of(one.track().mainId(), other.track().mainId());
     if (areMembers(pair)) {
-      return closureMps(motionOf(one, other, datumMarginFt)) < SLOW_CLOSURE_MAX_MPS;
+      RelativeMotion motion = motionOf(one, other, datumMarginFt);
+      return closureMps(motion) < SLOW_CLOSURE_MAX_MPS
+          && (motion.vertical(0) < STACK_HEIGHT_FT
+              || motion.vertical(0) - motion.vertical(1) < SLOW_CLOSURE_MAX_FPS);
     }
     Link link = links.get(pair);
     if (involvesOwn || link == null || !link.wasGrouped || !link.hasAlwaysFlownTogether()) {

@@ -372,7 +372,7 @@ public final class LiveWatch {
           if (formationTracker.isSilent(one, other, isOneOwn || isOtherOwn, datumMarginFt)) {
             closeIfPast(TrackIdPair.of(one.track().mainId(), other.track().mainId()));
           } else if (!one.isSamePointAs(other, isOneOwn || isOtherOwn)) {
-            checkPair(one, other, isOneOwn && isOtherOwn, isOneOwn || isOtherOwn, nowUs);
+            checkPair(one, other, isOneOwn, isOtherOwn, nowUs);
           }
         }
       }
@@ -391,7 +391,8 @@ public final class LiveWatch {
   }
 
   private void checkPair(
-      Reading first, Reading second, boolean sameParty, boolean involvesOwn, long nowUs) {
+      Reading first, Reading second, boolean isFirstOwn, boolean isSecondOwn, long nowUs) {
+    boolean involvesOwn = isFirstOwn || isSecondOwn;
     TrackIdPair aircraft = TrackIdPair.of(first.track().mainId(), second.track().mainId());
     OpenSituation known = openSituations.get(aircraft);
     var pair = ComparedPair.of(first, second);
@@ -400,14 +401,20 @@ public final class LiveWatch {
     double threatS =
         checksCourses
             ? course.observe(
-                pair.paths(), pair.uncertainty(wasRaised, datumMarginFt, nowUs), involvesOwn, nowUs)
+                pair.paths(isFirstOwn, isSecondOwn),
+                pair.uncertainty(wasRaised, datumMarginFt, nowUs),
+                involvesOwn,
+                nowUs)
             : Double.POSITIVE_INFINITY;
     if (known != null && known.hasInfringedAt(nowUs)) {
       return;
     }
     Optional<Prediction> predicted =
         minimaCheck.predict(
-            pair, sameParty, known != null && wasRaised && known.hasEverInfringed(), nowUs);
+            pair,
+            isFirstOwn && isSecondOwn,
+            known != null && wasRaised && known.hasEverInfringed(),
+            nowUs);
     boolean lost = minimaCheck.isLost(pair);
     boolean wasLost = known != null && known.state == Situation.State.CURRENT;
     if (!lost && known != null && wasLost && known.awaitsReportOf(first, second)) {

@@ -11,21 +11,44 @@ import java.util.stream.IntStream;
 /**
  * One way in which an aircraft may move relative to another. It consists of short legs while either
  * aircraft turns, and of one endless straight leg after them.
+ *
+ * @param horizonS how far ahead this path can be a threat. A manoeuvre ends sooner than a straight
+ *     leg does.
  */
-record RelativePath(List<RelativeMotion> legs) {
-  private static final int LEG_S = 5;
+record RelativePath(List<RelativeMotion> legs, double horizonS) {
+  private static final int LEG_S = DeclaredWay.SAMPLE_INTERVAL_S;
+
+  static final double MANOEUVRE_HORIZON_S = 75;
+
+  /** The horizon of a level-off at the other aircraft's height, of which there is no sign yet. */
+  private static final double LEVEL_OFF_HORIZON_S = 45;
 
   /** The number of legs for which a turn is assumed to continue. */
-  private static final int TURN_LEGS = 4;
+  private static final int TURN_LEGS = 20 / LEG_S;
 
   private static final double TURN_MIN_RADIANS_PER_S = Math.toRadians(0.5);
 
   /**
-   * Returns the straight path of two states, followed by those on which a present turn continues.
+   * Returns the straight path of two states, followed by those on which a climb or descent ends at
+   * the other aircraft's height, or a present turn continues.
    */
   static List<RelativePath> of(
       AircraftSnapshot one, AircraftSnapshot other, RelativeMotion motion) {
-    List<RelativePath> paths = new ArrayList<>(List.of(new RelativePath(List.of(motion))));
+    List<RelativePath> paths =
+        new ArrayList<>(List.of(new RelativePath(List.of(motion), CourseTracker.FORESIGHT_S)));
+    double passS = motion.nearest(0, CourseTracker.FORESIGHT_S);
+    double levelS = -motion.above() / motion.climb();
+    if (levelS > 0 && levelS < passS) {
+      var levelling =
+          new RelativeMotion(
+              motion.xM(),
+              motion.yM(),
+              motion.vxM(),
+              motion.vyM(),
+              motion.above(),
+              -motion.above() / passS);
+      paths.add(new RelativePath(List.of(levelling), LEVEL_OFF_HORIZON_S));
+    }
     if (isTurning(one)) {
       paths.add(turning(one, one.turnRadiansPerS(), other, 0, motion));
     }
@@ -38,7 +61,29 @@ record RelativePath(List<RelativeMotion> legs) {
     return paths;
   }
 
-  private static boolean isTurning(AircraftSnapshot state) {
+  /**
+   * Returns the path of an aircraft that follows its declaration, relative to one that flies
+   * straight.
+   */
+  static RelativePath declared(
+      AircraftSnapshot own, DeclaredPathSamples path, AircraftSnapshot other) {
+    double[] apart = own.horizontalOffsetFrom(other);
+    List<RelativeMotion> legs = new ArrayList<>();
+    for (int leg = 0; leg < path.eastM().length - 1; leg++) {
+      legs.add(
+          new RelativeMotion(
+              apart[0] + path.eastM()[leg] - leg * LEG_S * other.eastMps(),
+              apart[1] + path.northM()[leg] - leg * LEG_S * other.northMps(),
+              (path.eastM()[leg + 1] - path.eastM()[leg]) / LEG_S - other.eastMps(),
+              (path.northM()[leg + 1] - path.northM()[leg]) / LEG_S - other.northMps(),
+              path.heightFt()[leg] - other.heightFt() - leg * LEG_S * other.filteredClimbFps(),
+              (path.heightFt()[leg + 1] - path.heightFt()[leg]) / LEG_S
+                  - other.filteredClimbFps()));
+    }
+    return new RelativePath(legs, MANOEUVRE_HORIZON_S);
+  }
+
+  static boolean isTurning(AircraftSnapshot state) {
     return Math.abs(state.turnRadiansPerS()) >= TURN_MIN_RADIANS_PER_S;
   }
 
@@ -70,11 +115,7 @@ record RelativePath(List<RelativeMotion> legs) {
       eastM += LEG_S * eastMps;
       northM += LEG_S * northMps;
     }
-    return new RelativePath(legs);
-  }
-
-  boolean isStraight() {
-    return legs.size() == 1;
+    return new RelativePath(legs, MANOEUVRE_HORIZON_S);
   }
 
   /**

@@ -58,8 +58,8 @@ public final class Scene {
   private final PathGenerator possiblePaths;
   private final Formations formations;
 
-/** The result of {@link #possibleStates}, which several checks need. It is computed on demand. */
-private volatile @Nullable List<AircraftState> possibleStates;
+  /** The result of {@link #possibleStates}, which several checks need. It is computed on demand. */
+  private volatile @Nullable List<AircraftState> possibleStates;
 
   /**
    * Creates a scene. {@code trackIds} and {@code snapshots} correspond by index, and no area may
@@ -128,11 +128,14 @@ private volatile @Nullable List<AircraftState> possibleStates;
    */
   public List<AircraftState> possibleStates() {
     List<AircraftState> all = possibleStates;
-if (all == null) {
- all = states.select(_ -> true).stream().map(each -> each.state().toAircraftState(each.id())).toList();
- possibleStates = all;
-}
-return all;
+    if (all == null) {
+      all =
+          states.select(_ -> true).stream()
+              .map(each -> each.state().toAircraftState(each.id()))
+              .toList();
+      possibleStates = all;
+    }
+    return all;
   }
 
   /**
@@ -163,6 +166,12 @@ return all;
   /** Returns whether an aircraft is watched with a height, at a position that is not doubtful. */
   public boolean isReliablyChecked(String id) {
     return findAircraft(id) != null && !isDoubtful(id) && !states.hasNoHeight(id);
+  }
+
+  /** Returns whether an aircraft has been turning during the last ten seconds. */
+  public boolean isTurning(String id) {
+    AircraftSnapshot found = findAircraft(id);
+    return found != null && RelativePath.isTurning(found);
   }
 
   /** Returns whether an aircraft, or another of its formation, reports a resolution advisory. */

@@ -33,9 +33,9 @@ record ThreatLimits(
       case CLOSE_PASS -> new ThreatLimits(1.5 * NM, 800, HORIZON_S, 1.8 * NM, 900, 0, 0);
       case COLLISION_COURSE -> new ThreatLimits(NM, 500, courseS, 1.5 * NM, 700, 0, 0);
       case FAST_COLLISION_COURSE -> new ThreatLimits(NM, 500, courseS, 1.5 * NM, 700, 26, 25);
-      case IMMINENT_COLLISION -> new ThreatLimits(0.15 * NM, 200, 30, 0.3 * NM, 400, 0, 0);
-      case FAST_IMMINENT_COLLISION -> new ThreatLimits(0.15 * NM, 200, 30, 0.3 * NM, 400, 10, 10);
-      case FORMATION_COLLISION -> new ThreatLimits(152, 200, 30, 0.3 * NM, 400, 26, 84);
+      case IMMINENT_COLLISION -> new ThreatLimits(0.15 * NM, 300, 30, 0.3 * NM, 400, 0, 0);
+      case FAST_IMMINENT_COLLISION -> new ThreatLimits(0.15 * NM, 300, 30, 0.3 * NM, 400, 10, 10);
+      case FORMATION_COLLISION -> new ThreatLimits(152, 200, 30, 0.3 * NM, 400, 26, 50);
     };
   }
 

@@ -1,6 +1,5 @@
 package hotline.demo.chapter;
 
-import hotline.node.service.notice.VolumeRequests;
 import hotline.api.Reply;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;
@@ -18,6 +17,7 @@ import hotline.demo.stage.SwissHours;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.planning.FlightPathConverter;
 import hotline.line.terms.TermsDefaults;
+import hotline.node.service.notice.VolumeRequests;
 import hotline.traffic.RecordedTrack;
 import java.time.Duration;
 import java.time.Instant;

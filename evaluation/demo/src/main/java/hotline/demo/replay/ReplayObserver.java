@@ -51,7 +51,7 @@ final class ReplayObserver {
   private final Set<String> namedIds = new HashSet<>();
 
   private Set<String> listedKeys = Set.of();
-private Set<String> trackIds = Set.of();
+  private Set<String> trackIds = Set.of();
   private TrafficPicture picture = TrafficPicture.EMPTY;
   private double nowS;
   private long trackCount;
@@ -69,12 +69,16 @@ private Set<String> trackIds = Set.of();
         net.unreliable().affected().stream().map(UnreliableTracks.Affected::id).toList());
     Set<String> silent = new HashSet<>();
     List<TodoItem> items = list.update(net, warnings);
-for (TodoItem item : items) {
-      // The loss of our aircraft adds nothing to the lost contact or the fault whose sound it shares.
-boolean sharesSound = item.state() == TodoItem.State.UNSEEN && item.facts().cause() != null && !(item.subject() instanceof StripViews.AircraftDanger);
-if (item.sounds() || (sharesSound && !listedKeys.contains(item.key()))) {
-  report.sounds().add(describeSound(item, net));
-}
+    for (TodoItem item : items) {
+      // The loss of our aircraft adds nothing to the lost contact or the fault whose sound it
+      // shares.
+      boolean sharesSound =
+          item.state() == TodoItem.State.UNSEEN
+              && item.facts().cause() != null
+              && !(item.subject() instanceof StripViews.AircraftDanger);
+      if (item.sounds() || (sharesSound && !listedKeys.contains(item.key()))) {
+        report.sounds().add(describeSound(item, net));
+      }
       for (TodoItem part : item.parts()) {
         if (part.subject() instanceof TrafficViews.Alert alert
             && alert.state() != AlertState.PAST
@@ -90,7 +94,7 @@ if (item.sounds() || (sharesSound && !listedKeys.contains(item.key()))) {
       }
     }
     listedKeys = items.stream().map(TodoItem::key).collect(Collectors.toSet());
-closePeriods(openSilent, silent, 0, report.silent());
+    closePeriods(openSilent, silent, 0, report.silent());
     observeTracks(net.unreliable().doubtful());
   }
 

@@ -58,7 +58,8 @@ class DangerFloodTest {
                 && alert.first().id().equals("a10001");
     Predicate<TodoItem> isGhostly =
         isReal.negate().and(item -> item.isDanger() || item.kind() == ItemKind.UNRELIABLE_TRAFFIC);
-    try (var sky = sky(all, Map.of("alerts", Map.of("sound", "all")))) { List<Integer> sounds = new ArrayList<>();
+    try (var sky = sky(all, Map.of("alerts", Map.of("sound", "all")))) {
+      List<Integer> sounds = new ArrayList<>();
       for (int second = 15; second < 200; second += 5) {
         sounds.addAll(sky.soundsUntil(second, isGhostly));
         if (second < 110) {

@@ -4,7 +4,6 @@ import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.node.service.notice.VolumeRequests;
 import hotline.airspace.FlightPath;
 import hotline.api.alarm.PagingTopic;
 import hotline.api.query.LineApi;
@@ -21,6 +20,7 @@ import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
 import hotline.node.scenario.PlannerFixture;
 import hotline.node.scenario.TwoNodes;
+import hotline.node.service.notice.VolumeRequests;
 import hotline.testkit.LongTest;
 import hotline.testkit.ProjectRoot;
 import hotline.traffic.RecordedTrack;
