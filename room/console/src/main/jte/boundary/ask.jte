@@ -5,6 +5,7 @@
 @param String about
 <main class="page" id="main">
   @for(var draft : page.api().boundaries().questionDrafts(about))
+    !{hotline.console.traffic.OwnershipAnswers.onDrafted(page, about, draft.text());}
     !{var form = page.form(MessageRequest.Send.class).withId("ask-" + draft.to());}
     @template.part.pane("qa-" + draft.to(), page.text("question.to", Format.party(draft.to())), body = @`
       @template.part.form(form, kind = draft.kind().word(), body = @`

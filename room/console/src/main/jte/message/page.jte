@@ -13,10 +13,11 @@
 !{boolean keepOut = message.understood().keepOut() != null;}
 !{var flights = named.isEmpty() && !keepOut ? IfRecordOpen.queryOrEmptyList(() -> page.upcomingNotices().filter(FlightViews.Notice::own).limit(12).toList()) : named;}
 <main class="page two message" id="main">
-  <section class="stopbox wide ${priority}" id="stopbox" data-live aria-labelledby="sh">
+  <section class="stopbox wide ${priority}" id="stopbox" data-live aria-labelledby="sh" data-outcome="${text.outcome()}">
     <span class="oct">${AlarmShapes.renderShape(priority)}</span>
     <div class="stack">
       <h2 class="headline" id="sh">${text.headline()}</h2>
+      @template.message.refusal(page, text)
       <p>@template.message.state(page, text)</p>
     </div>
     @if(!text.isForOthers())<div class="timer">@template.message.timer(page, text.timerInstant())<b>${text.timerLabel()}</b></div>@endif

@@ -6,6 +6,7 @@
 @import hotline.console.message.MessageText
 @import hotline.console.page.Format
 @import hotline.console.search.SearchResults
+@import hotline.console.traffic.TrafficText
 @param hotline.console.page.PageContext page
 !{var found = SearchResults.of(page);}
 <main class="page" id="main">
@@ -20,6 +21,19 @@
       ${page.text("search.hint")}
     </p>
   @endif
+  @template.search.section(page, "aircraft", found.aircraft().size(), rows = @`
+    @for(var track : found.aircraft())
+      <li>
+        <div>
+          <b>${Format.isolateValue(TrafficText.displayName(track))}</b> <span class="soft">${Format.isolateValue(track.id())}</span>
+          <p class="soft">${track.onGround() ? page.text("traffic.flight-state.on-ground") : TrafficText.formatLevel(track)} · ${TrafficText.describePlace(page, track)}</p>
+        </div>
+        @if(track.latNanodegrees() != null && !track.onGround())
+          <a class="btn" href="/?view=map&amp;select=${TrafficText.selectionKey(track.id())}">${page.text("search.on-map")}</a>
+        @endif
+      </li>
+    @endfor
+  `)
   @template.search.section(page, "conflicts", found.conflicts().size(), rows = @`
     @for(var conflict : found.conflicts())
       !{var text = new ConflictText(page, conflict);}

@@ -10,15 +10,18 @@
 @import hotline.api.request.Right
 @param hotline.console.page.PageContext page
 @param TodoList list
-@param TodoItem item
-@param boolean card = true
+@param hotline.console.todo.Card entry
+@param boolean card
+@param String pin
+!{TodoItem item = entry.item();}
 !{boolean overdue = item.isAlarm() && new MessageText(page, item.incomingMessage()).isOverdue();}
-!{String priority = AlarmShapes.priorityOf(item.severity());}
+!{String priority = entry.priority();}
 !{String selection = ItemCard.selectionKey(item);}
 !{boolean several = item.kind() == ItemKind.CONFLICT_BATCH || (item.flood() != null && !item.flood().own());}
 !{boolean brief = !card && ItemCard.fitsOneLine(item);}
-<li class="item ${priority}${brief ? " brief" : ""}" data-state="${item.state().name().toLowerCase(java.util.Locale.ROOT)}"
-    data-key="${item.key()}" data-late="${overdue}" data-select="${selection}" data-aircraft="${item.sounds() && !ItemCard.tracksOf(item).isEmpty() ? ItemCard.tracksOf(item) : null}">
+<li class="item ${priority}${brief ? " brief" : ""}" data-state="${entry.state().name().toLowerCase(java.util.Locale.ROOT)}"
+    data-key="${item.key()}" data-late="${overdue}" data-select="${selection}" data-aircraft="${item.sounds() && !ItemCard.tracksOf(item).isEmpty() ? ItemCard.tracksOf(item) : null}"
+    data-id="${item.id()}" data-pin="${pin.isEmpty() ? null : pin}" data-encounter="${entry.isOpenAlert()}" data-advises="${entry.advisesOurAircraft() || item.kind() == ItemKind.PILOT_INSTRUCTION}">
   @if(item.isConflict())
     <span class="shape conflict">${AlarmShapes.renderShape("p2")}</span>
     <h3><a href="/?view=map&amp;select=${selection}" data-select="${selection}">${ItemCard.title(page, item)}</a></h3>
@@ -37,15 +40,17 @@
     @if(!card && item.isConflict())
       <p>${ItemCard.conflictSummary(page, item)}</p>
     @else
-      @if(!brief)${list.renderBody(page, item)}@endif
+      @if(!brief)${list.renderBody(page, item)}${entry.renderJoined(page)}@endif
       @if(item.isAlarm())
         @template.todo.acceptAlarm(page, item)
-      @elseif(item.canBeAcknowledged() && page.visitor().hasRight(Right.URGENT))
-        !{var form = Form.forAction(page, "/act/todo/accept").withFields("item");}
+      @elseif(entry.canBeAcknowledged() && page.visitor().hasRight(Right.URGENT))
+        !{var form = Form.forAction(page, "/act/todo/accept").withFields("item", "joined");}
         @template.part.form(form, css = "accept", body = @`
+          @if(!entry.joinedKeys().isEmpty())@template.part.hidden(form, "joined", entry.joinedKeys())@endif
           @template.part.button(form, "item", item.key(), label = @`${page.text(several ? "todo.flood.accept" : item.isRing() ? "call.silence" : "todo.seen")} <kbd>F2</kbd>`)
         `)
       @endif
     @endif
   </div>
+  @if(card || entry.isOpenAlert())<button class="unfold" type="button" aria-label="${page.text("todo.unfold")}"></button>@endif
 </li>

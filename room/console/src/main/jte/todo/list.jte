@@ -1,4 +1,5 @@
 <%-- The part of the list that the node computes. The stream sends it to open pages at every change. --%>
+@import hotline.api.alarm.TodoSection
 @import hotline.console.todo.TodoList
 @import hotline.console.todo.TodoLayout
 @param hotline.console.page.PageContext page
@@ -8,7 +9,11 @@
      data-made="${page.now().toString()}">
   @template.profile.note(page)
   @if(list.attentionCount() == 0)@template.todo.calm(page, list)@endif
-  @for(var section : layout.sections())@template.todo.section(page, list, section)@endfor
+  @for(var section : layout.sections())@if(section.kind() == TodoSection.ACT_NOW)@template.todo.section(page, list, layout, section)@endif@endfor
+  <%-- The key removes a call as soon as the stream brings a new danger. --%>
+  !{String clearKey = "clear-" + list.dangersVersion();}
+  <div class="clear-calls" data-key="${clearKey}" data-advice="${clearKey}" data-kept="${list.adviceMode() == hotline.console.todo.AdviceMode.KEPT}">${list.renderClearOfTraffic(page)}</div>
+  @for(var section : layout.sections())@if(section.kind() != TodoSection.ACT_NOW)@template.todo.section(page, list, layout, section)@endif@endfor
   @if(layout.omitted() > 0)
     <a class="btn more" href="/todo">${page.text("todo.more", layout.omitted())}</a>
   @endif

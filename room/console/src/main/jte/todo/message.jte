@@ -9,7 +9,8 @@
 !{var message = text.message();}
 !{var warning = text.trafficWarning();}
 !{boolean answerable = text.canBeAnswered() && (text.kind().raisesAlarm() || message.replyBy() != null);}
-<p>@template.message.state(page, text, brief = true)</p>
+@template.message.refusal(page, text)
+<p data-outcome="${text.outcome()}">@template.message.state(page, text, brief = true)</p>
 @if(warning != null)
   @template.traffic.warning(page, message, warning)
 @elseif(message.understood().keepOut() != null)

@@ -1,6 +1,9 @@
 <%-- An area proximity warning: the first aircraft involved, and where to see the rest. --%>
 @import hotline.api.view.traffic.AlertState
 @import hotline.api.view.traffic.ProximityViews
+@import hotline.console.page.Format
+@import hotline.console.traffic.ProximityText
+@import hotline.console.traffic.TrafficText
 @param hotline.console.page.PageContext page
 @param ProximityViews.Warning warning
 @if(warning.contactLost() != null)<p><b>${page.text("todo.contact-lost.why")}</b></p>@endif
@@ -17,6 +20,9 @@
 @if(warning.keepOut())
   <a href="/?view=map&amp;select=message:${warning.entity()}" data-select="message:${warning.entity()}">${page.text("todo.show-on-map")}</a>
 @elseif(warning.own() && warning.line() == null &&  warning.state() != AlertState.PAST)
-  <a class="btn big" href="/notices/${warning.entity()}#nc">${page.text("proximity.identify")}</a>
+  @for(var intruder : warning.aircraft().stream().limit(2).toList())
+    !{String name = TrafficText.displayName(intruder.aircraft());}
+    <a class="btn big" href="${ProximityText.identifyUrl(warning, intruder.aircraft())}">${page.text("proximity.identify")}@if(warning.aircraftCount() > 1) ${Format.isolateValue(name)}@endif</a>
+  @endfor
 @endif
 <a href="/traffic#tp">${page.text("todo.details")}</a>

@@ -4,6 +4,7 @@
 @import hotline.api.alarm.TodoSection
 @param hotline.console.page.PageContext page
 @param hotline.console.todo.TodoList list
+@param hotline.console.todo.TodoLayout layout
 @param hotline.console.todo.TodoLayout.Section section
 !{var kind = section.kind();}
 !{boolean cards = kind == TodoSection.ACT_NOW;}
@@ -14,10 +15,16 @@
     @else
       ${page.word("todo.section", kind)}
     @endif
-    @if(!cards)<span>${section.size()}</span>@endif
+    <span>${section.size()}</span>
   </h2>
   <ol class="${cards ? "todo-cards" : "todo-rows"}">
-    @for(var item : section.items())${hotline.console.todo.ItemCard.render(page, list, item, cards)}@endfor
+    @for(var card : section.cards())${hotline.console.todo.ItemCard.render(page, list, card, cards, layout.pinOf(card))}@endfor
+    @if(section.countedAlerts() > 0)
+      <li class="item p4 counted" data-key="silent-alerts">
+        <span class="shape">${AlarmShapes.renderShape("p4")}</span>
+        <h3><a href="/traffic#ta">${page.text("todo.traffic.silent", section.countedAlerts())}</a></h3>
+      </li>
+    @endif
     @if(section.countedConflicts() > 0)
       <li class="item p4 counted" data-key="counted">
         <span class="shape">${AlarmShapes.renderShape("p4")}</span>

@@ -20,12 +20,11 @@
 <div class="whole" data-key="advice" data-advice="${alert.number()}" data-kept="${advice == AdviceMode.KEPT}">
   @if(advice == AdviceMode.INCLUDED)${hotline.console.todo.ItemCard.advice(page, alerts)}@endif
 </div>
-<dl class="facts whole">
+<dl class="facts whole secondary">
   @if(live)@template.part.fact(page.text("field.level"), TrafficText.levelsOf(alert))@endif
-  @if(nearest != null)
-    @template.part.fact(page.text("field.closest"), TrafficText.formatSeparation(nearest, nearest.closestMm(), nearest.closestFt()))
+  @if(nearest != null && alerts.stream().noneMatch(each -> live && each.closestApproach() != null))
+    @template.part.fact(page.text("field.closest.past"), TrafficText.formatSeparation(nearest, nearest.closestMm(), nearest.closestFt()))
   @endif
-  @if(warned != null)@template.part.fact(page.text("field.warned"), page.time(warned))@endif
 </dl>
 @if(live && warned == null && page.offers(Right.RESPOND))
   !{var form = page.form(AlertRequest.Warn.class, alert.number());}

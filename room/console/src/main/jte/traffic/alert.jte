@@ -36,7 +36,7 @@
     <p><a class="btn" href="/?view=map&amp;select=alert:${alert.number()}">${page.text("search.on-map")}</a></p>
   `, aside = page.text("traffic.as-of", detail.at()))
   <div id="al-advice" data-live>
-    @if(alert.state() != hotline.api.view.traffic.AlertState.PAST && !detail.adviceOff())
+    @if(alert.state() != hotline.api.view.traffic.AlertState.PAST && !detail.adviceOff() && !hotline.console.traffic.AfterThePass.areMovingApart(detail))
       @template.part.table("ala", page.text("traffic.advice"), page.textColumns("traffic.advice.columns"), rows = @`
         @for(var advice : AlertAdvice.ordered(detail))
           !{var aircraft = AlertAdvice.aircraftOf(alert, advice);}

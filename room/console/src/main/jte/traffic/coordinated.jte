@@ -8,8 +8,16 @@
 @param gg.jte.Content facts = null
 !{var alert = detail.alert();}
 !{var doubtful = AlertAdvice.doubtfulAircraft(alert);}
-!{var coordinated = AlertAdvice.coordinated(detail);}
+!{boolean passed = hotline.console.traffic.AfterThePass.areMovingApart(detail);}
+!{var coordinated = AlertAdvice.coordinated(detail).stream().filter(each -> !passed).toList();}
 !{var theirs = coordinated.stream().filter(each -> AlertAdvice.isForOtherSide(alert, each)).toList();}
+@if(passed)
+  <p class="advice"><b>${page.text("traffic.advice.passed")}</b></p>
+  @for(var each : AlertAdvice.coordinated(detail).stream().filter(one -> !AlertAdvice.isForOtherSide(alert, one)).toList())
+    @if(each.withdrawn() != null)<p class="advice">${page.text("traffic.advice.changed", each.since(), each.withdrawn(), each.reason())}</p>@endif
+    @if(each.call() == null && each.caution() != null)<p class="advice"><b>${page.localise(each.caution())}</b></p>@endif
+  @endfor
+@endif
 @for(var aircraft : doubtful)
   <p class="advice"><b>${page.localise(aircraft.doubt().adviceFor(TrafficText.displayName(aircraft)))}</b></p>
 @endfor
@@ -24,10 +32,10 @@
     </p>
   @endif
 @endfor
-@if(coordinated.isEmpty() && doubtful.isEmpty() && alert.state() != AlertState.PAST)
+@if(!passed && coordinated.isEmpty() && doubtful.isEmpty() && alert.state() != AlertState.PAST)
   <p class="advice"><b>${page.text("traffic.advice.none")}</b></p>
 @endif
-<dl class="facts">
+<dl class="facts secondary">
   @for(var each : theirs)
     <dt>${Format.isolateValue(TrafficText.displayName(AlertAdvice.aircraftOf(alert, each.aircraft())))}</dt>
     <dd class="expected">

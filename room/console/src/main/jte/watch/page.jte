@@ -1,5 +1,5 @@
-<%-- The watch page beside the list: the map, the time bar and the side view. The table of the next
-     flights appears only on paper, without scripts, and in a replay. --%>
+<%-- The watch page beside the list: the map, the time bar, and the side view or the strips.
+     The table of the next flights appears only on paper, without scripts, and in a replay. --%>
 @import hotline.console.message.MessageList
 @import gg.jte.Content
 @import hotline.console.watch.WatchPage
@@ -12,6 +12,7 @@
   ${map}
   @template.map.timeBar(page)
   @template.watch.sideView(page)
+  @if(!page.isReplay())@template.watch.strips(page)@endif
   <div class="${page.isReplay() ? "stack" : "still"}">
     @template.notice.briefTable(page,
         page.text("flights.next"), flights.stream().limit(WatchPage.UPCOMING_FLIGHTS_MAX).toList(), aside = @`

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * @param side {@code n}, {@code s} or empty, which selects the party's colour
  * @param offPlan the name of its state if it is not flying as declared; otherwise empty
  * @param unseen the words "not seen" if it is active and no feed shows it; otherwise empty
- * @param party the name of its party if that is another one; otherwise empty
  * @param alwaysDrawn whether its route or its cells are drawn when it has no aircraft or area on
  *     the map; see {@link MapDetail#ALWAYS_DRAWN_MAX}
  * @param track the id of the track that flies it; null if there is none, and in a replay
@@ -40,7 +39,7 @@ record FlightShape(
     String side,
     String offPlan,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) String unseen,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) String party,
+    
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean alwaysDrawn,
     @Nullable String track,
     String words,
@@ -127,7 +126,7 @@ record FlightShape(
         page.partyStyleCode(flight.party()),
         MapDetail.isOffPlan(flight) ? displayText(state) : "",
         detail.isUnseen(flight) ? displayText(Sentence.of("map.flight.unseen")) : "",
-        flight.own() ? "" : displayText(Format.party(flight.party())),
+        
         detail.isAlwaysDrawn(flight),
         track,
         displayText(

@@ -1,5 +1,6 @@
 package hotline.console.map;
 
+import java.util.Set;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.alarms.TitleNames;
 import hotline.api.query.Past;
@@ -26,9 +27,10 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param taken the time of this picture in milliseconds since 1970; null in a replay of an instant
  *     for which no traffic is stored
+ * @param own the ids of this party's tracks; empty in a replay
  */
 public record TrackData(
-    @Nullable Long taken, List<AircraftMarker> tracks, List<AlertMarker> alerts) {
+    @Nullable Long taken, List<AircraftMarker> tracks, List<AlertMarker> alerts, Set<String> own) {
   /** The path that the page's script polls. */
   public static final String TRACK_DATA_PATH = "tracks.json";
 
@@ -48,7 +50,8 @@ public record TrackData(
    * @param delayMs how much older than {@code ageMs} the position may be; null if its feed is
    *     timely
    * @param lostForMs how long the track has been lost, by the limit of its feed; 0 if it is not
-   * @param report who has reported the aircraft; null if it is a track of this node's feeds
+   * @param feed the feed that supplied the position; null if a party has reported it
+* @param report who has reported the aircraft; null if it is a track of this node's feeds
    */
   record AircraftMarker(
       String id,
@@ -65,7 +68,7 @@ public record TrackData(
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean tooOld,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean doubtful,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long delayMs,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long lostForMs,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long lostForMs, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String feed,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ReportSource report) {}
 
   /**
@@ -92,11 +95,12 @@ public record TrackData(
       List<String> own) {}
 
   public static TrackData of(PageContext page) {
-    TrackData own =
+    TrackData seen =
         page.traffic()
             .map(traffic -> of(traffic, page.api().traffic().feeds()))
-            .orElse(new TrackData(null, List.of(), List.of()));
-    return page.sharedTraffic().map(shared -> own.with(shared, page)).orElse(own);
+            .map(data -> page.isReplay() ? data : new TrackData(data.taken, data.tracks, data.alerts, page.api().boundaries().ownTrackIds()))
+.orElse(new TrackData(null, List.of(), List.of(), Set.of()));
+    return page.sharedTraffic().map(shared -> seen.with(shared, page)).orElse(seen);
   }
 
   private TrackData with(PositionViews.SharedTraffic shared, PageContext page) {
@@ -134,7 +138,7 @@ public record TrackData(
       }
     }
     return new TrackData(
-        Objects.requireNonNullElse(taken, shared.at().toEpochMilli()), allTracks, allAlerts);
+        Objects.requireNonNullElse(taken, shared.at().toEpochMilli()), allTracks, allAlerts, own);
   }
 
   static TrackData of(Past.Traffic traffic, List<TrafficViews.Feed> feeds) {
@@ -150,7 +154,7 @@ public record TrackData(
                     feeds,
                     null))
             .toList(),
-        traffic.alerts().stream().map(TrackData::toAlertMarker).toList());
+        traffic.alerts().stream().map(TrackData::toAlertMarker).toList(), Set.of());
   }
 
   private static AircraftMarker toAircraftMarker(
@@ -174,8 +178,7 @@ public record TrackData(
         track.state() == TrackState.LIVE && track.tooOldToPredict(),
         track.doubt() != null,
         track.delayMs(),
-        track.state() == TrackState.LOST ? Math.max(0, ageMs - lostAfterMs(track, feeds)) : 0,
-        report);
+        track.state() == TrackState.LOST ? Math.max(0, ageMs - lostAfterMs(track, feeds)) : 0, report == null ? track.source() : null, report);
   }
 
   /** Returns what a controller's display adds to the label of an aircraft in an emergency. */

@@ -1,5 +1,8 @@
 package hotline.console.search;
 
+import hotline.api.view.traffic.TrafficViews;
+import hotline.api.view.traffic.TrackState;
+import hotline.console.traffic.TrafficText;
 import hotline.api.input.PlaceReader;
 import hotline.api.view.FlightViews;
 import hotline.api.view.MessagingViews;
@@ -25,7 +28,7 @@ import java.util.stream.Collectors;
  * regard to case and accents. The search reads only what the other pages show to the same visitor.
  */
 public record SearchResults(
-    String query,
+    String query, List<TrafficViews.Track> aircraft,
     List<FlightViews.Conflict> conflicts,
     List<FlightViews.Notice> flights,
     List<MessagingViews.Message> messages,
@@ -38,11 +41,12 @@ public record SearchResults(
   public static SearchResults of(PageContext page) {
     String query = WordQuery.shorten(page.request().queryParameter("q"));
     if (query.isEmpty()) {
-      return new SearchResults("", List.of(), List.of(), List.of(), List.of(), List.of());
+      return new SearchResults("", List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
     }
     WordQuery words = WordQuery.of(query);
     return new SearchResults(
         query,
+TrafficText.tracksById(page).values().stream().filter(it -> it.state() != TrackState.LOST && words.matches(it.callsign(), it.id(), it.squawk())).limit(RESULTS_MAX).toList(),
         page.view().conflicts().conflicts(true).stream()
             .filter(it -> it.isNamed(query))
             .limit(RESULTS_MAX)
@@ -85,7 +89,7 @@ public record SearchResults(
   }
 
   public boolean isEmpty() {
-    return conflicts.isEmpty()
+    return aircraft.isEmpty() && conflicts.isEmpty()
         && flights.isEmpty()
         && messages.isEmpty()
         && incidents.isEmpty()

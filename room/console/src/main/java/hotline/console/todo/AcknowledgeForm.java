@@ -1,5 +1,6 @@
 package hotline.console.todo;
 
+import java.util.stream.Stream;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.query.TodoItem;
@@ -22,7 +23,7 @@ public final class AcknowledgeForm {
     String post = page.currentPost().map(MessagingViews.Watch::post).orElse("");
     String officer =
         Objects.requireNonNullElse(page.visitor().officer(), page.request().formField("officer"));
-    List<String> items = List.copyOf(page.screenState().keysRepresentedBy(item));
+    List<String> items = Stream.concat(page.screenState().keysRepresentedBy(item).stream(), page.request().formField("joined").lines()).toList();
     Reply reply = page.api().submit(new TodoRequest.AcknowledgeItems(items, post, officer));
     if (reply.code().equals(RefusalCodes.TODO_ITEM_UNKNOWN)) {
       return new FormResponse(FormResult.of(Reply.ok(Sentence.of("todo.accepted"))), "/");

@@ -1,5 +1,7 @@
 package hotline.console.todo;
 
+import hotline.api.view.StripViews;
+import hotline.console.traffic.TrafficText;
 import hotline.alarms.MessageItems;
 import hotline.api.query.CaseworkApi.WaitingItem;
 import hotline.api.query.FlightAttentionApi;
@@ -322,8 +324,14 @@ public final class ItemCard {
    * place, which still sounds and can still be acknowledged.
    */
   public static Html render(PageContext page, TodoList list, TodoItem item, boolean card) {
+ return render(page, list, Card.of(item), card, "");
+}
+
+/** Returns an item of the list beside a page; see {@link TodoLayout#pinOf} for {@code pin}. */
+public static Html render(PageContext page, TodoList list, Card entry, boolean card, String pin) {
+ TodoItem item = entry.item().withState(entry.state());
     return new Html.WithFallback(
-        new Template("todo/item", Map.of("page", page, "list", list, "item", item, "card", card)),
+        new Template("todo/item", Map.of("page", page, "list", list, "entry", entry, "card", card, "pin", pin)),
         e ->
             new Template(
                 "todo/failed",
@@ -356,6 +364,7 @@ public final class ItemCard {
       case KeepOutViews.KeepOut keepOut -> "message:" + keepOut.id();
       case FlightAttentionApi.OffPlanFlight flight -> "flight:" + flight.entity();
       case ConformanceViews.Flight flight -> "flight:" + flight.entity();
+ case StripViews.AircraftDanger danger when danger.aircraft().track() != null -> TrafficText.selectionKey(danger.aircraft().track());
       case null, default -> null;
     };
   }

@@ -1,5 +1,13 @@
 package hotline.console.todo;
 
+import java.util.Map;
+import java.util.Set;
+import java.util.HashSet;
+import java.util.SequencedMap;
+import java.util.LinkedHashMap;
+import java.util.EnumSet;
+import java.util.Comparator;
+import java.util.Locale;
 import hotline.api.alarm.TodoSection;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
@@ -16,47 +24,93 @@ import java.util.stream.IntStream;
  *
  * @param sections the sections that are not empty, in order
  * @param omitted the number of items, other than conflicts, that only the page {@code /todo} lists
+ * @param pinsByKey why each of the cards that stay in view does so
  */
-public record TodoLayout(List<Section> sections, int omitted) {
+public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> pinsByKey) {
+  /** The reasons for which a card stays in view, in the order of those cards. */
+  public enum Pin {
+    /** The worst danger. */
+    DANGER,
+    /** The first STOP and the first DISTRESS from another party. */
+    STOP,
+    /** Any further alarm that may have a phrase for one of this party's pilots. */
+    ADVICE
+  }
+
   private static final int IMMINENT_CONFLICT_ROWS_MAX = 5;
   private static final int DISTANT_CONFLICT_ROWS_MAX = 2;
+
+  /** Limits the alerts of our aircraft, because the advice for each takes time to compute. */
+  private static final int OWN_ALERTS_MAX = 12;
 
   /**
    * One section of the list.
    *
    * @param countedConflicts the number of further conflicts, which share one row
+   * @param countedAlerts the number of silent alerts between strangers, which share another
    */
-  public record Section(TodoSection kind, List<TodoItem> items, int countedConflicts) {
+  public record Section(TodoSection kind, List<Card> cards, int countedConflicts, int countedAlerts) {
     public int size() {
-      return items.size() + countedConflicts;
+      return cards.size() + countedConflicts + countedAlerts;
     }
   }
 
   public static TodoLayout of(PageContext page, TodoList list) {
-    List<TodoItem> shown = list.sidebarItems();
+    List<Card> all = Card.join(list.items());
+    List<Card> listed = all.stream().filter(card -> !card.isSilentAlertOfStrangers()).toList();
+    SequencedMap<String, Pin> pins = choosePins(listed);
+    List<String> pinnedKeys = List.copyOf(pins.keySet());
+    Set<String> keys = new HashSet<>(pinnedKeys);
+    list.sidebarItems().forEach(item -> keys.add(item.key()));
+    listed.stream().filter(Card::advisesOurAircraft).limit(OWN_ALERTS_MAX).forEach(card -> keys.add(card.item().key()));
+    List<Card> shown =
+        listed.stream()
+            .filter(card -> keys.contains(card.item().key()) || card.joined().stream().anyMatch(each -> keys.contains(each.key())))
+            .sorted(Comparator.comparingInt(card -> pins.containsKey(card.item().key()) ? pinnedKeys.indexOf(card.item().key()) : pins.size()))
+            .toList();
+
     List<Section> sections = new ArrayList<>();
     for (TodoSection kind : TodoSection.values()) {
-      List<TodoItem> items =
-          new ArrayList<>(shown.stream().filter(item -> item.section(page.now()) == kind).toList());
-      List<TodoItem> conflicts = items.stream().filter(TodoItem::isConflict).toList();
-      int listed = listedConflicts(kind, conflicts.size());
-      List<TodoItem> listedConflicts = conflicts.subList(0, listed);
-      items.removeIf(item -> item.isConflict() && !listedConflicts.contains(item));
+      List<Card> cards = new ArrayList<>(shown);
+      cards.removeIf(card -> kind != (pins.containsKey(card.item().key()) ? TodoSection.ACT_NOW : card.section(page.now())));
+      List<Card> conflicts = cards.stream().filter(card -> card.item().isConflict()).toList();
+      List<Card> listedConflicts = conflicts.subList(0, listedConflicts(kind, conflicts.size()));
+      cards.removeIf(card -> card.item().isConflict() && !listedConflicts.contains(card));
       if (kind == TodoSection.ACT_NOW) {
         // F2 acknowledges the first item that sounds, so this one precedes the conflicts' cards.
-        int index =
-            IntStream.range(0, items.size())
-                .filter(i -> items.get(i).isConflict())
-                .findFirst()
-                .orElse(items.size());
-        acknowledgeAllItem(page, shown).ifPresent(item -> items.add(index, item));
+        int index = conflicts.isEmpty() ? cards.size() : cards.indexOf(conflicts.getFirst());
+        acknowledgeAllItem(page, list.items()).ifPresent(item -> cards.add(index, Card.of(item)));
       }
-      Section section = new Section(kind, items, conflicts.size() - listed);
+      Section section = new Section(kind, cards, conflicts.size() - listedConflicts.size(), kind == TodoSection.ONGOING ? all.size() - listed.size() : 0);
       if (section.size() > 0) {
         sections.add(section);
       }
     }
-    return new TodoLayout(sections, list.items().size() - shown.size());
+    return new TodoLayout(sections, listed.size() - shown.size(), pins);
+  }
+
+  /** The danger precedes a STOP, so that no length of another party's text can displace it. */
+  private static SequencedMap<String, Pin> choosePins(List<Card> cards) {
+    List<TodoItem> dangers =
+        cards.stream()
+            .filter(card -> DangerOrder.isOpenDanger(card.item()) || card.joined().stream().anyMatch(DangerOrder::isOpenDanger))
+            .map(Card::item).sorted(DangerOrder.WORST_FIRST).toList();
+    SequencedMap<String, Pin> pins = new LinkedHashMap<>();
+    dangers.stream().findFirst().ifPresent(worst -> pins.put(worst.key(), Pin.DANGER));
+    Set<ItemKind> unpinned = EnumSet.of(ItemKind.STOP, ItemKind.DISTRESS);
+    for (Card card : cards) {
+      if (unpinned.remove(card.item().kind())) {
+        pins.put(card.item().key(), Pin.STOP);
+      }
+    }
+    dangers.stream().filter(item -> Card.of(item).advisesOurAircraft()).limit(OWN_ALERTS_MAX).forEach(item -> pins.putIfAbsent(item.key(), Pin.ADVICE));
+    return pins;
+  }
+
+  /** Returns the value of a card's attribute {@code data-pin}, or an empty string. */
+  public String pinOf(Card card) {
+    Pin pin = pinsByKey.get(card.item().key());
+    return pin == null ? "" : pin.name().toLowerCase(Locale.ROOT);
   }
 
   /**

@@ -1,5 +1,8 @@
 package hotline.console.traffic;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import hotline.api.view.traffic.TrafficViews;
 import hotline.alarms.ProximityItems;
 import hotline.api.view.FlightViews;
 import hotline.api.view.traffic.AlertState;
@@ -28,7 +31,12 @@ public final class ProximityText {
     return page.localise(ProximityItems.flightLabel(warning));
   }
 
-  private static Html formatFlightName(@Nullable String label, String reference) {
+  /** Returns the address of the flight's form for its aircraft, filled in with an intruder. */
+public static String identifyUrl(Warning warning, TrafficViews.Aircraft aircraft) {
+return "/notices/" + warning.entity() + "?aircraft=" + URLEncoder.encode(aircraft.id(), StandardCharsets.UTF_8) + "#nc";
+}
+
+private static Html formatFlightName(@Nullable String label, String reference) {
     return Format.isolateValue(label == null ? reference : label + " " + reference);
   }
 

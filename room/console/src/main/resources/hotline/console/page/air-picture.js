@@ -39,6 +39,7 @@
   });
   const timeBar = watch && hotline.timeBar(document.getElementById("time-bar"), clock);
   const airspace = hotline.mapAirspace(base);
+  const addTrails = hotline.mapTrails(invalidate);
   const traffic = hotline.mapTraffic(base, { airspace, elapsedMs, showsLabels: () => menus.isOn("labels") });
 
   // Returns by how much tracks and declared positions must be advanced, or null if they must not be.
@@ -67,6 +68,7 @@
       urgent: new Set(cards.map((card) => card.dataset.select)),
     };
     scene = hotline.mapScene(inputs);
+    if (shown.traffic && inputs.mode === "live") addTrails(scene.aircraft.filter((each) => each.feed !== undefined), shown.traffic);
     if (banner) showBanner(shown);
     offerAreas(shown);
     airspace.show(scene);

@@ -38,7 +38,9 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
   // A replay does not store which track flew which flight, so the call sign decides there.
   const flightsByTrack = new Map(flights.filter((flight) => flight.own && (mode === "past" ? isActive(flight) : flight.track))
     .map((flight) => (mode === "past" ? [flight.name.toUpperCase(), flight] : [flight.track, flight])));
-  const ownTracks = new Set(alerts.flatMap((alert) => alert.own));
+  const ownTracks = new Set([...traffic?.own ?? [], ...alerts.flatMap((alert) => alert.own)]);
+  const selectedTrack = selection?.startsWith("track:")
+    && new TextDecoder().decode(Uint8Array.from(selection.slice("track:".length).match(/../g) ?? [], (byte) => parseInt(byte, 16)));
   const activeAlerts = alerts.filter(({ state }) => state !== "PAST");
   const alertsByTrack = new Map();
   for (const alert of activeAlerts) {
@@ -52,7 +54,7 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
       : flightsByTrack.get(mode === "past" ? track.name.toUpperCase() : track.id);
     const inSelectedAlert = selectedAlert?.aircraft.includes(track.id) ?? false;
     const alert = inSelectedAlert ? selectedAlert : alertsByTrack.get(track.id);
-    const selected = inSelectedAlert || selectedFlights.has(flight?.key);
+    const selected = inSelectedAlert || track.id === selectedTrack || selectedFlights.has(flight?.key);
     trackedFlights.add(flight);
     if (!selected && !alert && !heightInLevels(track.feet)) continue;
     const isMissed = selected || alert || (flight && (flight.start <= instant || flight.offPlan));
@@ -66,6 +68,7 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
       velocity: speed ? [speed * Math.sin(radians(track.track)), speed * Math.cos(radians(track.track))] : null,
       own: !track.report && (Boolean(flight) || ownTracks.has(track.id)),
       report: track.report,
+      feed: selected || track.id === pinned ? track.feed ?? "" : undefined,
       askable: mode === "live" && !track.report && !flight && !ownTracks.has(track.id),
       doubtful: track.doubtful, delayMs: track.delayMs,
       alert: alert?.state,

@@ -5,6 +5,7 @@
 (() => {
   "use strict";
   const ANSWER_MS = 2000;
+  const READING_MS = 4000;
   const ONCE = /\/(urgent|theme|ol|joined\/frame|joined\/map)\.js$/;
   const root = document.documentElement;
   const frame = document.querySelector(".frame");
@@ -27,7 +28,14 @@
   }
   const warn = (textContent) =>
     showResult(Object.assign(document.createElement("section"), { id: "told", className: "pane told p2", role: "alert", textContent }));
-  const unanswered = () => warn(hotlineText("script.node.unanswered", `${document.querySelector(".clock time").textContent}Z`));
+  // The warning ends with the first update after it could be read. Only a form leaves a doubt behind.
+  function unanswered({ submitted = true } = {}) {
+    const time = `${document.querySelector(".clock time").textContent}Z`;
+    warn(hotlineText("script.node.unanswered", time));
+    const banner = document.getElementById("told");
+    const end = () => (submitted ? banner.replaceChildren(hotlineText("script.node.answers-again", time)) : banner.remove());
+    setTimeout(() => document.addEventListener("hotline:changed", end, { once: true }), READING_MS);
+  }
 
   const run = (src) => new Promise((done) => {
     const script = Object.assign(document.createElement("script"), { src, async: false });
@@ -84,7 +92,7 @@
   // Opens an address; with a body, by POST. Of several at once, the last one is shown.
   async function open(address, body) {
     const number = latest += 1;
-    const watch = setInterval(() => { if (frame.matches("[data-stale]")) { clearInterval(watch); unanswered(); } }, ANSWER_MS);
+    const watch = setInterval(() => { if (frame.matches("[data-stale]")) { clearInterval(watch); unanswered({ submitted: Boolean(body) }); } }, ANSWER_MS);
     root.toggleAttribute("data-loading", true);
     try {
       const request = body?.has("draft") ? hotline.fetchNamed : fetch;
@@ -93,7 +101,7 @@
       await scripts;
       if (number === latest) await arrive(answer, text, Boolean(body), new URL(address, location.href).hash);
     } catch {
-      unanswered();
+      unanswered({ submitted: Boolean(body) });
     } finally {
       clearInterval(watch);
       if (number === latest) root.removeAttribute("data-loading");

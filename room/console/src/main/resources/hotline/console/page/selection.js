@@ -5,7 +5,7 @@
 // On any other page nothing is selected, and a selectable link or button leads to the watch page.
 (() => {
   "use strict";
-  const VALID_KEY = /^(flight|conflict|alert|message):[\w.:~-]{1,200}$/;
+  const VALID_KEY = /^(flight|conflict|alert|message|track):[\w.:~-]{1,200}$/;
   const CONTROLS = "a[href], button, input, select, textarea, label, summary";
   const frame = document.querySelector(".frame");
   if (!frame) return;

@@ -1,6 +1,7 @@
 // Makes the frame live: it connects the page to the node's events, runs the clocks, and reports a
 // lost node within seconds. Every page also works without this module.
 import { sendInPlace, startListActions } from "./list-actions.js";
+import { startListLayout } from "./list-layout.js";
 import { nextUpdateNumber, showUpdate } from "./live-regions.js";
 import { clockText, showTime, synchroniseClock, writeText } from "./node-clock.js";
 import {
@@ -12,6 +13,8 @@ import {
   staleness,
 } from "./page-updates.js";
 import { followPresses } from "./presses.js";
+import { followAim } from "./steady-aim.js";
+import { rememberStripsFold } from "./strips.js";
 
 const TICK_MS = 250;
 const REFRESH_MS = 5000;
@@ -51,8 +54,8 @@ const STREAM_HANDLERS = {
   // Alarms arrive with their own markup, so they never wait for the rest of the page.
   alarms(data) {
     showUpdate(JSON.parse(data), nextUpdateNumber());
-    // A new keep-out arrives without its affected flights, which must not wait for a long pause.
-    if (document.querySelector("#todo [data-kept] > .note")) refreshSoon();
+    // A new alert arrives without its advice, and a new keep-out without its affected flights.
+if (document.querySelector("#todo [data-kept] > .note, #todo [data-encounter] [data-kept]")) refreshSoon();
   },
   change: (data) => onHeartbeat(JSON.parse(data).change),
   lost: onStreamLost,
@@ -81,6 +84,9 @@ Object.assign(hotline, { sendInPlace, refreshSoon });
 synchroniseClock();
 startListActions();
 followPresses();
+followAim();
+startListLayout();
+rememberStripsFold();
 connectToStream();
 loadMapIfNeeded();
 for (const type of ["hotline:page", "hotline:shown", "hotline:checked"])

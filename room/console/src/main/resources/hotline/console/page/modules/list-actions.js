@@ -1,9 +1,10 @@
 // The buttons of the to-do list and the key F2, which act without leaving the page.
+import { onAcknowledged } from "./list-layout.js";
 import { refreshSoon } from "./page-updates.js";
 
 const TIMEOUT_MS = 15_000; // A routine statement waits for the record.
-const IN_PLACE = "#todo, #todo-all, #alarm-banner, #side-view, .stopbox";
-const SOUNDING = [".alarm-banner", "#todo .item[data-state=unaccepted]"];
+const IN_PLACE = "#todo, #todo-all, #alarm-banner, #side-view, #strips, .stopbox";
+const SOUNDING = [".alarm-banner", "#todo .item[data-state=unaccepted]:not([data-folded])"];
 const LIST_UPDATE_MS = 1_000; // The list shows an acknowledgement within this time.
 
 /**
@@ -85,8 +86,8 @@ function onKeyDown(event) {
 const keyOf = (item) => item.getAttribute("data-key");
 
 /**
- * Acknowledges the first sounding item that no earlier press has taken. A quick second press takes
- * only an item that was drawn at the first one, because the officer cannot have read a newer one.
+ * Acknowledges the first open card that sounds, and that no earlier press has taken. A quick second
+ * press takes only a card that was open at the first one, because the officer has read no other.
  */
 function acknowledgeNext() {
   const items = SOUNDING.flatMap((selector) => [...document.querySelectorAll(selector)]);
@@ -98,6 +99,7 @@ function acknowledgeNext() {
     if (pendingKeys.has(key) || !drawnKeys.has(key)) continue;
     if (!(button instanceof HTMLButtonElement) || !button.form) continue;
     pendingKeys.add(key);
+onAcknowledged(item);
     sendInPlace(button.form, button)
       .catch(hotline.unanswered)
       .finally(() => setTimeout(() => pendingKeys.delete(key), LIST_UPDATE_MS));

@@ -1,5 +1,7 @@
 // Applies markup from the node to the elements that have the attribute data-live.
+import { arrangeList } from "./list-layout.js";
 import { patch } from "./patch.js";
+import { withSteadyAim } from "./steady-aim.js";
 
 /** Updates are delayed for up to this time during a press, so that its target does not move. */
 const PRESS_MS = 500;
@@ -30,7 +32,7 @@ for (const type of ["pointerup", "pointercancel"]) {
   );
 }
 
-const firstUnacknowledged = () => document.querySelector("#todo .item[data-state=unaccepted]");
+
 
 /** Numbers an update when it is requested, so that a late one cannot replace a newer one. */
 export const nextUpdateNumber = () => (latestNumber += 1);
@@ -48,6 +50,32 @@ function renewToken(fresh) {
 }
 
 /**
+ * @param {Document} fresh
+ * @param {number} number
+ */
+function patchRegions(fresh, number) {
+  /** @param {Element} advice */
+  const placeOf = (advice) => `${advice.closest("li")?.dataset.key} ${advice.getAttribute("data-advice")}`;
+  const known = new Map([...document.querySelectorAll("#todo [data-advice]:not([data-kept])")].map((each) => [placeOf(each), each]));
+  for (const region of document.querySelectorAll("[data-live]")) {
+    const next = fresh.getElementById(region.id);
+    if (!next || number < (shownNumbers.get(region.id) ?? 0)) continue;
+    shownNumbers.set(region.id, number);
+    if (!next.isEqualNode(region)) patch(region, next);
+  }
+  // A card that has only changed its place keeps its advice.
+  for (const empty of document.querySelectorAll("#todo [data-advice][data-kept]")) {
+    const advice = known.get(placeOf(empty));
+    if (advice) patch(empty, advice);
+  }
+  // Advice applies even if a newer list has arrived.
+  for (const advice of fresh.querySelectorAll("[data-advice]")) {
+    const old = document.querySelector(`[data-advice="${advice.getAttribute("data-advice")}"]`);
+    if (old) patch(old, advice);
+  }
+}
+
+/**
  * @param {string} html
  * @param {number} number
  * @param {AbortSignal} [page] the page for which the markup was requested
@@ -59,23 +87,14 @@ export function showUpdate(html, number, page) {
     return;
   }
   const fresh = hotline.parse(html);
-  const firstKey = firstUnacknowledged()?.getAttribute("data-key");
+  
   if ((hotline.version(fresh) ?? ownVersion) !== ownVersion)
     document.querySelector(".frame")?.toggleAttribute("data-renewed", true);
-  for (const region of document.querySelectorAll("[data-live]")) {
-    const next = fresh.getElementById(region.id);
-    if (!next || number < (shownNumbers.get(region.id) ?? 0)) continue;
-    shownNumbers.set(region.id, number);
-    if (!next.isEqualNode(region)) patch(region, next);
-  }
-  // Advice applies even if a newer list has arrived.
-  for (const advice of fresh.querySelectorAll("[data-advice]")) {
-    const old = document.querySelector(`[data-advice="${advice.getAttribute("data-advice")}"]`);
-    if (old) patch(old, advice);
-  }
-  const alarm = firstUnacknowledged();
-  if (alarm && alarm.getAttribute("data-key") !== firstKey)
-    alarm.scrollIntoView({ block: "nearest" });
+  withSteadyAim(fresh, () => {
+
+patchRegions(fresh, number);
+arrangeList();
+});
   renewToken(fresh);
   document.dispatchEvent(new Event("hotline:shown")); // Listeners run before the next paint.
 }

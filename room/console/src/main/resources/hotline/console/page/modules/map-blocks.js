@@ -45,6 +45,9 @@ const reliability = ({ doubtful, delayMs }) => [
   delayMs !== undefined && hotlineText("script.map.track.delay", Math.round(delayMs / 1000)),
 ];
 
+/** @param {MapAircraft} aircraft */
+const age = ({ state, ageMs }) => state !== "STALE" && ageMs !== undefined && hotlineText("script.map.age", Math.round(ageMs / 1000));
+
 /**
  * Returns a line for each text that is not empty.
  *
@@ -60,7 +63,9 @@ export const fullBlock = (aircraft) => [
     `${fullLevel(aircraft)} ${speed(aircraft)}`.trim(),
     reportedBy(aircraft),
     STATE_TEXTS[aircraft.state],
-  ),
+aircraft.feed && hotlineText("script.map.source", aircraft.feed),
+aircraft.feed !== undefined && age(aircraft),
+),
   ...linesOf("alert", ...reliability(aircraft), ALERT_TEXTS[aircraft.alert ?? ""]),
 ];
 
@@ -80,17 +85,13 @@ export function briefBlock(aircraft) {
 
 /** @param {MapAircraft} aircraft */
 export function describe(aircraft) {
-  const { source, key, id, name, state, ageMs, alert = "", flight } = aircraft;
+  const { source, key, id, name, state, alert = "", flight } = aircraft;
   if (source) return source;
-  const age =
-    state === "STALE" || ageMs === undefined
-      ? ""
-      : hotlineText("script.map.age", Math.round(ageMs / 1000));
+  
   const words = [
     speed(aircraft),
     reportedBy(aircraft),
-    STATE_TEXTS[state],
-    age,
+    STATE_TEXTS[state], age(aircraft),
     ...reliability(aircraft),
     ALERT_TEXTS[alert],
   ];

@@ -5,6 +5,7 @@ import { addAirspaceLayer } from "./map-airspace.js";
 import { createBaseMap } from "./map-base.js";
 import { ink, label, stroke } from "./map-ink.js";
 import { addTrafficLayer } from "./map-traffic.js";
+import { createTrails } from "./map-trails.js";
 import * as units from "./map-units.js";
 
 const STORED_VIEW = "hotline.map-view";
@@ -86,5 +87,6 @@ Object.assign(hotline, {
   mapUnits: units,
   mapAirspace: addAirspaceLayer,
   mapTraffic: addTrafficLayer,
+mapTrails: createTrails,
 });
 onEachPage(start);

@@ -50,7 +50,18 @@ export const sideColour = (side) =>
 export const stroke = (color, width, lineDash) => new ol.style.Stroke({ color, width, lineDash });
 
 /**
- * Returns the style of a text. The isolate keeps a right-to-left page from reversing "5 NM".
+ * Gives a text its direction. A right-to-left sentence keeps its Latin words and numbers left to
+ * right, and any other text, such as "5 NM", is left to right as a whole.
+ *
+ * @param {string} text
+ */
+export function inReadingOrder(text) {
+  if (document.dir !== "rtl") return text;
+  return /[\p{sc=Arabic}\p{sc=Hebrew}]/u.test(text) ? `\u2067${hotlineText.isolated(text)}\u2069` : `\u2066${text}\u2069`;
+}
+
+/**
+ * Returns the style of a text.
  *
  * @param {string} text
  * @param {string} color
@@ -58,7 +69,7 @@ export const stroke = (color, width, lineDash) => new ol.style.Stroke({ color, w
  */
 export const label = (text, color, options) =>
   new ol.style.Text({
-    text: `\u2066${text}\u2069`,
+    text: inReadingOrder(text),
     font: font(),
     textAlign: "left",
     fill: new ol.style.Fill({ color }),

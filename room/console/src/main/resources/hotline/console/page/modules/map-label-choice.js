@@ -84,9 +84,9 @@ function flightLabels(shapes, scene, full) {
   const firstShapes = new Map(shapes.toReversed().map((shape) => [shape.flight, shape]));
   if (firstShapes.size > LABELS_MAX) return [];
   return [...firstShapes].map(([flight, { pixels, style }]) => {
-    const { key, party, name, levels, period, offPlan, unseen, side } = flight;
+    const { key, name, levels, period, offPlan, unseen, side } = flight;
     const lines = [
-      ...linesOf("title", party ? `${party} ${name}` : name),
+      ...linesOf("title", name),
       ...linesOf("plain", levels, period),
       ...linesOf("alert", offPlan),
       ...linesOf("title", scene.isUnseen(flight) && unseen),

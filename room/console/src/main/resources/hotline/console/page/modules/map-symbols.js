@@ -4,7 +4,7 @@
 // reports is a diamond. A live track is filled and has a vector for the next minute; any other
 // position is hollow. A doubtful position has a dashed ring.
 import { paintLine, textWidth } from "./map-canvas.js";
-import { font, ink, sideColour } from "./map-ink.js";
+import { font, inReadingOrder, ink, sideColour } from "./map-ink.js";
 import { radians } from "./map-units.js";
 
 export const MARKER_SIZE_PX = [26, 24];
@@ -227,7 +227,8 @@ export function paintLabel(pen, { box: [left, top, right, bottom], lines, colour
     strokeStyle: ink()["map-land"],
     lineWidth: 3,
   });
-  lines.forEach(({ text, tone }, i) => {
+  lines.forEach(({ text: words, tone }, i) => {
+const text = inReadingOrder(words);
     const [x, y] = [left + padX, top + padY + (i + 0.5) * LINE_PX + 1];
     pen.font = font(tone !== "plain");
     pen.fillStyle = full

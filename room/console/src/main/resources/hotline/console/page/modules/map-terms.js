@@ -1,6 +1,7 @@
 // The layer with the zones, agreed lines and reference points of the terms.
 import { textWidth } from "./map-canvas.js";
 import { ink, label, stroke } from "./map-ink.js";
+import { isClear } from "./map-labels.js";
 import { path, project, ring } from "./map-units.js";
 
 const POINT_LABEL = { offsetX: 8, offsetY: -7 };
@@ -19,18 +20,14 @@ const topLeftOf = (corners) =>
  * @param {import("ol/geom/LineString.js").default} line
  * @param {{ left?: string, right?: string }} sides
  */
-const sideStyles = (line, { left = "", right = "" }) =>
+const sideNames = (line, { left = "", right = "" }) =>
   [0.1, 0.9].flatMap((share) => {
     const [from, to] = [line.getCoordinateAt(share), line.getCoordinateAt(share + 1e-4)];
     const angle = Math.atan2(to[1] - from[1], to[0] - from[0]);
     return [left, right].map((name, i) => {
       const sign = i === 0 ? -1 : 1;
-      const text = label(name, ink()["map-ink"], {
-        textAlign: "center",
-        offsetX: sign * Math.sin(angle) * (textWidth(name) / 2 + 12),
-        offsetY: sign * Math.cos(angle) * 18,
-      });
-      return new ol.style.Style({ geometry: new ol.geom.Point(from), text });
+      const width = textWidth(name);
+return { name, point: from, width, offsetX: sign * Math.sin(angle) * (width / 2 + 12), offsetY: sign * Math.cos(angle) * 18 };
     });
   });
 
@@ -58,7 +55,8 @@ function styleOf(feature) {
     });
     return [
       new Style({ stroke: stroke(colour, 1.25, [14, 4, 3, 4]), text }),
-      ...sideStyles(geometry, feature.get("item")),
+      ...sideNames(geometry, feature.get("item")).filter((_, i) => !feature.get("covered")?.[i]).map(({ name: side, point, offsetX, offsetY }) =>
+new Style({ geometry: new ol.geom.Point(point), text: label(side, colour, { textAlign: "center", offsetX, offsetY }) })),
     ];
   }
   return [
@@ -126,7 +124,25 @@ export function addTermsLayer(map) {
         return [x - 6, y + offsetY - 7, x + offsetX + width, y + Math.max(offsetY + 7, 6)];
       }),
 
-    /** @type {(pixel: Pixel, reachPx: number) => TermsItem[]} */
+    /**
+ * Hides the names of a line's sides where an aircraft or a label needs the room.
+ *
+ * @param {MapScreen} screen
+ * @param {Box[]} boxes
+ */
+yieldTo(screen, boxes) {
+for (const feature of source.getFeatures()) {
+const line = feature.getGeometry();
+if (!(line instanceof LineString)) continue;
+const covered = sideNames(line, feature.get("item")).map(({ point, width, offsetX, offsetY }) => {
+const [x, y] = screen.toPixel(point);
+return !isClear([x + offsetX - width / 2, y + offsetY - 8, x + offsetX + width / 2, y + offsetY + 8], boxes);
+});
+if (String(covered) !== String(feature.get("covered"))) feature.set("covered", covered);
+}
+},
+
+/** @type {(pixel: Pixel, reachPx: number) => TermsItem[]} */
     itemsAt(pixel, reachPx) {
       const spot = ol.extent.boundingExtent([map.getCoordinateFromPixel(pixel)]);
       const box = ol.extent.buffer(spot, reachPx * (map.getView().getResolution() ?? 0));

@@ -6,6 +6,7 @@ import { ink } from "./map-ink.js";
 import { FULL_BLOCKS_MAX, chooseLabels } from "./map-label-choice.js";
 import { around, createRoom } from "./map-labels.js";
 import * as symbols from "./map-symbols.js";
+import { paintTrail } from "./map-trails.js";
 
 const SYMBOLS_MAX = 400; // Beyond this many aircraft in view, the ordinary ones are dots.
 const VECTORS_SPARED_MAX = 150;
@@ -93,7 +94,8 @@ function paintPicture(pen, screen, { aircraft, markers, labels }, { links, dimme
   for (const each of aircraft)
     if (!each.aircraft.prominent) symbols.paintAircraft(pen, screen, each, style);
   pen.globalAlpha = 1;
-  for (const pair of links) {
+  for (const each of aircraft) paintTrail(pen, screen, each);
+for (const pair of links) {
     pen.setLineDash(pair[0].alert === "CURRENT" ? [] : [5, 4]);
     const [from, to] = pair.map((each) => pixelOf(each, screen, elapsed));
     paintLine(pen, from, to, ink()["p2-edge"], 1.5);
@@ -176,6 +178,7 @@ export function addTrafficLayer(
     });
     paintPicture(pen, screen, painted, scene, elapsed);
     backdrop.towns.yieldTo(room.taken);
+terms.yieldTo(screen, [...room.taken, ...room.symbols]);
     paintMs = performance.now() - started;
   });
   for (const type of ["restyled", "towns"]) chart.addEventListener(type, layer.repaint);

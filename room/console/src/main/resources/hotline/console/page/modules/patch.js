@@ -2,6 +2,8 @@
 // pressed, typed in or read is therefore preserved.
 
 const ROWS = new Set(["TR", "LI"]);
+/** list-layout.js sets these attributes on the items of the to-do list. */
+const LAYOUT_ATTRIBUTES = new Set(["style", "tabindex", "data-folded"]);
 
 /**
  * Returns what identifies a node among its siblings, or an empty string. A row without a key is
@@ -27,7 +29,8 @@ function keyOf(node) {
 function patchAttributes(old, next) {
   for (const { name } of [...old.attributes]) {
     const wasOpenedByUser = name === "open" && old.localName === "details";
-    if (!next.hasAttribute(name) && !wasOpenedByUser) old.removeAttribute(name);
+    const isLayout = old.hasAttribute("data-id") && LAYOUT_ATTRIBUTES.has(name);
+if (!next.hasAttribute(name) && !wasOpenedByUser && !isLayout) old.removeAttribute(name);
   }
   for (const { name, value } of next.attributes) {
     if (old.getAttribute(name) !== value) old.setAttribute(name, value);

@@ -1,0 +1,145 @@
+package hotline.console.watch;
+
+import hotline.api.view.NoticeStatus;
+import hotline.api.view.StripViews.AircraftStrip;
+import hotline.api.view.StripViews.StripState;
+import hotline.api.view.StripViews;
+import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.TrafficViews.Aircraft;
+import hotline.api.view.traffic.TrafficViews.Alert;
+import hotline.api.view.traffic.TrafficViews.Track;
+import hotline.console.page.PageContext;
+import hotline.console.traffic.TrafficText;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One of this party's aircraft on the watch page.
+ *
+ * @param track its track, unless it has none, is no longer seen or has not taken off
+ * @param concern its worst danger; null if it has none
+ * @param until the declared end of its flight; null if it has no open flight
+ */
+public record StripRow(AircraftStrip strip, @Nullable Track track, @Nullable Concern concern, @Nullable Instant until) {
+  public static final int ROWS_MAX = 50;
+
+  /** What can be wrong with an aircraft, the worst first. */
+  public enum Concern {
+    COLLISION,
+    ADVISORY,
+    TOO_CLOSE,
+    EMERGENCY,
+    TRAFFIC,
+    LOSS,
+    CONTACT_LOST,
+    AIRSPACE,
+    DEVIATION,
+    DOUBTFUL,
+    OLD_POSITION
+  }
+
+  /**
+   * Returns the rows, beginning with the aircraft that need attention. Without a feed, an aircraft
+   * would be expected for ever, so it is not listed.
+   */
+  public static List<StripRow> listFor(PageContext page) {
+    boolean hasFeed = !page.api().traffic().feeds().isEmpty();
+    List<AircraftStrip> strips = page.api().ownAircraft().strips().stream().filter(each -> hasFeed || each.state() != StripState.EXPECTED).toList();
+    if (strips.isEmpty()) {
+      return List.of();
+    }
+    Map<String, Track> tracks = TrafficText.tracksById(page);
+    Map<String, Concern> concerns = concernsByTrack(page);
+    List<StripViews.AircraftDanger> dangers = page.api().ownAircraft().stripsNeedingAttention().dangers();
+    Map<String, Instant> ends = new HashMap<>();
+    page.upcomingNotices().forEach(each -> ends.put(each.entity(), each.end()));
+
+    List<StripRow> rows = new ArrayList<>();
+    for (AircraftStrip strip : strips) {
+      Track track = strip.state() == StripState.AIRBORNE || strip.state() == StripState.LANDED ? tracks.get(strip.track()) : null;
+      List<Concern> all = new ArrayList<>();
+      Optional.ofNullable(concerns.get(strip.track())).ifPresent(all::add);
+      dangers.stream().filter(each -> each.aircraft().number() == strip.number()).forEach(each -> all.add(concernOf(each)));
+      if (track != null && strip.state() == StripState.AIRBORNE && (track.doubt() != null || track.tooOldToPredict())) {
+        all.add(track.doubt() != null ? Concern.DOUBTFUL : Concern.OLD_POSITION);
+      }
+      StripViews.StripFlight flight = strip.flight();
+      if (flight != null && strip.state() == StripState.AIRBORNE && (flight.state() == NoticeStatus.NONCONFORMING || flight.state() == NoticeStatus.CONTINGENT)) {
+        all.add(Concern.DEVIATION);
+      }
+      rows.add(new StripRow(strip, track, all.stream().min(Comparator.naturalOrder()).orElse(null), flight == null ? null : ends.get(flight.entity())));
+    }
+    rows.sort(
+        Comparator.comparingInt(StripRow::rank)
+            .thenComparing(row -> row.strip.offer() == null)
+            .thenComparing(row -> row.strip.state() == StripState.EXPECTED)
+            .thenComparing(row -> row.strip.state())
+            .thenComparing(row -> row.strip.name()));
+    return rows;
+  }
+
+  private int rank() {
+    return concern == null ? Integer.MAX_VALUE : List.of(Concern.values()).indexOf(concern);
+  }
+
+  private static Concern concernOf(StripViews.AircraftDanger danger) {
+    return switch (danger.concern()) {
+      case LOSS -> Concern.LOSS;
+      case DEVIATION -> Concern.DEVIATION;
+      case EMERGENCY -> Concern.EMERGENCY;
+      case ADVISORY -> Concern.ADVISORY;
+    };
+  }
+
+  private static Map<String, Concern> concernsByTrack(PageContext page) {
+    Map<String, Concern> concerns = new HashMap<>();
+    for (Alert alert : page.api().alerts().alerts(false)) {
+      if (alert.state() != AlertState.PAST || alert.contactLost() != null) {
+        Concern concern = /*COURSE*/concernIn(alert.state());
+        add(concerns, alert.first(), concern);
+        add(concerns, alert.second(), concern);
+      }
+    }
+    page.sharedTraffic().stream().flatMap(shared -> shared.alerts().stream())
+        .filter(each -> each.state() != AlertState.PAST)
+        .forEach(each -> add(concerns, each.aircraft(), concernIn(each.state())));
+    page.api().proximity().proximityWarnings(false).stream()
+        .filter(each -> each.state() != AlertState.PAST && !each.quiet())
+        .flatMap(each -> each.aircraft().stream())
+        .forEach(each -> add(concerns, each.aircraft(), Concern.AIRSPACE));
+    return concerns;
+  }
+
+  private static Concern concernIn(AlertState state) {
+    return switch (state) {
+      case PREDICTED -> Concern.TRAFFIC;
+      case CURRENT -> Concern.TOO_CLOSE;
+      case PAST -> Concern.CONTACT_LOST;
+    };
+  }
+
+  private static void add(Map<String, Concern> concerns, @Nullable Aircraft aircraft, Concern concern) {
+    if (aircraft != null) {
+      concerns.merge(aircraft.id(), concern, (one, other) -> one.compareTo(other) < 0 ? one : other);
+    }
+  }
+
+  /** Returns what a press on the row selects on the map, or null. */
+  public @Nullable String selectionKey() {
+    if (strip.track() != null && strip.state() != StripState.EXPECTED) {
+      return TrafficText.selectionKey(strip.track());
+    }
+    return strip.flight() == null ? null : "flight:" + strip.flight().entity();
+  }
+
+  /** Returns the priority of the concern's shape, or null if there is no concern. */
+  public @Nullable String priority() {
+    return concern == null ? null : concern == Concern.COLLISION ? "p1" : "p2";
+  }
+}

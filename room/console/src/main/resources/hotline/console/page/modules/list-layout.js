@@ -1,0 +1,157 @@
+// Fits the to-do list into its column. The cards that the node has marked with data-pin stay at the
+// top while the rest scrolls, and cards for which there is no room are folded into rows.
+import { aimedItem } from "./steady-aim.js";
+
+const CARDS = "#todo .todo-cards > .item";
+const ROWS = "#todo .todo-rows > [data-encounter]";
+const SOUNDING = "[data-state=unaccepted]";
+/** These cards are folded only if the card that the officer needs next would not fit otherwise. */
+const ESSENTIAL = "[data-pin=danger], [data-pin=stop]:has(.answer), [data-key^=call-]:has(.call)";
+/** Pinned cards leave this much room, so that the other items can still be reached. */
+const SCROLLING_MIN_PX = 96;
+const STOP_ROW_PX = 48;
+
+const column = /** @type {HTMLElement} */ (document.getElementById("todo"));
+const phone = matchMedia("(max-width: 43.99rem)");
+
+/** @type {string | undefined} The item that the officer has last pressed or acknowledged. */
+let chosenId;
+/** Whether that item was pressed, and must therefore be open. */
+let isPressed = false;
+/** @type {string | null | undefined} */
+let alarmKey;
+/** Rows open again only when the situation changes, so that they do not flicker. */
+let previous = { situation: "", isTight: false, foldedIds: new Set() };
+
+/** @param {string} selector */
+const find = (selector) =>
+  [...document.querySelectorAll(selector)].filter((each) => each instanceof HTMLElement);
+
+/** @type {(item: Element, isFolded?: boolean) => void} */
+const fold = (item, isFolded = true) => {
+  item.toggleAttribute("data-folded", isFolded);
+};
+
+/** @param {HTMLElement[]} items */
+const heightOf = (items) =>
+  items.reduce((sum, item) => sum + (item.offsetHeight && item.offsetHeight + parseFloat(getComputedStyle(item).marginBottom)), 0);
+
+/**
+ * Folds cards, the least important first, until all are in view.
+ *
+ * @param {HTMLElement[]} cards
+ * @param {HTMLElement[]} required the cards that must be open
+ * @param {HTMLElement[]} frozen the cards that must keep their size
+ */
+function foldToFit(cards, required, frozen) {
+  const foldable = cards.filter((card) => !required.includes(card) && !frozen.includes(card)).reverse();
+  const headings = find("#todo-act-now > h2, #todo .profile-note, #todo .local, #todo .clear-calls");
+  const overflows = (items = cards) => heightOf([...headings, ...items]) > column.clientHeight;
+  /** @param {HTMLElement} card */
+  const worth = (card) => (card.dataset.id === chosenId ? 2 : Number(card.matches(SOUNDING)));
+
+  // Above another page, a phone has room for little more than the rows.
+  if (phone.matches && !column.closest(".list-view")) foldable.forEach((card) => fold(card));
+  for (const card of foldable.toSorted((a, b) => worth(a) - worth(b))) {
+    if (card.dataset.id === chosenId && !frozen.length && overflows()) column.toggleAttribute("data-tight", true);
+    if (!card.matches(ESSENTIAL) && overflows()) fold(card);
+  }
+  if (!frozen.length && overflows()) column.toggleAttribute("data-tight", true);
+  const needed = cards.filter((card) => card.dataset.pin || required.includes(card));
+  // The row of a danger keeps its phrase, whereas that of a STOP loses its answers.
+  for (const card of foldable.toReversed()) if (card.dataset.pin && overflows(needed)) fold(card);
+}
+
+/**
+ * Stacks the pinned cards at the top of the column. The danger and the STOP are always pinned, and
+ * scroll inside themselves if they are too long.
+ *
+ * @param {HTMLElement[]} cards
+ */
+function stackPinned(cards) {
+  const pinned = cards.filter((card) => card.dataset.pin);
+  const hasOthers = cards.some((card) => !card.dataset.pin && card.offsetHeight);
+  const scrolls = column.scrollHeight > column.clientHeight;
+  const roomPx = column.clientHeight - (hasOthers ? Math.min(SCROLLING_MIN_PX, column.clientHeight / 6) : 0);
+  let topPx = 0;
+  for (const [i, card] of scrolls ? pinned.entries() : []) {
+    const stopsBelow = pinned.slice(i + 1).filter((each) => each.dataset.pin === "stop").length;
+    const leftPx = Math.max(STOP_ROW_PX, roomPx - topPx - stopsBelow * STOP_ROW_PX);
+    if (card.dataset.pin === "advice" && card.offsetHeight > leftPx) break;
+    Object.assign(card.style, { position: "sticky", top: `${topPx}px`, maxHeight: `${leftPx}px` });
+    topPx += heightOf([card]);
+  }
+  column.style.setProperty("--pinned", `${topPx}px`);
+}
+
+/** Folds and pins the cards, and brings a new alarm into view. */
+export function arrangeList() {
+  const cards = find(CARDS);
+  const alarm = cards.find((card) => card.matches(SOUNDING));
+  const isNewAlarm = alarm !== undefined && alarm.dataset.key !== alarmKey;
+  const aimed = aimedItem();
+  const situation = JSON.stringify([
+    cards.map(({ dataset }) => [dataset.key, dataset.state]),
+    [chosenId, isPressed, innerWidth, column.clientHeight, column.closest(".frame")?.className],
+  ]);
+  const isSame = situation === previous.situation;
+  const required = cards.filter((card) => card === alarm || (isPressed && card.dataset.id === chosenId));
+  const frozen = cards.slice(0, cards.findIndex((card) => card === aimed) + 1);
+  const scrolled = [column, ...cards].map((each) => ({ each, top: each.scrollTop }));
+
+  column.toggleAttribute("data-tight", previous.isTight && (isSame || frozen.length > 0));
+  for (const card of cards) {
+    Object.assign(card.style, { position: "", top: "", maxHeight: "" });
+    const stays = (isSame || frozen.includes(card)) && !required.includes(card);
+    fold(card, stays && previous.foldedIds.has(card.dataset.id));
+  }
+  for (const row of find(ROWS)) fold(row, row.dataset.id !== chosenId);
+  // A new alarm that is pinned must find room even if something has to move for it.
+  foldToFit(cards, required, isNewAlarm && alarm.dataset.pin ? [] : frozen);
+  stackPinned(cards);
+  for (const { each, top } of scrolled) if (each.scrollTop !== top) each.scrollTop = top;
+
+  const foldedIds = new Set(find(`${CARDS}[data-folded]`).map((card) => card.dataset.id));
+  previous = { situation, foldedIds, isTight: column.hasAttribute("data-tight") };
+  if (isNewAlarm && aimed) return; // It is brought into view when the pointer has come to rest.
+  alarmKey = alarm?.dataset.key;
+  if (isNewAlarm) reveal(alarm);
+}
+
+/** @param {HTMLElement} item */
+function reveal(item) {
+  if (item.style.position === "sticky") column.scrollTop = 0;
+  else item.scrollIntoView({ block: "nearest" });
+}
+
+/**
+ * Keeps an acknowledged card open if there is room, because its answer usually comes next.
+ *
+ * @param {Element} item
+ */
+export function onAcknowledged(item) {
+  chosenId = item.getAttribute("data-id") ?? undefined;
+  isPressed = false;
+}
+
+/** @param {MouseEvent} event */
+function onClick({ target }) {
+  const item = target instanceof Element && target.closest(`${CARDS}, ${ROWS}`);
+  if (!(item instanceof HTMLElement) || !(target instanceof Element)) return;
+  const wasFolded = item.hasAttribute("data-folded");
+  chosenId = item.dataset.id;
+  isPressed = !target.closest("form");
+  if (!wasFolded) return;
+  arrangeList();
+  reveal(item);
+  item.tabIndex = -1;
+  item.focus({ preventScroll: true });
+}
+
+export function startListLayout() {
+  column.addEventListener("click", onClick);
+  column.addEventListener("toggle", arrangeList, true);
+  for (const type of ["hotline:page", "hotline:aim-ended"]) document.addEventListener(type, arrangeList);
+  new ResizeObserver(() => requestAnimationFrame(arrangeList)).observe(column);
+  arrangeList();
+}
