@@ -58,7 +58,7 @@ interface MapFlight {
   levels: string;
   side: string;
   own: boolean;
-  
+
   period?: string;
   offPlan?: string;
   unseen?: string;
@@ -112,9 +112,9 @@ interface MapAircraft {
   /** Whether it is drawn over the hatching of a keep-out. */
   hatched?: boolean;
   askable?: boolean;
-/** The feed that supplied its position. Only a selected aircraft has this and a trail. */
-feed?: string;
-trail?: MapPoint[];
+  /** The feed that supplied its position. Only a selected aircraft has this and a trail. */
+  feed?: string;
+  trail?: MapPoint[];
   /** How much older than ageMs the position may be. */
   delayMs?: number;
   /** Replaces the level that would be derived from feet. */

@@ -144,7 +144,11 @@ final class OfficerBrowser implements AutoCloseable {
   OfficerBrowser pressButton(String item, String button) {
     // Bypass the guard against accidental double presses.
     page.evaluate("sessionStorage.removeItem('hotline.pressed')");
-    return click(
+    Locator card = todoItem(item).filter(new Locator.FilterOptions().setHasText(button)).first();
+if (card.getAttribute("data-folded") != null) {
+click(card.locator(".unfold"));
+}
+return click(
         todoItem(item)
             .locator("button, a, summary")
             .filter(new Locator.FilterOptions().setHasText(button)));

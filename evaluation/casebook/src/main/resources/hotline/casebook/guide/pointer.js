@@ -16,10 +16,13 @@ const normalise = (text) =>
 
 /** @param {GuidePointer} pointer */
 function find({ selector, words }) {
-  return [...document.querySelectorAll(selector)].find(
-    (element) =>
-      element.checkVisibility() && normalise(element.textContent ?? "").includes(normalise(words)),
+  const matches = [...document.querySelectorAll(selector)].filter((element) =>
+    normalise(element.textContent ?? "").includes(normalise(words)),
   );
+  // A card that the list has folded into a row is opened, as the officer would open it.
+  const unfolder = matches[0]?.closest("[data-folded]")?.querySelector(".unfold");
+  if (unfolder instanceof HTMLElement) unfolder.click();
+  return matches.find((element) => element.checkVisibility());
 }
 
 /**

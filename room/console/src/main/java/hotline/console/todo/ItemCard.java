@@ -253,7 +253,7 @@ public final class ItemCard {
               "/watch",
               page.text("todo.take-watch"));
       case SIGN_IN_LAPSE ->
-          link(page.text("todo.sign-in.why"), "/sign-in", page.text("todo.sign-in.again"));
+          link(SignInItem.explain(page), "/sign-in", page.text("todo.sign-in.again"));
       case SOUND_TEST_FAILED ->
           link(page.text("todo.deaf.why"), "/watch", page.text("todo.take-watch"));
       case NO_OWN_STATUS ->
@@ -279,7 +279,8 @@ public final class ItemCard {
         String party = Format.party(warning.sentence().values().getFirst().toString());
         yield link(page, page.text("todo.misconduct.why", party), "/record#rt");
       }
-      case SILENT_POST, NO_PAGE_LISTENS, HANDOVER_PENDING -> link(page, text, "/watch");
+      case SILENT_POST -> Template.of("watch/silentPost", page, "warning", warning);
+case NO_PAGE_LISTENS, HANDOVER_PENDING -> link(page, text, "/watch");
       case FEED_FAULT, AIRCRAFT_DROPPED, CONFORMANCE_CROWDED, CONFORMANCE_FAILING ->
           link(page, text, "/traffic");
       case NOTICES_OUTSIDE -> {

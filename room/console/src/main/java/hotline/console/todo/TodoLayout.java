@@ -132,7 +132,7 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
     return switch (kind) {
       case ACT_NOW -> count;
       case NEXT -> Math.min(count, IMMINENT_CONFLICT_ROWS_MAX);
-      case INFORMATION, WAITING, ONGOING, LATER -> count <= DISTANT_CONFLICT_ROWS_MAX ? count : 0;
+      case AWAITING_ANSWER, INFORMATION, WAITING, ONGOING, LATER -> count <= DISTANT_CONFLICT_ROWS_MAX ? count : 0;
     };
   }
 }

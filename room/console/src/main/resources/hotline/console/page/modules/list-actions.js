@@ -4,7 +4,9 @@ import { refreshSoon } from "./page-updates.js";
 
 const TIMEOUT_MS = 15_000; // A routine statement waits for the record.
 const IN_PLACE = "#todo, #todo-all, #alarm-banner, #side-view, #strips, .stopbox";
-const SOUNDING = [".alarm-banner", "#todo .item[data-state=unaccepted]:not([data-folded])"];
+const OPEN_ALARM = "#todo .item[data-state=unaccepted]:not([data-folded])";
+/** The order of F2. The banner, which stands for every STOP and DISTRESS, is above the list. */
+const SOUNDING = [".alarm-banner", `${OPEN_ALARM}:is([data-key^=STOP-], [data-key^=DISTRESS-])`, OPEN_ALARM];
 const LIST_UPDATE_MS = 1_000; // The list shows an acknowledgement within this time.
 
 /**
@@ -99,7 +101,7 @@ function acknowledgeNext() {
     if (pendingKeys.has(key) || !drawnKeys.has(key)) continue;
     if (!(button instanceof HTMLButtonElement) || !button.form) continue;
     pendingKeys.add(key);
-onAcknowledged(item);
+    onAcknowledged(item);
     sendInPlace(button.form, button)
       .catch(hotline.unanswered)
       .finally(() => setTimeout(() => pendingKeys.delete(key), LIST_UPDATE_MS));

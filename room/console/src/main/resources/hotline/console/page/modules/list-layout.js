@@ -34,7 +34,12 @@ const fold = (item, isFolded = true) => {
 
 /** @param {HTMLElement[]} items */
 const heightOf = (items) =>
-  items.reduce((sum, item) => sum + (item.offsetHeight && item.offsetHeight + parseFloat(getComputedStyle(item).marginBottom)), 0);
+  items.reduce(
+    (sum, item) =>
+      sum +
+      (item.offsetHeight && item.offsetHeight + parseFloat(getComputedStyle(item).marginBottom)),
+    0,
+  );
 
 /**
  * Folds cards, the least important first, until all are in view.
@@ -44,8 +49,12 @@ const heightOf = (items) =>
  * @param {HTMLElement[]} frozen the cards that must keep their size
  */
 function foldToFit(cards, required, frozen) {
-  const foldable = cards.filter((card) => !required.includes(card) && !frozen.includes(card)).reverse();
-  const headings = find("#todo-act-now > h2, #todo .profile-note, #todo .local, #todo .clear-calls");
+  const foldable = cards
+    .filter((card) => !required.includes(card) && !frozen.includes(card))
+    .reverse();
+  const headings = find(
+    "#todo-act-now > h2, #todo .profile-note, #todo .local, #todo .clear-calls",
+  );
   const overflows = (items = cards) => heightOf([...headings, ...items]) > column.clientHeight;
   /** @param {HTMLElement} card */
   const worth = (card) => (card.dataset.id === chosenId ? 2 : Number(card.matches(SOUNDING)));
@@ -53,7 +62,8 @@ function foldToFit(cards, required, frozen) {
   // Above another page, a phone has room for little more than the rows.
   if (phone.matches && !column.closest(".list-view")) foldable.forEach((card) => fold(card));
   for (const card of foldable.toSorted((a, b) => worth(a) - worth(b))) {
-    if (card.dataset.id === chosenId && !frozen.length && overflows()) column.toggleAttribute("data-tight", true);
+    if (card.dataset.id === chosenId && !frozen.length && overflows())
+      column.toggleAttribute("data-tight", true);
     if (!card.matches(ESSENTIAL) && overflows()) fold(card);
   }
   if (!frozen.length && overflows()) column.toggleAttribute("data-tight", true);
@@ -72,7 +82,8 @@ function stackPinned(cards) {
   const pinned = cards.filter((card) => card.dataset.pin);
   const hasOthers = cards.some((card) => !card.dataset.pin && card.offsetHeight);
   const scrolls = column.scrollHeight > column.clientHeight;
-  const roomPx = column.clientHeight - (hasOthers ? Math.min(SCROLLING_MIN_PX, column.clientHeight / 6) : 0);
+  const roomPx =
+    column.clientHeight - (hasOthers ? Math.min(SCROLLING_MIN_PX, column.clientHeight / 6) : 0);
   let topPx = 0;
   for (const [i, card] of scrolls ? pinned.entries() : []) {
     const stopsBelow = pinned.slice(i + 1).filter((each) => each.dataset.pin === "stop").length;
@@ -95,7 +106,9 @@ export function arrangeList() {
     [chosenId, isPressed, innerWidth, column.clientHeight, column.closest(".frame")?.className],
   ]);
   const isSame = situation === previous.situation;
-  const required = cards.filter((card) => card === alarm || (isPressed && card.dataset.id === chosenId));
+  const required = cards.filter(
+    (card) => card === alarm || (isPressed && card.dataset.id === chosenId),
+  );
   const frozen = cards.slice(0, cards.findIndex((card) => card === aimed) + 1);
   const scrolled = [column, ...cards].map((each) => ({ each, top: each.scrollTop }));
 
@@ -135,7 +148,7 @@ export function onAcknowledged(item) {
 }
 
 /** @param {MouseEvent} event */
-function onClick({ target }) {
+function onClick({ target, isTrusted }) {
   const item = target instanceof Element && target.closest(`${CARDS}, ${ROWS}`);
   if (!(item instanceof HTMLElement) || !(target instanceof Element)) return;
   const wasFolded = item.hasAttribute("data-folded");
@@ -144,6 +157,7 @@ function onClick({ target }) {
   if (!wasFolded) return;
   arrangeList();
   reveal(item);
+  if (!isTrusted) return;
   item.tabIndex = -1;
   item.focus({ preventScroll: true });
 }
@@ -151,7 +165,8 @@ function onClick({ target }) {
 export function startListLayout() {
   column.addEventListener("click", onClick);
   column.addEventListener("toggle", arrangeList, true);
-  for (const type of ["hotline:page", "hotline:aim-ended"]) document.addEventListener(type, arrangeList);
+  for (const type of ["hotline:page", "hotline:aim-ended"])
+    document.addEventListener(type, arrangeList);
   new ResizeObserver(() => requestAnimationFrame(arrangeList)).observe(column);
   arrangeList();
 }

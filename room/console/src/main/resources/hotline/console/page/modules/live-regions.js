@@ -32,8 +32,6 @@ for (const type of ["pointerup", "pointercancel"]) {
   );
 }
 
-
-
 /** Numbers an update when it is requested, so that a late one cannot replace a newer one. */
 export const nextUpdateNumber = () => (latestNumber += 1);
 
@@ -55,8 +53,14 @@ function renewToken(fresh) {
  */
 function patchRegions(fresh, number) {
   /** @param {Element} advice */
-  const placeOf = (advice) => `${advice.closest("li")?.dataset.key} ${advice.getAttribute("data-advice")}`;
-  const known = new Map([...document.querySelectorAll("#todo [data-advice]:not([data-kept])")].map((each) => [placeOf(each), each]));
+  const placeOf = (advice) =>
+    `${advice.closest("li")?.dataset.key} ${advice.getAttribute("data-advice")}`;
+  const known = new Map(
+    [...document.querySelectorAll("#todo [data-advice]:not([data-kept])")].map((each) => [
+      placeOf(each),
+      each,
+    ]),
+  );
   for (const region of document.querySelectorAll("[data-live]")) {
     const next = fresh.getElementById(region.id);
     if (!next || number < (shownNumbers.get(region.id) ?? 0)) continue;
@@ -87,14 +91,13 @@ export function showUpdate(html, number, page) {
     return;
   }
   const fresh = hotline.parse(html);
-  
+
   if ((hotline.version(fresh) ?? ownVersion) !== ownVersion)
     document.querySelector(".frame")?.toggleAttribute("data-renewed", true);
   withSteadyAim(fresh, () => {
-
-patchRegions(fresh, number);
-arrangeList();
-});
+    patchRegions(fresh, number);
+    arrangeList();
+  });
   renewToken(fresh);
   document.dispatchEvent(new Event("hotline:shown")); // Listeners run before the next paint.
 }

@@ -46,7 +46,10 @@ const reliability = ({ doubtful, delayMs }) => [
 ];
 
 /** @param {MapAircraft} aircraft */
-const age = ({ state, ageMs }) => state !== "STALE" && ageMs !== undefined && hotlineText("script.map.age", Math.round(ageMs / 1000));
+const age = ({ state, ageMs }) =>
+  state !== "STALE" &&
+  ageMs !== undefined &&
+  hotlineText("script.map.age", Math.round(ageMs / 1000));
 
 /**
  * Returns a line for each text that is not empty.
@@ -63,9 +66,9 @@ export const fullBlock = (aircraft) => [
     `${fullLevel(aircraft)} ${speed(aircraft)}`.trim(),
     reportedBy(aircraft),
     STATE_TEXTS[aircraft.state],
-aircraft.feed && hotlineText("script.map.source", aircraft.feed),
-aircraft.feed !== undefined && age(aircraft),
-),
+    aircraft.feed && hotlineText("script.map.source", aircraft.feed),
+    aircraft.feed !== undefined && age(aircraft),
+  ),
   ...linesOf("alert", ...reliability(aircraft), ALERT_TEXTS[aircraft.alert ?? ""]),
 ];
 
@@ -87,11 +90,12 @@ export function briefBlock(aircraft) {
 export function describe(aircraft) {
   const { source, key, id, name, state, alert = "", flight } = aircraft;
   if (source) return source;
-  
+
   const words = [
     speed(aircraft),
     reportedBy(aircraft),
-    STATE_TEXTS[state], age(aircraft),
+    STATE_TEXTS[state],
+    age(aircraft),
     ...reliability(aircraft),
     ALERT_TEXTS[alert],
   ];

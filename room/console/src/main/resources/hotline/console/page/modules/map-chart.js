@@ -87,6 +87,6 @@ Object.assign(hotline, {
   mapUnits: units,
   mapAirspace: addAirspaceLayer,
   mapTraffic: addTrafficLayer,
-mapTrails: createTrails,
+  mapTrails: createTrails,
 });
 onEachPage(start);

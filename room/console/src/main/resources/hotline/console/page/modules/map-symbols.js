@@ -228,7 +228,7 @@ export function paintLabel(pen, { box: [left, top, right, bottom], lines, colour
     lineWidth: 3,
   });
   lines.forEach(({ text: words, tone }, i) => {
-const text = inReadingOrder(words);
+    const text = inReadingOrder(words);
     const [x, y] = [left + padX, top + padY + (i + 0.5) * LINE_PX + 1];
     pen.font = font(tone !== "plain");
     pen.fillStyle = full

@@ -27,7 +27,13 @@ const sideNames = (line, { left = "", right = "" }) =>
     return [left, right].map((name, i) => {
       const sign = i === 0 ? -1 : 1;
       const width = textWidth(name);
-return { name, point: from, width, offsetX: sign * Math.sin(angle) * (width / 2 + 12), offsetY: sign * Math.cos(angle) * 18 };
+      return {
+        name,
+        point: from,
+        width,
+        offsetX: sign * Math.sin(angle) * (width / 2 + 12),
+        offsetY: sign * Math.cos(angle) * 18,
+      };
     });
   });
 
@@ -55,8 +61,15 @@ function styleOf(feature) {
     });
     return [
       new Style({ stroke: stroke(colour, 1.25, [14, 4, 3, 4]), text }),
-      ...sideNames(geometry, feature.get("item")).filter((_, i) => !feature.get("covered")?.[i]).map(({ name: side, point, offsetX, offsetY }) =>
-new Style({ geometry: new ol.geom.Point(point), text: label(side, colour, { textAlign: "center", offsetX, offsetY }) })),
+      ...sideNames(geometry, feature.get("item"))
+        .filter((_, i) => !feature.get("covered")?.[i])
+        .map(
+          ({ name: side, point, offsetX, offsetY }) =>
+            new Style({
+              geometry: new ol.geom.Point(point),
+              text: label(side, colour, { textAlign: "center", offsetX, offsetY }),
+            }),
+        ),
     ];
   }
   return [
@@ -125,24 +138,29 @@ export function addTermsLayer(map) {
       }),
 
     /**
- * Hides the names of a line's sides where an aircraft or a label needs the room.
- *
- * @param {MapScreen} screen
- * @param {Box[]} boxes
- */
-yieldTo(screen, boxes) {
-for (const feature of source.getFeatures()) {
-const line = feature.getGeometry();
-if (!(line instanceof LineString)) continue;
-const covered = sideNames(line, feature.get("item")).map(({ point, width, offsetX, offsetY }) => {
-const [x, y] = screen.toPixel(point);
-return !isClear([x + offsetX - width / 2, y + offsetY - 8, x + offsetX + width / 2, y + offsetY + 8], boxes);
-});
-if (String(covered) !== String(feature.get("covered"))) feature.set("covered", covered);
-}
-},
+     * Hides the names of a line's sides where an aircraft or a label needs the room.
+     *
+     * @param {MapScreen} screen
+     * @param {Box[]} boxes
+     */
+    yieldTo(screen, boxes) {
+      for (const feature of source.getFeatures()) {
+        const line = feature.getGeometry();
+        if (!(line instanceof LineString)) continue;
+        const covered = sideNames(line, feature.get("item")).map(
+          ({ point, width, offsetX, offsetY }) => {
+            const [x, y] = screen.toPixel(point);
+            return !isClear(
+              [x + offsetX - width / 2, y + offsetY - 8, x + offsetX + width / 2, y + offsetY + 8],
+              boxes,
+            );
+          },
+        );
+        if (String(covered) !== String(feature.get("covered"))) feature.set("covered", covered);
+      }
+    },
 
-/** @type {(pixel: Pixel, reachPx: number) => TermsItem[]} */
+    /** @type {(pixel: Pixel, reachPx: number) => TermsItem[]} */
     itemsAt(pixel, reachPx) {
       const spot = ol.extent.boundingExtent([map.getCoordinateFromPixel(pixel)]);
       const box = ol.extent.buffer(spot, reachPx * (map.getView().getResolution() ?? 0));

@@ -95,7 +95,7 @@ function paintPicture(pen, screen, { aircraft, markers, labels }, { links, dimme
     if (!each.aircraft.prominent) symbols.paintAircraft(pen, screen, each, style);
   pen.globalAlpha = 1;
   for (const each of aircraft) paintTrail(pen, screen, each);
-for (const pair of links) {
+  for (const pair of links) {
     pen.setLineDash(pair[0].alert === "CURRENT" ? [] : [5, 4]);
     const [from, to] = pair.map((each) => pixelOf(each, screen, elapsed));
     paintLine(pen, from, to, ink()["p2-edge"], 1.5);
@@ -178,7 +178,7 @@ export function addTrafficLayer(
     });
     paintPicture(pen, screen, painted, scene, elapsed);
     backdrop.towns.yieldTo(room.taken);
-terms.yieldTo(screen, [...room.taken, ...room.symbols]);
+    terms.yieldTo(screen, [...room.taken, ...room.symbols]);
     paintMs = performance.now() - started;
   });
   for (const type of ["restyled", "towns"]) chart.addEventListener(type, layer.repaint);

@@ -21,7 +21,8 @@ export function createTrails(onLoaded) {
     for (const { id, lat, lng, ageMs } of trails.size ? tracks : []) {
       const at = (taken ?? 0) - ageMs;
       const trail = trails.get(id);
-      if (trail?.every((each) => Math.abs(each.at - at) >= SPACING_MS)) trail.push({ at, point: project(lat, lng) });
+      if (trail?.every((each) => Math.abs(each.at - at) >= SPACING_MS))
+        trail.push({ at, point: project(lat, lng) });
     }
   }
 
@@ -32,7 +33,9 @@ export function createTrails(onLoaded) {
       for (const ageS of STORED_AGES_S) {
         if (page.aborted || load !== latestLoad) return;
         const at = new Date((Math.floor(now / 1000) - ageS) * 1000).toISOString();
-        const answer = await fetch(`/tracks.json?at=${at}`, { signal: AbortSignal.timeout(TIMEOUT_MS) });
+        const answer = await fetch(`/tracks.json?at=${at}`, {
+          signal: AbortSignal.timeout(TIMEOUT_MS),
+        });
         if (!answer.ok) return;
         extend(await answer.json());
         onLoaded();
@@ -51,7 +54,12 @@ export function createTrails(onLoaded) {
   return (selected, traffic) => {
     const now = traffic.taken ?? 0;
     const hasNew = selected.some(({ id }) => !trails.has(id));
-    trails = new Map(selected.map(({ id }) => [id, (trails.get(id) ?? []).filter(({ at }) => at > now - LENGTH_MS)]));
+    trails = new Map(
+      selected.map(({ id }) => [
+        id,
+        (trails.get(id) ?? []).filter(({ at }) => at > now - LENGTH_MS),
+      ]),
+    );
     extend(traffic);
     if (hasNew) loadStored(now);
     for (const each of selected) each.trail = trails.get(each.id)?.map(({ point }) => point);

@@ -30,7 +30,7 @@ function patchAttributes(old, next) {
   for (const { name } of [...old.attributes]) {
     const wasOpenedByUser = name === "open" && old.localName === "details";
     const isLayout = old.hasAttribute("data-id") && LAYOUT_ATTRIBUTES.has(name);
-if (!next.hasAttribute(name) && !wasOpenedByUser && !isLayout) old.removeAttribute(name);
+    if (!next.hasAttribute(name) && !wasOpenedByUser && !isLayout) old.removeAttribute(name);
   }
   for (const { name, value } of next.attributes) {
     if (old.getAttribute(name) !== value) old.setAttribute(name, value);

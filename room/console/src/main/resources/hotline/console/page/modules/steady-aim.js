@@ -20,7 +20,9 @@ let timer;
 
 /** @type {(page: Document) => HTMLElement | undefined} */
 const findAimed = (page) =>
-  [...page.querySelectorAll(ITEMS)].filter((each) => each instanceof HTMLElement).find((each) => each.dataset.id === aim?.id);
+  [...page.querySelectorAll(ITEMS)]
+    .filter((each) => each instanceof HTMLElement)
+    .find((each) => each.dataset.id === aim?.id);
 
 export const aimedItem = () => findAimed(document);
 
@@ -31,7 +33,8 @@ function itemsAbove(item) {
 }
 
 /** @type {(control: Element | null | undefined) => string} */
-const describe = (control) => `${control?.closest(ITEMS)?.getAttribute("data-id")} ${control?.textContent}`;
+const describe = (control) =>
+  `${control?.closest(ITEMS)?.getAttribute("data-id")} ${control?.textContent}`;
 
 /**
  * Applies an update without moving what the pointer is aimed at.
@@ -42,7 +45,7 @@ const describe = (control) => `${control?.closest(ITEMS)?.getAttribute("data-id"
 export function withSteadyAim(fresh, apply) {
   const [item, next] = [aimedItem(), findAimed(fresh)];
   if (!aim || !item) {
-removePadding();
+    removePadding();
     apply();
     return;
   }
@@ -52,12 +55,18 @@ removePadding();
   const meaning = describe(control);
   const topPx = (control ?? item).getBoundingClientRect().top;
   const above = new Set(itemsAbove(item).map((each) => each.getAttribute("data-id")));
-  next?.after(...itemsAbove(next).filter((each) => !each.hasAttribute("data-pin") && !above.has(each.getAttribute("data-id"))));
+  next?.after(
+    ...itemsAbove(next).filter(
+      (each) => !each.hasAttribute("data-pin") && !above.has(each.getAttribute("data-id")),
+    ),
+  );
 
   removePadding();
   apply();
   padded = aimedItem() ?? null;
-  const anchor = control ? [...(padded?.querySelectorAll(CONTROLS) ?? [])].find((each) => describe(each) === meaning) : padded;
+  const anchor = control
+    ? [...(padded?.querySelectorAll(CONTROLS) ?? [])].find((each) => describe(each) === meaning)
+    : padded;
   if (padded && anchor?.checkVisibility()) restorePlace(padded, anchor, topPx);
   if (describe(underPointer()) !== meaning) displaced = { x, y, at: performance.now() };
 }

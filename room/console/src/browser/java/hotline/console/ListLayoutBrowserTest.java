@@ -1,0 +1,90 @@
+package hotline.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.WaitForSelectorState;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests what stays in view, and in its place, while the to-do list is crowded and changes. */
+class ListLayoutBrowserTest extends BrowserTest {
+  private Page page;
+
+  @BeforeEach
+  void openPage() {
+    page = openConsole(true, ColorScheme.DARK);
+    page.setViewportSize(1_366, 768);
+    navigateTo(page, "/status");
+  }
+
+  private Locator receive(int number, String kind, String text) {
+    line.addMessage(Samples.message(number, kind, "south", Samples.NOW, 4, text));
+    Locator item = page.locator("#todo .item[data-key*='" + Samples.statementId(number) + "']");
+    item.waitFor();
+    return item;
+  }
+
+  private void assertUncovered(String selector) {
+    assertThat(page.locator(selector).all()).as(selector).isNotEmpty().allMatch(each -> each.evaluate(
+        """
+        element => {
+          const { x, y, width, height } = element.getBoundingClientRect();
+          return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+        }
+        """).equals(true));
+  }
+
+  @Test
+  void longTextsAndScrollingHideNeitherThePhraseNorTheStop() {
+    receive(60, "DISTRESS", "Engine failure. ".repeat(100)).locator("h3").click();
+    receive(61, "WARNING", "Missile test. ".repeat(100));
+    for (int top : new int[] {9_999, 0}) {
+      page.locator("#todo").evaluate("(list, top) => list.scrollTo(0, top)", top);
+      assertUncovered("#todo [data-pin=danger] .phrase");
+      assertUncovered("#todo [data-pin=stop] h3");
+    }
+  }
+
+  @Test
+  void rowOpensOnAPress() {
+    Locator offer = page.locator("#todo .item[data-key^=offer]");
+    assertThat(offer.locator(".accept").isVisible()).isFalse();
+    offer.locator("h3").click();
+    assertUncovered("#todo .item[data-key^=offer] .accept");
+    assertUncovered("#todo [data-pin=danger] .phrase");
+    assertAccessible(page, "a list with rows");
+  }
+
+  @Test
+  void buttonStaysUnderThePointerWhileItemsAboveItComeAndGo() {
+    page.setViewportSize(1_366, 1_600);
+    // The pointer counts as aiming for as long as the test takes.
+    page.evaluate("() => { const set = setTimeout; window.setTimeout = (run, ms, ...rest) => ms === 4000 ? 0 : set(run, ms, ...rest); }");
+    Locator button = page.locator("#todo .item[data-key^=offer] .accept button");
+    button.hover();
+    double top = button.boundingBox().y;
+
+    receive(61, "WARNING", "Missile test now.");
+    assertThat(button.boundingBox().y).isBetween(top - 2, top + 2);
+    line.alerts.clear();
+    line.notifyChange();
+    page.waitForFunction("() => !document.querySelector('[data-encounter]')");
+    assertThat(button.boundingBox().y).isBetween(top - 2, top + 2);
+  }
+
+  @Test
+  void warningOfAnUnansweredRequestEndsWhenTheNodeAnswersAgain() {
+    page.route("**/flights", Route::abort);
+    page.evaluate("hotline.open('/flights')");
+    assertThat(page.locator("#told").innerText()).contains("NO ANSWER");
+    page.locator("#told").waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
+
+    page.evaluate("hotline.open('/flights', new URLSearchParams())");
+    page.locator("#told:has-text('may not have been sent')").waitFor();
+    browserErrors.removeIf(each -> each.contains("ERR_FAILED"));
+  }
+}
