@@ -6,6 +6,10 @@
 !{var detail = AlertAdvice.advisedAlertOf(alerts, page.api().alerts()::alert).orElse(null);}
 @if(detail != null)
   !{var track = detail.first();}
+  !{var ahead = detail.approach();}
+  @if(ahead != null && detail.alert().closestApproach() != null && alerts.stream().allMatch(each -> hotline.console.traffic.PredictedPass.of(each).isEmpty()))
+    <p class="miss">${page.text("todo.traffic.miss.straight", TrafficText.formatSeparation(detail.alert(), ahead.horizontalMm(), ahead.verticalFt()), ahead.at())}</p>
+  @endif
   @for(var aircraft : AlertAdvice.otherDoubtfulAircraft(alerts, detail.alert()))
     <p class="advice"><b>${page.localise(aircraft.doubt().adviceFor(TrafficText.displayName(aircraft)))}</b></p>
   @endfor

@@ -15,13 +15,14 @@
 @param String pin
 !{TodoItem item = entry.item();}
 !{boolean overdue = item.isAlarm() && new MessageText(page, item.incomingMessage()).isOverdue();}
-!{String priority = entry.priority();}
+!{String priority = AlarmShapes.priorityOf(item.severity());}
+!{var pass = hotline.console.traffic.PredictedPass.of(item).orElse(null);}
 !{String selection = ItemCard.selectionKey(item);}
 !{boolean several = item.kind() == ItemKind.CONFLICT_BATCH || (item.flood() != null && !item.flood().own());}
 !{boolean brief = !card && ItemCard.fitsOneLine(item);}
 <li class="item ${priority}${brief ? " brief" : ""}" data-state="${entry.state().name().toLowerCase(java.util.Locale.ROOT)}"
     data-key="${item.key()}" data-late="${overdue}" data-select="${selection}" data-aircraft="${item.sounds() && !ItemCard.tracksOf(item).isEmpty() ? ItemCard.tracksOf(item) : null}"
-    data-id="${item.id()}" data-pin="${pin.isEmpty() ? null : pin}" data-encounter="${entry.isOpenAlert()}" data-advises="${entry.advisesOurAircraft() || item.kind() == ItemKind.PILOT_INSTRUCTION}">
+    data-id="${item.id()}" data-pin="${pin.isEmpty() ? null : pin}" data-collision="${entry.isCollisionCourse()}" data-encounter="${entry.isOpenAlert()}" data-advises="${entry.advisesOurAircraft() || item.kind() == ItemKind.PILOT_INSTRUCTION}">
   @if(item.isConflict())
     <span class="shape conflict">${AlarmShapes.renderShape("p2")}</span>
     <h3><a href="/?view=map&amp;select=${selection}" data-select="${selection}">${ItemCard.title(page, item)}</a></h3>
@@ -32,7 +33,7 @@
       <div class="do">${list.renderBody(page, item)}</div>
     </details>
   @else
-    <span class="shape">${AlarmShapes.renderShape(card || !priority.equals("p3") ? priority : "p4")}</span>
+    <span class="shape">${AlarmShapes.renderShape(entry.isCollisionCourse() ? "p1" : card || !priority.equals("p3") ? priority : "p4")}</span>
     <h3><span role="${item.isAlarm() ? "alert" : null}">${hotline.alarms.KeepOutTitles.onCard(item).map(page::localise).orElseGet(() -> ItemCard.title(page, item))}</span></h3>
   @endif
   @if(item.time() != null && !brief)<span class="left" aria-live="off">@template.todo.timer(page, item)</span>@endif
@@ -40,6 +41,7 @@
     @if(!card && item.isConflict())
       <p>${ItemCard.conflictSummary(page, item)}</p>
     @else
+      @if(pass != null)<p class="miss in-row" data-key="miss">${page.text("todo.traffic.miss", hotline.console.page.Format.isolateValue(pass.distances()))}</p>@endif
       @if(!brief)${list.renderBody(page, item)}${entry.renderJoined(page)}@endif
       @if(item.isAlarm())
         @template.todo.acceptAlarm(page, item)

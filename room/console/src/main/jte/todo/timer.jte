@@ -3,5 +3,6 @@
 @param hotline.console.page.PageContext page
 @param hotline.api.query.TodoItem item
 !{var label = TimerLabel.of(page, item);}
-@template.message.timer(page, item.time())
-<small data-after="${page.text(label.keyAfter).toPlainText()}">${page.text(item.time().isAfter(page.now()) ? label.keyBefore : label.keyAfter)}</small>
+!{var time = hotline.console.traffic.PredictedPass.of(item).map(pass -> pass.timeOn(item)).orElse(item.time());}
+@template.message.timer(page, time)
+<small data-after="${page.text(label.keyAfter).toPlainText()}">${page.text(time.isAfter(page.now()) ? label.keyBefore : label.keyAfter)}</small>

@@ -54,14 +54,15 @@ class ListLayoutBrowserTest extends BrowserTest {
     Locator offer = page.locator("#todo .item[data-key^=offer]");
     assertThat(offer.locator(".accept").isVisible()).isFalse();
     offer.locator("h3").click();
-    assertUncovered("#todo .item[data-key^=offer] .accept");
+    offer.locator(".accept button").click(new Locator.ClickOptions().setTrial(true));
     assertUncovered("#todo [data-pin=danger] .phrase");
     assertAccessible(page, "a list with rows");
   }
 
   @Test
   void buttonStaysUnderThePointerWhileItemsAboveItComeAndGo() {
-    page.setViewportSize(1_366, 1_600);
+    page.locator("#todo .item[data-key^=offer] h3").click();
+page.locator(".clock").hover();
     // The pointer counts as aiming for as long as the test takes.
     page.evaluate("() => { const set = setTimeout; window.setTimeout = (run, ms, ...rest) => ms === 4000 ? 0 : set(run, ms, ...rest); }");
     Locator button = page.locator("#todo .item[data-key^=offer] .accept button");

@@ -1,5 +1,10 @@
 package hotline.console.map;
 
+import java.time.Instant;
+import java.time.Duration;
+import hotline.text.Sentence;
+import hotline.console.traffic.TrafficText;
+import hotline.console.traffic.PredictedPass;
 import java.util.Set;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.alarms.TitleNames;
@@ -92,18 +97,34 @@ public record TrackData(
       AlertState state,
       long at,
       List<String> aircraft,
-      List<String> own) {}
+      List<String> own, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean silent, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PassMarker pass) {}
+
+/**
+ * The predicted closest point of an alert.
+ *
+ * @param inMs the time from this picture until then
+ */
+record PassMarker(long inMs, String threat, String distances, boolean collision) {
+static PassMarker of(PredictedPass pass, Instant now) {
+return new PassMarker(Duration.between(now, pass.miss().at()).toMillis(), MapData.displayText(Sentence.displayNameOf("todo.threat", pass.threat())), pass.distances(), pass.isCollision());
+}
+}
 
   public static TrackData of(PageContext page) {
     TrackData seen =
         page.traffic()
-            .map(traffic -> of(traffic, page.api().traffic().feeds()))
+            .map(traffic -> of(traffic, page.api().traffic().feeds(), trafficTime(page, traffic.taken())))
             .map(data -> page.isReplay() ? data : new TrackData(data.taken, data.tracks, data.alerts, page.api().boundaries().ownTrackIds()))
 .orElse(new TrackData(null, List.of(), List.of(), Set.of()));
     return page.sharedTraffic().map(shared -> seen.with(shared, page)).orElse(seen);
   }
 
-  private TrackData with(PositionViews.SharedTraffic shared, PageContext page) {
+  /** Returns the present by the clock of the tracks, which a recording can set to any time. */
+private static Instant trafficTime(PageContext page, Instant taken) {
+return page.isReplay() ? taken : Objects.requireNonNullElse(page.api().traffic().trafficSummary().at(), taken);
+}
+
+private TrackData with(PositionViews.SharedTraffic shared, PageContext page) {
     Map<String, String> trackIdsByEntity = new HashMap<>();
     List<AircraftMarker> allTracks = new ArrayList<>(tracks);
     for (PositionViews.ReportedTrack each : shared.tracks()) {
@@ -134,14 +155,14 @@ public record TrackData(
                 each.state(),
                 each.begins().toEpochMilli(),
                 List.of(seen.id(), reportedId),
-                seen.own() ? List.of(seen.id()) : List.of()));
+                seen.own() ? List.of(seen.id()) : List.of(), each.occurrence() != null && !each.occurrence().sounds(), PredictedPass.of(each).map(pass -> PassMarker.of(pass, trafficTime(page, shared.at()))).orElse(null)));
       }
     }
     return new TrackData(
         Objects.requireNonNullElse(taken, shared.at().toEpochMilli()), allTracks, allAlerts, own);
   }
 
-  static TrackData of(Past.Traffic traffic, List<TrafficViews.Feed> feeds) {
+  static TrackData of(Past.Traffic traffic, List<TrafficViews.Feed> feeds, Instant now) {
     return new TrackData(
         traffic.taken().toEpochMilli(),
         traffic.tracks().stream()
@@ -154,7 +175,7 @@ public record TrackData(
                     feeds,
                     null))
             .toList(),
-        traffic.alerts().stream().map(TrackData::toAlertMarker).toList(), Set.of());
+        traffic.alerts().stream().map(alert -> toAlertMarker(alert, now)).toList(), Set.of());
   }
 
   private static AircraftMarker toAircraftMarker(
@@ -201,7 +222,7 @@ public record TrackData(
         .orElse(DEFAULT_LOST_AFTER_MS);
   }
 
-  private static AlertMarker toAlertMarker(TrafficViews.Alert alert) {
+  private static AlertMarker toAlertMarker(TrafficViews.Alert alert, Instant now) {
     TrafficViews.Aircraft first = alert.first();
     TrafficViews.Aircraft second = alert.second();
     return new AlertMarker(
@@ -213,7 +234,7 @@ public record TrackData(
         Stream.of(first, second)
             .filter(TrafficViews.Aircraft::own)
             .map(TrafficViews.Aircraft::id)
-            .toList());
+            .toList(), TrafficText.isSilent(alert), PredictedPass.of(alert).map(pass -> PassMarker.of(pass, now)).orElse(null));
   }
 
   private static String nameOf(@Nullable String callsign, String id) {

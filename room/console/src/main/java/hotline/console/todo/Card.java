@@ -1,5 +1,6 @@
 package hotline.console.todo;
 
+import hotline.console.traffic.PredictedPass;
 import hotline.api.alarm.TodoSection;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
@@ -134,7 +135,8 @@ public record Card(TodoItem item, List<TodoItem> joined) {
     return alerts().isEmpty() ? Html.empty() : ItemCard.withErrorFallback(page, Template.of("todo/joined", page, "card", this));
   }
 
-  public String priority() {
-    return AlarmShapes.priorityOf(item.severity());
-  }
+  /** Returns whether the card is red because of a collision course. Its tone follows its severity. */
+public boolean isCollisionCourse() {
+return item.state() != TodoItem.State.QUIET && PredictedPass.of(item).filter(PredictedPass::isCollision).isPresent();
+}
 }

@@ -1,5 +1,6 @@
 package hotline.console.todo;
 
+import hotline.console.traffic.PredictedPass;
 import hotline.api.query.TodoItem;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.TrafficViews.Alert;
@@ -13,11 +14,9 @@ final class DangerOrder {
   private enum Gravity {
     OUR_IMMINENT_COLLISION,
     OUR_COLLISION_COURSE,
-    OURS_CONVERGING,
+    OUR_CLOSE_PASS, STRANGERS_COLLISION_COURSE, OURS_CONVERGING,
     OUR_EMERGENCY,
-    STRANGERS_CONVERGING,
-    OURS_TOO_CLOSE,
-    LOST_FROM_SIGHT,
+    OURS_TOO_CLOSE, LOST_FROM_SIGHT, STRANGERS_CONVERGING,
     OTHER
   }
 
@@ -39,10 +38,16 @@ final class DangerOrder {
     }
     boolean converges = item.parts().stream().anyMatch(DangerOrder::converges);
     if (!card.concernsOurAircraft()) {
-      return converges ? Gravity.STRANGERS_CONVERGING : Gravity.OTHER;
+      if (PredictedPass.of(item).filter(PredictedPass::isCollision).isPresent()) {
+return Gravity.STRANGERS_COLLISION_COURSE;
+}
+return converges ? Gravity.STRANGERS_CONVERGING : Gravity.OTHER;
     }
-    //COURSE
-    return converges ? Gravity.OURS_CONVERGING : Gravity.OURS_TOO_CLOSE;
+    return PredictedPass.of(item).map(pass -> switch (pass.threat()) {
+case IMMINENT_COLLISION -> Gravity.OUR_IMMINENT_COLLISION;
+case COLLISION_COURSE -> Gravity.OUR_COLLISION_COURSE;
+case CLOSE_PASS -> Gravity.OUR_CLOSE_PASS;
+}).orElse(converges ? Gravity.OURS_CONVERGING : Gravity.OURS_TOO_CLOSE);
   }
 
   private static boolean converges(TodoItem item) {

@@ -1,5 +1,6 @@
 package hotline.console.todo;
 
+import hotline.console.traffic.PredictedPass;
 import hotline.api.view.StripViews;
 import hotline.console.traffic.TrafficText;
 import hotline.alarms.MessageItems;
@@ -65,7 +66,7 @@ public final class ItemCard {
             page.text("pilot.tell.name", Format.isolateValue(all.getFirst().name()));
         case CallViews.VoiceCall call ->
             new CallDescription(page, call).withMode(page.localise(item.title()));
-        case null, default -> page.localise(item.title());
+        case null, default -> page.localise(PredictedPass.of(item).map(pass -> pass.titleOf(item)).orElse(item.title()));
       };
     } catch (RuntimeException e) {
       var _ = reportFailure(page, e);

@@ -1,5 +1,6 @@
 package hotline.console.todo;
 
+import hotline.console.traffic.PredictedPass;
 import hotline.api.query.TodoItem;
 import hotline.api.view.KeepOutViews;
 import hotline.api.view.MessagingViews.Message;
@@ -18,6 +19,7 @@ public enum TimerLabel {
   ENTRY("todo.timer.to-entry", "todo.timer.since-entry"),
   CROSSING("todo.timer.to-line", "todo.timer.since-line"),
   LOSS("todo.timer.to-loss", "todo.timer.since-loss"),
+PASS("todo.timer.to-pass", "todo.timer.since-pass"),
   /** The instant is in the future only if the other party's clock is ahead. */
   SENT("todo.timer.since-sent", "todo.timer.since-sent"),
   AGE("todo.timer.ago", "todo.timer.ago");
@@ -39,7 +41,10 @@ public enum TimerLabel {
       }
       return text.isAwaitingAcknowledgement() ? ACKNOWLEDGE : ANSWER;
     }
-    if (item.subject() instanceof PositionViews.ReportedAlert alert) {
+    if (PredictedPass.of(item).isPresent()) {
+return PASS;
+}
+if (item.subject() instanceof PositionViews.ReportedAlert alert) {
       return alert.aircraft() == null ? ENTRY : LOSS;
     }
     return switch (item.kind()) {

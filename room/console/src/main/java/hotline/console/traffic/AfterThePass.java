@@ -32,12 +32,12 @@ public final class AfterThePass {
   private AfterThePass() {}
 
   public static boolean areMovingApart(Detail detail) {
-    return detail.alert().state() != AlertState.PAST && detail.alert().closestApproach() == null && areMovingApart(detail.first(), detail.second());
+    return detail.alert().state() != AlertState.PAST && detail.alert().closestApproach() == null && PredictedPass.of(detail.alert()).isEmpty() && areMovingApart(detail.first(), detail.second());
   }
 
   public static boolean areMovingApart(PageContext page, ReportedAlert alert) {
     Aircraft seen = alert.aircraft();
-    return seen != null && alert.state() != AlertState.PAST && alert.closestApproach() == null
+    return seen != null && alert.state() != AlertState.PAST && alert.closestApproach() == null && PredictedPass.of(alert).isEmpty()
         && page.sharedTraffic().stream().flatMap(shared -> shared.tracks().stream())
             .filter(each -> each.entity().equals(alert.entity()))
             .anyMatch(each -> areMovingApart(TrafficText.tracksById(page).get(seen.id()), each.track()));
@@ -70,7 +70,7 @@ public final class AfterThePass {
     }
     Instant since = sky.at().minus(CLEAR_SHOWN);
     List<Alert> alerts = page.api().alerts().alerts(true).stream().filter(each -> !hasEnded(each) || each.last().isAfter(since)).toList();
-    List<Aircraft> candidates = alerts.stream().filter(each -> hasEnded(each)/*SILENT*/).flatMap(AfterThePass::aircraftOf).filter(Aircraft::own).toList();
+    List<Aircraft> candidates = alerts.stream().filter(each -> hasEnded(each) && !TrafficText.isSilent(each)).flatMap(AfterThePass::aircraftOf).filter(Aircraft::own).toList();
     if (candidates.isEmpty()) {
       return List.of();
     }

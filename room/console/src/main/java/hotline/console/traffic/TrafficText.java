@@ -83,7 +83,11 @@ private static final int CLIMB_SHOWN_FPM = 300;
         .toList();
   }
 
-  public static String displayName(TrafficViews.Aircraft aircraft) {
+  public static boolean isSilent(Alert alert) {
+return alert.occurrence() != null && !alert.occurrence().sounds();
+}
+
+public static String displayName(TrafficViews.Aircraft aircraft) {
     return Objects.requireNonNullElse(aircraft.callsign(), aircraft.id());
   }
 
@@ -159,8 +163,8 @@ return lat == null || lng == null ? Html.empty() : page.localise(page.describePo
   public static Html stateLabel(PageContext page, Alert alert) {
     Html word = page.word("traffic.alert-state", alert.state());
     return switch (alert.state()) {
-      case CURRENT -> AlarmShapes.renderLabelledShape("p1", word);
-      case PREDICTED -> AlarmShapes.renderLabelledShape("p2", word);
+      case CURRENT -> AlarmShapes.renderLabelledShape(isSilent(alert) ? "p4" : "p1", word);
+      case PREDICTED -> AlarmShapes.renderLabelledShape(isSilent(alert) ? "p4" : "p2", word);
       case PAST ->
           alert.contactLost() == null
               ? word
@@ -209,7 +213,7 @@ return lat == null || lng == null ? Html.empty() : page.localise(page.describePo
 
   public static List<String> unacknowledgedAlertKeys(List<Alert> alerts) {
     return alerts.stream()
-        .filter(alert -> alert.life().alarm() != AlertAlarm.ACCEPTED)
+        .filter(alert -> alert.life().alarm() != AlertAlarm.ACCEPTED && !isSilent(alert))
         .map(Alert::itemKey)
         .toList();
   }

@@ -1,5 +1,6 @@
 package hotline.console.watch;
 
+import hotline.console.traffic.PredictedPass;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.StripViews.AircraftStrip;
 import hotline.api.view.StripViews.StripState;
@@ -41,8 +42,9 @@ public record StripRow(AircraftStrip strip, @Nullable Track track, @Nullable Con
     AIRSPACE,
     DEVIATION,
     DOUBTFUL,
-    OLD_POSITION
-  }
+    OLD_POSITION,
+/** A silent alert. */
+NEARBY }
 
   /**
    * Returns the rows, beginning with the aircraft that need attention. Without a feed, an aircraft
@@ -100,15 +102,20 @@ public record StripRow(AircraftStrip strip, @Nullable Track track, @Nullable Con
   private static Map<String, Concern> concernsByTrack(PageContext page) {
     Map<String, Concern> concerns = new HashMap<>();
     for (Alert alert : page.api().alerts().alerts(false)) {
-      if (alert.state() != AlertState.PAST || alert.contactLost() != null) {
-        Concern concern = /*COURSE*/concernIn(alert.state());
+      if (TrafficText.isSilent(alert)) {
+if (alert.state() != AlertState.PAST) {
+add(concerns, alert.first(), Concern.NEARBY);
+add(concerns, alert.second(), Concern.NEARBY);
+}
+} else if (alert.state() != AlertState.PAST || alert.contactLost() != null) {
+        Concern concern = concernIn(alert.state(), PredictedPass.of(alert));
         add(concerns, alert.first(), concern);
         add(concerns, alert.second(), concern);
       }
     }
     page.sharedTraffic().stream().flatMap(shared -> shared.alerts().stream())
         .filter(each -> each.state() != AlertState.PAST)
-        .forEach(each -> add(concerns, each.aircraft(), concernIn(each.state())));
+        .forEach(each -> add(concerns, each.aircraft(), concernIn(each.state(), PredictedPass.of(each))));
     page.api().proximity().proximityWarnings(false).stream()
         .filter(each -> each.state() != AlertState.PAST && !each.quiet())
         .flatMap(each -> each.aircraft().stream())
@@ -116,7 +123,10 @@ public record StripRow(AircraftStrip strip, @Nullable Track track, @Nullable Con
     return concerns;
   }
 
-  private static Concern concernIn(AlertState state) {
+  private static Concern concernIn(AlertState state, Optional<PredictedPass> pass) {
+if (pass.filter(PredictedPass::isCollision).isPresent()) {
+return Concern.COLLISION;
+}
     return switch (state) {
       case PREDICTED -> Concern.TRAFFIC;
       case CURRENT -> Concern.TOO_CLOSE;
@@ -140,6 +150,11 @@ public record StripRow(AircraftStrip strip, @Nullable Track track, @Nullable Con
 
   /** Returns the priority of the concern's shape, or null if there is no concern. */
   public @Nullable String priority() {
-    return concern == null ? null : concern == Concern.COLLISION ? "p1" : "p2";
+    return switch (concern) {
+case null -> null;
+case COLLISION -> "p1";
+case NEARBY -> "p4";
+default -> "p2";
+};
   }
 }

@@ -5,6 +5,7 @@
 //   aircraft  tracks, and declared or reported positions, for map-traffic.js
 //   markers   conflicts and messages
 //   links     the pairs of aircraft in an active alert
+//   passes    the predicted closest points of those pairs
 //   focus     the points that must be in view for the selection to be understood
 //   soon      the flights of the next 15 minutes that the level filter admits
 // Its number omitted counts those for which there is no room.
@@ -43,8 +44,9 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
     && new TextDecoder().decode(Uint8Array.from(selection.slice("track:".length).match(/../g) ?? [], (byte) => parseInt(byte, 16)));
   const activeAlerts = alerts.filter(({ state }) => state !== "PAST");
   const alertsByTrack = new Map();
-  for (const alert of activeAlerts) {
-    for (const id of alert.aircraft) if (alertsByTrack.get(id)?.state !== "CURRENT") alertsByTrack.set(id, alert);
+  const gravity = ({ silent, pass, state }) => (silent ? 0 : 4) + (pass?.collision ? 2 : 0) + (state === "CURRENT" ? 1 : 0);
+  for (const alert of activeAlerts.toSorted((a, b) => gravity(a) - gravity(b))) {
+    for (const id of alert.aircraft) alertsByTrack.set(id, alert);
   }
 
   const trackedFlights = new Set();
@@ -72,7 +74,8 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
       askable: mode === "live" && !track.report && !flight && !ownTracks.has(track.id),
       doubtful: track.doubtful, delayMs: track.delayMs,
       alert: alert?.state,
-      prominent: selected || Boolean(alert) || track.id === pinned,
+      threat: alert?.pass?.threat,
+      prominent: selected || Boolean(alert && (!alert.silent || alert.own.length)) || track.id === pinned,
     };
     scene.aircraft.push(aircraft);
     if (alert) alerted.set(track.id, aircraft);
@@ -80,6 +83,13 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
   }
   scene.trackCount = scene.aircraft.length;
   scene.links = activeAlerts.map((alert) => alert.aircraft.map((id) => alerted.get(id))).filter((pair) => pair.every(Boolean));
+  scene.passes = activeAlerts.filter((alert) => alert.pass?.inMs > 0 && (!alert.silent || alert === selectedAlert)).flatMap((alert) => {
+    const pair = alert.aircraft.map((id) => alerted.get(id));
+    if (!pair.every((each) => each?.state === "LIVE")) return [];
+    const ends = pair.map(({ point, velocity, ageMs }) => point.map((value, i) => value + (velocity?.[i] ?? 0) * (ageMs + alert.pass.inMs) / 1000));
+    if (alert === selectedAlert) scene.focus.push(...ends);
+    return [{ ...alert.pass, pair, ends }];
+  });
 
   // ---- Flights
   // Returns where the flight's path puts the aircraft at the instant, or null if it has no path then.

@@ -8,7 +8,7 @@ const SOUNDING = "[data-state=unaccepted]";
 /** These cards are folded only if the card that the officer needs next would not fit otherwise. */
 const ESSENTIAL = "[data-pin=danger], [data-pin=stop]:has(.answer), [data-key^=call-]:has(.call)";
 /** Pinned cards leave this much room, so that the other items can still be reached. */
-const SCROLLING_MIN_PX = 96;
+const SCROLLING_MIN_PX = 44;
 const STOP_ROW_PX = 48;
 
 const column = /** @type {HTMLElement} */ (document.getElementById("todo"));
@@ -68,8 +68,10 @@ function foldToFit(cards, required, frozen) {
   }
   if (!frozen.length && overflows()) column.toggleAttribute("data-tight", true);
   const needed = cards.filter((card) => card.dataset.pin || required.includes(card));
-  // The row of a danger keeps its phrase, whereas that of a STOP loses its answers.
-  for (const card of foldable.toReversed()) if (card.dataset.pin && overflows(needed)) fold(card);
+  // The row of a danger keeps its phrase, so it goes first, unless its WARNING is still to be sent.
+const pinned = foldable.filter((card) => card.dataset.pin).reverse();
+const warning = pinned.filter((card) => card.querySelector("form[action$='/warn']"));
+for (const card of [...pinned.filter((each) => !warning.includes(each)), ...warning]) if (overflows(needed)) fold(card);
 }
 
 /**
@@ -83,7 +85,7 @@ function stackPinned(cards) {
   const hasOthers = cards.some((card) => !card.dataset.pin && card.offsetHeight);
   const scrolls = column.scrollHeight > column.clientHeight;
   const roomPx =
-    column.clientHeight - (hasOthers ? Math.min(SCROLLING_MIN_PX, column.clientHeight / 6) : 0);
+    column.clientHeight - (hasOthers ? SCROLLING_MIN_PX : 0);
   let topPx = 0;
   for (const [i, card] of scrolls ? pinned.entries() : []) {
     const stopsBelow = pinned.slice(i + 1).filter((each) => each.dataset.pin === "stop").length;

@@ -58,7 +58,7 @@ export const stroke = (color, width, lineDash) => new ol.style.Stroke({ color, w
 export function inReadingOrder(text) {
   if (document.dir !== "rtl") return text;
   return /[\p{sc=Arabic}\p{sc=Hebrew}]/u.test(text)
-    ? `\u2067${hotlineText.isolated(text)}\u2069`
+    ? `\u2067${text.includes("\u2066") ? text : hotlineText.isolated(text)}\u2069`
     : `\u2066${text}\u2069`;
 }
 

@@ -5,12 +5,14 @@ import { addCanvasLayer, paintLine } from "./map-canvas.js";
 import { ink } from "./map-ink.js";
 import { FULL_BLOCKS_MAX, chooseLabels } from "./map-label-choice.js";
 import { around, createRoom } from "./map-labels.js";
+import { paintPass, passLabel } from "./map-passes.js";
 import * as symbols from "./map-symbols.js";
 import { paintTrail } from "./map-trails.js";
 
 const SYMBOLS_MAX = 400; // Beyond this many aircraft in view, the ordinary ones are dots.
 const VECTORS_SPARED_MAX = 150;
 const MARKERS_MAX = 100;
+const PASS_LABELS_MAX = 6;
 const EXTRAPOLATION_MAX_MS = 15_000; // After this time the node no longer calls a track live.
 const REACH_PX = 12;
 
@@ -71,11 +73,8 @@ function layOut(room, screen, scene, { aircraft, shapes, brief }) {
           : null;
       return { marker, pixel, box };
     });
-  const labels = chooseLabels(
-    scene,
-    { prominent, ordinary, markers, shapes },
-    { crowded, brief },
-  ).flatMap((label) => {
+  const passLabels = (scene.passes ?? []).map((pass) => passLabel(pass, screen)).filter(isOn(screen)).slice(0, PASS_LABELS_MAX);
+const labels = [...passLabels, ...chooseLabels(scene, { prominent, ordinary, markers, shapes }, { crowded, brief })].flatMap((label) => {
     const box = room.place(label, symbols.labelSize(label));
     return box ? [{ ...label, box }] : [];
   });
@@ -89,13 +88,15 @@ function layOut(room, screen, scene, { aircraft, shapes, brief }) {
  * @param {MapScene} scene
  * @param {Elapsed} elapsed
  */
-function paintPicture(pen, screen, { aircraft, markers, labels }, { links, dimmed }, elapsed) {
+function paintPicture(pen, screen, { aircraft, markers, labels }, { links, passes = [], dimmed }, elapsed) {
   const style = { dimmed, crowded: aircraft.length > SYMBOLS_MAX };
   for (const each of aircraft)
     if (!each.aircraft.prominent) symbols.paintAircraft(pen, screen, each, style);
   pen.globalAlpha = 1;
   for (const each of aircraft) paintTrail(pen, screen, each);
-  for (const pair of links) {
+  for (const pass of passes) paintPass(pen, screen, pass, pass.pair.map((each) => pixelOf(each, screen, elapsed)));
+for (const pair of links) {
+if (passes.some((pass) => pass.pair.every((each) => pair.includes(each)))) continue;
     pen.setLineDash(pair[0].alert === "CURRENT" ? [] : [5, 4]);
     const [from, to] = pair.map((each) => pixelOf(each, screen, elapsed));
     paintLine(pen, from, to, ink()["p2-edge"], 1.5);
