@@ -55,7 +55,10 @@ class CrossingBrowserTest {
                 south.countActions(
                     () -> south.pressButton("Is this aircraft yours?", "we do not say")))
             .isOne();
-        north.awaitText("#todo", "we do not say");
+        north
+            .awaitText("#todo", "Your question about 4B1801")
+            .awaitText("#todo [data-key^=crossings]", "we do not say");
+        assertThat(north.todoItem("Crossings of").innerText()).doesNotContain("Is this yours?");
         watchOurKeepOut(line, north);
         assertThat(Cli.runSuccessfully("boundary list --data", line.northData).out())
             .contains("crossing:1");

@@ -145,10 +145,10 @@ final class OfficerBrowser implements AutoCloseable {
     // Bypass the guard against accidental double presses.
     page.evaluate("sessionStorage.removeItem('hotline.pressed')");
     Locator card = todoItem(item).filter(new Locator.FilterOptions().setHasText(button)).first();
-if (card.getAttribute("data-folded") != null) {
-click(card.locator(".unfold"));
-}
-return click(
+    if (card.getAttribute("data-folded") != null) {
+      click(card.locator(".unfold"));
+    }
+    return click(
         todoItem(item)
             .locator("button, a, summary")
             .filter(new Locator.FilterOptions().setHasText(button)));

@@ -24,7 +24,7 @@ class ShiftBrowserTest {
         Playwright playwright = OfficerBrowser.createPlaywright()) {
       Files.writeString(
           line.southData.resolve("hotline.toml"),
-          feed.feedConfiguration(),
+          feed.feedConfiguration() + "[alerts]\nsound = \"all\"\n",
           StandardOpenOption.APPEND);
       line.startBothNodes().agreeOnFirstTerms();
       Browser browser = OfficerBrowser.launchChromium(playwright);

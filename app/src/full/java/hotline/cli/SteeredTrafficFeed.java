@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A simulated BaseStation receiver whose aircraft a test launches, steers and removes. */
 final class SteeredTrafficFeed implements AutoCloseable {
-  private static final int SPEED_KT = 70;
+  private static final int SPEED_KT = 76;
   private static final double TURN_DEGREES_PER_S = 12;
 
   private final ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -57,8 +57,15 @@ final class SteeredTrafficFeed implements AutoCloseable {
       feet += climbFpm * seconds / 60;
       String address = "4B%04X".formatted(callSign.hashCode() & 0xffff);
       out.printf(Locale.ROOT, "MSG,1,,,%s,,,,,,%s,,,,,,,,0,0,0,0%n", address, callSign);
-      out.printf(Locale.ROOT, "MSG,3,,,%s,,,,,,,%.0f,,,%.5f,%.5f,,,0,0,0,0%n", address, feet, lat, lng);
-      out.printf(Locale.ROOT, "MSG,4,,,%s,,,,,,,,%d,%d,,,%d,,0,0,0,0%n", address, SPEED_KT, (int) track, climbFpm);
+      out.printf(
+          Locale.ROOT, "MSG,3,,,%s,,,,,,,%.0f,,,%.5f,%.5f,,,0,0,0,0%n", address, feet, lat, lng);
+      out.printf(
+          Locale.ROOT,
+          "MSG,4,,,%s,,,,,,,,%d,%d,,,%d,,0,0,0,0%n",
+          address,
+          SPEED_KT,
+          (int) track,
+          climbFpm);
     }
   }
 
@@ -68,7 +75,8 @@ final class SteeredTrafficFeed implements AutoCloseable {
 
   /** Returns the lines of {@code hotline.toml} that configure this feed. */
   String feedConfiguration() {
-    return "%n[feeds.tower]%nkind = \"sbs\"%nat = \"127.0.0.1:%d\"%n".formatted(server.getLocalPort());
+    return "%n[feeds.tower]%nkind = \"sbs\"%nat = \"127.0.0.1:%d\"%n"
+        .formatted(server.getLocalPort());
   }
 
   Aircraft launch(String callSign, double lat, double lng, int feet, int track) {
@@ -83,7 +91,8 @@ final class SteeredTrafficFeed implements AutoCloseable {
 
   private void streamReports() {
     try (Socket node = server.accept();
-        PrintStream out = new PrintStream(node.getOutputStream(), true, StandardCharsets.US_ASCII)) {
+        PrintStream out =
+            new PrintStream(node.getOutputStream(), true, StandardCharsets.US_ASCII)) {
       long lastNs = System.nanoTime();
       while (!closedLatch.await(1, TimeUnit.SECONDS)) {
         long nowNs = System.nanoTime();

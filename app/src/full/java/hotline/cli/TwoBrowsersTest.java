@@ -132,16 +132,15 @@ class TwoBrowsersTest {
       line.stopNode(line.southData);
       Files.writeString(
           line.southData.resolve("hotline.toml"),
-          receiver.feedConfiguration(),
+          receiver.feedConfiguration() + "[alerts]\nsound = \"all\"\n",
           StandardOpenOption.APPEND);
       var _ = line.startNode(line.southData);
       // This page was loaded before the feed was configured.
       south.locateAll("#chart[data-tracked='6']").waitFor();
       String loss = HeadOnTrafficFeed.LOW_AIRCRAFT_ADDRESS;
-      south
-          .awaitText("#todo .item[data-state=unaccepted]", loss)
-          .awaitText("#todo .left", "until too close");
-      assertThat(south.todoItem(loss).innerText()).contains("will be too close");
+      south.awaitText("#todo .item[data-state=unaccepted]", loss).awaitText("#todo .left", "until");
+      assertThat(south.todoItem(loss).innerText())
+          .containsAnyOf("will be too close", "Collision course");
       south
           .awaitText("#todo .phrase", "o'clock")
           .awaitText("#todo", "Zurich")

@@ -20,7 +20,7 @@
       @template.traffic.press(page, form, body = @`
         @template.part.hidden(form, "version", flight.notice().version())
         @for(var strip : watched)@template.part.hidden(form, "strips", strip.number())@endfor
-        <button class="btn big">${page.text("strip.end.release", names)}</button>
+        <button class="btn big"><span>${page.text("strip.end.release", names)}</span></button>
       `)
     @endif
   </div>

@@ -11,7 +11,7 @@
     @for(var alert : TrafficText.sortActiveFirst(alerts))
       !{var life = alert.life();}
       !{var name = page.text("traffic.alert", alert.number());}
-      <tr class="${alert.state() == AlertState.PAST && life.alarm() == AlertAlarm.ACCEPTED ? "past" : null}">
+      <tr class="${alert.state() == AlertState.PAST && (life.alarm() == AlertAlarm.ACCEPTED || TrafficText.isSilent(alert)) ? "past" : null}">
         <th scope="row">@if(page.isReplay())${name}@else<a href="/alerts/${alert.number()}">${name}</a>@endif</th>
         <td>${TrafficText.stateLabel(page, alert)}</td>
         <td class="full">
@@ -24,6 +24,8 @@
         <td class="full">
           @if(life.alarm() == AlertAlarm.ACCEPTED)
             ${page.text("traffic.accepted", life.acceptedBy())}
+          @elseif(TrafficText.isSilent(alert))
+            ${page.text("traffic.silent")}
           @else
             <b>${page.text("traffic.unaccepted")}</b>
           @endif

@@ -34,7 +34,8 @@
         </span>
         <span>
           @if(strip.flight() != null)
-            <a href="${page.noticeUrl(strip.flight().entity())}">${row.until() == null ? page.word("notice.state", strip.flight().state()) : page.text("strip.until", row.until())}</a>
+            !{var flight = row.notice() == null ? null : hotline.console.present.FlightText.of(page, row.notice());}
+            <a href="${page.noticeUrl(strip.flight().entity())}">${row.notice() == null ? page.word("notice.state", strip.flight().state()) : Format.periodHtml(flight.start(), flight.end(), page.now())}</a>
           @endif
         </span>
         <div class="actions">

@@ -29,13 +29,18 @@ class ListLayoutBrowserTest extends BrowserTest {
   }
 
   private void assertUncovered(String selector) {
-    assertThat(page.locator(selector).all()).as(selector).isNotEmpty().allMatch(each -> each.evaluate(
-        """
-        element => {
-          const { x, y, width, height } = element.getBoundingClientRect();
-          return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
-        }
-        """).equals(true));
+    assertThat(page.locator(selector).all())
+        .as(selector)
+        .isNotEmpty()
+        .allMatch(each ->
+            each.evaluate(
+                    """
+                    element => {
+                      const { x, y, width, height } = element.getBoundingClientRect();
+                      return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+                    }
+                    """)
+                .equals(true));
   }
 
   @Test
@@ -62,9 +67,10 @@ class ListLayoutBrowserTest extends BrowserTest {
   @Test
   void buttonStaysUnderThePointerWhileItemsAboveItComeAndGo() {
     page.locator("#todo .item[data-key^=offer] h3").click();
-page.locator(".clock").hover();
+    page.locator(".clock").hover();
     // The pointer counts as aiming for as long as the test takes.
-    page.evaluate("() => { const set = setTimeout; window.setTimeout = (run, ms, ...rest) => ms === 4000 ? 0 : set(run, ms, ...rest); }");
+    page.evaluate(
+        "() => { const set = setTimeout; window.setTimeout = (run, ms, ...rest) => ms === 4000 ? 0 : set(run, ms, ...rest); }");
     Locator button = page.locator("#todo .item[data-key^=offer] .accept button");
     button.hover();
     double top = button.boundingBox().y;
@@ -82,7 +88,8 @@ page.locator(".clock").hover();
     page.route("**/flights", Route::abort);
     page.evaluate("hotline.open('/flights')");
     assertThat(page.locator("#told").innerText()).contains("NO ANSWER");
-    page.locator("#told").waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
+    page.locator("#told")
+        .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
 
     page.evaluate("hotline.open('/flights', new URLSearchParams())");
     page.locator("#told:has-text('may not have been sent')").waitFor();

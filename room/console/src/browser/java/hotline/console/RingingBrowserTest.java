@@ -197,6 +197,7 @@ class RingingBrowserTest extends CallPageTest {
     line.addMessage(Samples.message(7, "STOP", "north", Samples.NOW, 4, null));
     Page page = openPage();
 
+    page.locator("#todo [data-key^=STOP-north] h3").click();
     page.locator("#todo-list [data-call-action=ring]").click();
 
     awaitText(page, "#todo h3", "Calling South");

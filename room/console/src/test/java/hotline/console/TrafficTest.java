@@ -239,7 +239,9 @@ class TrafficTest {
         strip.substring(strip.indexOf("<div id=\"todo-list\""), strip.lastIndexOf("</div>"));
     assertThat(list).contains("data-state=\"unaccepted\"", "/accept");
     String[] aroundAdvice = list.split(" data-kept[^>]*>\\s*", -1);
-    assertThat(aroundAdvice).as("only the page has the advice of the sample alert, and the calls that end advice").hasSize(3);
+    assertThat(aroundAdvice)
+        .as("only the page has the advice of the sample alert, and the calls that end advice")
+        .hasSize(3);
     assertThat(screen.fetchHtml("/todo")).containsSubsequence(aroundAdvice);
     assertThat(strip).doesNotContain("<main", "<header");
   }

@@ -11,8 +11,8 @@ public enum TodoSection {
   /** Conflicts that begin within 15 minutes. */
   NEXT,
 
-/** Casework that awaits this party's signature, vote or answer. */
-AWAITING_ANSWER,
+  /** Casework that awaits this party's signature, vote or answer. */
+  AWAITING_ANSWER,
   /** Recent events that need no action, such as an answer or the end of a call. */
   INFORMATION,
   /** Items for which another party has to act. */

@@ -39,7 +39,6 @@ record FlightShape(
     String side,
     String offPlan,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) String unseen,
-    
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean alwaysDrawn,
     @Nullable String track,
     String words,
@@ -126,7 +125,6 @@ record FlightShape(
         page.partyStyleCode(flight.party()),
         MapDetail.isOffPlan(flight) ? displayText(state) : "",
         detail.isUnseen(flight) ? displayText(Sentence.of("map.flight.unseen")) : "",
-        
         detail.isAlwaysDrawn(flight),
         track,
         displayText(

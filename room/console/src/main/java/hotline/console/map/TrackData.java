@@ -1,11 +1,5 @@
 package hotline.console.map;
 
-import java.time.Instant;
-import java.time.Duration;
-import hotline.text.Sentence;
-import hotline.console.traffic.TrafficText;
-import hotline.console.traffic.PredictedPass;
-import java.util.Set;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.alarms.TitleNames;
 import hotline.api.query.Past;
@@ -16,11 +10,17 @@ import hotline.api.view.traffic.TrafficViews;
 import hotline.console.page.Format;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
+import hotline.console.traffic.PredictedPass;
+import hotline.console.traffic.TrafficText;
+import hotline.text.Sentence;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -56,7 +56,7 @@ public record TrackData(
    *     timely
    * @param lostForMs how long the track has been lost, by the limit of its feed; 0 if it is not
    * @param feed the feed that supplied the position; null if a party has reported it
-* @param report who has reported the aircraft; null if it is a track of this node's feeds
+   * @param report who has reported the aircraft; null if it is a track of this node's feeds
    */
   record AircraftMarker(
       String id,
@@ -73,7 +73,8 @@ public record TrackData(
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean tooOld,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean doubtful,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long delayMs,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long lostForMs, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String feed,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long lostForMs,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String feed,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ReportSource report) {}
 
   /**
@@ -90,6 +91,7 @@ public record TrackData(
    * @param at when the loss begins, in milliseconds since 1970
    * @param aircraft the ids of the two tracks
    * @param own the ids of those tracks that fly one of this party's flights
+   * @param warning the id of this party's WARNING about it; null if none was sent
    */
   record AlertMarker(
       String key,
@@ -97,34 +99,51 @@ public record TrackData(
       AlertState state,
       long at,
       List<String> aircraft,
-      List<String> own, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean silent, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PassMarker pass) {}
+      List<String> own,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean silent,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PassMarker pass,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String warning) {}
 
-/**
- * The predicted closest point of an alert.
- *
- * @param inMs the time from this picture until then
- */
-record PassMarker(long inMs, String threat, String distances, boolean collision) {
-static PassMarker of(PredictedPass pass, Instant now) {
-return new PassMarker(Duration.between(now, pass.miss().at()).toMillis(), MapData.displayText(Sentence.displayNameOf("todo.threat", pass.threat())), pass.distances(), pass.isCollision());
-}
-}
+  /**
+   * The predicted closest point of an alert.
+   *
+   * @param inMs the time from this picture until then
+   */
+  record PassMarker(long inMs, String threat, String distances, boolean collision) {
+    static PassMarker of(PredictedPass pass, Instant now) {
+      return new PassMarker(
+          Duration.between(now, pass.miss().at()).toMillis(),
+          MapData.displayText(Sentence.displayNameOf("todo.threat", pass.threat())),
+          pass.distances(),
+          pass.isCollision());
+    }
+  }
 
   public static TrackData of(PageContext page) {
     TrackData seen =
         page.traffic()
-            .map(traffic -> of(traffic, page.api().traffic().feeds(), trafficTime(page, traffic.taken())))
-            .map(data -> page.isReplay() ? data : new TrackData(data.taken, data.tracks, data.alerts, page.api().boundaries().ownTrackIds()))
-.orElse(new TrackData(null, List.of(), List.of(), Set.of()));
+            .map(traffic ->
+                of(traffic, page.api().traffic().feeds(), trafficTime(page, traffic.taken())))
+            .map(data ->
+                page.isReplay()
+                    ? data
+                    : new TrackData(
+                        data.taken,
+                        data.tracks,
+                        data.alerts,
+                        page.api().boundaries().ownTrackIds()))
+            .orElse(new TrackData(null, List.of(), List.of(), Set.of()));
     return page.sharedTraffic().map(shared -> seen.with(shared, page)).orElse(seen);
   }
 
   /** Returns the present by the clock of the tracks, which a recording can set to any time. */
-private static Instant trafficTime(PageContext page, Instant taken) {
-return page.isReplay() ? taken : Objects.requireNonNullElse(page.api().traffic().trafficSummary().at(), taken);
-}
+  private static Instant trafficTime(PageContext page, Instant taken) {
+    return page.isReplay()
+        ? taken
+        : Objects.requireNonNullElse(page.api().traffic().trafficSummary().at(), taken);
+  }
 
-private TrackData with(PositionViews.SharedTraffic shared, PageContext page) {
+  private TrackData with(PositionViews.SharedTraffic shared, PageContext page) {
     Map<String, String> trackIdsByEntity = new HashMap<>();
     List<AircraftMarker> allTracks = new ArrayList<>(tracks);
     for (PositionViews.ReportedTrack each : shared.tracks()) {
@@ -155,7 +174,12 @@ private TrackData with(PositionViews.SharedTraffic shared, PageContext page) {
                 each.state(),
                 each.begins().toEpochMilli(),
                 List.of(seen.id(), reportedId),
-                seen.own() ? List.of(seen.id()) : List.of(), each.occurrence() != null && !each.occurrence().sounds(), PredictedPass.of(each).map(pass -> PassMarker.of(pass, trafficTime(page, shared.at()))).orElse(null)));
+                seen.own() ? List.of(seen.id()) : List.of(),
+                each.occurrence() != null && !each.occurrence().sounds(),
+                PredictedPass.of(each)
+                    .map(pass -> PassMarker.of(pass, trafficTime(page, shared.at())))
+                    .orElse(null),
+                null));
       }
     }
     return new TrackData(
@@ -175,7 +199,8 @@ private TrackData with(PositionViews.SharedTraffic shared, PageContext page) {
                     feeds,
                     null))
             .toList(),
-        traffic.alerts().stream().map(alert -> toAlertMarker(alert, now)).toList(), Set.of());
+        traffic.alerts().stream().map(alert -> toAlertMarker(alert, now)).toList(),
+        Set.of());
   }
 
   private static AircraftMarker toAircraftMarker(
@@ -199,7 +224,9 @@ private TrackData with(PositionViews.SharedTraffic shared, PageContext page) {
         track.state() == TrackState.LIVE && track.tooOldToPredict(),
         track.doubt() != null,
         track.delayMs(),
-        track.state() == TrackState.LOST ? Math.max(0, ageMs - lostAfterMs(track, feeds)) : 0, report == null ? track.source() : null, report);
+        track.state() == TrackState.LOST ? Math.max(0, ageMs - lostAfterMs(track, feeds)) : 0,
+        report == null ? track.source() : null,
+        report);
   }
 
   /** Returns what a controller's display adds to the label of an aircraft in an emergency. */
@@ -234,7 +261,10 @@ private TrackData with(PositionViews.SharedTraffic shared, PageContext page) {
         Stream.of(first, second)
             .filter(TrafficViews.Aircraft::own)
             .map(TrafficViews.Aircraft::id)
-            .toList(), TrafficText.isSilent(alert), PredictedPass.of(alert).map(pass -> PassMarker.of(pass, now)).orElse(null));
+            .toList(),
+        TrafficText.isSilent(alert),
+        PredictedPass.of(alert).map(pass -> PassMarker.of(pass, now)).orElse(null),
+        alert.life().warning());
   }
 
   private static String nameOf(@Nullable String callsign, String id) {

@@ -1,6 +1,5 @@
 package hotline.console.message;
 
-import hotline.console.traffic.OwnershipAnswers;
 import hotline.alarms.KeepOutTitles;
 import hotline.alarms.MessageItems;
 import hotline.alarms.MessageProgress;
@@ -17,6 +16,7 @@ import hotline.console.page.Format;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.page.Texts;
+import hotline.console.traffic.OwnershipAnswers;
 import hotline.text.Language;
 import java.time.Instant;
 import java.util.List;
@@ -140,33 +140,42 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
             && (isAcknowledged() || (hasArrived() && !isOverdue()));
     return lacksSubject
         ? Html.concat(
-            KeepOutTitles.of(message)
-                .map(page::localise)
-                .orElseGet(this::ownSubject),
+            KeepOutTitles.of(message).map(page::localise).orElseGet(this::ownSubject),
             Html.text(" · "),
             headline())
         : headline();
   }
 
   private Html ownSubject() {
-if (isLifting()) {
-return page.text("message.title.own.lifting", liftedMessage().kindName());
-}
-return OwnershipAnswers.aircraftOf(page, message).map(aircraft -> page.text("question.title.own", Format.isolateValue(aircraft.name()))).orElseGet(() -> page.text("message.title.own", kindName()));
-}
+    if (isLifting()) {
+      return page.text("message.title.own.lifting", liftedMessage().kindName());
+    }
+    return OwnershipAnswers.aircraftOf(page, message)
+        .map(aircraft -> page.text("question.title.own", Format.isolateValue(aircraft.name())))
+        .orElseGet(() -> page.text("message.title.own", kindName()));
+  }
 
-/** Returns {@code refused} or {@code complied} for this party's alarm that was answered so, or else null. */
-public @Nullable String outcome() {
-if (!message.own() || !kind().raisesAlarm() || asksWhose() || message.understood().lifted() != null) {
-return null;
-}
-if (latestAnswers().stream().anyMatch(each -> each.word().isNegative())) {
-return "refused";
-}
-return message.delivery().answered() != null && latestAnswers().stream().allMatch(each -> each.word() == AnswerWord.WILCO) ? "complied" : null;
-}
+  /**
+   * Returns {@code refused} or {@code complied} for this party's alarm that was answered so, or
+   * else null.
+   */
+  public @Nullable String outcome() {
+    if (!message.own()
+        || !kind().raisesAlarm()
+        || asksWhose()
+        || message.understood().lifted() != null) {
+      return null;
+    }
+    if (latestAnswers().stream().anyMatch(each -> each.word().isNegative())) {
+      return "refused";
+    }
+    return message.delivery().answered() != null
+            && latestAnswers().stream().allMatch(each -> each.word() == AnswerWord.WILCO)
+        ? "complied"
+        : null;
+  }
 
-/** Returns whether the addressees' nodes have confirmed that they have the message. */
+  /** Returns whether the addressees' nodes have confirmed that they have the message. */
   public boolean hasArrived() {
     return progress().hasArrived();
   }

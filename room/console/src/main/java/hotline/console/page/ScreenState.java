@@ -1,41 +1,41 @@
 package hotline.console.page;
 
-import java.util.Optional;
-import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.CallViews;
+import hotline.api.view.MessagingViews.Message;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.UUID;
 
 /**
  * What all screens of a party share, beyond the node's state: the conflicts that each recently
- * rendered card has counted, the latest answers and the aircraft that they concern, and the parties whose nodes have proved too old for calls.
+ * rendered card has counted, the latest answers and the aircraft that they concern, and the parties
+ * whose nodes have proved too old for calls.
  *
  * <p>This class is thread-safe.
  */
 public final class ScreenState {
   private static final int BATCHES_MAX = 64;
-private static final int MESSAGES_MAX = 200;
+  private static final int MESSAGES_MAX = 200;
 
-/** The aircraft of a question "Is this yours?", whose signed text deliberately names none. */
-public record AskedAircraft(String track, String name) {}
-
+  /** The aircraft of a question "Is this yours?", whose signed text deliberately names none. */
+  public record AskedAircraft(String track, String name) {}
 
   private final Set<String> partiesWithoutCalls = new HashSet<>();
   private final SequencedMap<String, List<String>> batches = new LinkedHashMap<>();
-private final SequencedMap<String, Message> answeredById = new LinkedHashMap<>();
-private final SequencedMap<String, AskedAircraft> askedByText = new LinkedHashMap<>();
+  private final SequencedMap<String, Message> answeredById = new LinkedHashMap<>();
+  private final SequencedMap<String, AskedAircraft> askedByText = new LinkedHashMap<>();
 
-/** Remembers this party's message if it has an answer, because its item soon leaves the list. */
-public synchronized void observe(Message message) {
-if (message.own() && !message.answers().isEmpty()) {
-put(answeredById, message.id(), message, MESSAGES_MAX);
-}
-}
+  /** Remembers this party's message if it has an answer, because its item soon leaves the list. */
+  public synchronized void observe(Message message) {
+    if (message.own() && !message.answers().isEmpty()) {
+      put(answeredById, message.id(), message, MESSAGES_MAX);
+    }
+  }
 
   /** Remembers what a call reveals about the other party's support for calls. */
   public synchronized void observe(CallViews.VoiceCall call) {
@@ -47,26 +47,26 @@ put(answeredById, message.id(), message, MESSAGES_MAX);
   }
 
   /** Returns this party's answered messages that the list has shown, the latest first. */
-public synchronized List<Message> answeredMessages() {
-return List.copyOf(answeredById.sequencedValues().reversed());
-}
+  public synchronized List<Message> answeredMessages() {
+    return List.copyOf(answeredById.sequencedValues().reversed());
+  }
 
-public synchronized void registerQuestion(String text, AskedAircraft aircraft) {
-put(askedByText, text, aircraft, MESSAGES_MAX);
-}
+  public synchronized void registerQuestion(String text, AskedAircraft aircraft) {
+    put(askedByText, text, aircraft, MESSAGES_MAX);
+  }
 
-public synchronized Optional<AskedAircraft> aircraftAskedAbout(Message question) {
-return Optional.ofNullable(askedByText.get(question.text()));
-}
+  public synchronized Optional<AskedAircraft> aircraftAskedAbout(Message question) {
+    return Optional.ofNullable(askedByText.get(question.text()));
+  }
 
-private static <T> void put(SequencedMap<String, T> map, String key, T value, int sizeMax) {
-map.putLast(key, value);
-if (map.size() > sizeMax) {
-map.pollFirstEntry();
-}
-}
+  private static <T> void put(SequencedMap<String, T> map, String key, T value, int sizeMax) {
+    map.putLast(key, value);
+    if (map.size() > sizeMax) {
+      map.pollFirstEntry();
+    }
+  }
 
-/** Returns whether the latest evidence is that the party's node does not support calls. */
+  /** Returns whether the latest evidence is that the party's node does not support calls. */
   public synchronized boolean lacksCallSupport(String party) {
     return partiesWithoutCalls.contains(party);
   }

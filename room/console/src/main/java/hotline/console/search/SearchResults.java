@@ -1,12 +1,11 @@
 package hotline.console.search;
 
-import hotline.api.view.traffic.TrafficViews;
-import hotline.api.view.traffic.TrackState;
-import hotline.console.traffic.TrafficText;
 import hotline.api.input.PlaceReader;
 import hotline.api.view.FlightViews;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.casefile.CaseViews;
+import hotline.api.view.traffic.TrackState;
+import hotline.api.view.traffic.TrafficViews;
 import hotline.console.message.MessageList;
 import hotline.console.message.MessageText;
 import hotline.console.notice.FlightFinder;
@@ -14,6 +13,7 @@ import hotline.console.notice.NoticePage;
 import hotline.console.page.PageContext;
 import hotline.console.page.WordQuery;
 import hotline.console.present.PlaceName;
+import hotline.console.traffic.TrafficText;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +28,8 @@ import java.util.stream.Collectors;
  * regard to case and accents. The search reads only what the other pages show to the same visitor.
  */
 public record SearchResults(
-    String query, List<TrafficViews.Track> aircraft,
+    String query,
+    List<TrafficViews.Track> aircraft,
     List<FlightViews.Conflict> conflicts,
     List<FlightViews.Notice> flights,
     List<MessagingViews.Message> messages,
@@ -41,12 +42,17 @@ public record SearchResults(
   public static SearchResults of(PageContext page) {
     String query = WordQuery.shorten(page.request().queryParameter("q"));
     if (query.isEmpty()) {
-      return new SearchResults("", List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+      return new SearchResults(
+          "", List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
     }
     WordQuery words = WordQuery.of(query);
     return new SearchResults(
         query,
-TrafficText.tracksById(page).values().stream().filter(it -> it.state() != TrackState.LOST && words.matches(it.callsign(), it.id(), it.squawk())).limit(RESULTS_MAX).toList(),
+        TrafficText.tracksById(page).values().stream()
+            .filter(it ->
+                it.state() != TrackState.LOST && words.matches(it.callsign(), it.id(), it.squawk()))
+            .limit(RESULTS_MAX)
+            .toList(),
         page.view().conflicts().conflicts(true).stream()
             .filter(it -> it.isNamed(query))
             .limit(RESULTS_MAX)
@@ -89,7 +95,8 @@ TrafficText.tracksById(page).values().stream().filter(it -> it.state() != TrackS
   }
 
   public boolean isEmpty() {
-    return aircraft.isEmpty() && conflicts.isEmpty()
+    return aircraft.isEmpty()
+        && conflicts.isEmpty()
         && flights.isEmpty()
         && messages.isEmpty()
         && incidents.isEmpty()

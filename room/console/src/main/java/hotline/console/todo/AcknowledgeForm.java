@@ -1,6 +1,5 @@
 package hotline.console.todo;
 
-import java.util.stream.Stream;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.query.TodoItem;
@@ -12,6 +11,7 @@ import hotline.console.page.PageContext;
 import hotline.text.Sentence;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Handles the acknowledgement of a to-do item, which silences it at every post of this party. */
 public final class AcknowledgeForm {
@@ -23,7 +23,11 @@ public final class AcknowledgeForm {
     String post = page.currentPost().map(MessagingViews.Watch::post).orElse("");
     String officer =
         Objects.requireNonNullElse(page.visitor().officer(), page.request().formField("officer"));
-    List<String> items = Stream.concat(page.screenState().keysRepresentedBy(item).stream(), page.request().formField("joined").lines()).toList();
+    List<String> items =
+        Stream.concat(
+                page.screenState().keysRepresentedBy(item).stream(),
+                page.request().formField("joined").lines())
+            .toList();
     Reply reply = page.api().submit(new TodoRequest.AcknowledgeItems(items, post, officer));
     if (reply.code().equals(RefusalCodes.TODO_ITEM_UNKNOWN)) {
       return new FormResponse(FormResult.of(Reply.ok(Sentence.of("todo.accepted"))), "/");

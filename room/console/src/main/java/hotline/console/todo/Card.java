@@ -1,6 +1,5 @@
 package hotline.console.todo;
 
-import hotline.console.traffic.PredictedPass;
 import hotline.api.alarm.TodoSection;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
@@ -10,10 +9,10 @@ import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.ProximityViews.Warning;
 import hotline.api.view.traffic.TrafficViews.Aircraft;
 import hotline.api.view.traffic.TrafficViews.Alert;
-import hotline.console.page.AlarmShapes;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.page.Template;
+import hotline.console.traffic.PredictedPass;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,32 +36,56 @@ public record Card(TodoItem item, List<TodoItem> joined) {
 
   /** Returns the cards of the items, in their order. Every item belongs to exactly one card. */
   static List<Card> join(List<TodoItem> items) {
-    List<TodoItem> alerts = items.stream().filter(each -> of(each).isOpenAlert()).sorted(DangerOrder.WORST_FIRST).toList();
+    List<TodoItem> alerts =
+        items.stream()
+            .filter(each -> of(each).isOpenAlert())
+            .sorted(DangerOrder.WORST_FIRST)
+            .toList();
     Map<String, List<TodoItem>> joinedByKey = new HashMap<>();
     List<TodoItem> separate = new ArrayList<>();
     for (TodoItem item : items) {
-      boolean isJoinable = item.kind() == ItemKind.PROXIMITY || (item.subject() instanceof Message message && message.own() && item.flood() == null);
-      Optional<TodoItem> alert = isJoinable ? alerts.stream().filter(each -> of(each).covers(item)).findFirst() : Optional.empty();
-      alert.map(each -> joinedByKey.computeIfAbsent(each.key(), _ -> new ArrayList<>())).orElse(separate).add(item);
+      boolean isJoinable =
+          item.kind() == ItemKind.PROXIMITY
+              || (item.subject() instanceof Message message
+                  && message.own()
+                  && item.flood() == null);
+      Optional<TodoItem> alert =
+          isJoinable
+              ? alerts.stream().filter(each -> of(each).covers(item)).findFirst()
+              : Optional.empty();
+      alert
+          .map(each -> joinedByKey.computeIfAbsent(each.key(), _ -> new ArrayList<>()))
+          .orElse(separate)
+          .add(item);
     }
-    return separate.stream().map(each -> new Card(each, joinedByKey.getOrDefault(each.key(), List.of()))).toList();
+    return separate.stream()
+        .map(each -> new Card(each, joinedByKey.getOrDefault(each.key(), List.of())))
+        .toList();
   }
 
   /** An area warning that also names a third aircraft keeps its own card. */
   private boolean covers(TodoItem other) {
     return switch (other.subject()) {
-      case Message message -> alerts().stream().anyMatch(each -> message.id().equals(each.life().warning()));
+      case Message message ->
+          alerts().stream().anyMatch(each -> message.id().equals(each.life().warning()));
       case Warning area ->
-          area.own() && !area.keepOut() && area.line() == null && concernsOurAircraft()
+          area.own()
+              && !area.keepOut()
+              && area.line() == null
+              && concernsOurAircraft()
               && area.aircraftCount() == area.aircraft().size()
-              && area.aircraft().stream().allMatch(intruder -> aircraft().anyMatch(each -> each.id().equals(intruder.aircraft().id())));
+              && area.aircraft().stream()
+                  .allMatch(intruder ->
+                      aircraft().anyMatch(each -> each.id().equals(intruder.aircraft().id())));
       case null, default -> false;
     };
   }
 
   /** Returns the alerts from this node's feeds, of which a formation's card has several. */
   public List<Alert> alerts() {
-    return item.subject() instanceof Alert ? item.parts().stream().map(each -> each.subjectAs(Alert.class)).toList() : List.of();
+    return item.subject() instanceof Alert
+        ? item.parts().stream().map(each -> each.subjectAs(Alert.class)).toList()
+        : List.of();
   }
 
   private Stream<Aircraft> aircraft() {
@@ -90,7 +113,11 @@ public record Card(TodoItem item, List<TodoItem> joined) {
   }
 
   boolean isSilentAlertOfStrangers() {
-    return item.subject() instanceof Alert && isOpenAlert() && item.state() == TodoItem.State.QUIET && !concernsOurAircraft() && joined.isEmpty();
+    return item.subject() instanceof Alert
+        && isOpenAlert()
+        && item.state() == TodoItem.State.QUIET
+        && !concernsOurAircraft()
+        && joined.isEmpty();
   }
 
   /** Returns the state of the item, or that of a joined item which sounds. */
@@ -108,12 +135,18 @@ public record Card(TodoItem item, List<TodoItem> joined) {
 
   /** Returns the keys of the joined items that are acknowledged with the card, one on each line. */
   public String joinedKeys() {
-    return joined.stream().filter(TodoItem::canBeAcknowledged).map(TodoItem::key).collect(Collectors.joining("\n"));
+    return joined.stream()
+        .filter(TodoItem::canBeAcknowledged)
+        .map(TodoItem::key)
+        .collect(Collectors.joining("\n"));
   }
 
   /** Returns the most prominent of the sections of the card's items. */
   TodoSection section(Instant now) {
-    return Stream.concat(Stream.of(item), joined.stream()).map(each -> each.section(now)).min(Comparator.naturalOrder()).orElseThrow();
+    return Stream.concat(Stream.of(item), joined.stream())
+        .map(each -> each.section(now))
+        .min(Comparator.naturalOrder())
+        .orElseThrow();
   }
 
   /** Returns this party's WARNINGs about the encounter, including those that have left the list. */
@@ -123,7 +156,9 @@ public record Card(TodoItem item, List<TodoItem> joined) {
         .distinct()
         .flatMap(id ->
             Stream.concat(
-                    joined.stream().filter(each -> each.subject() instanceof Message).map(each -> each.subjectAs(Message.class)),
+                    joined.stream()
+                        .filter(each -> each.subject() instanceof Message)
+                        .map(each -> each.subjectAs(Message.class)),
                     page.screenState().answeredMessages().stream())
                 .filter(each -> each.id().equals(id))
                 .limit(1))
@@ -132,11 +167,16 @@ public record Card(TodoItem item, List<TodoItem> joined) {
 
   /** Renders what the joined items add to the card. */
   public Html renderJoined(PageContext page) {
-    return alerts().isEmpty() ? Html.empty() : ItemCard.withErrorFallback(page, Template.of("todo/joined", page, "card", this));
+    return alerts().isEmpty()
+        ? Html.empty()
+        : ItemCard.withErrorFallback(page, Template.of("todo/joined", page, "card", this));
   }
 
-  /** Returns whether the card is red because of a collision course. Its tone follows its severity. */
-public boolean isCollisionCourse() {
-return item.state() != TodoItem.State.QUIET && PredictedPass.of(item).filter(PredictedPass::isCollision).isPresent();
-}
+  /**
+   * Returns whether the card is red because of a collision course. Its tone follows its severity.
+   */
+  public boolean isCollisionCourse() {
+    return item.state() != TodoItem.State.QUIET
+        && PredictedPass.of(item).filter(PredictedPass::isCollision).isPresent();
+  }
 }

@@ -1,9 +1,9 @@
 package hotline.console.todo;
 
-import hotline.console.traffic.PredictedPass;
 import hotline.api.query.TodoItem;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.TrafficViews.Alert;
+import hotline.console.traffic.PredictedPass;
 import java.util.Comparator;
 
 /** Orders the dangers by their gravity, which an acknowledgement does not change. */
@@ -14,9 +14,13 @@ final class DangerOrder {
   private enum Gravity {
     OUR_IMMINENT_COLLISION,
     OUR_COLLISION_COURSE,
-    OUR_CLOSE_PASS, STRANGERS_COLLISION_COURSE, OURS_CONVERGING,
+    OUR_CLOSE_PASS,
+    STRANGERS_COLLISION_COURSE,
+    OURS_CONVERGING,
     OUR_EMERGENCY,
-    OURS_TOO_CLOSE, LOST_FROM_SIGHT, STRANGERS_CONVERGING,
+    OURS_TOO_CLOSE,
+    LOST_FROM_SIGHT,
+    STRANGERS_CONVERGING,
     OTHER
   }
 
@@ -24,7 +28,9 @@ final class DangerOrder {
 
   /** Returns whether an item is a danger that has been an alarm, and has not been seen to end. */
   static boolean isOpenDanger(TodoItem item) {
-    return item.isDanger() && item.rank() != TodoItem.Rank.PAST && item.state() != TodoItem.State.QUIET;
+    return item.isDanger()
+        && item.rank() != TodoItem.Rank.PAST
+        && item.state() != TodoItem.State.QUIET;
   }
 
   private static Gravity gravityOf(TodoItem item) {
@@ -39,15 +45,18 @@ final class DangerOrder {
     boolean converges = item.parts().stream().anyMatch(DangerOrder::converges);
     if (!card.concernsOurAircraft()) {
       if (PredictedPass.of(item).filter(PredictedPass::isCollision).isPresent()) {
-return Gravity.STRANGERS_COLLISION_COURSE;
-}
-return converges ? Gravity.STRANGERS_CONVERGING : Gravity.OTHER;
+        return Gravity.STRANGERS_COLLISION_COURSE;
+      }
+      return converges ? Gravity.STRANGERS_CONVERGING : Gravity.OTHER;
     }
-    return PredictedPass.of(item).map(pass -> switch (pass.threat()) {
-case IMMINENT_COLLISION -> Gravity.OUR_IMMINENT_COLLISION;
-case COLLISION_COURSE -> Gravity.OUR_COLLISION_COURSE;
-case CLOSE_PASS -> Gravity.OUR_CLOSE_PASS;
-}).orElse(converges ? Gravity.OURS_CONVERGING : Gravity.OURS_TOO_CLOSE);
+    return PredictedPass.of(item)
+        .map(pass ->
+            switch (pass.threat()) {
+              case IMMINENT_COLLISION -> Gravity.OUR_IMMINENT_COLLISION;
+              case COLLISION_COURSE -> Gravity.OUR_COLLISION_COURSE;
+              case CLOSE_PASS -> Gravity.OUR_CLOSE_PASS;
+            })
+        .orElse(converges ? Gravity.OURS_CONVERGING : Gravity.OURS_TOO_CLOSE);
   }
 
   private static boolean converges(TodoItem item) {

@@ -1,8 +1,5 @@
 package hotline.console.todo;
 
-import hotline.console.traffic.PredictedPass;
-import hotline.api.view.StripViews;
-import hotline.console.traffic.TrafficText;
 import hotline.alarms.MessageItems;
 import hotline.api.query.CaseworkApi.WaitingItem;
 import hotline.api.query.FlightAttentionApi;
@@ -17,6 +14,7 @@ import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.KeepOutViews;
 import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.OpenItems;
+import hotline.api.view.StripViews;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.PositionViews;
@@ -32,6 +30,8 @@ import hotline.console.page.PageContext;
 import hotline.console.page.Template;
 import hotline.console.start.FirstSteps;
 import hotline.console.traffic.AlertAdvice;
+import hotline.console.traffic.PredictedPass;
+import hotline.console.traffic.TrafficText;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -66,7 +66,9 @@ public final class ItemCard {
             page.text("pilot.tell.name", Format.isolateValue(all.getFirst().name()));
         case CallViews.VoiceCall call ->
             new CallDescription(page, call).withMode(page.localise(item.title()));
-        case null, default -> page.localise(PredictedPass.of(item).map(pass -> pass.titleOf(item)).orElse(item.title()));
+        case null, default ->
+            page.localise(
+                PredictedPass.of(item).map(pass -> pass.titleOf(item)).orElse(item.title()));
       };
     } catch (RuntimeException e) {
       var _ = reportFailure(page, e);
@@ -281,7 +283,7 @@ public final class ItemCard {
         yield link(page, page.text("todo.misconduct.why", party), "/record#rt");
       }
       case SILENT_POST -> Template.of("watch/silentPost", page, "warning", warning);
-case NO_PAGE_LISTENS, HANDOVER_PENDING -> link(page, text, "/watch");
+      case NO_PAGE_LISTENS, HANDOVER_PENDING -> link(page, text, "/watch");
       case FEED_FAULT, AIRCRAFT_DROPPED, CONFORMANCE_CROWDED, CONFORMANCE_FAILING ->
           link(page, text, "/traffic");
       case NOTICES_OUTSIDE -> {
@@ -326,14 +328,16 @@ case NO_PAGE_LISTENS, HANDOVER_PENDING -> link(page, text, "/watch");
    * place, which still sounds and can still be acknowledged.
    */
   public static Html render(PageContext page, TodoList list, TodoItem item, boolean card) {
- return render(page, list, Card.of(item), card, "");
-}
+    return render(page, list, Card.of(item), card, "");
+  }
 
-/** Returns an item of the list beside a page; see {@link TodoLayout#pinOf} for {@code pin}. */
-public static Html render(PageContext page, TodoList list, Card entry, boolean card, String pin) {
- TodoItem item = entry.item().withState(entry.state());
+  /** Returns an item of the list beside a page; see {@link TodoLayout#pinOf} for {@code pin}. */
+  public static Html render(PageContext page, TodoList list, Card entry, boolean card, String pin) {
+    TodoItem item = entry.item().withState(entry.state());
     return new Html.WithFallback(
-        new Template("todo/item", Map.of("page", page, "list", list, "entry", entry, "card", card, "pin", pin)),
+        new Template(
+            "todo/item",
+            Map.of("page", page, "list", list, "entry", entry, "card", card, "pin", pin)),
         e ->
             new Template(
                 "todo/failed",
@@ -366,7 +370,8 @@ public static Html render(PageContext page, TodoList list, Card entry, boolean c
       case KeepOutViews.KeepOut keepOut -> "message:" + keepOut.id();
       case FlightAttentionApi.OffPlanFlight flight -> "flight:" + flight.entity();
       case ConformanceViews.Flight flight -> "flight:" + flight.entity();
- case StripViews.AircraftDanger danger when danger.aircraft().track() != null -> TrafficText.selectionKey(danger.aircraft().track());
+      case StripViews.AircraftDanger danger when danger.aircraft().track() != null ->
+          TrafficText.selectionKey(danger.aircraft().track());
       case null, default -> null;
     };
   }

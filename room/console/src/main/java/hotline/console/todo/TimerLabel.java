@@ -1,6 +1,5 @@
 package hotline.console.todo;
 
-import hotline.console.traffic.PredictedPass;
 import hotline.api.query.TodoItem;
 import hotline.api.view.KeepOutViews;
 import hotline.api.view.MessagingViews.Message;
@@ -9,6 +8,7 @@ import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.console.message.MessageText;
 import hotline.console.page.PageContext;
+import hotline.console.traffic.PredictedPass;
 
 /** What the timer of a to-do item measures, before and after its instant. */
 public enum TimerLabel {
@@ -19,7 +19,7 @@ public enum TimerLabel {
   ENTRY("todo.timer.to-entry", "todo.timer.since-entry"),
   CROSSING("todo.timer.to-line", "todo.timer.since-line"),
   LOSS("todo.timer.to-loss", "todo.timer.since-loss"),
-PASS("todo.timer.to-pass", "todo.timer.since-pass"),
+  PASS("todo.timer.to-pass", "todo.timer.since-pass"),
   /** The instant is in the future only if the other party's clock is ahead. */
   SENT("todo.timer.since-sent", "todo.timer.since-sent"),
   AGE("todo.timer.ago", "todo.timer.ago");
@@ -42,9 +42,9 @@ PASS("todo.timer.to-pass", "todo.timer.since-pass"),
       return text.isAwaitingAcknowledgement() ? ACKNOWLEDGE : ANSWER;
     }
     if (PredictedPass.of(item).isPresent()) {
-return PASS;
-}
-if (item.subject() instanceof PositionViews.ReportedAlert alert) {
+      return PASS;
+    }
+    if (item.subject() instanceof PositionViews.ReportedAlert alert) {
       return alert.aircraft() == null ? ENTRY : LOSS;
     }
     return switch (item.kind()) {

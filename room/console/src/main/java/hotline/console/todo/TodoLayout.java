@@ -1,22 +1,22 @@
 package hotline.console.todo;
 
-import java.util.Map;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.SequencedMap;
-import java.util.LinkedHashMap;
-import java.util.EnumSet;
-import java.util.Comparator;
-import java.util.Locale;
 import hotline.api.alarm.TodoSection;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
+import hotline.api.view.MessagingViews;
 import hotline.console.page.PageContext;
 import hotline.text.Sentence;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.SequencedMap;
+import java.util.Set;
 
 /**
  * The to-do list as it appears beside every page. Its size does not grow with the number of
@@ -31,7 +31,7 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
   public enum Pin {
     /** The worst danger. */
     DANGER,
-    /** The first STOP and the first DISTRESS from another party. */
+    /** The first STOP and the first DISTRESS from another party, and the first of our own. */
     STOP,
     /** Any further alarm that may have a phrase for one of this party's pilots. */
     ADVICE
@@ -49,7 +49,8 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
    * @param countedConflicts the number of further conflicts, which share one row
    * @param countedAlerts the number of silent alerts between strangers, which share another
    */
-  public record Section(TodoSection kind, List<Card> cards, int countedConflicts, int countedAlerts) {
+  public record Section(
+      TodoSection kind, List<Card> cards, int countedConflicts, int countedAlerts) {
     public int size() {
       return cards.size() + countedConflicts + countedAlerts;
     }
@@ -62,17 +63,30 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
     List<String> pinnedKeys = List.copyOf(pins.keySet());
     Set<String> keys = new HashSet<>(pinnedKeys);
     list.sidebarItems().forEach(item -> keys.add(item.key()));
-    listed.stream().filter(Card::advisesOurAircraft).limit(OWN_ALERTS_MAX).forEach(card -> keys.add(card.item().key()));
+    listed.stream()
+        .filter(Card::advisesOurAircraft)
+        .limit(OWN_ALERTS_MAX)
+        .forEach(card -> keys.add(card.item().key()));
     List<Card> shown =
         listed.stream()
-            .filter(card -> keys.contains(card.item().key()) || card.joined().stream().anyMatch(each -> keys.contains(each.key())))
-            .sorted(Comparator.comparingInt(card -> pins.containsKey(card.item().key()) ? pinnedKeys.indexOf(card.item().key()) : pins.size()))
+            .filter(card ->
+                keys.contains(card.item().key())
+                    || card.joined().stream().anyMatch(each -> keys.contains(each.key())))
+            .sorted(
+                Comparator.comparingInt(card ->
+                    pins.containsKey(card.item().key())
+                        ? pinnedKeys.indexOf(card.item().key())
+                        : pins.size()))
             .toList();
 
     List<Section> sections = new ArrayList<>();
     for (TodoSection kind : TodoSection.values()) {
       List<Card> cards = new ArrayList<>(shown);
-      cards.removeIf(card -> kind != (pins.containsKey(card.item().key()) ? TodoSection.ACT_NOW : card.section(page.now())));
+      cards.removeIf(card ->
+          kind
+              != (pins.containsKey(card.item().key())
+                  ? TodoSection.ACT_NOW
+                  : card.section(page.now())));
       List<Card> conflicts = cards.stream().filter(card -> card.item().isConflict()).toList();
       List<Card> listedConflicts = conflicts.subList(0, listedConflicts(kind, conflicts.size()));
       cards.removeIf(card -> card.item().isConflict() && !listedConflicts.contains(card));
@@ -81,7 +95,12 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
         int index = conflicts.isEmpty() ? cards.size() : cards.indexOf(conflicts.getFirst());
         acknowledgeAllItem(page, list.items()).ifPresent(item -> cards.add(index, Card.of(item)));
       }
-      Section section = new Section(kind, cards, conflicts.size() - listedConflicts.size(), kind == TodoSection.ONGOING ? all.size() - listed.size() : 0);
+      Section section =
+          new Section(
+              kind,
+              cards,
+              conflicts.size() - listedConflicts.size(),
+              kind == TodoSection.ONGOING ? all.size() - listed.size() : 0);
       if (section.size() > 0) {
         sections.add(section);
       }
@@ -93,8 +112,12 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
   private static SequencedMap<String, Pin> choosePins(List<Card> cards) {
     List<TodoItem> dangers =
         cards.stream()
-            .filter(card -> DangerOrder.isOpenDanger(card.item()) || card.joined().stream().anyMatch(DangerOrder::isOpenDanger))
-            .map(Card::item).sorted(DangerOrder.WORST_FIRST).toList();
+            .filter(card ->
+                DangerOrder.isOpenDanger(card.item())
+                    || card.joined().stream().anyMatch(DangerOrder::isOpenDanger))
+            .map(Card::item)
+            .sorted(DangerOrder.WORST_FIRST)
+            .toList();
     SequencedMap<String, Pin> pins = new LinkedHashMap<>();
     dangers.stream().findFirst().ifPresent(worst -> pins.put(worst.key(), Pin.DANGER));
     Set<ItemKind> unpinned = EnumSet.of(ItemKind.STOP, ItemKind.DISTRESS);
@@ -103,7 +126,17 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
         pins.put(card.item().key(), Pin.STOP);
       }
     }
-    dangers.stream().filter(item -> Card.of(item).advisesOurAircraft()).limit(OWN_ALERTS_MAX).forEach(item -> pins.putIfAbsent(item.key(), Pin.ADVICE));
+    cards.stream()
+        .map(Card::item)
+        .filter(item ->
+            item.kind() == ItemKind.OWN_MESSAGE
+                && item.subjectAs(MessagingViews.Message.class).kind().isInEffectUntilLifted())
+        .findFirst()
+        .ifPresent(item -> pins.put(item.key(), Pin.STOP));
+    dangers.stream()
+        .filter(item -> Card.of(item).advisesOurAircraft())
+        .limit(OWN_ALERTS_MAX)
+        .forEach(item -> pins.putIfAbsent(item.key(), Pin.ADVICE));
     return pins;
   }
 
@@ -132,7 +165,8 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
     return switch (kind) {
       case ACT_NOW -> count;
       case NEXT -> Math.min(count, IMMINENT_CONFLICT_ROWS_MAX);
-      case AWAITING_ANSWER, INFORMATION, WAITING, ONGOING, LATER -> count <= DISTANT_CONFLICT_ROWS_MAX ? count : 0;
+      case AWAITING_ANSWER, INFORMATION, WAITING, ONGOING, LATER ->
+          count <= DISTANT_CONFLICT_ROWS_MAX ? count : 0;
     };
   }
 }

@@ -74,8 +74,8 @@ public record TodoList(List<TodoItem> items, AdviceMode adviceMode) {
       if (item.subject() instanceof CallViews.VoiceCall call) {
         page.screenState().observe(call);
       } else if (item.subject() instanceof MessagingViews.Message message) {
-page.screenState().observe(message);
-}
+        page.screenState().observe(message);
+      }
     }
     return new TodoList(items, AdviceMode.INCLUDED);
   }
@@ -97,12 +97,13 @@ page.screenState().observe(message);
   }
 
   /**
-   * Returns the number of items that ask for attention, which excludes a count of crossings, an idle keep-out and a silent alert between strangers.
+   * Returns the number of items that ask for attention, which excludes a count of crossings, an
+   * idle keep-out and a silent alert between strangers.
    */
   public long attentionCount() {
     return items.stream()
         .filter(item -> item.kind() != ItemKind.CROSSINGS && !isIdleKeepOut(item))
-.filter(item -> !Card.of(item).isSilentAlertOfStrangers())
+        .filter(item -> !Card.of(item).isSilentAlertOfStrangers())
         .count();
   }
 
@@ -137,10 +138,10 @@ page.screenState().observe(message);
     Map<String, Integer> soundingCountByGroup = new HashMap<>();
     List<TodoItem> shown = new ArrayList<>();
     for (TodoItem item : items) {
-if (Card.of(item).isSilentAlertOfStrangers()) {
-continue;
-}
-boolean first =
+      if (Card.of(item).isSilentAlertOfStrangers()) {
+        continue;
+      }
+      boolean first =
           countByGroup.merge(item.groupKey(), 1, Integer::sum) <= SIDEBAR_ITEMS_PER_GROUP_MAX;
       boolean sounds =
           item.state() == TodoItem.State.UNACCEPTED
@@ -210,17 +211,26 @@ boolean first =
   }
 
   /** Returns a value that changes whenever a danger begins, sounds again or ends. */
-public String dangersVersion() {
-return Integer.toHexString(items.stream().filter(TodoItem::isDanger).mapToInt(item -> (item.kind() + item.key()).hashCode()).sum());
-}
+  public String dangersVersion() {
+    return Integer.toHexString(
+        items.stream()
+            .filter(TodoItem::isDanger)
+            .mapToInt(item -> (item.kind() + item.key()).hashCode())
+            .sum());
+  }
 
-/** Returns the calls "clear of traffic". Like advice, they are not part of the alarm stream. */
-public Html renderClearOfTraffic(PageContext page) {
-boolean isComplete = items.stream().noneMatch(item -> item.kind() == ItemKind.RULE_FAILED || item.kind() == ItemKind.RULE_PENDING);
-return isComplete && adviceMode == AdviceMode.INCLUDED ? ItemCard.withErrorFallback(page, Template.of("todo/clear", page)) : Html.empty();
-}
+  /** Returns the calls "clear of traffic". Like advice, they are not part of the alarm stream. */
+  public Html renderClearOfTraffic(PageContext page) {
+    boolean isComplete =
+        items.stream()
+            .noneMatch(item ->
+                item.kind() == ItemKind.RULE_FAILED || item.kind() == ItemKind.RULE_PENDING);
+    return isComplete && adviceMode == AdviceMode.INCLUDED
+        ? ItemCard.withErrorFallback(page, Template.of("todo/clear", page))
+        : Html.empty();
+  }
 
-/** Returns the reminder that the area proximity warning is switched off, if it is. */
+  /** Returns the reminder that the area proximity warning is switched off, if it is. */
   public Html renderProximityOffReminder(PageContext page) {
     return ItemCard.withErrorFallback(page, Template.of("todo/exclusions", page));
   }

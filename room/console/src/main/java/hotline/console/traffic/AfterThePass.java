@@ -32,34 +32,59 @@ public final class AfterThePass {
   private AfterThePass() {}
 
   public static boolean areMovingApart(Detail detail) {
-    return detail.alert().state() != AlertState.PAST && detail.alert().closestApproach() == null && PredictedPass.of(detail.alert()).isEmpty() && areMovingApart(detail.first(), detail.second());
+    return detail.alert().state() != AlertState.PAST
+        && detail.alert().closestApproach() == null
+        && PredictedPass.of(detail.alert()).isEmpty()
+        && areMovingApart(detail.first(), detail.second());
   }
 
   public static boolean areMovingApart(PageContext page, ReportedAlert alert) {
     Aircraft seen = alert.aircraft();
-    return seen != null && alert.state() != AlertState.PAST && alert.closestApproach() == null && PredictedPass.of(alert).isEmpty()
-        && page.sharedTraffic().stream().flatMap(shared -> shared.tracks().stream())
+    return seen != null
+        && alert.state() != AlertState.PAST
+        && alert.closestApproach() == null
+        && PredictedPass.of(alert).isEmpty()
+        && page.sharedTraffic().stream()
+            .flatMap(shared -> shared.tracks().stream())
             .filter(each -> each.entity().equals(alert.entity()))
-            .anyMatch(each -> areMovingApart(TrafficText.tracksById(page).get(seen.id()), each.track()));
+            .anyMatch(
+                each -> areMovingApart(TrafficText.tracksById(page).get(seen.id()), each.track()));
   }
 
   private static boolean areMovingApart(@Nullable Track first, @Nullable Track second) {
-    return first != null && second != null && isTrusted(first) && isTrusted(second)
+    return first != null
+        && second != null
+        && isTrusted(first)
+        && isTrusted(second)
         && knotsTowards(first, second) + knotsTowards(second, first) <= -OPENING_MIN_KNOTS;
   }
 
-  /** Returns the part of an aircraft's speed that is directed at another, or NaN if it is unknown. */
+  /**
+   * Returns the part of an aircraft's speed that is directed at another, or NaN if it is unknown.
+   */
   private static double knotsTowards(Track from, Track to) {
-    if (from.latNanodegrees() == null || from.lngNanodegrees() == null || to.latNanodegrees() == null || to.lngNanodegrees() == null || from.speedKnots() == null || from.trackDegrees() == null) {
+    if (from.latNanodegrees() == null
+        || from.lngNanodegrees() == null
+        || to.latNanodegrees() == null
+        || to.lngNanodegrees() == null
+        || from.speedKnots() == null
+        || from.trackDegrees() == null) {
       return Double.NaN;
     }
     double north = (double) (to.latNanodegrees() - from.latNanodegrees());
-    double east = Math.IEEEremainder((double) (to.lngNanodegrees() - from.lngNanodegrees()), 360e9) * Math.cos(Math.toRadians(from.latNanodegrees() / 1e9));
-    return from.speedKnots() * Math.cos(Math.atan2(east, north) - Math.toRadians(from.trackDegrees()));
+    double east =
+        Math.IEEEremainder((double) (to.lngNanodegrees() - from.lngNanodegrees()), 360e9)
+            * Math.cos(Math.toRadians(from.latNanodegrees() / 1e9));
+    return from.speedKnots()
+        * Math.cos(Math.atan2(east, north) - Math.toRadians(from.trackDegrees()));
   }
 
   private static boolean isTrusted(@Nullable Track track) {
-    return track != null && track.state() == TrackState.LIVE && !track.tooOldToPredict() && track.doubt() == null && track.delayMs() == null;
+    return track != null
+        && track.state() == TrackState.LIVE
+        && !track.tooOldToPredict()
+        && track.doubt() == null
+        && track.delayMs() == null;
   }
 
   /** Returns the names of this party's aircraft whose last alert has just been seen to end. */
@@ -69,8 +94,16 @@ public final class AfterThePass {
       return List.of();
     }
     Instant since = sky.at().minus(CLEAR_SHOWN);
-    List<Alert> alerts = page.api().alerts().alerts(true).stream().filter(each -> !hasEnded(each) || each.last().isAfter(since)).toList();
-    List<Aircraft> candidates = alerts.stream().filter(each -> hasEnded(each) && !TrafficText.isSilent(each)).flatMap(AfterThePass::aircraftOf).filter(Aircraft::own).toList();
+    List<Alert> alerts =
+        page.api().alerts().alerts(true).stream()
+            .filter(each -> !hasEnded(each) || each.last().isAfter(since))
+            .toList();
+    List<Aircraft> candidates =
+        alerts.stream()
+            .filter(each -> hasEnded(each) && !TrafficText.isSilent(each))
+            .flatMap(AfterThePass::aircraftOf)
+            .filter(Aircraft::own)
+            .toList();
     if (candidates.isEmpty()) {
       return List.of();
     }
@@ -79,10 +112,13 @@ public final class AfterThePass {
     Set<String> excluded = new HashSet<>();
     tracks.values().stream().filter(Track::onGround).forEach(each -> excluded.add(each.id()));
     alerts.stream()
-        .filter(alert -> !hasEnded(alert) || !aircraftOf(alert).allMatch(each -> isTrusted(tracks.get(each.id()))))
+        .filter(alert ->
+            !hasEnded(alert)
+                || !aircraftOf(alert).allMatch(each -> isTrusted(tracks.get(each.id()))))
         .flatMap(AfterThePass::aircraftOf)
         .forEach(each -> excluded.add(each.id()));
-    page.sharedTraffic().stream().flatMap(shared -> shared.alerts().stream())
+    page.sharedTraffic().stream()
+        .flatMap(shared -> shared.alerts().stream())
         .filter(each -> each.state() != AlertState.PAST || each.contactLost() != null)
         .flatMap(each -> Stream.ofNullable(each.aircraft()))
         .forEach(each -> excluded.add(each.id()));
@@ -90,7 +126,12 @@ public final class AfterThePass {
         .filter(each -> each.concern() == StripViews.Concern.ADVISORY)
         .flatMap(each -> Stream.ofNullable(each.aircraft().track()))
         .forEach(excluded::add);
-    return candidates.stream().filter(each -> !excluded.contains(each.id())).map(TrafficText::displayName).distinct().limit(CLEAR_CALLS_MAX).toList();
+    return candidates.stream()
+        .filter(each -> !excluded.contains(each.id()))
+        .map(TrafficText::displayName)
+        .distinct()
+        .limit(CLEAR_CALLS_MAX)
+        .toList();
   }
 
   private static boolean hasEnded(Alert alert) {

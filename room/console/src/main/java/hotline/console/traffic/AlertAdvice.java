@@ -57,7 +57,9 @@ public final class AlertAdvice {
   }
 
   /**
-   * Returns the details of the alert whose advice the card of a formation shows. A member that has passed, is doubtful or is no longer reported gets no manoeuvre, and must not hide that of the others.
+   * Returns the details of the alert whose advice the card of a formation shows. A member that has
+   * passed, is doubtful or is no longer reported gets no manoeuvre, and must not hide that of the
+   * others.
    *
    * @param details finds the details of an alert by its number
    */
@@ -66,14 +68,17 @@ public final class AlertAdvice {
     List<Alert> preferred =
         alerts.stream()
             .sorted(
-                Comparator.comparing((Alert each) -> each.closestApproach() == null).thenComparingInt(each -> doubtfulAircraft(each).size())
+                Comparator.comparing((Alert each) -> each.closestApproach() == null)
+                    .thenComparingInt(each -> doubtfulAircraft(each).size())
                     .thenComparing(each -> each.first().id())
                     .thenComparing(each -> each.second().id()))
             .toList();
     Optional<Detail> withoutAdvice = Optional.empty();
     for (Alert alert : preferred) {
       Optional<Detail> detail = details.apply(alert.number());
-      if (detail.isPresent() && !detail.get().coordinated().isEmpty() && !AfterThePass.areMovingApart(detail.get())) {
+      if (detail.isPresent()
+          && !detail.get().coordinated().isEmpty()
+          && !AfterThePass.areMovingApart(detail.get())) {
         return detail;
       }
       withoutAdvice = withoutAdvice.or(() -> detail);

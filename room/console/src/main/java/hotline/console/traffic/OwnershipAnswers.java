@@ -24,8 +24,12 @@ public final class OwnershipAnswers {
   /** Remembers the aircraft of a drafted question. {@code about} is the key that the API takes. */
   public static void onDrafted(PageContext page, String about, String text) {
     Stream.concat(
-        page.api().boundaries().crossings(CROSSINGS_SEARCHED).stream().filter(each -> about.equals("crossing:" + each.number())).map(each -> new AskedAircraft(each.track(), each.name())),
-        TrafficText.tracksById(page).values().stream().filter(each -> about.equals("track:" + each.id())).map(each -> new AskedAircraft(each.id(), TrafficText.displayName(each))))
+            page.api().boundaries().crossings(CROSSINGS_SEARCHED).stream()
+                .filter(each -> about.equals("crossing:" + each.number()))
+                .map(each -> new AskedAircraft(each.track(), each.name())),
+            TrafficText.tracksById(page).values().stream()
+                .filter(each -> about.equals("track:" + each.id()))
+                .map(each -> new AskedAircraft(each.id(), TrafficText.displayName(each))))
         .forEach(aircraft -> page.screenState().registerQuestion(text, aircraft));
   }
 
@@ -38,15 +42,22 @@ public final class OwnershipAnswers {
   public static List<Message> about(PageContext page, String track, Instant time) {
     return page.screenState().answeredMessages().stream()
         .filter(each -> each.delivery().answered() != null)
-        .filter(each -> aircraftOf(page, each).filter(asked -> asked.track().equals(track)).isPresent())
-        .filter(each -> OwnershipQuestion.timeOf(each).filter(at -> Duration.between(at, time).abs().compareTo(VALIDITY) <= 0).isPresent())
+        .filter(
+            each -> aircraftOf(page, each).filter(asked -> asked.track().equals(track)).isPresent())
+        .filter(each ->
+            OwnershipQuestion.timeOf(each)
+                .filter(at -> Duration.between(at, time).abs().compareTo(VALIDITY) <= 0)
+                .isPresent())
         .toList();
   }
 
   /** Returns whether a party has claimed the aircraft, or nobody is left to ask. */
   public static boolean isSettled(PageContext page, List<Message> questions) {
-    List<PartyAnswer> answers = questions.stream().flatMap(each -> each.answers().stream()).toList();
-    return answers.stream().anyMatch(each -> each.word() == AnswerWord.AFFIRM || each.word() == AnswerWord.WILCO)
-        || answers.stream().map(PartyAnswer::party).distinct().count() >= page.otherParties().size();
+    List<PartyAnswer> answers =
+        questions.stream().flatMap(each -> each.answers().stream()).toList();
+    return answers.stream()
+            .anyMatch(each -> each.word() == AnswerWord.AFFIRM || each.word() == AnswerWord.WILCO)
+        || answers.stream().map(PartyAnswer::party).distinct().count()
+            >= page.otherParties().size();
   }
 }

@@ -1,18 +1,18 @@
 package hotline.console.traffic;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import hotline.api.view.traffic.TrafficViews;
 import hotline.alarms.ProximityItems;
 import hotline.api.view.FlightViews;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.ProximityViews.Warning;
+import hotline.api.view.traffic.TrafficViews;
 import hotline.console.page.AlarmShapes;
 import hotline.console.page.Format;
 import hotline.console.page.Html;
 import hotline.console.page.Option;
 import hotline.console.page.PageContext;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,11 +32,15 @@ public final class ProximityText {
   }
 
   /** Returns the address of the flight's form for its aircraft, filled in with an intruder. */
-public static String identifyUrl(Warning warning, TrafficViews.Aircraft aircraft) {
-return "/notices/" + warning.entity() + "?aircraft=" + URLEncoder.encode(aircraft.id(), StandardCharsets.UTF_8) + "#nc";
-}
+  public static String identifyUrl(Warning warning, TrafficViews.Aircraft aircraft) {
+    return "/notices/"
+        + warning.entity()
+        + "?aircraft="
+        + URLEncoder.encode(aircraft.id(), StandardCharsets.UTF_8)
+        + "#nc";
+  }
 
-private static Html formatFlightName(@Nullable String label, String reference) {
+  private static Html formatFlightName(@Nullable String label, String reference) {
     return Format.isolateValue(label == null ? reference : label + " " + reference);
   }
 

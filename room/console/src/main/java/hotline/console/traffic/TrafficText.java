@@ -1,9 +1,5 @@
 package hotline.console.traffic;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.HexFormat;
-import java.nio.charset.StandardCharsets;
 import hotline.alarms.TitleNames;
 import hotline.api.input.Distances;
 import hotline.api.query.Past;
@@ -24,12 +20,16 @@ import hotline.console.page.PageContext;
 import hotline.console.page.Texts;
 import hotline.console.present.LevelText;
 import hotline.text.Sentence;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class TrafficText {
   private static final int LISTED_TRACKS_MAX = 100;
   private static final int LISTED_FLIGHTS_MAX = 50;
-private static final int CLIMB_SHOWN_FPM = 300;
+  private static final int CLIMB_SHOWN_FPM = 300;
   private static final String UNKNOWN_VALUE_TEXT = "–";
 
   private TrafficText() {}
@@ -84,44 +84,49 @@ private static final int CLIMB_SHOWN_FPM = 300;
   }
 
   public static boolean isSilent(Alert alert) {
-return alert.occurrence() != null && !alert.occurrence().sounds();
-}
+    return alert.occurrence() != null && !alert.occurrence().sounds();
+  }
 
-public static String displayName(TrafficViews.Aircraft aircraft) {
+  public static String displayName(TrafficViews.Aircraft aircraft) {
     return Objects.requireNonNullElse(aircraft.callsign(), aircraft.id());
   }
 
   public static String displayName(Track track) {
-return Objects.requireNonNullElse(track.callsign(), track.id());
-}
+    return Objects.requireNonNullElse(track.callsign(), track.id());
+  }
 
-/** Returns the tracks that the map can show, the live ones first. */
-public static Map<String, Track> tracksById(PageContext page) {
-Map<String, Track> tracks = new LinkedHashMap<>();
-page.traffic().ifPresent(traffic -> traffic.tracks().forEach(each -> tracks.put(each.id(), each)));
-return tracks;
-}
+  /** Returns the tracks that the map can show, the live ones first. */
+  public static Map<String, Track> tracksById(PageContext page) {
+    Map<String, Track> tracks = new LinkedHashMap<>();
+    page.traffic()
+        .ifPresent(traffic -> traffic.tracks().forEach(each -> tracks.put(each.id(), each)));
+    return tracks;
+  }
 
-/** Returns the key that selects a track on the map. An ID may contain any character. */
-public static String selectionKey(String trackId) {
-return "track:" + HexFormat.of().formatHex(trackId.getBytes(StandardCharsets.UTF_8));
-}
+  /** Returns the key that selects a track on the map. An ID may contain any character. */
+  public static String selectionKey(String trackId) {
+    return "track:" + HexFormat.of().formatHex(trackId.getBytes(StandardCharsets.UTF_8));
+  }
 
-/** Formats the level of a track, with an arrow for a climb or a descent. */
-public static Html formatLevel(Track track) {
-int climbFpm = Objects.requireNonNullElse(track.climbFpm(), 0);
-String arrow = Math.abs(climbFpm) < CLIMB_SHOWN_FPM ? "" : climbFpm > 0 ? " ↑" : " ↓";
-return track.pressureFt() == null ? formatWithUnit(track.geometricFt(), " ft GNSS") : Format.isolateValue(LevelText.nearestLevel(track.pressureFt()) + arrow);
-}
+  /** Formats the level of a track, with an arrow for a climb or a descent. */
+  public static Html formatLevel(Track track) {
+    int climbFpm = Objects.requireNonNullElse(track.climbFpm(), 0);
+    String arrow = Math.abs(climbFpm) < CLIMB_SHOWN_FPM ? "" : climbFpm > 0 ? " ↑" : " ↓";
+    return track.pressureFt() == null
+        ? formatWithUnit(track.geometricFt(), " ft GNSS")
+        : Format.isolateValue(LevelText.nearestLevel(track.pressureFt()) + arrow);
+  }
 
-/** Describes the position of a track by the nearest known place. */
-public static Html describePlace(PageContext page, Track track) {
-Long lat = track.latNanodegrees();
-Long lng = track.lngNanodegrees();
-return lat == null || lng == null ? Html.empty() : page.localise(page.describePosition(lat, lng));
-}
+  /** Describes the position of a track by the nearest known place. */
+  public static Html describePlace(PageContext page, Track track) {
+    Long lat = track.latNanodegrees();
+    Long lng = track.lngNanodegrees();
+    return lat == null || lng == null
+        ? Html.empty()
+        : page.localise(page.describePosition(lat, lng));
+  }
 
-/** Formats a number with its unit, or a dash if it is unknown. */
+  /** Formats a number with its unit, or a dash if it is unknown. */
   public static Html formatWithUnit(@Nullable Integer value, String unit) {
     return Format.isolateValue(value == null ? UNKNOWN_VALUE_TEXT : value + unit);
   }

@@ -1,17 +1,17 @@
 package hotline.console.watch;
 
-import hotline.console.traffic.PredictedPass;
+import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
+import hotline.api.view.StripViews;
 import hotline.api.view.StripViews.AircraftStrip;
 import hotline.api.view.StripViews.StripState;
-import hotline.api.view.StripViews;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.TrafficViews.Aircraft;
 import hotline.api.view.traffic.TrafficViews.Alert;
 import hotline.api.view.traffic.TrafficViews.Track;
 import hotline.console.page.PageContext;
+import hotline.console.traffic.PredictedPass;
 import hotline.console.traffic.TrafficText;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,9 +25,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param track its track, unless it has none, is no longer seen or has not taken off
  * @param concern its worst danger; null if it has none
- * @param until the declared end of its flight; null if it has no open flight
+ * @param notice its flight; null if that is over
  */
-public record StripRow(AircraftStrip strip, @Nullable Track track, @Nullable Concern concern, @Nullable Instant until) {
+public record StripRow(
+    AircraftStrip strip,
+    @Nullable Track track,
+    @Nullable Concern concern,
+    FlightViews.@Nullable Notice notice) {
   public static final int ROWS_MAX = 50;
 
   /** What can be wrong with an aircraft, the worst first. */
@@ -43,8 +47,11 @@ public record StripRow(AircraftStrip strip, @Nullable Track track, @Nullable Con
     DEVIATION,
     DOUBTFUL,
     OLD_POSITION,
-/** A silent alert. */
-NEARBY }
+    /** Its flight is active, but no feed has shown it in the air. */
+    NOT_YET_SEEN,
+    /** A silent alert. */
+    NEARBY
+  }
 
   /**
    * Returns the rows, beginning with the aircraft that need attention. Without a feed, an aircraft
@@ -52,30 +59,54 @@ NEARBY }
    */
   public static List<StripRow> listFor(PageContext page) {
     boolean hasFeed = !page.api().traffic().feeds().isEmpty();
-    List<AircraftStrip> strips = page.api().ownAircraft().strips().stream().filter(each -> hasFeed || each.state() != StripState.EXPECTED).toList();
+    List<AircraftStrip> strips =
+        page.api().ownAircraft().strips().stream()
+            .filter(each -> hasFeed || each.state() != StripState.EXPECTED)
+            .toList();
     if (strips.isEmpty()) {
       return List.of();
     }
     Map<String, Track> tracks = TrafficText.tracksById(page);
     Map<String, Concern> concerns = concernsByTrack(page);
-    List<StripViews.AircraftDanger> dangers = page.api().ownAircraft().stripsNeedingAttention().dangers();
-    Map<String, Instant> ends = new HashMap<>();
-    page.upcomingNotices().forEach(each -> ends.put(each.entity(), each.end()));
+    List<StripViews.AircraftDanger> dangers =
+        page.api().ownAircraft().stripsNeedingAttention().dangers();
+    Map<String, FlightViews.Notice> notices = new HashMap<>();
+    page.upcomingNotices().forEach(each -> notices.put(each.entity(), each));
 
     List<StripRow> rows = new ArrayList<>();
     for (AircraftStrip strip : strips) {
-      Track track = strip.state() == StripState.AIRBORNE || strip.state() == StripState.LANDED ? tracks.get(strip.track()) : null;
+      Track track =
+          strip.state() == StripState.AIRBORNE || strip.state() == StripState.LANDED
+              ? tracks.get(strip.track())
+              : null;
       List<Concern> all = new ArrayList<>();
       Optional.ofNullable(concerns.get(strip.track())).ifPresent(all::add);
-      dangers.stream().filter(each -> each.aircraft().number() == strip.number()).forEach(each -> all.add(concernOf(each)));
-      if (track != null && strip.state() == StripState.AIRBORNE && (track.doubt() != null || track.tooOldToPredict())) {
+      dangers.stream()
+          .filter(each -> each.aircraft().number() == strip.number())
+          .forEach(each -> all.add(concernOf(each)));
+      if (track != null
+          && strip.state() == StripState.AIRBORNE
+          && (track.doubt() != null || track.tooOldToPredict())) {
         all.add(track.doubt() != null ? Concern.DOUBTFUL : Concern.OLD_POSITION);
       }
       StripViews.StripFlight flight = strip.flight();
-      if (flight != null && strip.state() == StripState.AIRBORNE && (flight.state() == NoticeStatus.NONCONFORMING || flight.state() == NoticeStatus.CONTINGENT)) {
+      if (flight != null
+          && strip.state() == StripState.AIRBORNE
+          && (flight.state() == NoticeStatus.NONCONFORMING
+              || flight.state() == NoticeStatus.CONTINGENT)) {
         all.add(Concern.DEVIATION);
       }
-      rows.add(new StripRow(strip, track, all.stream().min(Comparator.naturalOrder()).orElse(null), flight == null ? null : ends.get(flight.entity())));
+      if (flight != null
+          && strip.state() == StripState.EXPECTED
+          && flight.state() == NoticeStatus.ACTIVATED) {
+        all.add(Concern.NOT_YET_SEEN);
+      }
+      rows.add(
+          new StripRow(
+              strip,
+              track,
+              all.stream().min(Comparator.naturalOrder()).orElse(null),
+              flight == null ? null : notices.get(flight.entity())));
     }
     rows.sort(
         Comparator.comparingInt(StripRow::rank)
@@ -103,19 +134,21 @@ NEARBY }
     Map<String, Concern> concerns = new HashMap<>();
     for (Alert alert : page.api().alerts().alerts(false)) {
       if (TrafficText.isSilent(alert)) {
-if (alert.state() != AlertState.PAST) {
-add(concerns, alert.first(), Concern.NEARBY);
-add(concerns, alert.second(), Concern.NEARBY);
-}
-} else if (alert.state() != AlertState.PAST || alert.contactLost() != null) {
+        if (alert.state() != AlertState.PAST) {
+          add(concerns, alert.first(), Concern.NEARBY);
+          add(concerns, alert.second(), Concern.NEARBY);
+        }
+      } else if (alert.state() != AlertState.PAST || alert.contactLost() != null) {
         Concern concern = concernIn(alert.state(), PredictedPass.of(alert));
         add(concerns, alert.first(), concern);
         add(concerns, alert.second(), concern);
       }
     }
-    page.sharedTraffic().stream().flatMap(shared -> shared.alerts().stream())
+    page.sharedTraffic().stream()
+        .flatMap(shared -> shared.alerts().stream())
         .filter(each -> each.state() != AlertState.PAST)
-        .forEach(each -> add(concerns, each.aircraft(), concernIn(each.state(), PredictedPass.of(each))));
+        .forEach(each ->
+            add(concerns, each.aircraft(), concernIn(each.state(), PredictedPass.of(each))));
     page.api().proximity().proximityWarnings(false).stream()
         .filter(each -> each.state() != AlertState.PAST && !each.quiet())
         .flatMap(each -> each.aircraft().stream())
@@ -124,9 +157,9 @@ add(concerns, alert.second(), Concern.NEARBY);
   }
 
   private static Concern concernIn(AlertState state, Optional<PredictedPass> pass) {
-if (pass.filter(PredictedPass::isCollision).isPresent()) {
-return Concern.COLLISION;
-}
+    if (pass.filter(PredictedPass::isCollision).isPresent()) {
+      return Concern.COLLISION;
+    }
     return switch (state) {
       case PREDICTED -> Concern.TRAFFIC;
       case CURRENT -> Concern.TOO_CLOSE;
@@ -134,9 +167,11 @@ return Concern.COLLISION;
     };
   }
 
-  private static void add(Map<String, Concern> concerns, @Nullable Aircraft aircraft, Concern concern) {
+  private static void add(
+      Map<String, Concern> concerns, @Nullable Aircraft aircraft, Concern concern) {
     if (aircraft != null) {
-      concerns.merge(aircraft.id(), concern, (one, other) -> one.compareTo(other) < 0 ? one : other);
+      concerns.merge(
+          aircraft.id(), concern, (one, other) -> one.compareTo(other) < 0 ? one : other);
     }
   }
 
@@ -151,10 +186,10 @@ return Concern.COLLISION;
   /** Returns the priority of the concern's shape, or null if there is no concern. */
   public @Nullable String priority() {
     return switch (concern) {
-case null -> null;
-case COLLISION -> "p1";
-case NEARBY -> "p4";
-default -> "p2";
-};
+      case null -> null;
+      case COLLISION -> "p1";
+      case NOT_YET_SEEN, NEARBY -> "p4";
+      default -> "p2";
+    };
   }
 }

@@ -218,7 +218,10 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
     scene.markers.push(marker);
     if (marker.selected) scene.focus.push(marker.point);
   }
+  // Our own WARNING would cover the aircraft that it is about.
+  const ownWarnings = new Set(activeAlerts.map(({ warning }) => `message:${warning}`));
   for (const message of messages) {
+    if (ownWarnings.has(message.key) && message !== selectedMessage) continue;
     if (message.position.length) addMarker(message, message.stop ? "stop" : "message");
     message.mentioned.forEach(({ position, level, track }, i) =>
       addReportedAircraft(message, `${message.key} ${i}`, position, message.at, message === selectedMessage, { heading: track, levelText: level }));

@@ -104,7 +104,8 @@ class MapTest {
     List<TrafficViews.Track> tracks =
         Stream.of("tower", "radar", "removed").map(MapTest::trackSilentFor370Seconds).toList();
     TrackData data =
-        TrackData.of(new Past.Traffic(Samples.NOW, tracks, List.of()), line.traffic().feeds(), Samples.NOW);
+        TrackData.of(
+            new Past.Traffic(Samples.NOW, tracks, List.of()), line.traffic().feeds(), Samples.NOW);
     assertThat(data.tracks())
         .extracting(TrackData.AircraftMarker::lostForMs)
         .containsExactly(310_000L, 10_000L, 310_000L);

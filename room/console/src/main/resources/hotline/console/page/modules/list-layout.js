@@ -6,7 +6,7 @@ const CARDS = "#todo .todo-cards > .item";
 const ROWS = "#todo .todo-rows > [data-encounter]";
 const SOUNDING = "[data-state=unaccepted]";
 /** These cards are folded only if the card that the officer needs next would not fit otherwise. */
-const ESSENTIAL = "[data-pin=danger], [data-pin=stop]:has(.answer), [data-key^=call-]:has(.call)";
+const ESSENTIAL = "[data-pin=danger], [data-pin=stop]:has(.answer, .confirm), [data-key^=call-]:has(.call)";
 /** Pinned cards leave this much room, so that the other items can still be reached. */
 const SCROLLING_MIN_PX = 44;
 const STOP_ROW_PX = 48;
@@ -42,7 +42,7 @@ const heightOf = (items) =>
   );
 
 /**
- * Folds cards, the least important first, until all are in view.
+ * Folds cards, the least important first, until those that matter are in view.
  *
  * @param {HTMLElement[]} cards
  * @param {HTMLElement[]} required the cards that must be open
@@ -55,16 +55,20 @@ function foldToFit(cards, required, frozen) {
   const headings = find(
     "#todo-act-now > h2, #todo .profile-note, #todo .local, #todo .clear-calls",
   );
-  const overflows = (items = cards) => heightOf([...headings, ...items]) > column.clientHeight;
+  // Without a danger, a card is folded only to bring an alarm into view; the rest can be scrolled to.
+const hasDanger = cards[0]?.dataset.pin === "danger";
+const major = cards.slice(0, cards.findLastIndex((card) => !card.matches(".p3")) + 1);
+const wanted = column.querySelector(".clear-calls .phrase") ? cards : cards.slice(0, cards.findLastIndex((card) => card.matches(SOUNDING) || (hasDanger && !card.matches(".p3"))) + 1);
+const overflows = (items = wanted) => heightOf([...headings, ...items]) > column.clientHeight;
   /** @param {HTMLElement} card */
-  const worth = (card) => (card.dataset.id === chosenId ? 2 : Number(card.matches(SOUNDING)));
+  const worth = (card) => Number(card.dataset.id === chosenId) + 2 * Number(card.matches(`${SOUNDING}, :has(.answer)`));
 
   // Above another page, a phone has room for little more than the rows.
   if (phone.matches && !column.closest(".list-view")) foldable.forEach((card) => fold(card));
   for (const card of foldable.toSorted((a, b) => worth(a) - worth(b))) {
-    if (card.dataset.id === chosenId && !frozen.length && overflows())
+    if (worth(card) > 0 && !frozen.length && overflows())
       column.toggleAttribute("data-tight", true);
-    if (!card.matches(ESSENTIAL) && overflows()) fold(card);
+    if (!card.matches(ESSENTIAL) && overflows(card.dataset.pin && major.length > wanted.length ? major : wanted)) fold(card);
   }
   if (!frozen.length && overflows()) column.toggleAttribute("data-tight", true);
   const needed = cards.filter((card) => card.dataset.pin || required.includes(card));
@@ -81,7 +85,7 @@ for (const card of [...pinned.filter((each) => !warning.includes(each)), ...warn
  * @param {HTMLElement[]} cards
  */
 function stackPinned(cards) {
-  const pinned = cards.filter((card) => card.dataset.pin);
+  const pinned = cards.filter((card) => card.dataset.pin && card.offsetHeight);
   const hasOthers = cards.some((card) => !card.dataset.pin && card.offsetHeight);
   const scrolls = column.scrollHeight > column.clientHeight;
   const roomPx =

@@ -1,0 +1,192 @@
+package hotline.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.api.view.MessagingViews;
+import hotline.api.view.StripViews;
+import hotline.api.view.traffic.AlertAlarm;
+import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.DangerOccurrence;
+import hotline.api.view.traffic.PredictedMiss;
+import hotline.api.view.traffic.PredictedMiss.MissThreat;
+import hotline.api.view.traffic.ProximityViews;
+import hotline.api.view.traffic.TrackDoubt;
+import hotline.api.view.traffic.TrackState;
+import hotline.api.view.traffic.TrafficViews;
+import hotline.api.view.traffic.TrafficViews.Alert;
+import hotline.api.view.traffic.TrafficViews.Track;
+import hotline.console.traffic.AfterThePass;
+import java.lang.reflect.RecordComponent;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the card of an encounter, from the collision course to "clear of traffic". */
+class EncounterCardTest {
+  private static final String CLEAR = "clear of traffic";
+  private static final TrackDoubt DOUBT = List.of(TrackDoubt.values()).getFirst();
+  private static final Track OURS = SampleTraffic.tracks().getFirst();
+
+  /** It is behind our eastbound aircraft, and flies west. */
+  private static final Track OTHER =
+      with(OURS, Map.of("id", "3c6444", "lngNanodegrees", 7_100_000_000L, "trackDegrees", 270));
+
+  private final FakeLine line = new FakeLine();
+  private final ConsoleClient screen = new ConsoleClient(line);
+
+  @BeforeEach
+  void emptyTheSky() {
+    line.alerts.clear();
+    line.tracks = List.of(OURS, OTHER);
+  }
+
+  /** Returns a copy of a record in which the named components are replaced. */
+  @SuppressWarnings("unchecked")
+  private static <T extends Record> T with(T original, Map<String, Object> changes) {
+    try {
+      List<Class<?>> types = new ArrayList<>();
+      List<Object> values = new ArrayList<>();
+      for (RecordComponent each : original.getClass().getRecordComponents()) {
+        types.add(each.getType());
+        values.add(changes.getOrDefault(each.getName(), each.getAccessor().invoke(original)));
+      }
+      return (T)
+          original
+              .getClass()
+              .getConstructor(types.toArray(Class<?>[]::new))
+              .newInstance(values.toArray());
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("Cannot copy " + original, e);
+    }
+  }
+
+  private static Alert alert(long number, MissThreat threat, boolean silent) {
+    Instant at = Samples.todayAt("08:00:40").plusSeconds(number);
+    var occurrence =
+        new DangerOccurrence(
+            "traffic:" + number,
+            null,
+            null,
+            null,
+            silent,
+            new PredictedMiss(threat, at, 185_200, 100));
+    return with(
+        SampleTraffic.alert(number, "CURRENT", "UNACCEPTED", occurrence),
+        Map.of("closestApproach", at));
+  }
+
+  private static ProximityViews.Warning areaWarning(long number, int aircraftCount) {
+    return with(
+        SampleProximity.warning(number, true, AlertState.CURRENT, AlertAlarm.UNACCEPTED),
+        Map.of("aircraftCount", aircraftCount));
+  }
+
+  private String list() {
+    return screen.fetchHtml("/menu").replaceAll("</?bdi[^>]*>", "");
+  }
+
+  private String worstCard() {
+    String list = list();
+    int pin = list.indexOf("data-pin=\"danger\"");
+    return list.substring(list.lastIndexOf("<li ", pin), list.indexOf("</li>", pin));
+  }
+
+  @Test
+  void collisionCourseIsNamedWithItsMissAndPrecedesSoonerPasses() {
+    for (int number = 1; number <= 6; number++) {
+      line.alerts.add(
+          alert(number, number == 6 ? MissThreat.COLLISION_COURSE : MissThreat.CLOSE_PASS, false));
+    }
+    assertThat(worstCard())
+        .contains("Collision course: SWR12AB and 3c6444", "NM / 100 ft", "00:46", "until closest")
+        .doesNotContain("11.3 NM");
+    assertThat(ConsoleClient.countOccurrences(list(), "class=\"phrase\"")).isEqualTo(6);
+  }
+
+  @Test
+  void joinedAreaWarningSoundsOnTheCardAndOneWithAThirdAircraftStaysApart() {
+    line.alerts.add(alert(7, MissThreat.COLLISION_COURSE, false));
+    var _ = screen.postForm("/act/todo/accept", "item=traffic:7");
+    line.proximityWarnings.addAll(List.of(areaWarning(1, 1), areaWarning(2, 3)));
+    assertThat(worstCard()).contains("\"unaccepted\"", "name=\"joined\" value=\"proximity:1.2\"");
+
+    var _ = screen.postForm("/act/todo/accept", "item=traffic:7&joined=proximity:1.2");
+    assertThat(worstCard()).contains("\"accepted\"", "inside the airspace");
+    assertThat(list()).containsPattern("\"unaccepted\"\\s+data-key=\"proximity:2");
+  }
+
+  @Test
+  void undeliveredWarningIsShownOnTheCard() {
+    MessagingViews.Message warning =
+        Samples.message(60, "WARNING", "north", Samples.NOW, 0, "Traffic.");
+    Alert alert = alert(7, MissThreat.COLLISION_COURSE, false);
+    line.alerts.add(
+        with(
+            alert,
+            Map.of(
+                "life",
+                with(alert.life(), Map.of("warned", Samples.NOW, "warning", warning.id())))));
+    line.addMessage(warning);
+    assertThat(worstCard()).containsSubsequence("in-row strong", "WARNING NOT DELIVERED");
+    assertThat(list()).containsOnlyOnce("WARNING NOT DELIVERED");
+  }
+
+  @Test
+  void silentAlertsOfStrangersAreOneRow() {
+    for (int number = 1; number <= 30; number++) {
+      line.alerts.add(
+          with(
+              alert(number, MissThreat.CLOSE_PASS, true),
+              Map.of("second", new TrafficViews.Aircraft("aa" + number, null, 9_000, false))));
+    }
+    assertThat(list())
+        .contains("between other aircraft: 30")
+        .doesNotContain("data-encounter", "btn more");
+    assertThat(screen.fetchHtml("/traffic"))
+        .contains("Listed in silence")
+        .doesNotContain("Not acknowledged");
+  }
+
+  @Test
+  void manoeuvreEndsOnlyWhenTrustedTracksMoveApart() {
+    var detail = SampleTraffic.alertDetail(SampleTraffic.alert(7, "CURRENT", "ACCEPTED"));
+    assertThat(AfterThePass.areMovingApart(with(detail, Map.of("second", OTHER)))).isTrue();
+    assertThat(
+            List.of(
+                with(OTHER, Map.of("trackDegrees", 92)),
+                with(OTHER, Map.of("doubt", DOUBT)),
+                with(OTHER, Map.of("state", TrackState.COASTING))))
+        .noneMatch(other -> AfterThePass.areMovingApart(with(detail, Map.of("second", other))));
+  }
+
+  @Test
+  void clearOfTrafficNeedsEveryAlertEndedByTrustedReportsAndNoAdvisory() {
+    Alert ended = SampleTraffic.alert(7, "PAST", "ACCEPTED");
+    line.alerts.add(ended);
+    assertThat(list()).contains("SWR12AB, " + CLEAR);
+
+    var loss = new TrafficViews.ContactLoss(List.of("3c6444"), "tower", Samples.NOW);
+    for (Alert other :
+        List.of(
+            alert(8, MissThreat.CLOSE_PASS, true),
+            with(ended, Map.of("number", 8L, "contactLost", loss)))) {
+      line.alerts.add(other);
+      assertThat(list()).doesNotContain(CLEAR);
+      line.alerts.remove(other);
+    }
+    line.tracks = List.of(OURS, with(OTHER, Map.of("doubt", DOUBT)));
+    assertThat(list()).doesNotContain(CLEAR);
+
+    line.tracks = List.of(OURS, OTHER);
+    var advisory = SampleStrips.attentionFor(StripViews.Concern.ADVISORY);
+    var ofOurs =
+        with(
+            advisory.dangers().getFirst(),
+            Map.of("aircraft", SampleStrips.strip(5, StripViews.StripState.AIRBORNE, null)));
+    line.stripsNeedingAttention = with(advisory, Map.of("dangers", List.of(ofOurs)));
+    assertThat(list()).doesNotContain(CLEAR);
+  }
+}
