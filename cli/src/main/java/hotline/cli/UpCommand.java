@@ -1,29 +1,22 @@
 package hotline.cli;
 
-import hotline.atlas.BaseMap;
-import hotline.cli.admin.FolderAdministration;
 import hotline.cli.client.FileException;
 import hotline.cli.command.ExitCode;
 import hotline.cli.command.ServerOptions;
 import hotline.cli.setup.NodeSettings;
 import hotline.cli.setup.PartyFolder;
-import hotline.console.Console;
 import hotline.node.Node;
 import hotline.node.account.Accounts;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.succession.LineSwitch;
-import hotline.text.Languages;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -68,56 +61,16 @@ public final class UpCommand implements Callable<Integer> {
         printSetupInstructions(out, config);
         return ExitCode.REFUSED;
       }
-      Languages languages = Languages.BUILT_IN.withLanguagesFrom(dataFolder.resolve("languages"));
-      languages.problems().forEach(spec.commandLine().getErr()::println);
-      serverOptions.run(() -> startNode(folder.settings(), languages, out));
+      var launcher =
+          new NodeLauncher(
+              dataFolder, () -> settings.loadConfig(dataFolder), spec.commandLine().getErr());
+      serverOptions.run(
+          () -> launcher.start(folder.settings(), node -> printReadyMessage(node, config, out)));
       return ExitCode.SUCCESS;
     } catch (IOException e) {
       throw new FileException(e);
     } catch (UncheckedIOException e) {
       throw new FileException(new IOException(e.getMessage(), e));
-    }
-  }
-
-  private ServerOptions.RunningServer startNode(
-      NodeConfig config, Languages languages, PrintWriter out) throws IOException {
-    FolderAdministration administration = new FolderAdministration(config, readAdminPageSetting());
-    Node node =
-        Node.startWithDiskReserve(
-            config,
-            api -> {
-              administration.attach(api);
-              return new Console(api, languages, openBaseMap(), administration);
-            });
-    return new ServerOptions.RunningServer(
-        node::close,
-        () -> printReadyMessage(node, config, out),
-        () -> reload(node, administration));
-  }
-
-  /** Reloads the settings. The administration page changes only if the node accepts all of them. */
-  private void reload(Node node, FolderAdministration administration) {
-    AtomicBoolean hasAdminPage = new AtomicBoolean();
-    node.reload(
-        () -> {
-          hasAdminPage.set(readAdminPageSetting());
-          return PartyFolder.withPeerAddresses(settings.loadConfig(dataFolder));
-        },
-        applied -> administration.applySettings(applied, hasAdminPage.get()));
-  }
-
-  private boolean readAdminPageSetting() throws IOException {
-    return NodeConfigFile.readFrom(dataFolder).hasAdminPage();
-  }
-
-  /** Opens the party's own base map. A faulty file is reported, but must not stop the node. */
-  private @Nullable BaseMap openBaseMap() {
-    try {
-      Optional<Path> file = NodeConfigFile.readFrom(dataFolder).baseMapFile(dataFolder);
-      return file.isPresent() ? BaseMap.open(file.get()) : null;
-    } catch (IOException | IllegalArgumentException e) {
-      spec.commandLine().getErr().println("base-map: " + e.getMessage() + " It is not shown.");
-      return null;
     }
   }
 
@@ -136,10 +89,10 @@ public final class UpCommand implements Callable<Integer> {
     out.flush();
   }
 
-  private void printReadyMessage(Node node, NodeConfig config, PrintWriter out) {
+  static void printReadyMessage(Node node, NodeConfig config, PrintWriter out) {
     out.println(READY_LINE_PREFIX + node.address());
     String pages = config.publicUrl().map(Object::toString).orElse(node.address());
-    out.println(signInInstructions(dataFolder, pages, node::pageLink));
+    out.println(signInInstructions(config.data(), pages, node::pageLink));
     node.api().urgentOnly().ifPresent(out::println);
     out.flush();
   }

@@ -15,6 +15,7 @@
   @template.part.figure("enl", page.text("encounters.response"), view.seconds(totals.acknowledgement().medianS()),
     page.text("encounters.response.note", view.seconds(totals.acknowledgement().mostS()), totals.unacknowledged()))
 </ul>
+@if(!view.log().periods().isEmpty())@template.encounter.chart(page, view)@endif
 @if(!clusters.isEmpty())
   <div class="page two">
     @template.part.pane("enm", page.text("encounters.map"), view.map(clusters), flush = true)

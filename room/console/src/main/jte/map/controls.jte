@@ -33,7 +33,7 @@
   <button class="btn" type="button" data-tool="rings" aria-pressed="false" hidden data-needs-map>
     <svg aria-hidden="true" viewBox="0 0 18 18"><circle cx="9" cy="9" r="8"/><circle cx="9" cy="9" r="3.5"/></svg><span>${page.text("map.tool.rings")}</span>
   </button>
-  @if(page.may(Right.SPEAK))
+  @if(page.may(Right.SPEAK) && !page.isTrial())
     <a class="btn" href="/notices/new" id="draw-flight" data-live data-refused="${!page.permissions().allows(hotline.api.view.LineAction.DECLARE)}">
       <svg aria-hidden="true" viewBox="0 0 18 18"><path d="M2 16l1-4L13 2l3 3L6 15z"/></svg><span>${page.text("map.draw")}</span>
     </a>

@@ -1,5 +1,5 @@
-<%-- Replaces a page that cannot work because the other party receives urgent messages only. --%>
+<%-- Replaces a page that cannot work because there is no other party, or it receives urgent messages only. --%>
 @param hotline.console.page.PageContext page
 <main class="page" id="main">
-  <p>${page.text("profile.refused", page.line().urgentProfile().displayName())}</p>
+  <p>${page.isTrial() ? page.text("trial.excluded") : page.text("profile.refused", page.line().urgentProfile().displayName())}</p>
 </main>

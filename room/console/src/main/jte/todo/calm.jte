@@ -20,7 +20,7 @@
         ${page.text("todo.calm.connected", Format.party(party.party()))}
         @if(party.tested() != null)${page.text("todo.calm.tested", party.tested())}@endif
       @endfor
-      ${page.text(list.hasIdleKeepOut() ? "todo.calm.keep-out" : page.hasUrgentProfile() ? "profile.calm" : "todo.calm.checked")}
+      ${page.text(page.isTrial() ? "trial.alone" : list.hasIdleKeepOut() ? "todo.calm.keep-out" : page.hasUrgentProfile() ? "profile.calm" : "todo.calm.checked")}
     </p>
     @if(sky != null)
       <p aria-live="off">
@@ -33,6 +33,6 @@
       <p aria-live="off">${page.text("todo.coverage", coverage.active(), coverage.notSeen())}</p>
       @template.todo.coverage(page, coverage)
     @endif
-    <p>${page.text("todo.calm.health")} <a href="/todo#tc">${page.text("health.show")}</a></p>
+    <p>@if(!page.isTrial())${page.text("todo.calm.health")}@endif <a href="/todo#tc">${page.text("health.show")}</a></p>
   </details>
 </div>

@@ -102,9 +102,9 @@ final class FixtureRecorder {
   private static String collectHelp(Build release, String command) throws IOException {
     String help = release.run(List.of((command + "--help").split(" "))).out();
     StringBuilder all = new StringBuilder("$ hotline " + command + "--help\n" + help);
-    int list = help.indexOf("\nCommands:");
+    int list = command.isEmpty() ? 0 : help.indexOf("\nCommands:");
     if (list >= 0) {
-      String entries = help.substring(list + 1).split("\n(?! )", 2)[0];
+      String entries = command.isEmpty() ? help : help.substring(list + 1).split("\n(?! )", 2)[0];
       for (var name : SUBCOMMAND_PATTERN.matcher(entries).results().toList()) {
         all.append(collectHelp(release, command + name.group(1) + " "));
       }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * A temporary folder that only its owner can access. Closing it deletes the folder and its
  * contents.
  */
-record WorkFolder(Path path) implements Closeable {
+public record WorkFolder(Path path) implements Closeable {
   static final String FOLDER_NAME_PREFIX = ".unfinished-";
 
   /** Matches the name of a work folder, and captures the id of the process that uses it. */
@@ -45,7 +45,7 @@ record WorkFolder(Path path) implements Closeable {
     }
   }
 
-  static void deleteRecursively(Path folder) throws IOException {
+  public static void deleteRecursively(Path folder) throws IOException {
     if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
       for (Path each : listRecursively(folder).reversed()) {
         Files.delete(each);

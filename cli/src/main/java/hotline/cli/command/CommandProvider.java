@@ -7,6 +7,6 @@ import java.util.List;
  * found with {@link java.util.ServiceLoader}.
  */
 public interface CommandProvider {
-  /** Returns the classes of the commands, in the order in which the help lists them. */
+  /** Returns the classes of the commands. */
   List<Class<?>> commands();
 }

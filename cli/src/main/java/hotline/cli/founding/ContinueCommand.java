@@ -13,6 +13,7 @@ import hotline.line.party.Genesis;
 import hotline.line.terms.Terms;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
+import hotline.node.config.TrialMark;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
 import hotline.node.record.keys.SavedKeys;
@@ -146,6 +147,7 @@ public final class ContinueCommand implements Callable<Integer> {
   }
 
   private ContinueResult run(Path data) throws IOException {
+    TrialMark.requireAbsent(data);
     LineSwitch.finishIfInterrupted(data);
     Genesis genesis =
         new LineFolder(data)

@@ -13,6 +13,7 @@ import hotline.node.account.Accounts;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.config.PartyProfile;
+import hotline.node.config.TrialMark;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.SecretFiles;
 import hotline.node.store.DataLock;
@@ -114,6 +115,7 @@ public final class SetupCommand implements Callable<Integer> {
     Dialog dialog = new Dialog(System.in, spec.commandLine().getErr());
     try {
       Path data = node.dataFolder();
+      TrialMark.requireAbsent(data);
       SetupResult result =
           inputFiles.isEmpty() ? prepareParty(data, dialog) : importFiles(data, dialog);
       node.print(result, SetupResult::print);

@@ -104,6 +104,14 @@ public final class CheckRunner {
 
   private void checkForService(Path data) throws IOException {
     NodeConfig config = NodeConfigFile.readFrom(data).toNodeConfig(data);
+    if (config.isTrial()) {
+      findings.add(
+          HealthFinding.fail(
+              "trial",
+              "This is a trial, without another party.",
+              "Set up a real line in a new folder: hotline setup"));
+      return;
+    }
     findings.add(ServiceChecks.checkAccounts(config));
     findings.add(ServiceChecks.checkHttps(config));
     findings.add(ServiceChecks.checkRootKey(data));

@@ -48,7 +48,9 @@ final class NodeChecks {
           HealthFinding.fail(
               "record", "The host does not answer. " + detail, "Call " + line.host() + ".");
       case RUNNING, REACHED ->
-          (line.urgentProfile() != null || record.confirmedSize() >= record.size())
+          (line.urgentProfile() != null
+                      || line.trial() != null
+                      || record.confirmedSize() >= record.size())
                   && line.outbox().waiting() == 0
               ? HealthFinding.passed("record", detail)
               : HealthFinding.warn(

@@ -5,6 +5,7 @@ import hotline.line.disclosure.PartyFile;
 import hotline.line.party.Genesis;
 import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
+import hotline.node.config.TrialMark;
 import hotline.node.keys.KeyFiles;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
@@ -255,6 +256,7 @@ public final class PartyFolder {
 
   /** Adds another party's file. The caller is responsible for having its fingerprint compared. */
   public PartyFile addPartyFile(byte[] file) throws IOException {
+    TrialMark.requireAbsent(data());
     return lineFolder.importPartyFile(file);
   }
 

@@ -8,6 +8,7 @@ import hotline.demo.stage.DemoException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -55,10 +56,17 @@ public final class DemoCommand implements Callable<Integer> {
       names = "--only",
       paramLabel = "PART",
       split = ",",
-      description =
-          "Play only these parts: conflict, stop, suspension, tampering, call, positions, spoofing,"
-              + " busy-sky, conditions, warning, host-down, incident, group or cheating.")
+      completionCandidates = PartWords.class,
+      description = "Play only these chapters: ${COMPLETION-CANDIDATES}.")
   private List<String> onlyParts = List.of();
+
+  /** The names of all parts, for the help. */
+  static final class PartWords implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return Stream.of(DemoPart.values()).map(DemoPart::word).iterator();
+    }
+  }
 
   @Override
   public Integer call() {

@@ -47,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param site the settings for a reverse proxy and for the organisation's certificate
  * @param sso the settings of single sign-on, or null if users sign in only with local accounts
  * @param urgentParty the party that has only the urgent profile, or null if all run full nodes
+ * @param trial the mark of the data folder, which is not a setting; null on a real line
  */
 public record NodeConfig(
     Path data,
@@ -66,7 +67,8 @@ public record NodeConfig(
     ConnectorsConfig connectors,
     SiteConfig site,
     @Nullable SsoConfig sso,
-    @Nullable String urgentParty) {
+    @Nullable String urgentParty,
+    @Nullable TrialMark trial) {
   /**
    * The maximum number of addresses for one party. A party that hosts the line on several machines
    * has one address for each machine.
@@ -122,6 +124,9 @@ public record NodeConfig(
           hostParty.equals(party),
           "profiles: only the host can have a line with a party of the urgent profile");
     }
+    if (trial != null) {
+      trial.validate(peers.keySet(), traffic);
+    }
     posts = List.copyOf(posts);
     peers = distinctAddresses(peers);
   }
@@ -158,6 +163,7 @@ public record NodeConfig(
         TerrainConfig.DEFAULT,
         ConnectorsConfig.NONE,
         SiteConfig.DIRECT,
+        null,
         null,
         null);
   }
@@ -197,7 +203,8 @@ public record NodeConfig(
         connectors,
         site,
         sso,
-        urgentParty);
+        urgentParty,
+        trial);
   }
 
   /**
@@ -224,7 +231,8 @@ public record NodeConfig(
             newConfig.connectors,
             site,
             newConfig.sso,
-            urgentParty));
+            urgentParty,
+            trial));
   }
 
   /**
@@ -324,7 +332,12 @@ public record NodeConfig(
 
   /** Returns whether a party answers all peer calls, as opposed to urgent ones only. */
   public boolean runsFullNode(String name) {
-    return !name.equals(urgentParty);
+    return isTrial() ? name.equals(party) : !name.equals(urgentParty);
+  }
+
+  /** Returns whether the node runs alone, with a stand-in for the other party. */
+  public boolean isTrial() {
+    return trial != null;
   }
 
   /** Returns the other party's profile, if it has only the urgent one. */
@@ -354,7 +367,10 @@ public record NodeConfig(
    */
   public void warnOfMissingAddresses(List<String> parties, Warnings warnings) {
     for (String otherParty : parties) {
-      if (parties.contains(party) && !otherParty.equals(party) && !peers.containsKey(otherParty)) {
+      if (!isTrial()
+          && parties.contains(party)
+          && !otherParty.equals(party)
+          && !peers.containsKey(otherParty)) {
         warnings.raise(
             WarningKind.NO_ADDRESS.about(otherParty),
             Sentence.of("warning.no-address", otherParty));

@@ -319,7 +319,8 @@ record Settings(
         new ConnectorsConfig(connectors),
         site,
         sso.toSsoConfig(dataDirectory, site.publicUrl()),
-        urgentParty());
+        urgentParty(),
+        TrialMark.of(dataDirectory).orElse(null));
   }
 
   private @Nullable String urgentParty() {

@@ -48,7 +48,14 @@ public final class EncounterService implements EncounterApi {
       return store.isPresent()
           ? store.get().read(selection, offset, limit, tracksSince.get().orElse(null))
           : new EncounterLog(
-              selection.from(), selection.to(), NO_TOTALS, List.of(), List.of(), null, null);
+              selection.from(),
+              selection.to(),
+              NO_TOTALS,
+              List.of(),
+              List.of(),
+              List.of(),
+              null,
+              null);
     } catch (IOException | JacksonException e) {
       throw unreadable(e);
     }

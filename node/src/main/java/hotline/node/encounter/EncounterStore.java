@@ -4,6 +4,7 @@ import hotline.api.view.traffic.EncounterViews;
 import hotline.api.view.traffic.EncounterViews.EncounterCluster;
 import hotline.api.view.traffic.EncounterViews.EncounterKind;
 import hotline.api.view.traffic.EncounterViews.EncounterLog;
+import hotline.api.view.traffic.EncounterViews.EncounterPeriod;
 import hotline.api.view.traffic.EncounterViews.EncounterPlace;
 import hotline.api.view.traffic.EncounterViews.EncounterTimes;
 import hotline.api.view.traffic.EncounterViews.EncounterTotals;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +55,8 @@ public final class EncounterStore {
           + " AND (?3 IS NULL OR kind = ?3) AND own >= ?4 AND (?5 IS NULL OR cell = ?5)"
           + " AND (?6 OR party = '') ";
   private static final int CLUSTERS_MAX = 200;
+  private static final int PERIODS_MAX = 48;
+  private static final long HOUR_US = 3_600_000_000L;
   private static final int CELLS_PER_DEGREE = 12;
 
   /** A longer interval between two signs of working feeds does not count as watched. */
@@ -199,6 +203,7 @@ public final class EncounterStore {
         selection.from(),
         selection.to(),
         totals(selection),
+        periods(selection),
         clusters,
         newest(selection, offset, limit).stream().map(EncounterStore::parse).toList(),
         incompleteUntil.orElse(null),
@@ -236,9 +241,7 @@ public final class EncounterStore {
   }
 
   private EncounterTotals totals(EncounterSelection selection) throws IOException {
-    long watchedS =
-        watchedUs(Micros.fromInstant(selection.from()), Micros.fromInstant(selection.to()))
-            / 1_000_000;
+    long watchedS = watchedS(watchedPeriods(selection), 0, Long.MAX_VALUE);
     long busiest =
         select(
                 selection,
@@ -270,21 +273,70 @@ public final class EncounterStore {
         .getFirst();
   }
 
-  private long watchedUs(long fromUs, long toUs) throws IOException {
+  /**
+   * Divides the time in which traffic was watched into periods of whole hours or days. For a
+   * recording at increased speed, these are hours of the recording.
+   */
+  private List<EncounterPeriod> periods(EncounterSelection selection) throws IOException {
+    List<WatchedPeriod> all = watchedPeriods(selection);
+    if (all.isEmpty()) {
+      return List.of();
+    }
+    long firstUs = all.getFirst().fromUs;
+    long endUs = all.stream().mapToLong(WatchedPeriod::toUs).max().orElseThrow();
+    int speed = all.stream().mapToInt(WatchedPeriod::speed).min().orElseThrow();
+    long hours = Math.ceilDiv((endUs - firstUs) * speed, PERIODS_MAX * HOUR_US);
+    while (24 % hours != 0 && hours % 24 != 0) {
+      hours++;
+    }
+    long lengthUs = hours * HOUR_US / speed;
+    long startUs = speed == 1 ? firstUs - Math.floorMod(firstUs, lengthUs) : firstUs;
+    long[] alarms = new long[(int) Math.ceilDiv(endUs - startUs, lengthUs)];
+    // An alarm can be dated just outside the watched time, which is noted only every few seconds.
+    select(
+            selection,
+            "SELECT (at_us - ?7) / ?8, SUM(alarms)" + SELECTED + "GROUP BY 1",
+            row -> Map.entry(row.getLong(1), row.getLong(2)),
+            startUs,
+            lengthUs)
+        .forEach(
+            each -> alarms[Math.clamp(each.getKey(), 0, alarms.length - 1)] += each.getValue());
+    List<EncounterPeriod> periods = new ArrayList<>();
+    for (int i = 0; i < alarms.length; i++) {
+      long fromUs = startUs + i * lengthUs;
+      periods.add(
+          new EncounterPeriod(
+              Micros.toInstant(fromUs),
+              Micros.toInstant(fromUs + lengthUs),
+              alarms[i],
+              watchedS(all, fromUs, fromUs + lengthUs)));
+    }
+    return periods;
+  }
+
+  private static long watchedS(List<WatchedPeriod> all, long fromUs, long toUs) {
+    return all.stream()
+            .mapToLong(each ->
+                Math.max(0, Math.min(each.toUs, toUs) - Math.max(each.fromUs, fromUs)) * each.speed)
+            .sum()
+        / 1_000_000;
+  }
+
+  /** Returns the parts of the selected time in which a feed was working, the oldest first. */
+  private List<WatchedPeriod> watchedPeriods(EncounterSelection selection) throws IOException {
     WatchedPeriod last = watched;
-    return database
-        .read(
-            """
-            SELECT SUM(MAX(0, MIN(to_us, ?2) - MAX(from_us, ?1)) * speed)
-              FROM (SELECT * FROM watched WHERE from_us != ?3 UNION ALL SELECT ?3, ?4, ?5)
-            """,
-            row -> row.getLong(1),
-            fromUs,
-            toUs,
-            last.fromUs,
-            last.toUs,
-            last.speed)
-        .getFirst();
+    return database.read(
+        """
+        SELECT MAX(from_us, ?1), MIN(to_us, ?2), speed
+        FROM (SELECT * FROM watched WHERE from_us != ?3 UNION ALL SELECT ?3, ?4, ?5)
+        WHERE MAX(from_us, ?1) < MIN(to_us, ?2) ORDER BY 1
+        """,
+        row -> new WatchedPeriod(row.getLong(1), row.getLong(2), row.getInt(3)),
+        Micros.fromInstant(selection.from()),
+        Micros.fromInstant(selection.to()),
+        last.fromUs,
+        last.toUs,
+        last.speed);
   }
 
   private EncounterTimes times(EncounterSelection selection, String column) throws IOException {

@@ -113,7 +113,8 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
         lineCheck.by(),
         messageViews.urgent().countUnacknowledgedAlarms(),
         collectActiveWarnings(),
-        context.config().urgentProfile().orElse(null));
+        context.config().urgentProfile().orElse(null),
+        context.config().isTrial() ? Sentence.of("trial.alone") : null);
   }
 
   /** Closes a warning about a past event. Closing one that is not active has no effect. */

@@ -2,6 +2,7 @@ package hotline.node.service;
 
 import hotline.api.RecordUnavailableException;
 import hotline.api.Reply;
+import hotline.api.access.TrialLimits;
 import hotline.api.access.UrgentProfileLimits;
 import hotline.api.input.FieldReader;
 import hotline.api.query.AlertApi;
@@ -40,10 +41,10 @@ import hotline.api.request.LayerRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
 import hotline.api.request.TodoRequest;
-import hotline.api.view.UrgentProfile;
 import hotline.api.view.Views;
 import hotline.connectors.Connectors;
 import hotline.connectors.layer.MapLayers;
+import hotline.node.config.NodeConfig;
 import hotline.node.service.call.CallService;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.keepout.KeepOutService;
@@ -166,9 +167,9 @@ public final class NodeApi implements LineApi {
 
   @Override
   public Reply submit(Request request) {
-    Optional<UrgentProfile> excluding = profileExcluding(request);
-    if (excluding.isPresent()) {
-      return UrgentProfileLimits.refusal(excluding.get());
+    Optional<Reply> refusal = refusalOnThisLine(request);
+    if (refusal.isPresent()) {
+      return refusal.get();
     }
     if (request instanceof CallRequest call) {
       return calls.submit(call);
@@ -197,7 +198,7 @@ public final class NodeApi implements LineApi {
   @Override
   public List<Reply> submitAll(List<Request> requests) {
     return requests.stream()
-            .anyMatch(each -> isExecutedHere(each) || profileExcluding(each).isPresent())
+            .anyMatch(each -> isExecutedHere(each) || refusalOnThisLine(each).isPresent())
         ? LineApi.super.submitAll(requests)
         : execute(current -> current.submitAll(requests), () -> LineApi.super.submitAll(requests));
   }
@@ -229,13 +230,16 @@ public final class NodeApi implements LineApi {
     }
   }
 
-  private Optional<UrgentProfile> profileExcluding(Request request) {
-    return urgentOnlyServiceSupplier
-        .get()
-        .context()
-        .config()
+  /** Returns the refusal of a request of which no other party would learn. */
+  private Optional<Reply> refusalOnThisLine(Request request) {
+    NodeConfig config = urgentOnlyServiceSupplier.get().context().config();
+    if (config.isTrial() && TrialLimits.excludes(request.getClass())) {
+      return Optional.of(TrialLimits.refusal());
+    }
+    return config
         .urgentProfile()
-        .filter(_ -> UrgentProfileLimits.excludes(request));
+        .filter(_ -> UrgentProfileLimits.excludes(request))
+        .map(UrgentProfileLimits::refusal);
   }
 
   /** Returns whether a request goes to a service that outlives the record's services. */

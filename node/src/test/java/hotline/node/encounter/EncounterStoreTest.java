@@ -133,6 +133,29 @@ class EncounterStoreTest {
   }
 
   @Test
+  void periodsAreHoursOfTheRecordingAndShowWhereNoFeedWorked() throws IOException {
+    for (int second = 0; second <= 540; second += 5) {
+      if (second <= 180 || second >= 450) {
+        store.noteWatching(us(second), 20);
+      }
+    }
+    saveAlert(1, 10, 0);
+    saveAlert(2, 179, 0);
+    saveAlert(3, 541, 0);
+
+    var log = service.encounterLog("", "", "", false, "", 0, 10);
+
+    long each = log.totals().alarms() / 3;
+    assertThat(each).isPositive();
+    assertThat(log.periods())
+        .extracting(period -> period.alarms())
+        .containsExactly(2 * each, 0L, each);
+    assertThat(log.periods())
+        .extracting(period -> period.watchedS())
+        .containsExactly(3_600L, 0L, 1_800L);
+  }
+
+  @Test
   void totalsCoverTheWholeSelection() throws IOException {
     saveAlert(
         1,

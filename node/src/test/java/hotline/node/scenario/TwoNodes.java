@@ -225,7 +225,8 @@ public final class TwoNodes implements AutoCloseable {
         party.equals(NORTH) ? northConnectors : ConnectorsConfig.NONE,
         SiteConfig.DIRECT,
         party.equals(NORTH) ? northSso : null,
-        party.equals(NORTH) && southHasUrgentProfile ? SOUTH : null);
+        party.equals(NORTH) && southHasUrgentProfile ? SOUTH : null,
+        null);
   }
 
   public TwoNodes start() throws IOException {

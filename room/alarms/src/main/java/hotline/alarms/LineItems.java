@@ -51,7 +51,9 @@ final class LineItems {
         .forEach(line::addOfferItem);
     line.addRecordItem();
     if (!isObserver(context.line())) {
-      line.addReadinessItems();
+      if (context.line().trial() == null) {
+        line.addReadinessItems();
+      }
       line.addFeedItem();
     }
     return line.items;

@@ -159,6 +159,10 @@ public final class RefusalCodes {
   public static final String UNKNOWN = "unknown";
   public static final String URGENT_ONLY = "urgent-only";
   public static final String URGENT_PROFILE = "urgent-profile";
+
+  /** The request needs another party, and the node runs a trial without one. */
+  public static final String TRIAL = "trial";
+
   public static final String VERSION_OUTDATED = "version-outdated";
   public static final String VOLUMES_MISSING = "volumes-missing";
   public static final String WORDING_CHANGED = "wording-changed";

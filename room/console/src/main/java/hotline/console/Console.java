@@ -151,7 +151,8 @@ public final class Console implements Pages {
     if (AdminForms.findSecret(answer.result()).isPresent()) {
       return renderPage(request.forPage(answer.page()), answer.result());
     }
-    if (!answer.result().isSuccessful()) {
+    // In a trial there is nothing to correct, and F8 must not call for the telephone.
+    if (!answer.result().isSuccessful() && !answer.result().code().equals(RefusalCodes.TRIAL)) {
       Response redisplayed =
           renderPage(requestForRedisplay(request, answer.page()), answer.result());
       int status = answer.result().isPreview() ? 200 : 422;

@@ -33,6 +33,7 @@ import hotline.console.page.PageContext;
 import hotline.console.page.RouteResult;
 import hotline.console.page.RouteResult.Page;
 import hotline.console.page.Template;
+import hotline.console.page.TrialPages;
 import hotline.console.present.FlightText;
 import hotline.console.record.OfflineTransferPage;
 import hotline.console.sideview.SideView;
@@ -98,6 +99,10 @@ final class Routes {
     String address = String.join("/", parts);
     if (page.isReplay() && !REPLAYABLE_PATHS.contains(address)) {
       return Optional.empty();
+    }
+    if (TrialPages.excludes(page, address)) {
+      return Optional.of(
+          new Page(page.text("trial.title"), "", Template.of("profile/excluded", page)));
     }
     return id.isEmpty()
         ? Optional.ofNullable(findByFixedPath(address))

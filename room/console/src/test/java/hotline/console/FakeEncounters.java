@@ -7,6 +7,7 @@ import hotline.api.view.traffic.EncounterViews.EncounterCluster;
 import hotline.api.view.traffic.EncounterViews.EncounterFinding;
 import hotline.api.view.traffic.EncounterViews.EncounterKind;
 import hotline.api.view.traffic.EncounterViews.EncounterLog;
+import hotline.api.view.traffic.EncounterViews.EncounterPeriod;
 import hotline.api.view.traffic.EncounterViews.EncounterPlace;
 import hotline.api.view.traffic.EncounterViews.EncounterTimes;
 import hotline.api.view.traffic.EncounterViews.EncounterTotals;
@@ -77,6 +78,7 @@ final class FakeEncounters implements EncounterApi {
         Samples.NOW.minusSeconds(7_200),
         Samples.NOW,
         totals,
+        List.of(new EncounterPeriod(Samples.NOW.minusSeconds(7_200), Samples.NOW, 2, 7_200)),
         List.of(new EncounterCluster("1", place, 2)),
         List.of(alert, crossing),
         null,

@@ -200,7 +200,8 @@ public class FakeLine extends FakeDisputeFeatures {
         "south",
         (int) messages.stream().filter(m -> m.alarm() == MessageAlarm.UNACCEPTED).count(),
         List.copyOf(warnings),
-        urgentProfile);
+        urgentProfile,
+        null);
   }
 
   @Override

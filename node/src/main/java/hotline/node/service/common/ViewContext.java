@@ -92,12 +92,18 @@ public interface ViewContext {
 
   /** Returns the names of the parties under the terms in force. */
   default List<String> parties() {
+    if (config().isTrial()) {
+      return List.of(party());
+    }
     List<String> known = view().parties();
     return known.isEmpty() ? keyring().parties() : known;
   }
 
   /** Returns the names of all current and former parties of the line. */
   default List<String> currentAndFormerParties() {
+    if (config().isTrial()) {
+      return List.of(party());
+    }
     List<String> known = view().read(state -> state.agreement().currentAndFormerParties());
     return known.isEmpty() ? keyring().parties() : known;
   }

@@ -114,6 +114,8 @@ public final class HealthService implements HealthApi {
   private List<HealthCheck> runCheck(CheckName name) {
     boolean hasFeeds =
         feeds == null ? !context.config().traffic().feeds().isEmpty() : !feeds.isEmpty();
+    // Posts come from the terms, which a trial does not have.
+    boolean hasPosts = context.isParty() && !context.config().isTrial();
     return switch (name) {
       case PEER -> otherParties().stream().map(this::checkPeerContact).toList();
       case CLOCK -> otherParties().stream().map(this::checkPeerClock).toList();
@@ -121,11 +123,11 @@ public final class HealthService implements HealthApi {
       case STATUS ->
           feeds == null ? List.of(resultWhileRecordUnavailable(name)) : checkPartyStatuses();
       case WATCH ->
-          context.isParty()
+          hasPosts
               ? List.of(feeds == null ? resultWhileRecordUnavailable(name) : checkOfficerOnWatch())
               : List.of();
       case SOUND ->
-          context.isParty()
+          hasPosts
               ? List.of(feeds == null ? resultWhileRecordUnavailable(name) : checkAlarmSound())
               : List.of();
       case FEED ->
@@ -268,8 +270,8 @@ public final class HealthService implements HealthApi {
           () -> result.buildWithState(CheckState.FAILED, null, view.trouble()));
     }
     return switch (view.state()) {
-      case STOPPED, ENDED ->
-          result.buildFailed(Sentence.of("health.problem.feed-stopped", view.name()));
+      case ENDED -> result.buildFailed(Sentence.of("health.problem.feed-ended", view.name()));
+      case STOPPED -> result.buildFailed(Sentence.of("health.problem.feed-stopped", view.name()));
       case CONNECTING, WAITING, RUNNING ->
           result.resultByObservationAge(
               Duration.ofNanos(lostUs * 1_000), uptime(), FeedStatus.silenceWarning(lostUs));

@@ -33,7 +33,8 @@ public final class Views {
       @Nullable String lastProvenBy,
       int unacceptedAlarms,
       List<Trouble> troubles,
-      @Nullable UrgentProfile urgentProfile) {}
+      @Nullable UrgentProfile urgentProfile,
+      @Nullable Sentence trial) {}
 
   /**
    * A warning about the node or the line. It is displayed until the problem ends, or permanently if

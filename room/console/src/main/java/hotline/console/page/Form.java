@@ -1,6 +1,7 @@
 package hotline.console.page;
 
 import hotline.api.access.Rights;
+import hotline.api.access.TrialLimits;
 import hotline.api.access.UrgentProfileLimits;
 import hotline.api.auth.Role;
 import hotline.api.request.InForm;
@@ -9,6 +10,7 @@ import hotline.api.request.Operations;
 import hotline.api.request.Request;
 import java.lang.reflect.RecordComponent;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -143,9 +145,13 @@ public record Form(PageContext page, String id, String action, Set<String> field
   /** Returns whether the page omits this form: in a replay, or if it cannot work on this line. */
   public boolean isOmitted() {
     return page.isReplay()
-        || (page.hasUrgentProfile()
-            && Operations.findMatch(Rights.AttemptedAction.fromFormUrlPath(action, _ -> "").path())
-                .filter(match -> UrgentProfileLimits.excludes(match.way().type()))
-                .isPresent());
+        || (page.isTrial() && hasRequestType(TrialLimits::excludes))
+        || (page.hasUrgentProfile() && hasRequestType(UrgentProfileLimits::excludes));
+  }
+
+  private boolean hasRequestType(Predicate<Class<? extends Request>> test) {
+    return Operations.findMatch(Rights.AttemptedAction.fromFormUrlPath(action, _ -> "").path())
+        .filter(match -> test.test(match.way().type()))
+        .isPresent();
   }
 }

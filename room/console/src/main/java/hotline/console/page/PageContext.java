@@ -94,7 +94,8 @@ public record PageContext(
         null,
         0,
         List.of(),
-        line.urgentProfile());
+        line.urgentProfile(),
+        line.trial());
   }
 
   /** Returns whether this context shows a past instant, in which no action is possible. */
@@ -393,6 +394,11 @@ public record PageContext(
       case 1 -> "s";
       default -> "";
     };
+  }
+
+  /** Returns whether this node runs a trial, and therefore has no other party. */
+  public boolean isTrial() {
+    return line.trial() != null;
   }
 
   /** Returns whether the other party receives urgent messages only. */

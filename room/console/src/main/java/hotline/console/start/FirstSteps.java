@@ -58,7 +58,10 @@ public record FirstSteps(PageContext page) {
     boolean isNew =
         (page.hasUrgentProfile() ? !isDone(Step.TERMS) : ownState() == PartyState.UNKNOWN)
             || !isDone(Step.TEST);
-    return isNew && !page.isReadOnly() && page.upcomingNotices().findAny().isEmpty()
+    return isNew
+            && !page.isTrial()
+            && !page.isReadOnly()
+            && page.upcomingNotices().findAny().isEmpty()
         ? next()
         : Optional.empty();
   }

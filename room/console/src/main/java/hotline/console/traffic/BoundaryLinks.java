@@ -36,10 +36,13 @@ public final class BoundaryLinks {
 
   /** Returns whether the visitor can ask the other parties about an aircraft on this page. */
   public static boolean canAsk(PageContext page) {
-    return !page.isReadOnly() && page.offers(Right.SPEAK);
+    return !page.isReadOnly() && !page.isTrial() && page.offers(Right.SPEAK);
   }
 
   public static boolean canOpenIncident(PageContext page) {
-    return !page.isReadOnly() && !page.hasUrgentProfile() && page.offers(Right.REPORT);
+    return !page.isReadOnly()
+        && !page.isTrial()
+        && !page.hasUrgentProfile()
+        && page.offers(Right.REPORT);
   }
 }

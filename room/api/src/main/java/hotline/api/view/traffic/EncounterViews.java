@@ -112,6 +112,13 @@ public final class EncounterViews {
   /** The encounters in one cell of a grid of about 5 NM. */
   public record EncounterCluster(String cell, EncounterPlace place, long count) {}
 
+  /**
+   * The alarms of the encounters that began in one period.
+   *
+   * @param watchedS for how long a feed was working, in the time of the traffic
+   */
+  public record EncounterPeriod(Instant from, Instant to, long alarms, long watchedS) {}
+
   /** A summary of measured times, whose values are null if there were none. */
   public record EncounterTimes(
       long count, @Nullable Long leastS, @Nullable Long medianS, @Nullable Long mostS) {}
@@ -154,6 +161,7 @@ public final class EncounterViews {
   /**
    * One page of the selected encounters, with the totals and the largest clusters of all of them.
    *
+   * @param periods the watched time in equal periods; null from a node of release 0.6.0
    * @param incompleteUntil until when encounters of the period were deleted for lack of room; null
    *     if none was
    * @param tracksSince the time of the oldest tracks that can be replayed; null if there are none
@@ -162,6 +170,7 @@ public final class EncounterViews {
       Instant from,
       Instant to,
       EncounterTotals totals,
+      @Nullable List<EncounterPeriod> periods,
       List<EncounterCluster> clusters,
       List<LoggedEncounter> encounters,
       @Nullable Instant incompleteUntil,

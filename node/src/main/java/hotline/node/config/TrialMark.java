@@ -1,0 +1,87 @@
+package hotline.node.config;
+
+import hotline.api.view.traffic.FeedKind;
+import hotline.line.base.RulesVersion;
+import hotline.line.party.Genesis;
+import hotline.record.cbor.Decoded;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Marks a data folder as that of a trial, in which one party runs a node alone.
+ *
+ * <p>Such a node refuses to send a STOP, so no real line may ever be taken for a trial. The mark
+ * therefore has two parts: a file in the folder, which no other party can write, and a fixed nonce
+ * in the genesis, which nobody can add to an existing line.
+ */
+public enum TrialMark {
+  /** The trial's log holds live traffic. */
+  LIVE("trial: live feed"),
+  /** The trial's log holds recorded traffic. */
+  RECORDED("trial: recording");
+
+  public static final String FILE_NAME = "trial.mark";
+
+  private final String nonce;
+
+  TrialMark(String nonce) {
+    this.nonce = nonce;
+  }
+
+  /** Returns the mark of a trial that may have the given feed. */
+  public static TrialMark forFeed(FeedKind kind) {
+    return kind.isRecorded() ? RECORDED : LIVE;
+  }
+
+  /** Returns the mark of a folder, whose file must be a copy of a trial's genesis. */
+  public static Optional<TrialMark> of(Path data) {
+    Path file = data.resolve(FILE_NAME);
+    try {
+      if (!Files.isRegularFile(file)
+          || Files.mismatch(file, data.resolve("genesis.cbor")) >= 0
+          || !(Genesis.decode(Files.readAllBytes(file))
+              instanceof Decoded.Value<Genesis>(Genesis genesis))) {
+        return Optional.empty();
+      }
+      return Stream.of(values())
+          .filter(each -> each.genesis(genesis.rules(), genesis.founders()).equals(genesis))
+          .findFirst();
+    } catch (IOException _) {
+      // An ordinary node is the safe assumption, because it suppresses no warning.
+      return Optional.empty();
+    }
+  }
+
+  /** Throws an exception if a folder is that of a trial. */
+  public static void requireAbsent(Path data) throws IOException {
+    if (of(data).isPresent()) {
+      throw new IOException(
+          data + " is the folder of a trial, which cannot become a real line. Give a new folder.");
+    }
+  }
+
+  /** Returns the genesis of a trial of this kind. New root keys make its line id unique. */
+  public Genesis genesis(RulesVersion rules, List<Genesis.Founder> founders) {
+    return new Genesis(rules, "Trial", founders, nonce.getBytes(StandardCharsets.US_ASCII));
+  }
+
+  /** Rejects the settings that a trial of this kind cannot have. */
+  void validate(Set<String> peers, TrafficConfig traffic) {
+    SettingValues.require(
+        peers.isEmpty(), "peers: a trial has no other party; set up a real line in a new folder");
+    SettingValues.require(
+        traffic.alerts().warn() == AlertConfig.WarningSender.OFFICER,
+        "alerts: warn: a trial has no other party to warn");
+    SettingValues.require(
+        traffic.feeds().stream().allMatch(each -> forFeed(each.kind()) == this),
+        this == LIVE
+            ? "feeds: this trial's log is of a live feed; play a recording in another folder"
+            : "feeds: this trial's log is of recordings; run a live feed in another folder");
+  }
+}
