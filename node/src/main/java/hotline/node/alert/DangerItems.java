@@ -12,24 +12,31 @@ import hotline.node.base.Micros;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerEvent;
 import hotline.safetynet.danger.DangerKind;
+import hotline.safetynet.danger.DangerRegister;
 import hotline.safetynet.danger.Dangers;
 import hotline.safetynet.danger.Outlook;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Relates dangers to their items in the to-do list, which alone holds their acknowledgements. Each
- * revision of a danger has a key of its own. This class is thread-safe.
+ * Relates dangers to their items in the to-do list, which holds the acknowledgements of their
+ * sounds. Each revision of a danger has a key of its own. This class is thread-safe.
  */
 public final class DangerItems {
   private final TodoApi todo;
+  private final DangerRegister register;
+  private final InstantSource clock;
 
-  DangerItems(TodoApi todo) {
+  DangerItems(TodoApi todo, DangerRegister register, InstantSource clock) {
+    this.register = register;
+    this.clock = clock;
     this.todo = todo;
   }
 
@@ -125,8 +132,21 @@ public final class DangerItems {
     return danger.hasEnded() ? AlertAlarm.RETURNED : AlertAlarm.UNACCEPTED;
   }
 
-  /** Acknowledges these revisions in the list, unless an officer has done so already. */
+  /** Acknowledges these revisions, unless an officer has done so already. */
   public void acknowledge(List<Danger> dangers, String officer) {
+    long nowUs = Micros.fromInstant(clock.instant());
+    dangers.stream()
+        .filter(each -> each.facts().isQuiet() && acknowledgementOf(each).isEmpty())
+        .collect(
+            Collectors.groupingBy(
+                each -> register.of(each.kind(), each.party()),
+                Collectors.toMap(
+                    Danger::number,
+                    each ->
+                        new DangerEvent(
+                            DangerEvent.Type.ACKNOWLEDGED, nowUs, each.revision(), officer, ""),
+                    (first, _) -> first)))
+        .forEach(Dangers::record);
     List<String> keys =
         dangers.stream()
             .filter(each -> !each.facts().isQuiet() && acknowledgementOf(each).isEmpty())

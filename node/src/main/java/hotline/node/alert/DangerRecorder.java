@@ -81,7 +81,7 @@ public final class DangerRecorder implements Closeable {
     this.warnings = warnings;
     net = traffic.net();
     feeds = traffic.feeds();
-    items = new DangerItems(todo);
+    items = new DangerItems(todo, net.dangers(), clock);
     loop = threads.newDiskWriterLoop("dangers", Duration.ZERO, this::write);
   }
 

@@ -48,7 +48,6 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -397,16 +396,6 @@ public final class AlertService implements AlertApi {
   private int acknowledge(Predicate<Danger> isMeant, String officer) {
     List<Danger> meant = dangers.list().stream().filter(isMeant).toList();
     recorder.items().acknowledge(meant, officer);
-    long nowUs = Micros.fromInstant(context.clock().instant());
-    dangers.record(
-        meant.stream()
-            .filter(each -> each.facts().isQuiet())
-            .collect(
-                Collectors.toMap(
-                    Danger::number,
-                    each ->
-                        new DangerEvent(
-                            DangerEvent.Type.ACKNOWLEDGED, nowUs, each.revision(), officer, ""))));
     recorder.wake();
     return meant.size();
   }
