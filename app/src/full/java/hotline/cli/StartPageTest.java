@@ -236,7 +236,7 @@ class StartPageTest {
     assertThat(pressedLabels)
         .containsExactlyElementsOf(findAll("(?<!\\*)\\*(\\w[^*]*)\\*(?!\\*)", step(5)));
     for (Page page : List.of(north, south)) {
-      page.click("#tabs a[href='/help']");
+      page.click("#utility-tabs a[href='/help']");
       page.click("#subnav a[href='/start']");
       page.locator("#steps-complete").waitFor();
     }

@@ -27,7 +27,7 @@
           ${page.text("frame.banner.sent", message.signed())}
           <%-- The end of a text can reverse its beginning, so it is shown in full or not at all. --%>
           @if(message.understood().keepOut() != null)
-            · ${page.localise(hotline.console.present.KeepOutPhrases.inOneLine(message.understood().keepOut(), page.now()))}
+            · ${page.localise(hotline.console.present.KeepOutPhrases.inOneLine(message.understood(), page.now()))}
           @elseif(!text.fitsBanner())
             · <b>${page.text("frame.banner.long")}</b>
           @elseif(!text.cardText().isEmpty())

@@ -6,17 +6,13 @@
 @param Navigation.Tab current
 !{String here = current == null ? "" : current.path();}
 !{boolean home = here.equals("/");}
-!{var waiting = hotline.console.incident.WaitingCounts.forNavigation(page);}
 <div class="bar">
   <div class="bar-wide">
-    <nav class="tabs" id="tabs" aria-label="${page.text("frame.pages")}" data-live>
-      @for(var tab : Navigation.tabsFor(page))
-        <a href="${tab.path()}" aria-current="${tab.equals(current) ? "page" : null}">${page.text(tab.labelKey())}@template.incident.badge(page, waiting, tab.entries())</a>
-      @endfor
-    </nav>
+    @template.frame.tabs(page, current, utility = false)
     @template.frame.search(page)
     @if(page.may(Right.URGENT))<a class="btn" href="/keep-out">${page.text("keep-out.form.open")}</a>@endif
     @if(page.offers(Right.SPEAK))<a class="btn" href="/notices/new" id="new-flight" data-live data-refused="${!page.permissions().allows(LineAction.DECLARE)}">${page.text("flights.new")}</a>@endif
+    @template.frame.tabs(page, current, utility = true)
   </div>
   <nav class="tab-bar" aria-label="${page.text("frame.pages")}">
     <a href="/?view=list" data-view="list" aria-current="${home && Navigation.isListView(page) ? "page" : null}">

@@ -31,7 +31,8 @@
     <script src="${assets.versionedPath(JoinedFiles.FRAME_SCRIPTS)}" defer data-texts="${Texts.scriptTextsJson()}"></script>
     <script src="${assets.versionedPath("modules/console.js")}" type="module" data-stream="${assets.versionedPath("stream.js")}"
             data-map-scripts="${assets.versionedPath("ol.js")} ${assets.versionedPath("modules/map-figure.js")}"></script>
-    @for(String path : assets.importedPaths(List.of("modules/console.js")))<link rel="modulepreload" href="${path}">@endfor
+    @for(String name : List.of("modules/on-watch.js", "modules/edited-forms.js"))<script src="${assets.versionedPath(name)}" type="module"></script>@endfor
+    @for(String path : assets.importedPaths(List.of("modules/console.js", "modules/edited-forms.js")))<link rel="modulepreload" href="${path}">@endfor
   @endif
   @for(String name : scripts)<script src="${assets.versionedPath(name)}" type="${Assets.isModule(name) ? "module" : null}" defer="${!Assets.isModule(name)}"></script>@endfor
   @for(String path : assets.importedPaths(scripts))<link rel="modulepreload" href="${path}">@endfor

@@ -16,6 +16,7 @@
   </div>
   <div class="row" id="who" data-live data-watch="${page.currentPost().map(MessagingViews.Watch::officer).isPresent()}">
     @if(page.visitor().way() != Visitor.Way.ANYBODY)@template.frame.visitor(page)@endif
+    <button type="button" data-notify>${page.text("frame.notify")}</button>
   </div>
   @if(page.visitor().officer() != null)@template.signing.line(page)@endif
 </footer>

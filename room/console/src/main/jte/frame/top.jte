@@ -42,10 +42,16 @@
               @if(party.slowRoundTripMs() != null)
                 <span>${page.text("frame.round-trip", Format.tenthsOfSeconds(party.slowRoundTripMs()))}</span>
               @endif
-              @if(party.own())<span class="routine">${page.text("frame.own")}</span>@endif
-              @if(page.api().urgentOnly().isEmpty() && !page.hasUrgentProfile(party.party()))
-                <a class="on-watch" href="/watch">${officers.isEmpty() ? page.text("frame.no-watch") : page.text("frame.watch", officers)}</a>
+              !{var post = party.own() && page.offers(Right.URGENT) && page.api().urgentOnly().isEmpty() ? page.currentPost().orElse(null) : null;}
+              @if(post != null && post.officer() != null && post.handingTo() == null)
+                <a id="handover" href="/watch#hand-over-${post.post()}">${page.text("handover.send")}</a>
+              @elseif(post != null)
+                <a id="handover" href="/watch#w-${post.post()}">${page.text("todo.take-watch")}</a>
               @endif
+              @if(page.api().urgentOnly().isEmpty() && !page.hasUrgentProfile(party.party()))
+                <a class="on-watch" href="/watch">${officers.isEmpty() ? page.text("frame.no-watch") : post != null ? page.localise(officers) : page.text("frame.watch", officers)}</a>
+              @endif
+              @if(party.own() && post == null)<span class="routine">${page.text("frame.own")}</span>@endif
               @if(!party.own() && party.tested() != null)
                 <span class="routine">${page.text("frame.tested", Format.isolateValue(Format.timeToTheMinute(party.tested(), page.now())))}</span>
               @endif

@@ -1,5 +1,4 @@
 @import hotline.console.incident.CaseOptions
-@import hotline.api.request.FileRequest
 @import hotline.api.request.IncidentRequest
 @import hotline.api.view.casefile.CaseViews
 @param hotline.console.page.PageContext page
@@ -43,6 +42,4 @@
       <button class="btn big">${page.text("file.send")}</button>
     `)
   @endif
-  @template.incident.wording(page, page.form(FileRequest.Fact.class, reference), page.text("motion.fact"))
-  @template.incident.wording(page, page.form(IncidentRequest.Finding.class, reference), page.text("motion.finding"))
 `)

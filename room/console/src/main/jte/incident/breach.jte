@@ -26,6 +26,7 @@
   </td>
   <td class="full">
     @for(var answer : breach.answers())
+      <span id="b-${answer.by().id()}"></span>
       @template.incident.remark(page, page.word("breaches.answer", answer.word()), answer.text(), answer.by(),
         warn = answer.word() == BreachWord.DISPUTES)
       @if(answer.until() != null)<p>${page.text("breaches.promised", answer.until())}</p>@endif

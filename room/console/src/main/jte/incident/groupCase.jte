@@ -8,7 +8,7 @@
 @param WorkingGroupViews.Case file
 !{var reference = file.reference();}
 @template.incident.apart(page, body = @`
-  <div class="stack gap1 wide">
+  <div class="stack gap1 wide casework" id="case-file" data-live>
     @template.part.pane("ch", Format.userText(file.title()), body = @`
       <dl class="facts">
         <dt>${page.text("file.opened-by")}</dt><dd>@template.incident.by(page, file.by(), file.seat())</dd>
@@ -42,11 +42,11 @@
       @endfor
     `)
   </div>
-  <div class="stack gap1">
+  <div class="stack gap1 casework" id="case-minutes" data-live>
     @template.incident.motions(page, "cm", page.text("motion.sort.minutes"), file.minutes(), seats = true)
     @template.incident.handedOff(page, file.handedOff())
   </div>
-  <div class="stack gap1">
+  <div class="stack gap1 casework" id="case-actions" data-live>
     @if(!page.isReadOnly())
       @template.part.pane("cf", page.text("group.add"), body = @`
         !{var propose = page.form(CaseRequest.Propose.class, reference);}

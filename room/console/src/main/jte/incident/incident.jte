@@ -3,7 +3,7 @@
 @import hotline.console.incident.IncidentTimeline
 @import hotline.console.incident.SealedTrack
 @import hotline.console.page.Format
-@import hotline.api.request.IncidentRequest
+@import hotline.api.view.casefile.MotionState
 @import hotline.api.view.casefile.CaseViews
 @param hotline.console.page.PageContext page
 @param CaseViews.Incident incident
@@ -11,12 +11,15 @@
 !{var tracks = SealedTrack.listFor(page, incident);}
 !{var timeline = IncidentTimeline.of(page, incident, tracks);}
 !{var overview = DisclosedMaps.renderOverview(page, incident, tracks);}
+!{var summary = new hotline.console.incident.IncidentSummary(incident, page.line().party());}
 <main class="page side" id="main">
-  <div class="stack gap1 wide">
+  <div class="stack gap1 wide casework" id="incident-file" data-live>
+    <h2>${Format.userText(incident.title())}</h2>
+    @template.incident.summary(page, summary)
     <div class="page ${overview == null ? "" : "two"}">
-    @template.part.pane("ih", Format.userText(incident.title()), body = @`
+    @template.part.pane("ih", page.text("incident.event"), body = @`
       <dl class="facts">
-        <dt>${page.text("file.opened-by")}</dt><dd id="incident-by" data-live>@template.incident.by(page, incident.by())</dd>
+        <dt>${page.text("file.opened-by")}</dt><dd id="incident-by">@template.incident.by(page, incident.by())</dd>
         <dt>${page.text("file.when")}</dt><dd>@template.incident.when(page, incident.from(), incident.to())</dd>
         <dt>${page.text("file.where")}</dt><dd>@template.incident.where(page, incident.place(), incident.band())</dd>
         <dt>${page.text("file.about")}</dt><dd class="row">@template.incident.refers(page, timeline.subjects())</dd>
@@ -45,7 +48,7 @@
       </details>
     @endif
     @if(timeline.omittedRowCount() > 0)<p class="note">${page.text("timeline.more", timeline.omittedRowCount())}</p>@endif
-    <div class="page two">
+    <div class="page two" id="incident-accounts">
       !{var maps = DisclosedMaps.renderMapsByParty(page, incident);}
       @for(var account : incident.accounts())
         @template.part.pane("v-" + account.party(), page.text("incident.version", page.partyBadge(account.party(), true)),
@@ -53,26 +56,18 @@
           ${maps.get(account.party())}
           <p>${account.words() == null ? page.text("incident.no-version") : Format.userText(account.words())}</p>
           @template.incident.entered(page, account.by())
-          @if(account.own())
-            !{var form = page.form(IncidentRequest.Account.class, reference);}
-            @template.part.fold(form, page.text("incident.account"), body = @`
-              @template.part.area(form, "words", page.text("incident.our-version"))
-              <p class="note">${page.text("incident.account.note")}</p>
-              <button class="btn big">${page.text("file.send")}</button>
-            `)
-          @endif
+          @if(account.own() && account.words() != null)@template.incident.account(page, reference, false)@endif
         `)
       @endfor
     </div>
     @template.incident.exhibits(page, incident.exhibits())
+    !{var withdrawn = summary.motions(MotionState.RETRACTED);}
+    @if(!withdrawn.isEmpty())@template.incident.motions(page, "iw", page.text("motion.state.retracted"), withdrawn)@endif
   </div>
   <div class="stack gap1">
     @template.incident.evidence(page, reference)
-    @template.incident.motions(page, "if", page.text("incident.agreed"), incident.agreed())
-    @template.incident.motions(page, "id", page.text("incident.differing"), incident.differing())
-    @template.incident.motions(page, "ig", page.text("incident.findings"), incident.findings())
   </div>
-  <div class="stack gap1">
+  <div class="stack gap1 casework" id="incident-actions" data-live>
     @if(!page.isReadOnly())@template.incident.add(page, incident)@endif
     @template.incident.dues(page, reference, incident.dues())
     @template.incident.closing(page, reference, incident.closings())

@@ -7,9 +7,9 @@
 @param CaseworkApi.WaitingItem item
 @param String text
 @param String address
-@if(!text.isEmpty())<p>${Format.userText(text)}</p>@endif
-@if(item.due() != null)<p>${page.text("terms.lapses")} ${page.time(item.due())}</p>@endif
-<a class="btn" href="${address}">${page.text("todo.show")}</a>
+@if(!text.isEmpty())<p class="excerpt">${Format.userText(text)}</p>@endif
+@if(item.due() != null)<p>${page.text(item.kind() == CaseworkApi.WaitingKind.TERMS ? "terms.lapses" : "waiting.due")} ${page.time(item.due())}</p>@endif
+<a class="btn" href="${address + hotline.console.incident.WaitingCounts.anchorOf(item)}">${page.text("todo.show")}</a>
 @if(page.offers(Right.SPEAK))
   @template.part.form(page.form(WaitingItemRequest.MarkSeen.class, item.id()), body = @`
     <button class="btn">${page.text("waiting.mark-seen")}</button>

@@ -19,7 +19,8 @@
   @endif
   @template.part.fact(page.text("field.where"), value = @`@template.keepout.changed(page, earlierWhere, label.where())`)
   @template.part.fact(page.text("field.level"), value = @`@template.keepout.changed(page, earlierLevels, label.levels())`)
-  @template.part.fact(page.text("field.when"), value = @`
+  !{var ending = message == null ? null : KeepOutPhrases.ending(message.understood());}
+  @template.part.fact(page.text("field.when"), value = ending != null ? page.localise(ending) : @`
     @template.keepout.changed(page, earlierStart.equals(start) ? null : earlierStart, start)
     @template.keepout.changed(page, sameEnd ? null : KeepOutPhrases.end(change.end(), page.now()), KeepOutPhrases.end(area.end(), page.now()))
   `)
@@ -29,5 +30,5 @@
 @if(earlierWhere != null && change.loss() != null)<p>${page.localise(change.loss())}</p>@endif
 <details class="codes whole">
   <summary>${page.text("keep-out.card.exact")}</summary>
-  <p lang="en" dir="ltr">${label.exactWhere()}<br>${label.exactLevels()}<br>${KeepOutPhrases.exactPeriod(area)}</p>
+  <p lang="en" dir="ltr">${hotline.api.input.FamiliarNotation.of(label.exactWhere())}<br>${label.exactLevels()}<br>${KeepOutPhrases.exactPeriod(area)}</p>
 </details>

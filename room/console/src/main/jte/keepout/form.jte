@@ -40,14 +40,14 @@
         @endfor
       </fieldset>
     @endif
-    @if(questioned)
-      @template.part.hidden(form, "confirmed", hotline.console.keepout.KeepOutForm.fingerprintOf(typed))
-      <p id="reduced"><b>${page.localise(page.result().sentence())}</b> ${page.text("keep-out.form.extend")}</p>
-    @else
-      <p><b>${page.text("keep-out.form.public")}</b></p>
-    @endif
-    <p class="brief" aria-hidden="true"></p>
-    <div class="fields">
+    <div class="fields send-bar">
+      @if(questioned)
+        @template.part.hidden(form, "confirmed", hotline.console.keepout.KeepOutForm.fingerprintOf(typed))
+        <p id="reduced"><b>${page.localise(page.result().sentence())}</b> ${page.text("keep-out.form.extend")}</p>
+      @else
+        <p><b>${page.text("keep-out.form.public")}</b></p>
+      @endif
+      <p class="brief" aria-hidden="true"></p>
       @template.part.button(form, "do", "preview", page.text("keep-out.form.preview"))
       @template.part.button(form, "do", "send", label = page.text(changedId == null ? "keep-out.form.send" : questioned ? "keep-out.form.send-reduced" : "keep-out.form.send-change"), css = "btn go big")
     </div>

@@ -11,7 +11,7 @@
 @param MessagingViews.Message message
 @param String words
 @if(message.understood().keepOut() != null)
-  ${page.localise(hotline.console.present.KeepOutPhrases.inOneLine(message.understood().keepOut(), page.now()))}
+  ${page.localise(hotline.console.present.KeepOutPhrases.inOneLine(message.understood(), page.now()))}
 @elseif(!words.isEmpty())
   <span lang="${message.language()}">${Format.userText(words)}</span>
 @endif

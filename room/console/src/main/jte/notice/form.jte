@@ -108,8 +108,8 @@
         <span>${page.text("notice.form.release", third.title())}</span>
       </label>
     @endfor
-    <p class="brief" aria-hidden="true"></p>
-    <div class="fields">
+    <div class="fields send-bar">
+      <p class="brief" aria-hidden="true"></p>
       <button class="btn go big">${amended == null ? page.text("notice.declare") : page.text("notice.amend")}</button>
       @template.part.button(form, "do", "check", page.text("notice.form.check"))
     </div>

@@ -34,7 +34,7 @@
           @template.part.fact(page.text("notice.progress"), page.text("flights.remark.unconfirmed"))
         @endif
         @for(var covered : notice.covered())
-          @template.part.fact(page.text("notice.condition-of", Format.party(covered.party())), page.localise(covered.why()))
+          @template.part.fact(page.text("notice.condition-of", Format.party(covered.party())), page.localise(hotline.api.input.FamiliarNotation.of(covered.why())))
         @endfor
         @for(var crossing : notice.crossings())
           <dt>${page.word("map.sort", crossing.sort())}</dt>

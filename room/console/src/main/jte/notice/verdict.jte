@@ -58,7 +58,7 @@
     @endif
     @for(var crossing : checked.crossings())<p>${page.text("notice.crossing", crossing.words())}</p>@endfor
     @for(var covered : seen.covered())
-      <p>${page.text("notice.condition-of", Format.party(covered.party()))}: ${page.localise(covered.why())}</p>
+      <p>${page.text("notice.condition-of", Format.party(covered.party()))}: ${page.localise(hotline.api.input.FamiliarNotation.of(covered.why()))}</p>
     @endfor
     <div class="stack tight" id="seen">
       !{var times = Format.periodHtml(seen.start(), seen.end(), page.now());}

@@ -6,15 +6,17 @@
 !{var unanswered = breaches.stream().filter(each -> each.state() != BreachState.WITHDRAWN && each.answers().isEmpty()).toList();}
 !{long againstUs = unanswered.stream().filter(each -> each.accused().equals(page.line().party())).count();}
 <main class="page" id="main">
-  @if(!breaches.isEmpty() && !page.isObserver())
-    <ul class="figures">
-      @template.part.figure("bl", page.text("breaches.figure.ours"), Long.toString(againstUs), needsAttention = againstUs > 0)
-      @template.part.figure("bl", page.text("breaches.figure.theirs"), Long.toString(unanswered.size() - againstUs))
-    </ul>
-  @endif
-  @template.part.table("bl", page.text("breaches.heading"), page.textColumns("breaches.columns"), rows = @`
-    @for(var breach : breaches.stream().limit(200).toList())@template.incident.breach(page, breach)@endfor
-  `, none = page.text("breaches.none"), aside = page.text("breaches.count", breaches.size()))
+  <div class="page casework" id="breach-list" data-live>
+    @if(!breaches.isEmpty() && !page.isObserver())
+      <ul class="figures">
+        @template.part.figure("bl", page.text("breaches.figure.ours"), Long.toString(againstUs), needsAttention = againstUs > 0)
+        @template.part.figure("bl", page.text("breaches.figure.theirs"), Long.toString(unanswered.size() - againstUs))
+      </ul>
+    @endif
+    @template.part.table("bl", page.text("breaches.heading"), page.textColumns("breaches.columns"), rows = @`
+      @for(var breach : breaches.stream().limit(200).toList())@template.incident.breach(page, breach)@endfor
+    `, none = page.text("breaches.none"), aside = page.text("breaches.count", breaches.size()))
+  </div>
   !{var form = page.form(BreachRequest.Claim.class);}
   !{var presets = hotline.console.incident.BreachPresets.of(page);}
   !{var none = page.text("page.none");}
@@ -32,5 +34,7 @@
     @template.part.area(form, "words", page.text("breaches.words"), preset = presets.getOrDefault("words", ""))
     <button class="btn big">${page.text("file.send")}</button>
   `)
-  @template.incident.statistics(page, page.view().lineStatistics().statistics())
+  <div class="page casework" id="breach-statistics" data-live>
+    @template.incident.statistics(page, page.view().lineStatistics().statistics())
+  </div>
 </main>

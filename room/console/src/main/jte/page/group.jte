@@ -4,14 +4,14 @@
 @param hotline.console.page.PageContext page
 !{var waiting = WaitingCounts.of(page);}
 @template.incident.apart(page, body = @`
-  <div class="stack gap1">
+  <div class="stack gap1 casework" id="case-list" data-live>
     @template.part.table("gl", page.text("group.cases"), page.textColumns("group.columns"), rows = @`
       @for(var file : page.view().workingGroup().cases().stream().limit(200).toList())
         <tr>
           <th scope="row"><a href="${page.urlFor("/group/" + file.reference())}">${Format.isolateValue(file.reference())}</a></th>
           <td>${page.partyBadge(file.by().party(), true)}</td>
           <td class="full">${Format.userText(file.title())}
-            @if(waiting.contains(file.by().id()))<span class="tag">${page.text("waiting.tag")}</span>@endif
+            @if(waiting.awaitsAnswerIn(file.reference()))<span class="tag">${page.text("waiting.tag")}</span>@endif
           </td>
           <td>${file.agreed()}</td>
           <td>${file.open()} @template.incident.standing(page, file.closed(), file.overdue())</td>

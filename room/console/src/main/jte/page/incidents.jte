@@ -4,14 +4,14 @@
 @param hotline.console.page.PageContext page
 !{var waiting = WaitingCounts.of(page);}
 <main class="page side" id="main">
-  <div class="stack gap1">
+  <div class="stack gap1 casework" id="incident-list" data-live>
     @template.part.table("il", page.text("incidents.list"), page.textColumns("incidents.columns"), rows = @`
       @for(var incident : page.view().incidents().allIncidents().stream().limit(200).toList())
         <tr>
           <th scope="row"><a href="${page.urlFor("/incidents/" + incident.reference())}">${Format.isolateValue(incident.reference())}</a></th>
           <td>${page.partyBadge(incident.by().party(), true)}</td>
           <td class="full">${Format.userText(incident.title())}
-            @if(waiting.contains(incident.by().id()))<span class="tag">${page.text("waiting.tag")}</span>@endif
+            @if(waiting.awaitsAnswerIn(incident.reference()))<span class="tag">${page.text("waiting.tag")}</span>@endif
           </td>
           <td>@template.incident.when(page, incident.from(), incident.to())</td>
           <td>${page.time(incident.by().said())}</td>

@@ -27,6 +27,14 @@
     </p>
     <p class="note">${page.text("settings.sound.about")}</p>
   `)
+  @template.frame.setting(page.text("settings.notifications"), body = @`
+    <p>
+      <button class="btn" type="button" data-notify>${page.text("frame.notify")}</button>
+      <span class="notifications-on">${page.text("settings.notifications.on")}</span>
+      <span class="notifications-off">${page.text("settings.notifications.off")}</span>
+    </p>
+    <p class="note">${page.text("settings.notifications.about")}</p>
+  `)
   @if(!page.isObserver())
     @template.frame.setting(page.text("calls.title"), body = @`@template.call.microphoneTest(page)`)
   @endif

@@ -7,7 +7,7 @@
 @param boolean upload = false
 @param boolean open = false
 @if(!form.page().isReadOnly() && !form.isOmitted())
-  <details open="${open || form.isRedisplayed()}">
+  <details open="${open || form.isRedisplayed()}" data-key="${form.id()}">
     <summary>${heading}</summary>
     <div class="fold">@template.part.form(form, body, upload = upload)</div>
   </details>

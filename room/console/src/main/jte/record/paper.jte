@@ -107,7 +107,7 @@
         @for(var keepOut : keepOuts.stream().limit(12).toList())
           <tr>
             <th scope="row">${page.localise(hotline.alarms.KeepOutTitles.of(keepOut.from(), false, keepOut.area().label()))}</th>
-            <td>${page.localise(keepOut.area().words())}@if(!keepOut.area().band().atStandardPressure()) (${Format.isolateValue(keepOut.area().label().levels())})@endif</td>
+            <td>${page.localise(hotline.api.input.FamiliarNotation.of(keepOut.area().words()))}@if(!keepOut.area().band().atStandardPressure()) (${Format.isolateValue(keepOut.area().label().levels())})@endif</td>
             <td>${page.localise(keepOut.summary())}</td>
           </tr>
         @endfor

@@ -21,7 +21,7 @@
         <td>${Format.periodHtml(flight.start(), flight.end(), page.now())}</td>
         <td class="full">
           @for(var reason : flight.reasons())
-            <p>${page.partyBadge(reason.party(), true)} ${page.time(reason.effective())} ${page.localise(reason.why())}</p>
+            <p>${page.partyBadge(reason.party(), true)} ${page.time(reason.effective())} ${page.localise(hotline.api.input.FamiliarNotation.of(reason.why()))}</p>
           @endfor
         </td>
       </tr>

@@ -1,3 +1,4 @@
+@import hotline.api.input.FamiliarNotation
 @import hotline.console.page.WordDiff
 @import hotline.api.view.TermsViews
 @import java.util.List
@@ -5,7 +6,9 @@
 @param List<TermsViews.ClauseChange> changes
 <p class="headline">${page.text("terms.changes", changes.size())}</p>
 @for(var change : changes)
-  !{var diff = WordDiff.of(page.localise(change.before()).toPlainText(), page.localise(change.after()).toPlainText());}
+  !{var before = change.before() == null ? null : FamiliarNotation.of(change.before());}
+  !{var after = change.after() == null ? null : FamiliarNotation.of(change.after());}
+  !{var diff = WordDiff.of(page.localise(before).toPlainText(), page.localise(after).toPlainText());}
   <article class="motion">
     <h3>${page.localise(hotline.console.terms.AgreementText.withoutJargon(change.what()))}</h3>
     <dl class="facts">

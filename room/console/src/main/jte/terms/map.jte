@@ -10,15 +10,17 @@
 <section class="pane terms-map" id="draw-pane" aria-labelledby="hm">
   @template.map.tools(page, drafting ? List.of("zone", "point", "line") : List.of())
   @template.map.chart(page, assets, withFlights = false)
-  @for(var terms : drafting ? List.<hotline.api.view.TermsViews.Terms>of() : all)
-    !{var agreement = new AgreementText(terms);}
-    <span hidden data-shape="zone" data-positions="${agreement.areaCorners().orElse("")}"
-          data-label="${page.text("clause.heading.area").toPlainText()}"></span>
-    @for(var shape : agreement.shapes())
-      @if(!agreed.contains(shape))
-        <span hidden data-shape="${shape.type()}" data-positions="${shape.positions()}"
-              data-label="${page.text("format.remark", shape.title(), page.word("terms.state", terms.state())).toPlainText()}"></span>
-      @endif
+  <div id="terms-shapes" data-live hidden>
+    @for(var terms : drafting ? List.<hotline.api.view.TermsViews.Terms>of() : all)
+      !{var agreement = new AgreementText(terms);}
+      <span hidden data-shape="zone" data-positions="${agreement.areaCorners().orElse("")}"
+            data-label="${page.text("clause.heading.area").toPlainText()}"></span>
+      @for(var shape : agreement.shapes())
+        @if(!agreed.contains(shape))
+          <span hidden data-shape="${shape.type()}" data-positions="${shape.positions()}"
+                data-label="${page.text("format.remark", shape.title(), page.word("terms.state", terms.state())).toPlainText()}"></span>
+        @endif
+      @endfor
     @endfor
-  @endfor
+  </div>
 </section>

@@ -49,6 +49,7 @@
     @if(!terms.signedBy().contains(us) && terms.state() != TermsState.LAPSED)
       @template.part.form(page.form(TermsRequest.Decide.class, terms.hash(), "sign"), body = @`
         <p>${page.text("terms.sign.note")}</p>
+        <label class="v warn" data-if-replaced hidden><input type="checkbox" name="read" required disabled> ${page.text("terms.sign.replaced")}</label>
         <button class="btn big">${page.text("terms.sign", terms.number())}</button>
       `)
       !{var refuse = page.form(TermsRequest.Decide.class, terms.hash(), "refuse");}

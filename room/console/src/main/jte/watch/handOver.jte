@@ -7,7 +7,7 @@
 @param MessagingViews.Watch post
 !{var form = page.form(WatchRequest.HandOver.class, post.post());}
 !{String pendingNote = post.handingTo() == null || post.note() == null ? "" : post.note();}
-@template.part.form(form, body = @`
+@template.part.form(form, id = "hand-over-" + post.post(), body = @`
   @template.part.field(form, "toOfficer", page.text("handover.to"), max = 40, required = true)
   @template.part.area(form, "note", page.text("handover.note.field"), max = WatchRequest.HandOver.NOTE_LENGTH_MAX,
       preset = pendingNote)

@@ -1,4 +1,4 @@
-<%-- The open items that are handed over with a watch. This is their only count on the page. --%>
+<%-- The line's condition, and the open items that are handed over with a watch. This is their only count on the page. --%>
 @import hotline.api.query.TodoItem
 @import hotline.console.todo.ItemCard
 @param hotline.console.page.PageContext page
@@ -6,6 +6,7 @@
 !{var named = items.stream().limit(64).toList();}
 !{var conflicts = named.stream().filter(TodoItem::isConflict).toList();}
 !{var folded = conflicts.stream().skip(3).toList();}
+@template.watch.lineCondition(page)
 <p>${page.text("handover.open", items.size())}</p>
 <ul class="rules">
   @for(var item : named.stream().filter(each -> !folded.contains(each)).toList())

@@ -44,6 +44,7 @@ abstract class WaitingItemCommands extends IncidentAndCaseCommands {
     Table.of(items)
         .column("ID", each -> each.id().substring(0, 12))
         .column("KIND", each -> (each.kind() + " " + each.reference()).strip())
+        .column("STEP", each -> each.step().name())
         .column("FROM", each -> each.party())
         .column("SEEN", each -> each.seen() ? "yes" : "no")
         .column("SUBJECT", each -> each.subject())

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,12 @@ public final class Sentence implements CharSequence {
     assert Language.ENGLISH.canFormat(key, values.length)
         : "no text, or too few values, for " + key;
     return new Sentence(key, Arrays.stream(values).map(Sentence::immutableValueOf).toList());
+  }
+
+  /** Returns the same sentence with each of its values replaced. */
+  public Sentence mapValues(UnaryOperator<Object> replacement) {
+    return new Sentence(
+        key, values.stream().map(replacement).map(Sentence::immutableValueOf).toList());
   }
 
   private static Object immutableValueOf(@Nullable Object value) {

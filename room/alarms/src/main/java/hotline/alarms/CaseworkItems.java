@@ -1,5 +1,6 @@
 package hotline.alarms;
 
+import hotline.api.alarm.TodoSection;
 import hotline.api.query.CaseworkApi.WaitingItem;
 import hotline.api.query.CaseworkApi.WaitingKind;
 import hotline.api.query.ItemKind;
@@ -10,8 +11,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Creates a silent item for each breach claim, incident, case, proposal of terms and accepted offer
- * that waits for this party. An item disappears when it is answered or marked as seen.
+ * Creates a silent item for whatever awaits this party's signature, vote or answer, and for each
+ * outcome of its own proposals. An item disappears when it is answered or marked as seen.
  */
 final class CaseworkItems {
   private CaseworkItems() {}
@@ -24,19 +25,65 @@ final class CaseworkItems {
   }
 
   private static TodoItem toItem(WaitingItem item) {
-    String party = TitleNames.party(item.party());
-    Sentence title =
-        switch (item.kind()) {
-          case BREACH -> Sentence.of("waiting.breach", party);
-          case INCIDENT -> Sentence.of("waiting.incident", party, item.reference());
-          case CASE -> Sentence.of("waiting.case", party, item.reference());
-          case TERMS -> Sentence.of("waiting.terms", party, item.reference());
-          case OFFER_ACCEPTED -> Sentence.of("waiting.offer-accepted", party);
-        };
+    boolean isOffer = item.kind() == WaitingKind.OFFER_ACCEPTED;
+    boolean isOutcome = item.step().isOutcome();
     // Each kind has its own group, so that many items of one kind cannot hide the others.
-    String key = "casework-" + item.kind().name().toLowerCase(Locale.ROOT) + ":" + item.id();
-    TodoItem waiting = TodoItem.of(ItemKind.CASEWORK, key, item, title).withParty(item.party());
+    String group = isOutcome && !isOffer ? "outcome" : item.kind().name().toLowerCase(Locale.ROOT);
+    TodoItem waiting =
+        TodoItem.of(ItemKind.CASEWORK, "casework-" + group + ":" + item.id(), item, titleOf(item))
+            .withParty(item.party());
     // An accepted offer changes what may fly, whereas the other items can wait for office hours.
-    return item.kind() == WaitingKind.OFFER_ACCEPTED ? waiting.withRank(Rank.STANDING) : waiting;
+    return isOffer
+        ? waiting.withRank(Rank.STANDING)
+        : waiting.inSection(isOutcome ? TodoSection.INFORMATION : TodoSection.LATER);
+  }
+
+  private static Sentence titleOf(WaitingItem item) {
+    String party = TitleNames.party(item.party());
+    String reference = item.reference();
+    return switch (item.kind()) {
+      case OFFER_ACCEPTED -> Sentence.of("waiting.offer-accepted", party);
+      case BREACH ->
+          switch (item.step()) {
+            case ANSWER -> Sentence.of("waiting.breach", party);
+            case PROMISED_ANSWER -> Sentence.of("waiting.breach.promised", party);
+            case AGREED -> Sentence.of("waiting.breach.accepted", party);
+            case DISPUTED -> Sentence.of("waiting.breach.disputed", party);
+            default -> Sentence.of("waiting.breach.answered", party);
+          };
+      case TERMS ->
+          switch (item.step()) {
+            case ANSWER -> Sentence.of("waiting.terms", party, reference);
+            case AGREED -> Sentence.of("waiting.terms.agreed", reference);
+            case VETOED -> Sentence.of("waiting.terms.refused", party, reference);
+            case LAPSED -> Sentence.of("waiting.terms.lapsed", reference);
+            default -> Sentence.of("waiting.terms.overtaken", reference);
+          };
+      case INCIDENT, CASE -> titleInFile(item, party);
+    };
+  }
+
+  private static Sentence titleInFile(WaitingItem item, String party) {
+    boolean isIncident = item.kind() == WaitingKind.INCIDENT;
+    Sentence file = Sentence.of(isIncident ? "incident.title" : "group.case", item.reference());
+    return switch (item.step()) {
+      case FACT -> Sentence.of("waiting.file.fact", file, party);
+      case FINDING -> Sentence.of("waiting.file.finding", file, party);
+      case PROPOSAL -> Sentence.of("waiting.file.proposal", file, party);
+      case MINUTES -> Sentence.of("waiting.file.minutes", file, party);
+      case ASSESSMENT -> Sentence.of("waiting.file.assessment", file, party);
+      case POSITION -> Sentence.of("waiting.file.position", file, party);
+      case TASK -> Sentence.of("waiting.file.task", file);
+      case CLOSING -> Sentence.of("waiting.file.closing", file, party);
+      case AGREED -> Sentence.of("waiting.file.agreed", file);
+      case DISSENTED -> Sentence.of("waiting.file.dissented", file);
+      case VETOED -> Sentence.of("waiting.file.vetoed", file, party);
+      case DISPUTED -> Sentence.of("waiting.file.disputed", file, party);
+      case DONE -> Sentence.of("waiting.file.done", file, party);
+      case REOPENED -> Sentence.of("waiting.file.reopened", file, party);
+
+      default ->
+          Sentence.of(isIncident ? "waiting.incident" : "waiting.case", party, item.reference());
+    };
   }
 }

@@ -8,6 +8,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import hotline.api.query.CaseworkApi.WaitingItem;
 import hotline.api.query.CaseworkApi.WaitingKind;
+import hotline.api.query.CaseworkApi.WaitingStep;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +55,15 @@ class CaseworkBrowserTest extends BrowserTest {
   void waitingItemNamesItsSubjectAndCanBeMarkedAsSeen() {
     String id = Samples.statementId(7);
     line.casework.waitingItems.add(
-        new WaitingItem(id, WaitingKind.INCIDENT, "south", "I-KQWM", "Near pass", null, false));
+        new WaitingItem(
+            id,
+            WaitingKind.INCIDENT,
+            "south",
+            "I-KQWM",
+            "Near pass",
+            null,
+            false,
+            WaitingStep.ANSWER));
     Page page = openConsole(false, ColorScheme.LIGHT);
     navigateTo(page, "/incidents");
     Locator item = page.locator("#todo [data-key='casework-incident:" + id + "']");
@@ -86,5 +95,41 @@ class CaseworkBrowserTest extends BrowserTest {
             each.matches(
                 ".*east = East = 46 N 8 E; 46 N 9 E; 47 N 9 E, lake-thun = Lake Thun = (%s; ){2}%s].*"
                     .formatted(corner, corner)));
+  }
+
+  /**
+   * Shows the incident as the node renders it, after a script has changed the document {@code
+   * fresh}.
+   */
+  private static void updateIncident(Page page, String change) {
+    page.evaluate(
+        """
+        async () => {
+          const base = document.querySelector('script[data-stream]').src;
+          const live = await import(new URL('live-regions.js', base));
+          const fresh = hotline.parse(await (await fetch(location.href)).text());
+          %s;
+          live.showUpdate(fresh.documentElement.outerHTML, Infinity);
+        }
+        """
+            .formatted(change));
+  }
+
+  @Test
+  void typedTextSurvivesUpdatesAndTheEndOfItsForm() {
+    Page page = openConsole(true, ColorScheme.LIGHT);
+    navigateTo(page, "/incidents/I-KQWM");
+    Locator fold = page.locator("#incident-summary details[data-key$='/findings']");
+    fold.locator("summary").click();
+    fold.locator("textarea").fill("Both crews");
+
+    updateIncident(page, "fresh.getElementById('incident-summary').id = 'rebuilt'");
+    page.locator("#rebuilt").waitFor();
+    page.keyboard().type(" complied.");
+    assertThat(page.locator("[action$='/findings'] textarea").inputValue())
+        .isEqualTo("Both crews complied.");
+
+    updateIncident(page, "fresh.getElementById('incident-summary').remove()");
+    assertThat(page.locator(".unsent-text").innerText()).contains("Both crews complied.");
   }
 }

@@ -98,7 +98,7 @@ class ConsoleTest {
   void topBarShowsEachPartysStatusIncludingUnknown() {
     line.setPartyStatus("south", "UNKNOWN", null, "");
     String page = bodyOf(getPage("/"));
-    assertThat(page.indexOf("your side")).isBetween(0, page.indexOf("data-p=\"S\">South"));
+    assertThat(page.indexOf("id=\"handover\"")).isBetween(0, page.indexOf("data-p=\"S\">South"));
     assertThat(page).contains("South</span> No status set");
     line.setPartyStatus("south", "SUSPENDED", null, "why");
     assertThat(bodyOf(getPage("/"))).contains("South</span> Suspended");

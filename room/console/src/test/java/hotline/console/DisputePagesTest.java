@@ -300,7 +300,7 @@ class DisputePagesTest {
                     + EXHIBIT_ID
                     + "/assess&word=DISPUTES&reason=half a reason"));
     assertThat(page).contains("A dispute has a reason: give one.", "reason-missing");
-    assertThat(ConsoleClient.countOccurrences(page, "<details open>")).isEqualTo(1);
+    assertThat(ConsoleClient.countOccurrences(page, "<details open ")).isEqualTo(1);
     assertThat(ConsoleClient.countOccurrences(page, "value=\"half a reason\"")).isEqualTo(1);
     assertThat(ConsoleClient.countOccurrences(page, "value=\"DISPUTES\" required checked"))
         .isEqualTo(1);

@@ -33,9 +33,17 @@ class FrameTest {
   }
 
   @Test
+  void sixTabsStandApartFromSettingsAndHelp() {
+    assertThat(linksOf("/", "tabs"))
+        .containsExactly("/", "/flights", "/messages", "/traffic", "/status", "/incidents");
+    assertThat(linksOf("/", "utility-tabs")).containsExactly("/settings", "/help");
+    assertThat(linksOf("/settings", "subnav")).contains("/keys", "/layers", "/stick");
+  }
+
+  @Test
   void everyPageIsAtMostTwoPressesAway() throws IOException {
     Set<String> reachable = new TreeSet<>(List.of("/menu", "/search"));
-    for (String tab : linksOf("/", "tabs")) {
+    for (String tab : linksOf("/", "(?:utility-)?tabs")) {
       reachable.add(tab);
       reachable.addAll(linksOf(tab, "subnav"));
     }

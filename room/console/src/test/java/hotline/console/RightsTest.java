@@ -158,7 +158,14 @@ class RightsTest {
   private Set<String> renderedFormActions() throws IOException {
     line.casework.waitingItems.add(
         new CaseworkApi.WaitingItem(
-            "7", CaseworkApi.WaitingKind.TERMS, "south", "8", "", null, false));
+            "7",
+            CaseworkApi.WaitingKind.TERMS,
+            "south",
+            "8",
+            "",
+            null,
+            false,
+            CaseworkApi.WaitingStep.ANSWER));
     line.rules = SampleChannel.rulesVersions(2, "");
     line.warnings.add(new Views.Trouble(Samples.NOW, "line-check-south", "Not proven.", true));
     line.warnings.add(

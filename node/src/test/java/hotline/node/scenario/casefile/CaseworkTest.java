@@ -10,10 +10,13 @@ import hotline.api.Reply;
 import hotline.api.query.CaseworkApi.Acknowledgement;
 import hotline.api.query.CaseworkApi.WaitingItem;
 import hotline.api.query.CaseworkApi.WaitingKind;
+import hotline.api.query.CaseworkApi.WaitingStep;
+import hotline.api.query.ItemKind;
 import hotline.api.query.LineApi;
 import hotline.api.request.AlertRequest;
 import hotline.api.request.BreachRequest;
 import hotline.api.request.CaseRequest;
+import hotline.api.request.FileRequest;
 import hotline.api.request.IncidentRequest;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
@@ -315,6 +318,95 @@ class CaseworkTest {
           () -> line.south().incidents().incident(id).isPresent(), "South has the incident");
       assertThat(line.south().incidents().incident(id).orElseThrow().refers())
           .containsExactlyInAnyOrder(flight.reference(), near);
+    }
+  }
+
+  private static void awaitSteps(TwoNodes line, LineApi party, WaitingStep... steps) {
+    line.waitUntil(
+        () ->
+            party.casework().waitingItems().stream()
+                .map(WaitingItem::step)
+                .toList()
+                .equals(List.of(steps)),
+        "the waiting steps are " + List.of(steps));
+  }
+
+  private static void seeOutcome(TwoNodes line, WaitingStep outcome) {
+    awaitSteps(line, line.north(), outcome);
+    assertThat(line.north().todo().todoItems())
+        .filteredOn(each -> each.kind() == ItemKind.CASEWORK)
+        .singleElement()
+        .matches(each -> !each.sounding());
+    assertSucceeded(
+        line.north()
+            .submit(
+                new WaitingItemRequest.MarkSeen(
+                    line.north().casework().waitingItems().getFirst().id())));
+    awaitSteps(line, line.north());
+  }
+
+  @Test
+  @GateTest
+  void everyProposalAwaitsItsAnswerAndItsAuthorLearnsTheOutcome() throws IOException {
+    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+      LineApi north = line.north();
+      LineApi south = line.south();
+      String from = "2026-01-22T10:00Z";
+      String to = "2026-01-22T10:10Z";
+      String incident =
+          submitForId(
+              north,
+              new IncidentRequest.Open("Pass", from, to, null, null, null, "Close.", List.of()));
+      awaitSteps(line, south, WaitingStep.ANSWER);
+      submitForId(south, new IncidentRequest.Account(incident, "Not close."));
+
+      String fact = submitForId(north, new FileRequest.Fact(incident, "1 NM.", List.of()));
+      awaitSteps(line, south, WaitingStep.FACT);
+      submitForId(south, new FileRequest.Veto(fact, "All", "It was 3 NM.", null));
+      seeOutcome(line, WaitingStep.VETOED);
+
+      String finding =
+          submitForId(north, new IncidentRequest.Finding(incident, "No risk.", List.of()));
+      awaitSteps(line, south, WaitingStep.FINDING);
+      submitForId(south, new FileRequest.Agree(finding, "Some risk.", null));
+      seeOutcome(line, WaitingStep.DISSENTED);
+
+      String later = Instant.now().plusSeconds(3_600).toString();
+      String task =
+          submitForId(north, new FileRequest.Due(incident, SOUTH, "Brief the crews.", later));
+      awaitSteps(line, south, WaitingStep.TASK);
+      submitForId(south, new FileRequest.Done(task, "Briefed."));
+      seeOutcome(line, WaitingStep.DONE);
+
+      submitForId(north, new IncidentRequest.Finding(incident, "Unsigned.", List.of()));
+      submitForId(north, new FileRequest.Close(incident, "", null));
+      awaitSteps(line, south, WaitingStep.FINDING, WaitingStep.CLOSING);
+      submitForId(south, new FileRequest.Close(incident, "", null));
+
+      String breach =
+          submitForId(
+              north,
+              new BreachRequest.Claim(
+                  SOUTH, 15, null, null, from, to, null, null, null, null, "Late."));
+      awaitSteps(line, south, WaitingStep.ANSWER);
+      submitForId(south, new BreachRequest.Answer(breach, BreachWord.NEEDS_TIME, later, null));
+      awaitSteps(line, south, WaitingStep.PROMISED_ANSWER);
+      seeOutcome(line, WaitingStep.ANSWERED);
+      submitForId(south, new BreachRequest.Answer(breach, BreachWord.DISPUTES, null, "On time."));
+      seeOutcome(line, WaitingStep.DISPUTED);
+
+      for (TermsRequest.Verb verb : List.of(TermsRequest.Verb.REFUSE, TermsRequest.Verb.SIGN)) {
+        boolean signs = verb == TermsRequest.Verb.SIGN;
+        awaitSteps(line, south);
+        var clause = new TermsRequest.SheetClause("reply-by", List.of(signs ? "2 min" : "3 min"));
+        submitForId(north, new TermsRequest.Sheet(null, List.of(clause), null, null));
+        awaitSteps(line, south, WaitingStep.ANSWER);
+        submitForId(
+            south,
+            new TermsRequest.Decide(
+                south.casework().waitingItems().getFirst().id(), verb, signs ? "" : "Too slow."));
+        seeOutcome(line, signs ? WaitingStep.AGREED : WaitingStep.VETOED);
+      }
     }
   }
 }

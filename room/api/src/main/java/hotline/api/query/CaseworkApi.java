@@ -3,6 +3,7 @@ package hotline.api.query;
 import hotline.api.view.NoticeStatus;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** Queries that support the work on incidents, breaches, cases and terms. */
 public interface CaseworkApi {
   /**
-   * Returns what the other parties have submitted and this party has not yet answered. The items
-   * are grouped by kind, with the newest of each kind first.
+   * Returns what awaits this party's signature, vote or answer, and the unseen outcomes of its own
+   * proposals. The items are grouped by kind, with the newest of each kind first.
    */
   @Query(
       value = "/waiting-items",
@@ -70,14 +71,48 @@ public interface CaseworkApi {
   }
 
   /**
-   * Something that another party has submitted and this party has not yet answered.
+   * What a waiting item asks of this party or, from {@code AGREED} on, the outcome that it reports.
+   */
+  enum WaitingStep {
+    /** The first answer to a claim, an incident, a case or proposed terms. */
+    ANSWER,
+    /** The answer to a breach claim for which this party has asked for time. */
+    PROMISED_ANSWER,
+    FACT,
+    FINDING,
+    PROPOSAL,
+    MINUTES,
+    ASSESSMENT,
+    POSITION,
+    TASK,
+    CLOSING,
+    AGREED,
+    /** Every party has signed a finding, and another party has added a dissent. */
+    DISSENTED,
+    VETOED,
+    LAPSED,
+    OVERTAKEN,
+    DISPUTED,
+    /** The accused party has answered a breach claim without accepting or disputing it. */
+    ANSWERED,
+    DONE,
+    REOPENED;
+
+    /** Returns whether the item needs no answer, and therefore ends when it is seen. */
+    public boolean isOutcome() {
+      return compareTo(AGREED) >= 0;
+    }
+  }
+
+  /**
+   * Something that awaits this party's answer, or the outcome of its own proposal.
    *
-   * @param id the id of the statement or, for terms, their hash
-   * @param party the party that submitted it, or that accepted the offer
+   * @param id the id of the statement or, for terms, a hash
+   * @param party the party that submitted it, or that caused the outcome
    * @param reference the reference of an incident or case, or the number of the terms; otherwise
    *     empty
    * @param subject the title or text that its author gave it; empty for terms
-   * @param due the deadline for signing terms; null if there is none
+   * @param due the deadline; null if there is none
    * @param seen whether a user of this node has marked it as seen
    */
   record WaitingItem(
@@ -87,7 +122,15 @@ public interface CaseworkApi {
       String reference,
       String subject,
       @Nullable Instant due,
-      boolean seen) {}
+      boolean seen,
+      WaitingStep step) {
+    /** Supplies the step, because nodes of release 0.6.0 omit it. */
+    public WaitingItem {
+      step =
+          Objects.requireNonNullElse(
+              step, kind == WaitingKind.OFFER_ACCEPTED ? WaitingStep.AGREED : WaitingStep.ANSWER);
+    }
+  }
 
   /** One party's acknowledgement of a message. {@code officer} is empty if none was named. */
   record Acknowledgement(String party, String officer, Instant at) {}

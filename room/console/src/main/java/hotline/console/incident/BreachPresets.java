@@ -1,5 +1,6 @@
 package hotline.console.incident;
 
+import hotline.api.input.FamiliarNotation;
 import hotline.api.view.FlightViews;
 import hotline.api.view.casefile.CaseViews;
 import hotline.console.page.PageContext;
@@ -32,12 +33,12 @@ public final class BreachPresets {
     values.put("to", incident.to().truncatedTo(ChronoUnit.SECONDS).toString());
     FlightViews.Place place = incident.place();
     if (place != null) {
-      values.put("position", FlightViews.toTypedPosition(place));
+      values.put("position", FamiliarNotation.of(FlightViews.toTypedPosition(place)));
     }
     FlightViews.Band band = incident.band();
     if (band != null) {
-      values.put("floor", FlightViews.toTypedHeight(band, band.floor()));
-      values.put("ceiling", FlightViews.toTypedHeight(band, band.ceiling()));
+      values.put("floor", FamiliarNotation.of(FlightViews.toTypedHeight(band, band.floor())));
+      values.put("ceiling", FamiliarNotation.of(FlightViews.toTypedHeight(band, band.ceiling())));
     }
     incident.accounts().stream()
         .filter(CaseViews.Account::own)

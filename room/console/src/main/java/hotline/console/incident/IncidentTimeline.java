@@ -1,6 +1,7 @@
 package hotline.console.incident;
 
 import hotline.api.input.Distances;
+import hotline.api.input.FamiliarNotation;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.FlightViews;
 import hotline.api.view.MessageRelevance;
@@ -319,6 +320,11 @@ public record IncidentTimeline(
               .toPlainText();
       return new Row(Basis.DECLARED, at, at, message.from(), address, text.kindName(), words);
     }
+    var keepOut = message.understood().keepOut();
+    String content =
+        keepOut == null
+            ? text.freeText()
+            : page.localise(FamiliarNotation.of(keepOut.words())).toPlainText();
     String flights =
         message.notices().stream()
             .map(id -> page.findNotice(id).map(FlightText::nameOf).orElse(id))
@@ -330,7 +336,7 @@ public record IncidentTimeline(
         message.from(),
         address,
         text.kindName(),
-        (flights + " " + text.freeText()).strip());
+        (flights + " " + content).strip());
   }
 
   private static Row toRow(PageContext page, CaseViews.Motion motion) {

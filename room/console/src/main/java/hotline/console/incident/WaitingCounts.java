@@ -43,13 +43,26 @@ public record WaitingCounts(List<WaitingItem> items) {
     };
   }
 
+  /** Returns the part of an incident's or a case's page at which an item is answered, or "". */
+  public static String anchorOf(WaitingItem item) {
+    return switch (item.step()) {
+      case FACT, FINDING, PROPOSAL, MINUTES -> "#m-" + item.id();
+      case ASSESSMENT -> "#e-" + item.id();
+      case POSITION -> "#cg";
+      case TASK, DONE -> "#du";
+      case CLOSING, REOPENED -> "#cl";
+      default -> "";
+    };
+  }
+
   /** Returns the number of items that wait on the page with this name. */
   public int forPage(String name) {
     return (int) items.stream().filter(item -> pageOf(item.kind()).equals(name)).count();
   }
 
-  /** Returns whether the statement with this id waits for this party's answer. */
-  public boolean contains(String id) {
-    return items.stream().anyMatch(item -> item.id().equals(id));
+  /** Returns whether anything in an incident or a case waits for this party's answer. */
+  public boolean awaitsAnswerIn(String reference) {
+    return items.stream()
+        .anyMatch(item -> item.reference().equals(reference) && !item.step().isOutcome());
   }
 }

@@ -3,6 +3,7 @@ package hotline.console.keepout;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
+import hotline.api.input.FamiliarNotation;
 import hotline.api.input.KeepOutLimits;
 import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
@@ -268,7 +269,7 @@ public final class KeepOutForm {
   static Map<String, List<String>> fieldsOf(KeepOutArea area) {
     return Map.of(
         "where",
-        List.of(area.label().exactWhere()),
+        List.of(FamiliarNotation.of(area.label().exactWhere())),
         "levels",
         List.of(area.label().exactLevels()),
         "when",

@@ -1,6 +1,7 @@
 package hotline.console.page;
 
 import hotline.api.input.DailyTimes;
+import hotline.api.input.FamiliarNotation;
 import hotline.api.input.FieldReader;
 import hotline.api.page.Pages;
 import hotline.api.view.Views;
@@ -55,7 +56,7 @@ public final class ConditionFields {
             : Sentence.of("condition.daily", rule.times()),
         rule.floor() == null
             ? Sentence.of("condition.any-height")
-            : Sentence.of("condition.band", rule.floor(), rule.ceiling()));
+            : FamiliarNotation.of(Sentence.of("condition.band", rule.floor(), rule.ceiling())));
   }
 
   /** Returns the form's condition, or null if it has neither a rule nor a text. */

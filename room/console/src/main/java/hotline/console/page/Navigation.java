@@ -34,6 +34,11 @@ public final class Navigation {
       return entries.getFirst().path();
     }
 
+    /** Returns whether the tab stands apart from those of the daily work. */
+    public boolean isUtility() {
+      return path().equals("/settings") || path().equals("/help");
+    }
+
     /** Returns the pages that are offered to the visitor. */
     public List<Entry> entriesFor(PageContext page) {
       return entries.stream()
@@ -58,6 +63,7 @@ public final class Navigation {
               "menu.messages",
               new Entry("/messages", "menu.messages"),
               new Entry("/messages/new", "messages.new.title", Right.SPEAK),
+              new Entry("/keepouts", "keepouts.title"),
               new Entry("/calls", "calls.title"),
               new Entry("/third", "menu.third"),
               new Entry("/paper", "menu.paper")),
@@ -66,27 +72,25 @@ public final class Navigation {
               new Entry("/traffic", "menu.traffic"),
               new Entry("/encounters", "encounters.title")),
           new Tab(
-              "menu.status",
+              "menu.line",
               new Entry("/status", "menu.status"),
+              new Entry("/terms", "menu.terms"),
+              new Entry("/record", "menu.record"),
+              new Entry("/replay", "menu.replay"),
               new Entry("/watch", "menu.watch"),
-              new Entry("/connectors", "connectors.title"),
-              new Entry("/layers", "layers.title"),
               new Entry("/todo", "todo.title")),
           new Tab(
-              "menu.incidents",
+              "menu.cases",
               new Entry("/incidents", "menu.incidents"),
               new Entry("/breaches", "menu.breaches"),
               new Entry("/group", "menu.group")),
-          new Tab("menu.terms", new Entry("/terms", "menu.terms")),
-          new Tab(
-              "menu.record",
-              new Entry("/record", "menu.record"),
-              new Entry("/replay", "menu.replay"),
-              new Entry("/keys", "keys.title"),
-              new Entry("/stick", "stick.title")),
           new Tab(
               "settings.title",
               new Entry("/settings", "settings.title"),
+              new Entry("/keys", "keys.title"),
+              new Entry("/layers", "layers.title"),
+              new Entry("/stick", "stick.title"),
+              new Entry("/connectors", "connectors.title"),
               new Entry("/phrases", "phrases.title"),
               new Entry("/admin", "admin.node.title"),
               new Entry("/admin/accounts", "admin.users.title"),

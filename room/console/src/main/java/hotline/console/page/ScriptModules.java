@@ -20,7 +20,13 @@ final class ScriptModules {
 
   /** The modules that a page can name. A module that is only imported needs no entry. */
   private static final List<String> ENTRY_NAMES =
-      List.of("console.js", "map-chart.js", "map-figure.js", "sign-in.js");
+      List.of(
+          "console.js",
+          "edited-forms.js",
+          "on-watch.js",
+          "map-chart.js",
+          "map-figure.js",
+          "sign-in.js");
 
   /** All modules are in one folder, so every import has the form {@code "./name.js"}. */
   private static final Pattern IMPORT =

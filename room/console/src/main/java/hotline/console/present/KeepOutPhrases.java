@@ -3,10 +3,12 @@ package hotline.console.present;
 import hotline.api.input.FieldReader;
 import hotline.api.input.KeepOutLimits;
 import hotline.api.view.KeepOutViews.KeepOutArea;
+import hotline.api.view.Understood;
 import hotline.console.page.Format;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Presents the period of a keep-out, and its summary. */
@@ -41,6 +43,29 @@ public final class KeepOutPhrases {
     return end == null
         ? Sentence.of("keep-out.until-lifted")
         : Sentence.of("keep-out.until", Format.timeToTheMinute(end.plusSeconds(59), now));
+  }
+
+  /**
+   * Returns what replaces the period of a keep-out that has been lifted or replaced, or else null.
+   */
+  public static @Nullable Sentence ending(Understood meaning) {
+    Instant lifted = meaning.lifted();
+    if (lifted != null) {
+      return Sentence.of("keep-out.lifted-at", lifted);
+    }
+    return meaning.replacedBy() == null ? null : Sentence.of("keep-out.replaced");
+  }
+
+  /**
+   * Returns the keep-out of a message on one line. One that has ended says so instead of its
+   * period.
+   */
+  public static Sentence inOneLine(Understood meaning, Instant now) {
+    KeepOutArea area = Objects.requireNonNull(meaning.keepOut());
+    Sentence ending = ending(meaning);
+    return ending == null
+        ? inOneLine(area, now)
+        : Sentence.join(" · ", List.of(area.label().where(), area.label().levels(), ending));
   }
 
   /** Returns the area, levels and period on one line. */

@@ -1,5 +1,6 @@
 package hotline.console.terms;
 
+import hotline.api.input.FamiliarNotation;
 import hotline.api.view.TermsViews;
 import hotline.console.page.Format;
 import hotline.text.Language;
@@ -141,7 +142,7 @@ public record AgreementText(TermsViews.Terms terms) {
   static Sentence reword(Sentence clause) {
     String name = nameOf(clause);
     Object heading = clause.values().get(1);
-    Object text = textOf(clause);
+    Object text = textOf(FamiliarNotation.of(clause));
     String key = "agreement." + name;
     if (!TEXT_KEYS.contains(key) || !(heading instanceof Sentence named)) {
       return Sentence.join(": ", List.of(heading, text));

@@ -94,6 +94,7 @@
     discard.onclick = () => { fill(before); sessionStorage.removeItem(keyOf(form)); line.remove(); };
     line.append(hotlineText("script.form.restored"), " ", discard);
     form.prepend(line);
+    form.dispatchEvent(new Event("hotline:restored"));
   }
 
   function unfold(field) {

@@ -51,6 +51,7 @@
     }
   }
   hotline.on("input", showShapes);
+  hotline.on("hotline:changed", showShapes);
   showShapes();
   const extent = source.isEmpty() ? null : source.getExtent().slice();
   setArea("proposed", () => (extent ? [extent.slice(0, 2), extent.slice(2)] : []));

@@ -208,6 +208,21 @@ class KeepOutInputTest {
   }
 
   @Test
+  void changeFormShowsMinutesAndSecondsAsTheyWereTyped() {
+    for (String where :
+        List.of(
+            "3 NM around 4605N 00720E",
+            "460501N 0072002E - 4620N 00750E - 4605N 00800E",
+            "2 NM each side of 460501N 0072002E - 4620N 00750E")) {
+      KeepOutArea area = parse(where, "", "").area();
+      String shown =
+          KeepOutForm.fieldsOf(viewOf(area, WORDING)).getOrDefault("where", List.of()).getFirst();
+      assertThat(shown).contains("46°05");
+      assertThat(parse(shown, "", "").area()).isEqualTo(area);
+    }
+  }
+
+  @Test
   void exactFormTypedBackMeansTheSame() {
     for (int i = 0; i < 300; i++) {
       KeepOutArea area = randomArea();

@@ -1,0 +1,107 @@
+package hotline.console.incident;
+
+import hotline.api.view.casefile.AssessmentWord;
+import hotline.api.view.casefile.CaseViews;
+import hotline.api.view.casefile.DisclosureCheck;
+import hotline.api.view.casefile.ExhibitSort;
+import hotline.api.view.casefile.ExhibitState;
+import hotline.api.view.casefile.MotionState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Sorts the contents of an incident into what is agreed, what is disputed, and a party's next
+ * steps.
+ */
+public record IncidentSummary(CaseViews.Incident incident, String party) {
+  /**
+   * A step, with the id of the element at which it is taken; that is empty for the summary itself.
+   */
+  public record Step(String textKey, String anchor) {}
+
+  /** Returns the findings and then the facts that have a state. */
+  public List<CaseViews.Motion> motions(MotionState state) {
+    return Stream.of(incident.findings(), incident.agreed(), incident.differing())
+        .flatMap(List::stream)
+        .filter(each -> each.state() == state)
+        .toList();
+  }
+
+  /** Returns the dissenting signatures of the findings that have not been withdrawn. */
+  public List<CaseViews.Signature> dissents() {
+    return incident.findings().stream()
+        .filter(each -> each.state() != MotionState.RETRACTED)
+        .flatMap(each -> each.signatures().stream())
+        .filter(each -> each.dissent() != null && !each.dissent().isEmpty())
+        .toList();
+  }
+
+  /** Returns the exhibits that a party disputes, or that do not match their commitment. */
+  public List<CaseViews.Exhibit> disputedExhibits() {
+    return incident.exhibits().stream()
+        .filter(each -> each.state() == ExhibitState.STANDS)
+        .filter(each ->
+            each.holds() == DisclosureCheck.FALSE
+                || each.views().stream().anyMatch(view -> view.word() == AssessmentWord.DISPUTES))
+        .toList();
+  }
+
+  public boolean hasDispute() {
+    return !motions(MotionState.VETOED).isEmpty()
+        || !dissents().isEmpty()
+        || !disputedExhibits().isEmpty();
+  }
+
+  /** Returns whether the party has yet to give its account, and can still do so. */
+  public boolean needsAccount() {
+    return !incident.closings().closed()
+        && incident.accounts().stream().anyMatch(each -> each.own() && each.words() == null);
+  }
+
+  /** Returns what the party has to do or, if there is nothing, how the incident can go on. */
+  public List<Step> nextSteps() {
+    if (incident.closings().closed()) {
+      return List.of(new Step("closing.closed", ""));
+    }
+    List<Step> steps = new ArrayList<>();
+    boolean hasClosed = incident.closings().by().contains(party);
+    if (!hasClosed && needsAccount()) {
+      steps.add(new Step("incident.next.account", ""));
+    }
+    if (!hasClosed && motions(MotionState.OPEN).stream().anyMatch(CaseViews.Motion::maySign)) {
+      steps.add(new Step("incident.next.sign", ""));
+    }
+    if (!hasClosed && incident.exhibits().stream().anyMatch(IncidentSummary::awaitsOurView)) {
+      steps.add(new Step("incident.next.assess", "ie"));
+    }
+    if (incident.dues().stream()
+        .anyMatch(each -> each.done() == null && each.party().equals(party))) {
+      steps.add(new Step("incident.next.task", "du"));
+    }
+    return steps.isEmpty()
+        ? List.of(hasClosed ? new Step("incident.next.await-closing", "") : continuation())
+        : steps;
+  }
+
+  private Step continuation() {
+    if (incident.closings().by().isEmpty()) {
+      if (!motions(MotionState.OPEN).isEmpty()) {
+        return new Step("incident.next.await-signature", "");
+      }
+      if (incident.findings().stream().noneMatch(each -> each.state() == MotionState.AGREED)) {
+        boolean lacksAccount = incident.accounts().stream().anyMatch(each -> each.words() == null);
+        return new Step(lacksAccount ? "incident.next.await-account" : "incident.next.propose", "");
+      }
+    }
+    return new Step("incident.next.close", "cl");
+  }
+
+  private static boolean awaitsOurView(CaseViews.Exhibit exhibit) {
+    return exhibit.mayAssess()
+        && exhibit.sort() != ExhibitSort.ACCOUNT
+        && exhibit.sort() != ExhibitSort.INCIDENT
+        && exhibit.views().stream()
+            .anyMatch(view -> view.own() && view.word() == AssessmentWord.NONE);
+  }
+}

@@ -1,0 +1,58 @@
+<%-- A text for all parties to sign, with signatures, dissent and vetoes. In a case, one signs from a seat. --%>
+@import hotline.console.page.Format
+@import hotline.console.page.AlarmShapes
+@import hotline.api.request.FileRequest
+@import hotline.api.view.casefile.CaseViews
+@import hotline.api.view.casefile.MotionSort
+@import hotline.api.view.casefile.MotionState
+@param hotline.console.page.PageContext page
+@param CaseViews.Motion motion
+@param boolean seats = false
+!{var item = motion.by().id();}
+!{boolean finding = motion.sort() == MotionSort.FINDING;}
+<article class="motion stack tight ${motion.state() == MotionState.VETOED ? "p2" : ""}" id="m-${item}">
+  @if(finding)<h3>${page.text(motion.state() == MotionState.AGREED ? "incident.joint-finding" : "motion.sort.finding")}</h3>@endif
+  <p class="strong">${Format.userText(motion.words())}</p>
+  <p class="row">
+    <b>${page.word("motion.state", motion.state())}</b>
+    <span>${page.text("motion.by", Format.party(motion.by().party()))}</span>
+    @if(motion.narrows() != null)<a href="#m-${motion.narrows()}">${page.text("motion.narrows")}</a>@endif
+  </p>
+  @for(var signature : motion.signatures())
+    <p>@template.incident.by(page, signature.by(), signature.seat())</p>
+    @if(signature.dissent() != null && !signature.dissent().isEmpty())
+      <p class="v warn">${page.text("motion.dissents", Format.userText(signature.dissent()))}</p>
+    @endif
+  @endfor
+  @for(String party : motion.needed())
+    @if(motion.signatures().stream().noneMatch(signature -> signature.by().party().equals(party)))
+      <p>${page.partyBadge(party, true)} ${page.text("terms.not-signed")}</p>
+    @endif
+  @endfor
+  @for(var veto : motion.vetoes())
+    <p>${AlarmShapes.renderLabelledShape("p2", page.text("motion.veto"))} @template.incident.by(page, veto.by(), veto.seat())</p>
+    <p>${page.text("motion.against", Format.userText(veto.scope()))}</p>
+    <blockquote>${Format.userText(veto.reason())}</blockquote>
+  @endfor
+  @if(motion.next() != null)<p>${page.text("group.next")}: ${page.time(motion.next())}</p>@endif
+  @if(motion.maySign())
+    !{var agree = page.form(FileRequest.Agree.class, item);}
+    @template.part.fold(agree, page.text("motion.sign"), body = @`
+      @if(finding)@template.part.area(agree, "dissent", page.text("motion.dissent"))@endif
+      @if(seats)@template.incident.seat(page, agree)@endif
+      <p class="note">${page.text("motion.sign.note")}</p>
+      <button class="btn big">${page.text("file.send")}</button>
+    `)
+  @endif
+  @if(motion.maySign() && !finding)
+    !{var refuse = page.form(FileRequest.Veto.class, item);}
+    @template.part.fold(refuse, page.text("motion.veto"), body = @`
+      @template.part.field(refuse, "scope", page.text("motion.scope"), required = true)
+      @template.part.area(refuse, "reason", page.text("file.reason"))
+      @if(seats)@template.incident.seat(page, refuse)@endif
+      <p class="note">${page.text("motion.veto.note")}</p>
+      <button class="btn big">${page.text("motion.veto")}</button>
+    `)
+  @endif
+  @if(motion.by().own() && motion.state() == MotionState.OPEN)@template.incident.retract(page, item)@endif
+</article>
