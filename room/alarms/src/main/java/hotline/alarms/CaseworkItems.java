@@ -35,7 +35,7 @@ final class CaseworkItems {
     // An accepted offer changes what may fly, whereas the other items can wait for office hours.
     return isOffer
         ? waiting.withRank(Rank.STANDING)
-        : waiting.inSection(isOutcome ? TodoSection.INFORMATION : TodoSection.LATER);
+        : waiting.inSection(isOutcome ? TodoSection.INFORMATION : TodoSection.AWAITING_ANSWER);
   }
 
   private static Sentence titleOf(WaitingItem item) {
