@@ -138,7 +138,7 @@ public final class DangerRecorder implements Closeable {
       for (Dangers each : net.dangers().all()) {
         List<Danger> changed = each.unsaved();
         if (!changed.isEmpty()) {
-          opened.save(changed, nowUs, feeds::toNodeTime);
+          opened.save(changed, each::awaitsSound, nowUs, feeds::toNodeTime);
           each.onSaved(changed);
         }
       }

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -124,14 +125,22 @@ final class DangerStore implements Closeable {
 
   /**
    * Stores dangers in one transaction, given the time on the node's clock and a function that
-   * converts times of the traffic to that clock.
+   * converts times of the traffic to that clock. A danger whose sound is still owed is restored
+   * after a restart, even if it has ended.
    */
-  void save(List<Danger> dangers, long nowUs, LongFunction<Instant> toNodeTime) throws IOException {
+  void save(
+      List<Danger> dangers,
+      Predicate<Danger> awaitsSound,
+      long nowUs,
+      LongFunction<Instant> toNodeTime)
+      throws IOException {
     database.inTransaction(() -> {
       for (Danger each : dangers) {
         boolean isSettled =
-            each.hasEnded()
-                || (!each.isOpen() && each.has(DangerEvent.Type.ACKNOWLEDGED, each.revision()));
+            !awaitsSound.test(each)
+                && ((each.hasEnded() && !each.soundsAfterItsEnd())
+                    || (!each.isOpen()
+                        && each.has(DangerEvent.Type.ACKNOWLEDGED, each.revision())));
         boolean isEncounter = !each.kind().concernsOneAircraft();
         database.executeUpdate(
             "REPLACE INTO %s VALUES (?, ?, ?, ?, ?, ?)"

@@ -39,7 +39,7 @@ class StoredDangersTest {
     SafetyNet net = new SafetyNet(() -> {});
     try (var store = new DangerStore(file, NodeDatabase.Opener.FILE_OPENER)) {
       store.restore(net, STORED_US);
-      store.save(net.dangers().stream().toList(), STORED_US, Micros::toInstant);
+      store.save(net.dangers().stream().toList(), _ -> false, STORED_US, Micros::toInstant);
       var log =
           new EncounterService(
               () -> Instant.parse("2027-01-01T00:00:00Z"),
@@ -85,7 +85,7 @@ class StoredDangersTest {
       store.save(
           List.of(
               new Danger(DangerKind.EMERGENCY, "", 7, 1, null, facts, null, List.of(raised), null)),
-          STORED_US,
+          _ -> false, STORED_US,
           Micros::toInstant);
       store.restore(net, STORED_US);
     }

@@ -178,6 +178,7 @@ final class DangerLife {
     } else if (isNew && known == null && (waiting.size() < WAITING_MAX || ration.isEmpty())) {
       String name = aspect.subject().isEmpty() ? "" : nameOf(aspect.subject());
       waiting.put(aspect, new Waiting(ration, nowUs, name, detail));
+      hasChanged = true;
     }
   }
 

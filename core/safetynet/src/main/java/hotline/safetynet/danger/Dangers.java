@@ -231,6 +231,12 @@ public final class Dangers {
     return List.copyOf(unsaved.values());
   }
 
+  /** Returns whether a sound of a danger is waiting for its ration. */
+  public synchronized boolean awaitsSound(Danger danger) {
+    DangerLife life = lives.get(danger.number());
+    return life != null && life.awaitsSound();
+  }
+
   /** Notes that these dangers have been stored, unless they have changed again. */
   public synchronized void onSaved(List<Danger> saved) {
     saved.forEach(each -> unsaved.remove(each.number(), each));

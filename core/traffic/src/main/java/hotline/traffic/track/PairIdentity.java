@@ -67,7 +67,8 @@ final class PairIdentity {
   /** For how long the positions of a new pair have matched. */
   private long matchedUs;
 
-  private long firstUs;
+  private double lastDistanceM;
+private long firstUs;
   private long lastUs;
 
   /** The last time at which a comparison supported the present state. */
@@ -97,7 +98,8 @@ final class PairIdentity {
           case SAME -> judgeKnownPair(nowUs, one, other, datumMarginFt);
           case DISTINCT -> judgeDistinctPair(nowUs, one, other, datumMarginFt, sharesAddress);
         };
-    lastUs = nowUs;
+    lastDistanceM = next == State.SETTLING ? one.distanceM(other) : 0;
+lastUs = nowUs;
     if (next != state) {
       supportedUs = nowUs;
     }
@@ -171,7 +173,12 @@ final class PairIdentity {
     return State.DISTINCT;
   }
 
-  /** Decides that the tracks are two aircraft, unless they have ever been one. */
+  /** Restarts an undecided comparison if one track has leapt onto the other. No aircraft closes in so fast, so the earlier positions were outliers. */
+void restartAfterOutliers(long nowUs, Kinematics one, Kinematics other) {
+double distanceM = one.distanceM(other);
+if (nowUs - lastUs <= TIMING_ERROR_S * 1e6 && distanceM <= DISTANCE_MAX_M && lastDistanceM - distanceM > toleranceM(one, other)) { restart(); } }
+
+/** Decides that the tracks are two aircraft, unless they have ever been one. */
   void refuteIfNew() {
     state = wasSame ? state : State.DISTINCT;
   }

@@ -3,6 +3,7 @@ package hotline.simulator.sky;
 import static hotline.simulator.sky.SceneArea.circle;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.EncounterViews.EncounterKind;
 import hotline.testkit.GateTest;
 import org.junit.jupiter.api.AutoClose;
@@ -67,5 +68,19 @@ class AreaScenesTest {
     scene.restartNorth();
     scene.playUntil(470);
     scene.mustList("has crossed River");
+  }
+
+  @Test
+  void soundThatWaitsForItsRationSurvivesARestart() {
+    scene.aircraft("FIRST", -1.5, 0).flies(90, 480, 15_000);
+    scene.aircraft("SECOND", 0, -2.5).flies(0, 480, 3_000).vanishes().at(12).seenBy(SceneFeed.ADSB);
+    scene.north.closes(circle(1));
+    scene.playUntil(55);
+    scene.mustNotHaveSounded(12, 55, "");
+    assertThat(scene.north.api().proximity().proximityWarnings(true))
+        .allMatch(each -> each.state() == AlertState.PAST);
+    scene.restartNorth();
+    scene.playUntil(90);
+    scene.mustHaveSounded(55, 90, "SECOND");
   }
 }

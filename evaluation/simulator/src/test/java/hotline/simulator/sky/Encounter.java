@@ -222,6 +222,7 @@ final class Encounter {
     return looksLikeTaxiing(ours)
         || looksLikeTaxiing(other)
         || (other.isOnlyBroadcast() && isNeverLocated(other))
+        || isNeverReported(other)
         || (ours.isOnlyBroadcast() && ours.jammedS > ALWAYS && isNeverLocated(ours));
   }
 
@@ -250,6 +251,15 @@ final class Encounter {
     return aircraft.jammedS <= ALWAYS
         || aircraft.spoofs.stream()
             .anyMatch(each -> each.fromS() <= ALWAYS && each.kind() != SkyFault.FALSE_VELOCITY);
+  }
+
+  /**
+   * Returns whether only South sees an aircraft, and omits it because it has never had integrity.
+   */
+  private static boolean isNeverReported(SkyAircraft aircraft) {
+    return aircraft.reportsIntegrity
+        && aircraft.integrityLostS <= ALWAYS
+        && aircraft.sources.stream().allMatch(each -> each.feed().equals(SkyFeed.SOUTH));
   }
 
   /** The height is no evidence, because aircraft on the ground do send false heights. */

@@ -19,6 +19,7 @@ final class EncounterCheck {
   enum Property {
     WARNED("no warning"),
     ALERTED("no alert despite good sources"),
+    SOUNDED("a silent alert"),
     NO_SILENT_END("an alert ended in silence"),
     DOUBTED("no doubt about our falsified aircraft"),
     NO_FALSE_DOUBT("doubt in clean input"),
@@ -37,6 +38,7 @@ final class EncounterCheck {
     /** The number of open alerts between the two aircraft. */
     int alerts;
 
+    boolean hasSoundingAlert;
     boolean hasSelfAlertOfOurs;
     boolean hasSelfAlertOfOther;
 
@@ -74,6 +76,10 @@ final class EncounterCheck {
     }
     if (second == encounter.collisionS - WARNING_TIME_S) {
       require(Property.WARNED, second, isWarned || encounter.isExempt());
+      require(
+          Property.SOUNDED,
+          second,
+          shown.alerts == 0 || shown.hasSoundingAlert || shown.namesOurs || encounter.isExempt());
       require(Property.ONE_ALERT, second, shown.alerts <= 1 || !encounter.isClean());
     }
     wasAlerted |= shown.alerts > 0 && second >= Encounter.STEADY_S - 1;

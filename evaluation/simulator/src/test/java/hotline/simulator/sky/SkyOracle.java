@@ -58,6 +58,11 @@ final class SkyOracle {
     return Simulator.withLoggingDisabled(() -> new SkyOracle(seed, filter).play());
   }
 
+  /** Returns North's settings. Every third sky makes every alert sound. */
+  static Map<String, Object> settingsOf(long seed) {
+    return Math.floorMod(seed, 3) == 1 ? Map.of("alerts", Map.of("sound", "all")) : Map.of();
+  }
+
   private Result play() {
     List<SkyFeed> feeds = new ArrayList<>(SkyFeed.BROADCASTS);
     feeds.addAll(List.of(SkyFeed.RADAR, SkyFeed.SOUTH, lateFeed, wrongClockFeed));
@@ -77,7 +82,7 @@ final class SkyOracle {
       }
     }
     List<EncounterCheck> checks = encounters.stream().map(EncounterCheck::new).toList();
-    try (var sky = new SimulatedSky(seed, feeds, aircraft, Map.of())) {
+    try (var sky = new SimulatedSky(seed, feeds, aircraft, settingsOf(seed))) {
       sky.begin(flights);
       for (int second = 1; second <= DURATION_S; second++) {
         sky.playUntil(second);
@@ -153,6 +158,7 @@ final class SkyOracle {
       shown.namesOurs |= sounds && one != other;
     } else if (one != other) {
       shown.alerts++;
+      shown.hasSoundingAlert |= sounds;
     } else if (isOurs(one)) {
       shown.hasSelfAlertOfOurs = true;
     } else {

@@ -58,7 +58,10 @@ class SkyOracleTest {
     "7027, JAMMING, DROPOUT",
     "7113, SPOOFED_DRIFT, MULTILATERATION_JUMPS",
     "7117, JAMMING, DROPOUT",
-    "7121, SHARED_ADDRESS, JAMMING"
+    "7121, SHARED_ADDRESS, JAMMING",
+    "8000, CLOSING_IN, DROPOUT",
+    "8024, CLOSING_IN, DROPOUT",
+    "8069, STUCK_GROUND_FLAG, JAMMING", "8091, STUCK_GROUND_FLAG, JAMMING", "8086, SPOOFED_CIRCLE, MULTILATERATION_JUMPS"
   })
   void rareEncounterIsWarnedOf(long seed, SkyFault first, SkyFault second) {
     SkyOracle.Result result = SkyOracle.run(seed, List.of(first, second)::equals);

@@ -16,7 +16,6 @@ import hotline.simulator.sky.SortieCheck.View;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -60,7 +59,8 @@ final class SortieOracle {
         sorties.stream().map(each -> new SortieCheck(each, disturbance, disturbedS)).toList();
     List<SkyAircraft> aircraft =
         sorties.stream().flatMap(each -> each.aircraft().stream()).toList();
-    try (var sky = new SimulatedSky(seed, SkyFeed.BROADCASTS, aircraft, Map.of())) {
+    try (var sky =
+        new SimulatedSky(seed, SkyFeed.BROADCASTS, aircraft, SkyOracle.settingsOf(seed))) {
       sky.begin(sorties.stream().map(Sortie::flight).toList());
       sky.submit("north", new ProximityRequest.Switch("transit", null, false, "duty", ""));
       for (Sortie each : sorties) {

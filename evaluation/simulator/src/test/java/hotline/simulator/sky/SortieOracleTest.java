@@ -3,6 +3,7 @@ package hotline.simulator.sky;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,5 +25,12 @@ class SortieOracleTest {
     }
     System.out.printf("%d sorties, %d violations%n", sorties, violations.size());
     assertThat(violations.stream().limit(3)).as("the first violations").isEmpty();
+  }
+
+  /** In this sky, two of our aircraft vanish shortly before a restart, while many are doubtful. */
+  @Test
+  @LongTest
+  void lossBeforeARestartDoesNotWaitForOtherAircraft() {
+    assertThat(SortieOracle.run(9104, _ -> true).violations()).isEmpty();
   }
 }
