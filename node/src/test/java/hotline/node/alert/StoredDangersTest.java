@@ -85,7 +85,8 @@ class StoredDangersTest {
       store.save(
           List.of(
               new Danger(DangerKind.EMERGENCY, "", 7, 1, null, facts, null, List.of(raised), null)),
-          _ -> false, STORED_US,
+          _ -> false,
+          STORED_US,
           Micros::toInstant);
       store.restore(net, STORED_US);
     }

@@ -33,6 +33,15 @@ public final class UnreliableTracks {
   /** The same period for jamming, which comes and goes during a flight. A landing ends it. */
   private static final long JAMMING_REMEMBERED_US = 900_000_000;
 
+  /** How long a new track may be heard before its first position, as it enters coverage. */
+  private static final long FIRST_POSITION_US = 30_000_000;
+
+  /**
+   * How long heights must go on arriving without a position. An aircraft that sends one last reply
+   * as it leaves coverage sounds only as lost.
+   */
+  private static final long UNLOCATED_CONFIRMATION_US = 2_000_000;
+
   /** With more affected aircraft than this, further ones count as new at most once a minute. */
   private static final int SINGLY_REPORTED_MAX = 4;
 
@@ -97,10 +106,11 @@ public final class UnreliableTracks {
         }
       } else if ((isHeardWithoutPosition(track, nowUs) && mayBeFlying(track, picture))
           || hasFallenSilentUnlocated(track)) {
-        // A new track may need several messages for its first position.
+
         long sinceUs = unlocatedSinceUsById.getOrDefault(id, nowUs);
         unlocated.put(id, sinceUs);
-        if ((track.place() != null || nowUs - sinceUs > Tracks.HELD_US)
+        if (track.lastUs() - sinceUs
+                >= (track.place() == null ? FIRST_POSITION_US : UNLOCATED_CONFIRMATION_US)
             && mayBeOwn(track, picture)) {
           affected.put(id, new Affected(id, nameOf(track), true, Shortfall.NO_POSITION, null));
         }

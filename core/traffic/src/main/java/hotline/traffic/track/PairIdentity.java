@@ -16,6 +16,10 @@ final class PairIdentity {
 
   private static final double HEIGHT_DIFFERENCE_MAX_FT = 300;
   private static final double HEIGHT_LAG_S = 5;
+
+  /** The usual age of a position that is compared. */
+  private static final double EXTRAPOLATION_S = 5;
+
   private static final double RELATIVE_SPEED_MAX_MPS = 15;
 
   /** The relative speed that is accepted as a share of the speed. It allows for 20° of track. */
@@ -68,7 +72,7 @@ final class PairIdentity {
   private long matchedUs;
 
   private double lastDistanceM;
-private long firstUs;
+  private long firstUs;
   private long lastUs;
 
   /** The last time at which a comparison supported the present state. */
@@ -99,7 +103,7 @@ private long firstUs;
           case DISTINCT -> judgeDistinctPair(nowUs, one, other, datumMarginFt, sharesAddress);
         };
     lastDistanceM = next == State.SETTLING ? one.distanceM(other) : 0;
-lastUs = nowUs;
+    lastUs = nowUs;
     if (next != state) {
       supportedUs = nowUs;
     }
@@ -116,7 +120,7 @@ lastUs = nowUs;
     }
     boolean hasKeptTogether = updateKeptTogether(nowUs, one, other);
     boolean matches = positionsMatch(one, other, datumMarginFt, 1);
-    if (!matches && !isWithoutVelocity) {
+    if (!matches && !isWithoutVelocity && !mayHaveFalseVelocity(one, other, datumMarginFt)) {
       return State.DISTINCT;
     }
     // An outlier can match by chance, so the positions must have matched for most of the time.
@@ -154,6 +158,13 @@ lastUs = nowUs;
     return distanceM < limitM;
   }
 
+  /** Returns whether an extrapolation with a false velocity can explain the distance. */
+  private static boolean mayHaveFalseVelocity(Kinematics one, Kinematics other, long marginFt) {
+    return velocitiesDiffer(one, other, KNOWN_PAIR_FACTOR)
+        && positionsMatch(
+            one.widenedBy(one.relativeSpeedMps(other) * EXTRAPOLATION_S), other, marginFt, 1);
+  }
+
   private State judgeKnownPair(long nowUs, Kinematics one, Kinematics other, long datumMarginFt) {
     if (!positionsMatch(one, other, datumMarginFt, KNOWN_PAIR_FACTOR)) {
       return nowUs - supportedUs > mismatchToleratedUs ? State.DISTINCT : State.SAME;
@@ -173,12 +184,20 @@ lastUs = nowUs;
     return State.DISTINCT;
   }
 
-  /** Restarts an undecided comparison if one track has leapt onto the other. No aircraft closes in so fast, so the earlier positions were outliers. */
-void restartAfterOutliers(long nowUs, Kinematics one, Kinematics other) {
-double distanceM = one.distanceM(other);
-if (nowUs - lastUs <= TIMING_ERROR_S * 1e6 && distanceM <= DISTANCE_MAX_M && lastDistanceM - distanceM > toleranceM(one, other)) { restart(); } }
+  /**
+   * Restarts an undecided comparison if one track has leapt onto the other. No aircraft closes in
+   * so fast, so the earlier positions were outliers.
+   */
+  void restartAfterOutliers(long nowUs, Kinematics one, Kinematics other) {
+    double distanceM = one.distanceM(other);
+    if (nowUs - lastUs <= TIMING_ERROR_S * 1e6
+        && distanceM <= DISTANCE_MAX_M
+        && lastDistanceM - distanceM > toleranceM(one, other)) {
+      restart();
+    }
+  }
 
-/** Decides that the tracks are two aircraft, unless they have ever been one. */
+  /** Decides that the tracks are two aircraft, unless they have ever been one. */
   void refuteIfNew() {
     state = wasSame ? state : State.DISTINCT;
   }

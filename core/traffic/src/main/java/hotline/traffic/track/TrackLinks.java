@@ -171,7 +171,9 @@ final class TrackLinks {
     }
 
     PairIdentity identity = identityWith(other, nowUs);
-if (identity != null && isIdentified && !reportVelocities) { identity.restartAfterOutliers(nowUs, own, theirs); }
+    if (identity != null && isIdentified && !reportVelocities) {
+      identity.restartAfterOutliers(nowUs, own, theirs);
+    }
     if (identity != null
         && !isIdentified
         && reportVelocities

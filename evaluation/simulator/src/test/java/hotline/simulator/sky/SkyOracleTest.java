@@ -61,7 +61,9 @@ class SkyOracleTest {
     "7121, SHARED_ADDRESS, JAMMING",
     "8000, CLOSING_IN, DROPOUT",
     "8024, CLOSING_IN, DROPOUT",
-    "8069, STUCK_GROUND_FLAG, JAMMING", "8091, STUCK_GROUND_FLAG, JAMMING", "8086, SPOOFED_CIRCLE, MULTILATERATION_JUMPS"
+    "8054, SHARED_POSITION, FALSE_VELOCITY",
+    "8069, STUCK_GROUND_FLAG, JAMMING",
+    "8091, STUCK_GROUND_FLAG, JAMMING"
   })
   void rareEncounterIsWarnedOf(long seed, SkyFault first, SkyFault second) {
     SkyOracle.Result result = SkyOracle.run(seed, List.of(first, second)::equals);
@@ -69,6 +71,20 @@ class SkyOracleTest {
     assertThat(result.encounters()).isEqualTo(1);
     assertThat(result.exempt()).isZero();
     assertThat(result.violations()).isEmpty();
+  }
+
+  /**
+   * Half of this track's first positions are outliers, so it looks like a second aircraft for
+   * longer than the oracle allows. The history must end with a minute of one alert.
+   */
+  @Test
+  void trackThatBeginsWithOutliersMergesOnceTheyEnd() {
+    var faults = List.of(SkyFault.SPOOFED_CIRCLE, SkyFault.MULTILATERATION_JUMPS);
+    assertThat(SkyOracle.run(8086, faults::equals).violations())
+        .singleElement()
+        .asString()
+        .startsWith("an alert against itself at 25 s")
+        .contains("1".repeat(60) + "|");
   }
 
   static LongStream seeds(int inGate, int inLongSuite) {

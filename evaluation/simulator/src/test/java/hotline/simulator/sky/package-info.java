@@ -13,6 +13,7 @@
  *   <li>From 40 s before the collision, the list has an alert, or a sounding item that names our
  *       aircraft. A lost contact counts as such an item.
  *   <li>If each aircraft has a timely and truthful source, it is an alert.
+ *   <li>An alert has sounded by then, also with the default settings.
  *   <li>After the first minute, the encounter is never without both for more than 2 s.
  *   <li>If the only source of our aircraft jumps or loses its integrity, the aircraft is named
  *       within 15 s.
@@ -21,7 +22,7 @@
  * </ul>
  *
  * <p>An encounter is exempt from the first and third requirement only if its fault cannot be
- * detected: no source has ever shown an aircraft at its true place, or the ground flag is stuck
+ * detected: no source has ever shown an aircraft at its true place, South never reports it, or the ground flag is stuck
  * below 50 kt. Our own aircraft is not exempt if it merely has no position.
  *
  * <p>{@code SortieOracleTest} adds encounters of two to eight aircraft, with turns, repeated
@@ -31,5 +32,7 @@
  * seed has 49 sorties. {@code BoundaryOracleTest} does the same for 24 aircraft at agreed lines and
  * at our own keep-outs. {@code DangerFloodTest} has fifty spoofed aircraft, and a party that
  * toggles its positions.
+ *
+ * <p>{@code StripOracleTest} adds take-offs, landings, and an officer who changes the flights at any moment. One seed has 10 aircraft. The tests named {@code …ScenesTest} each play a scripted {@code Scene}.
  */
 package hotline.simulator.sky;
