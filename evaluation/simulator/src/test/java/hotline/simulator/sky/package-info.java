@@ -22,8 +22,8 @@
  * </ul>
  *
  * <p>An encounter is exempt from the first and third requirement only if its fault cannot be
- * detected: no source has ever shown an aircraft at its true place, South never reports it, or the ground flag is stuck
- * below 50 kt. Our own aircraft is not exempt if it merely has no position.
+ * detected: no source has ever shown an aircraft at its true place, South never reports it, or the
+ * ground flag is stuck below 50 kt. Our own aircraft is not exempt if it merely has no position.
  *
  * <p>{@code SortieOracleTest} adds encounters of two to eight aircraft, with turns, repeated
  * passes, keep-outs, pilots who follow the advice, and separated traffic that must stay silent. The
@@ -33,6 +33,8 @@
  * at our own keep-outs. {@code DangerFloodTest} has fifty spoofed aircraft, and a party that
  * toggles its positions.
  *
- * <p>{@code StripOracleTest} adds take-offs, landings, and an officer who changes the flights at any moment. One seed has 10 aircraft. The tests named {@code …ScenesTest} each play a scripted {@code Scene}.
+ * <p>{@code StripOracleTest} adds take-offs, landings, and an officer who changes the flights at
+ * any moment. One seed has 10 aircraft. The tests named {@code …ScenesTest} each play a scripted
+ * {@code Scene}.
  */
 package hotline.simulator.sky;
