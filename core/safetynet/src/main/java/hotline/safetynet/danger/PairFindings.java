@@ -5,6 +5,7 @@ import hotline.traffic.track.Track;
 import hotline.traffic.watch.Course;
 import hotline.traffic.watch.Course.Stage;
 import hotline.traffic.watch.Course.Threat;
+import hotline.traffic.watch.Formations;
 import hotline.traffic.watch.LiveWatch;
 import hotline.traffic.watch.Situation;
 import java.util.Collections;
@@ -37,6 +38,9 @@ public final class PairFindings implements Check {
   /** The facts of the dangers that have not ended, by the numbers of their situations. */
   private final Map<Long, DangerFacts> earlier = new HashMap<>();
 
+  /** The open alerts between each two formations, which are one encounter and share a card. */
+  private final Map<Set<String>, List<Situation>> byFormations;
+
   private final CheckedTraffic traffic;
   private final Sightings sightings;
   private final Set<Long> trusted;
@@ -68,6 +72,10 @@ public final class PairFindings implements Check {
     all.forEach(each -> situations.put(each.number(), each));
     List<Danger> open = known.stream().filter(each -> !each.hasEnded()).toList();
     open.forEach(each -> earlier.put(each.situation().number(), each.facts()));
+    byFormations =
+        all.stream()
+            .filter(each -> each.state() != Situation.State.PAST && !isMistaken.test(each))
+            .collect(Collectors.groupingBy(this::formationsOf));
     traffic.index(
         Stream.concat(
             all.stream()
@@ -140,9 +148,29 @@ public final class PairFindings implements Check {
     return traffic.tracksOf(ids).stream().filter(each -> !traffic.isOwn(each.id()));
   }
 
+  private Set<String> formationsOf(Situation pair) {
+    Formations formations = traffic.scene.formations();
+    return Set.copyOf(
+        List.of(
+            formations.groupOf(pair.first()).getFirst(),
+            formations.groupOf(pair.second()).getFirst()));
+  }
+
+  /** Returns the other alerts of a pair's encounter. */
+  private Stream<Situation> siblingsOf(Situation pair) {
+    return byFormations.getOrDefault(formationsOf(pair), List.of()).stream()
+        .filter(each -> each.number() != pair.number());
+  }
+
+  /** Returns an alert's facts at the previous update, if it was open and had sounded. */
+  private Optional<DangerFacts> findSounded(Situation pair) {
+    return Optional.ofNullable(earlier.get(pair.number()))
+        .filter(each -> !each.isQuiet() && each.lostContact() == null);
+  }
+
   private Finding judge(Situation pair) {
     Course course = courses.get(pair.number());
-    DangerFacts last = earlier.get(pair.number());
+
     if (course == null) {
       return Finding.unchanged(factsOf(pair));
     }
@@ -168,12 +196,19 @@ public final class PairFindings implements Check {
     found.withIf(
         row.soundsForPredictedLoss(), new Aspect(DangerEvent.Type.RAISED, "", 0), lossRation);
     if (pair.state() == Situation.State.CURRENT) {
-      boolean hasSounded = last != null && !last.isQuiet() && last.lostContact() == null;
-      found.withIf(
-          row.soundsForLoss(hasSounded), new Aspect(DangerEvent.Type.INFRINGED, "", 0), lossRation);
+      var loss = new Aspect(DangerEvent.Type.INFRINGED, "", 0);
+      if (!context.soundsAll()
+          && siblingsOf(pair)
+              .flatMap(each -> findSounded(each).stream())
+              .anyMatch(each -> each.state() == Situation.State.CURRENT)) {
+        found.withCovered(loss);
+      } else {
+        found.withIf(row.soundsForLoss(findSounded(pair).isPresent()), loss, lossRation);
+      }
     }
     // Ghosts elsewhere must not use up the sound for a threat to our aircraft.
     judgeCourse(
+        pair,
         course,
         row,
         !own.isEmpty(),
@@ -193,8 +228,13 @@ public final class PairFindings implements Check {
             traffic.tracksOf(ids));
   }
 
-  private static void judgeCourse(
-      Course course, SoundTable row, boolean involvesOwn, String ration, Finding found) {
+  private void judgeCourse(
+      Situation pair,
+      Course course,
+      SoundTable row,
+      boolean involvesOwn,
+      String ration,
+      Finding found) {
     List<Threat> threats = List.of(Threat.values());
     for (Threat threat : threats) {
       if (!row.soundsFor(threat, involvesOwn) || !course.has(threat, Stage.NEAR)) {
@@ -206,8 +246,13 @@ public final class PairFindings implements Check {
               isPass ? DangerEvent.Type.RAISED : DangerEvent.Type.COLLISION_COURSE,
               "",
               1 + threats.indexOf(threat));
+      // A threat to one aircraft of a formation announces those that are foreseen for the others.
       boolean soundsEarly =
-          row == SoundTable.EVERY_ALERT && threat.compareTo(Threat.IMMINENT_COLLISION) < 0;
+          threat.compareTo(Threat.IMMINENT_COLLISION) < 0
+              && (row == SoundTable.EVERY_ALERT
+                  || siblingsOf(pair)
+                      .flatMap(each -> Stream.ofNullable(courses.get(each.number())))
+                      .anyMatch(each -> each.has(threat, Stage.PRESENT)));
       if (course.has(threat, soundsEarly ? Stage.FORESEEN : Stage.PRESENT)) {
         found.with(aspect, ration);
       } else if (course.has(threat, isPass ? Stage.FORESEEN : Stage.UNCONFIRMED)) {
