@@ -23,7 +23,7 @@
           <label class="stack tight">
             <span class="soft xs">${page.word("terms.column", column)}</span>
             @if(column.equals("positions"))
-              <textarea name="${type.fieldName(column)}" dir="ltr" rows="4" maxlength="4000">${row.get(column)}</textarea>
+              <textarea name="${type.fieldName(column)}" dir="ltr" rows="4" maxlength="100000">${row.get(column)}</textarea>
             @elseif(column.equals("sort"))
               <select name="${type.fieldName(column)}">
                 <option value="line">${page.text("terms.row.line")}</option>

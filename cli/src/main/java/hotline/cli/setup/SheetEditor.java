@@ -5,11 +5,13 @@ import hotline.line.sheet.SheetResult;
 import hotline.line.terms.SheetClause;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
+import hotline.node.service.terms.DraftedLines;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -116,8 +118,11 @@ public final class SheetEditor {
    *
    * @throws IllegalArgumentException if clauses are invalid; the message has one line for each
    */
-  public Terms buildTerms(Instant now) {
-    return switch (sheet.buildTerms(editedValues, Micros.fromInstant(now))) {
+  public Terms buildTerms(Instant now) { return buildTerms(now, new DraftedLines(_ -> Optional.empty())); }
+
+/** Works like {@link #buildTerms(Instant)}, and lets {@code lines} prepare the agreed lines. */
+public Terms buildTerms(Instant now, DraftedLines lines) {
+    return switch (lines.buildTerms(sheet, editedValues, Micros.fromInstant(now))) {
       case SheetResult.Valid(Terms terms) -> terms;
       case SheetResult.Invalid(List<SheetResult.FieldError> problems) ->
           throw new IllegalArgumentException(

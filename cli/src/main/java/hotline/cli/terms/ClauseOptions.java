@@ -1,8 +1,15 @@
 package hotline.cli.terms;
 
+import hotline.api.query.ImportApi;
+import hotline.cli.command.NodeOptions;
 import hotline.cli.setup.GuestFiles;
 import hotline.cli.setup.SheetEditor;
+import hotline.line.terms.Terms;
+import hotline.node.service.terms.DraftedLines;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options that set clauses of the terms. */
@@ -45,10 +52,18 @@ final class ClauseOptions {
       names = "--add",
       paramLabel = "CLAUSE=VALUE",
       description =
-          "Adds a value to a list, replacing any value with the same name. May be repeated.")
+          "Adds a value to a list, replacing any value with the same name. An agreed line may name a GeoJSON or KML file in place of its positions. May be repeated.")
   private List<String> valuesToAdd = List.of();
 
-  SheetEditor applyTo(SheetEditor edit) {
+  /** Builds the terms, reads the files that their lines name, and prints what to check. */
+static Terms buildTerms(SheetEditor edit, NodeOptions node) {
+var lines = new DraftedLines(positions -> Optional.of(positions).filter(each -> each.matches("(?i).*\\.(geojson|json|kml|kmz)")).map(name -> node.readFile(Path.of(name), ImportApi.IMPORT_BYTES_MAX)));
+Terms terms = edit.buildTerms(Instant.now(), lines);
+node.printUnlessJson(output -> lines.notes().forEach(each -> output.printLine(each.toString())));
+return terms;
+}
+
+SheetEditor applyTo(SheetEditor edit) {
     return edit.add("zones", zones)
         .add("points", points)
         .add("observers", GuestFiles.observerClauseValues(observers))

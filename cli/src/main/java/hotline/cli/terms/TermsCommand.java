@@ -346,7 +346,7 @@ public final class TermsCommand {
 
   private static Terms buildTerms(NodeOptions node, Supplier<SheetEditor> edit) {
     try {
-      return edit.get().buildTerms(Instant.now());
+      return ClauseOptions.buildTerms(edit.get(), node);
     } catch (IllegalArgumentException e) {
       throw node.usageError(String.valueOf(e.getMessage()));
     }

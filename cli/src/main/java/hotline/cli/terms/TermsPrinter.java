@@ -13,6 +13,7 @@ import hotline.line.terms.TermsText;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** Prints terms in human-readable form, clause by clause. */
 final class TermsPrinter {
@@ -52,7 +53,7 @@ final class TermsPrinter {
     }
     if (result.hash() != null) {
       output.printLine("terms " + result.hash() + ", not proposed", Tone.HEADING);
-      printChanges(output, result.changes());
+      printChanges(output, result.changes()); Optional.ofNullable(result.notes()).orElse(List.of()).forEach(each -> output.printLine(each.toString()));
     }
   }
 

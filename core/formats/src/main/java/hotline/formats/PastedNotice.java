@@ -19,6 +19,7 @@ import java.util.function.ToLongFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A public notice, or a part of one, that a user has pasted in order to describe a single area. It
@@ -34,11 +35,23 @@ public final class PastedNotice {
               + "|(?:MON|TUE|WED|THU|FRI|SAT|SUN)[-, ]+(?:MON|TUE|WED|THU|FRI|SAT|SUN|\\d{4}))\\b"
               + "|\\b\\d{4}-\\d{4}\\b.{1,20}\\b\\d{4}-\\d{4}\\b");
 
-  /** Matches an exclusion of airspace, but not one of aircraft, as in {@code EXC HEMS FLT}. */
+  private static final int SCHEDULE_CHARS_MAX = 200;
+
+/** Matches a schedule together with the times and dates around it. */
+private static final Pattern SCHEDULE_PHRASE_PATTERN = Pattern.compile(
+"(?:\\b\\d{4}Z?(?: TO |-)\\d{4}Z?(?: UTC)?,? (?:AND )?){0,6}(?:" + SCHEDULE_PATTERN.pattern() + ").*?(?=[.§^]| IN AREA| WI\\b| \\d{10}-|$)");
+
+/** Matches a natural boundary that closes a list of corners. */
+private static final Pattern SHORE_PATTERN = Pattern.compile(
+"\\bSHORELINE|\\b(?:TO|BY|AND|BTN|BETWEEN|FM|FROM) (?:THE )?(?:SHORE|RIVER|MAINLAND)\\b");
+
+/** Matches an exclusion of airspace, but not one of aircraft, as in {@code EXC HEMS FLT}. */
   private static final Pattern EXCLUSION_PATTERN =
       Pattern.compile(
           "\\b(?:EXC|EXCEPT|EXCL|EXCLUD\\w+|OUTSIDE|MINUS|NOT INCL\\w*)\\b"
-              + "(?![^.§]{0,40}\\b(?:ACFT|AIRCRAFT|FLTS?|FLIGHTS?|TFC|TRAFFIC|AUTH\\w*|HEMS|SAR)\\b)");
+              + "(?![^.§]{0,40}\\b(?:ACFT|AIRCRAFT|FLTS?|FLIGHTS?|TFC|TRAFFIC|AUTH\\w*|HEMS|SAR"
++ "|OPS|VESSELS?|ATC|PPR)\\b| (?:AS (?:SPECIFIED|DESCRIBED|LISTED)|\\^"
++ "|(?:SAT(?:URDAY)?|SUN(?:DAY)?|HOL(?:IDAY)?)S?\\b))");
 
   /** Matches a position that was not recognised, and would otherwise be omitted. */
   private static final Pattern STRAY_POSITION_PATTERN =
@@ -66,7 +79,9 @@ public final class PastedNotice {
             .map(line -> CyrillicNotams.toIcao(line.replaceAll("\\h+", " ").strip()))
             .collect(Collectors.joining("\n"));
     Map<String, String> found = NotamFields.split(text);
-    fields = found.containsKey("E") ? found : Map.of();
+    // The FAA letters its paragraphs, and a navigational warning its corners, like fields.
+boolean hasOtherLetters = !found.containsKey("Q") && (text.matches("(?s)!?FDC .*") || !DescribedArea.of(found.getOrDefault("A", "")).positions().isEmpty());
+fields = found.containsKey("E") && !hasOtherLetters ? found : Map.of();
     description = fields.getOrDefault("E", text).replaceAll("\\s+", " ").strip();
     area = DescribedArea.ofOutline(description);
   }
@@ -82,9 +97,7 @@ public final class PastedNotice {
     if (text.contains("NOTAMC")) {
       throw new BadInput("keep-out.refused.unread", "NOTAMC");
     }
-    if (fields.containsKey("D") || SCHEDULE_PATTERN.matcher(remainder).find()) {
-      throw new BadInput("keep-out.refused.schedule");
-    }
+    
     if (EXCLUSION_PATTERN.matcher(remainder).find()) {
       throw new BadInput("keep-out.refused.exclusion");
     }
@@ -93,7 +106,8 @@ public final class PastedNotice {
     }
     Optional<String> unread =
         area.uninterpretedPart()
-            .or(() ->
+            .or(() -> SHORE_PATTERN.matcher(remainder).results().map(MatchResult::group).findFirst())
+.or(() ->
                 STRAY_POSITION_PATTERN
                     .matcher(remainder)
                     .results()
@@ -195,7 +209,14 @@ public final class PastedNotice {
         || description.matches(".*\\b\\d{6}Z.*");
   }
 
-  /** Returns field F), or an empty string. */
+  /** Returns the words of the notice's schedule, if it has one. */
+public Optional<String> schedule() {
+Stream<String> inText = SCHEDULE_PHRASE_PATTERN.matcher(area.remainder()).results().map(each -> each.group().strip());
+String all = Stream.concat(Stream.ofNullable(fields.get("D")), inText).distinct().collect(Collectors.joining("; "));
+return Optional.of(all.length() > SCHEDULE_CHARS_MAX ? all.substring(0, SCHEDULE_CHARS_MAX) + "…" : all).filter(each -> !each.isEmpty());
+}
+
+/** Returns field F), or an empty string. */
   public String floor() {
     return NotamParser.normaliseVerticalLimit(fields.getOrDefault("F", ""));
   }

@@ -9,6 +9,7 @@
 !{long number = draft.sheet().number();}
 !{var form = page.form(TermsRequest.Sheet.class).withFields("do");}
 <main id="main">
+  @if(draft.offersUpload())@template.terms.lineFile(page, draft)@endif
   @template.part.form(form, css = "page side", body = @`
     @template.part.hidden(form, "after", draft.termsInForceHash())
     <div class="stack gap1">
@@ -32,6 +33,7 @@
       `)
     </div>
     @template.part.pane("do", page.text("terms.draft.heading", number), body = @`
+      @for(var note : draft.notes())<p><b>${page.localise(note)}</b></p>@endfor
       @if(filled == null)
         <p>${page.text("terms.draft.how")}</p>
         <p class="note">${page.text("terms.draft.keys")}</p>

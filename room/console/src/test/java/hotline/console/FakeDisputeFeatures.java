@@ -3,6 +3,7 @@ package hotline.console;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.query.CaseworkApi;
+import hotline.api.query.TermsSheetApi;
 import hotline.api.request.TermsRequest;
 import hotline.api.view.BundleFile;
 import hotline.api.view.Content;
@@ -13,6 +14,7 @@ import hotline.api.view.casefile.GuestRole;
 import hotline.api.view.casefile.GuestViews;
 import hotline.api.view.casefile.StatisticViews;
 import hotline.api.view.casefile.WorkingGroupViews;
+import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.util.List;
 import java.util.Optional;
@@ -94,6 +96,9 @@ public abstract class FakeDisputeFeatures extends FakeTrafficFeatures {
   public Sheet termsSheet() {
     return SampleSheet.termsSheet();
   }
+
+@Override
+public TermsSheetApi.LinePoints readLineFile(byte[] file) { throw new BadInput("terms.line.none"); }
 
   @Override
   public Filled checkTermsSheet(TermsRequest.Sheet sheet) {

@@ -52,7 +52,7 @@ final class SampleSheet {
       }
     }
     return wrong.isEmpty()
-        ? new TermsSheetApi.Filled("bead01", changes, wrong)
-        : new TermsSheetApi.Filled(null, List.of(), wrong);
+        ? new TermsSheetApi.Filled("bead01", changes, wrong, null)
+        : new TermsSheetApi.Filled(null, List.of(), wrong, null);
   }
 }

@@ -38,9 +38,7 @@ public final class DescribedArea {
    */
   public record Arc(Position from, Position centre, Position to, List<Long> radiiMm, int turn) {}
 
-  /** Matches the beacon, radial and distance with which the FAA repeats a position. */
-  private static final Pattern BEACON_REMARK_PATTERN =
-      PlaceholderText.compile("(?<=@) ?\\([A-Z]{3} ?\\d{6}(?:\\.\\d)?\\)");
+  
 
   private static final Pattern RETURN_TO_ORIGIN_PATTERN =
       PlaceholderText.compile(
@@ -77,7 +75,7 @@ public final class DescribedArea {
 
   private static final String POSITION_LIST_REGEX = "@(?:" + POSITION_SEPARATOR_REGEX + "@)++";
   private static final String ARC_DESCRIPTION_WORDS_REGEX =
-      "(?:(?:THEN|THENCE|BY|ALONG|FOLLOWING|AN?|THE|ARC|OF|CIRCLE|RADIUS|WITH|UP|TO|ON|AT|ANTI"
+      "(?:(?:THEN|THENCE|BY|VIA|ALONG|FOLLOWING|AN?|THE|ARC|OF|CIRCLE|RADIUS|WITH|UP|TO|ON|AT|ANTI"
           + "|BTN|COUNTER|\\w{0,7}CLOCKWISE|FROM THIS POINT)\\b|[-,:() ]|#){0,40}+";
 
   /** Matches an arc between two corners, such as {@code THEN CLOCKWISE ARC CENTRED ON ...}. */
@@ -261,7 +259,7 @@ public final class DescribedArea {
    * {@link #arcs} instead of as circles, and a corridor along a closed line excludes the inside.
    */
   public static DescribedArea ofOutline(String text) {
-    return parse(text, true);
+    return parse(NoticeWording.normaliseSpelling(text), true);
   }
 
   private static DescribedArea parse(String text, boolean tracesOutline) {
@@ -294,7 +292,7 @@ public final class DescribedArea {
     unparsedText = DISTANCE_FROM_NAMED_PLACE_PATTERN.matcher(placeholderText.text).replaceAll("");
     unparsedText = WITHIN_BOUNDARY_PHRASE_PATTERN.matcher(unparsedText).replaceAll("WI");
     if (tracesOutline) {
-      unparsedText = BEACON_REMARK_PATTERN.matcher(unparsedText).replaceAll("");
+      unparsedText = NoticeWording.normalisePhrases(unparsedText);
       unparsedText = RETURN_TO_ORIGIN_PATTERN.matcher(unparsedText).replaceAll("$1$2TO $1");
     }
     unparsedText =
@@ -397,6 +395,8 @@ public final class DescribedArea {
    */
   private String extractPolygons(MatchResult positionList, boolean isOnlyList) {
     List<Position> points = placeholderText.positionsIn(positionList.group());
+// A ring may repeat its first corner, and then still say TO POINT OF ORIGIN.
+if (points.getLast().equals(points.get(points.size() - 2))) { points = points.subList(0, points.size() - 1); }
     List<Figure> polygons = new ArrayList<>();
     for (int from = 0; from < points.size(); ) {
       int closingOffset = points.subList(from + 1, points.size()).indexOf(points.get(from));
@@ -449,7 +449,8 @@ public final class DescribedArea {
 
   /** Returns the circles, corridors and polygons that were recognised in the description. */
   public List<Figure> figures() {
-    return figures;
+    // A notice may repeat its area for each of its periods.
+return tracesOutline ? figures.stream().distinct().toList() : figures;
   }
 
   /** Returns the arcs that {@link #ofOutline} has found. The figures have straight edges there. */

@@ -19,6 +19,7 @@ import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +61,10 @@ public final class KeepOutParser {
     }
     PastedNotice notice = ground.notice();
     if (notice != null) {
-      if (notice.usesFullCircle()) {
+      Optional<String> schedule = notice.schedule();
+if (schedule.isPresent() && period.to().isEmpty()) { throw new BadInput("keep-out.refused.period-needed", schedule.get()); }
+schedule.ifPresent(words -> notes.add(Sentence.of("keep-out.note.schedule", words)));
+if (notice.usesFullCircle()) {
         notes.add(Sentence.of("import.note.full-circle"));
       }
       if (notice.mentionsLimits()

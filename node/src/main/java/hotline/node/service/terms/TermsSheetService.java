@@ -4,6 +4,7 @@ import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.query.TermsSheetApi;
 import hotline.api.request.TermsRequest;
+import hotline.formats.SimplifiedLine;
 import hotline.line.agreement.Agreement;
 import hotline.line.base.RulesVersion;
 import hotline.line.rule.Refusals;
@@ -91,12 +92,13 @@ public final class TermsSheetService implements TermsSheetApi {
     Sentence outdatedError = errorIfBaseTermsOutdated(request, termsInForce);
     if (outdatedError != null) {
       return new TermsSheetApi.Filled(
-          null, List.of(), List.of(new TermsSheetApi.WrongClause("after", "", outdatedError)));
+          null, List.of(), List.of(new TermsSheetApi.WrongClause("after", "", outdatedError)), null);
     }
-    return switch (buildTermsFromSheet(request, termsInForce)) {
+    var lines = new DraftedLines(_ -> Optional.empty());
+return switch (buildTermsFromSheet(request, termsInForce, lines)) {
       case SheetResult.Valid(Terms drafted) ->
           new TermsSheetApi.Filled(
-              drafted.hash().hex(), TermsService.clauseChanges(termsInForce, drafted), List.of());
+              drafted.hash().hex(), TermsService.clauseChanges(termsInForce, drafted), List.of(), lines.notes().isEmpty() ? null : lines.notes());
       case SheetResult.Invalid(List<SheetResult.FieldError> errors) ->
           new TermsSheetApi.Filled(
               null,
@@ -104,16 +106,17 @@ public final class TermsSheetService implements TermsSheetApi {
               errors.stream()
                   .map(each ->
                       new TermsSheetApi.WrongClause(each.name(), each.number(), each.sentence()))
-                  .toList());
+                  .toList(), null);
     };
   }
 
-  private SheetResult buildTermsFromSheet(
-      TermsRequest.Sheet request, Optional<Terms> termsInForce) {
+  @Override
+public LinePoints readLineFile(byte[] file) { return DraftedLines.simplify(SimplifiedLine.readFile(file)); }
+
+private SheetResult buildTermsFromSheet(TermsRequest.Sheet request, Optional<Terms> termsInForce, DraftedLines lines) {
     Map<String, List<String>> valuesByClause = new LinkedHashMap<>();
     request.clauses().forEach(clause -> valuesByClause.put(clause.name(), clause.values()));
-    return sheetFor(termsInForce)
-        .buildTerms(valuesByClause, Micros.fromInstant(context.clock().instant()));
+    return lines.buildTerms(sheetFor(termsInForce), valuesByClause, Micros.fromInstant(context.clock().instant()));
   }
 
   /**
@@ -133,11 +136,15 @@ public final class TermsSheetService implements TermsSheetApi {
     if (outdatedError != null) {
       return Reply.refused(RefusalCodes.SHEET_STALE, outdatedError);
     }
-    return switch (buildTermsFromSheet(request, termsInForce)) {
+    var lines = new DraftedLines(_ -> Optional.empty());
+return switch (buildTermsFromSheet(request, termsInForce, lines)) {
       case SheetResult.Invalid(List<SheetResult.FieldError> errors) ->
           StatementService.refused(Refusals.TERMS_INVALID, describeErrors(errors));
       case SheetResult.Valid(Terms drafted) -> {
         String reviewedHash = request.hash();
+if (reviewedHash == null && lines.hasSimplified()) {
+yield StatementService.refused(Refusals.TERMS_INVALID, Sentence.of("terms.line.unreviewed"));
+}
         yield reviewedHash == null || reviewedHash.equals(drafted.hash().hex())
             ? proposer.apply(drafted)
             : Reply.refused(RefusalCodes.SHEET_CHANGED, Sentence.of("reply.sheet-changed"));

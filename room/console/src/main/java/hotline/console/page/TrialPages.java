@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 public final class TrialPages {
   private static final Pattern EXCLUDED_PATHS =
       Pattern.compile(
-          "/(?:flights|plan|notices|keep-out|messages|calls|third|paper|phrases|status|watch|ask|event"
+          "/(?:flights|plan|notices|keep-out|keepouts|messages|calls|third|paper|phrases|status|watch|ask|event"
               + "|incidents|breaches|group|terms|record|keys|stick|start)(?:/.*)?");
 
   private TrialPages() {}
