@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -140,6 +141,12 @@ class TrialCommandTest {
       assertThat(Cli.run("status todo --data", data).out())
           .containsIgnoringCase("00a002")
           .doesNotContainIgnoringCase("stand-in", "terms", "the watch");
+      for (String path : List.of("/", "/traffic", "/alerts/1", "/encounters", "/menu")) {
+        assertThat(trial.get(path))
+            .contains("No other party is connected")
+            .doesNotContainPattern(
+                "(?:href|action)=\"(?:/act)?/(?:urgent|messages|notices|flights|keep-out|terms|incidents|alerts/1/warn)");
+      }
       assertThat(trial.pressStop()).contains("Nobody would receive it");
       assertThat(Cli.runExpectingRefusal("stop --data", data).toString())
           .contains("Nobody would receive it");

@@ -27,6 +27,7 @@
       @if(chart.showsTime(i))<text x="${chart.percent(i)}" y="${SoundChart.BASELINE_PX + 17}">${time}</text>@endif
     @endfor
     <line x2="100%" y1="${limitPx}" y2="${limitPx}" stroke="var(--text)" stroke-dasharray="6 4"/>
+    <text x="100%" y="${limitPx - 5}" text-anchor="end" fill="var(--text)">${SoundChart.LIMIT_PER_HOUR}</text>
   </svg>
   <p class="note">${page.text("encounters.chart.note", SoundChart.LIMIT_PER_HOUR, chart.countAboveLimit(), chart.countWatched())}</p>
 `)

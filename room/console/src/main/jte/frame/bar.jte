@@ -10,8 +10,8 @@
   <div class="bar-wide">
     @template.frame.tabs(page, current, utility = false)
     @template.frame.search(page)
-    @if(page.may(Right.URGENT))<a class="btn" href="/keep-out">${page.text("keep-out.form.open")}</a>@endif
-    @if(page.offers(Right.SPEAK))<a class="btn" href="/notices/new" id="new-flight" data-live data-refused="${!page.permissions().allows(LineAction.DECLARE)}">${page.text("flights.new")}</a>@endif
+    @if(page.may(Right.URGENT) && !page.isTrial())<a class="btn" href="/keep-out">${page.text("keep-out.form.open")}</a>@endif
+    @if(page.offers(Right.SPEAK) && !page.isTrial())<a class="btn" href="/notices/new" id="new-flight" data-live data-refused="${!page.permissions().allows(LineAction.DECLARE)}">${page.text("flights.new")}</a>@endif
     @template.frame.tabs(page, current, utility = true)
   </div>
   <nav class="tab-bar" aria-label="${page.text("frame.pages")}">
@@ -23,15 +23,17 @@
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M3 6l6-2 6 2 6-2v14l-6 2-6-2-6 2zM9 4v14M15 6v14"/></svg>
       ${page.text("frame.map")}
     </a>
-    <a href="/flights" aria-current="${here.equals("/flights") ? "page" : null}">
-      <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M12 3l1.5 2v4l7.5 5v2l-7.5-2v4l2.5 3-4-1-4 1 2.5-3v-4L3 16v-2l7.5-5V5z"/></svg>
-      ${page.text("menu.flights")}
-    </a>
-    <a href="/messages" aria-current="${here.equals("/messages") ? "page" : null}">
-      <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M4 5h16v11H10l-4 4v-4H4z"/></svg>
-      ${page.text("menu.messages")}
-    </a>
-    @if(page.may(Right.URGENT))
+    @if(!page.isTrial())
+      <a href="/flights" aria-current="${here.equals("/flights") ? "page" : null}">
+        <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M12 3l1.5 2v4l7.5 5v2l-7.5-2v4l2.5 3-4-1-4 1 2.5-3v-4L3 16v-2l7.5-5V5z"/></svg>
+        ${page.text("menu.flights")}
+      </a>
+      <a href="/messages" aria-current="${here.equals("/messages") ? "page" : null}">
+        <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M4 5h16v11H10l-4 4v-4H4z"/></svg>
+        ${page.text("menu.messages")}
+      </a>
+    @endif
+    @if(page.may(Right.URGENT) && !page.isTrial())
       <a href="/keep-out">
         <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18zM6 6l12 12"/></svg>
         ${page.text("keep-out.form.open")}

@@ -17,10 +17,13 @@
         <a href="/">Hotline</a>
         @if(page.line().mode() != LineMode.LIVE)<span class="mode">${page.word("frame.mode", page.line().mode())}</span>@endif
       </div>
-      <div class="d">${page.text("frame.room", Format.party(page.line().party()))}</div>
+      <div class="d">${page.isTrial() ? page.text("trial.title") : page.text("frame.room", Format.party(page.line().party()))}</div>
     </div>
     <div class="parties">
-      @for(var party : page.line().parties())
+      @if(page.isTrial())
+        <div class="party"><div class="v">${page.text("trial.alone")}</div></div>
+      @endif
+      @for(var party : page.isTrial() ? page.otherParties() : page.line().parties())
         !{var gone = LineWarnings.unreachableSince(page, party.party());}
         !{boolean suspending = party.state() != PartyState.SUSPENDED && LineWarnings.isSuspending(page, party.party());}
         !{var state = suspending ? page.text("frame.unrecorded-suspension") : page.hasUrgentProfile() && party.state() != PartyState.SUSPENDED ? page.text("profile.state")
@@ -76,7 +79,7 @@
       <span class="d">${page.text("frame.utc")}</span>
     </div>
   </div>
-  @if(page.may(Right.URGENT))
+  @if(page.may(Right.URGENT) && !page.isTrial())
     !{var others = page.otherParties();}
     <a class="btn call-key" href="/calls" data-call-action="call">
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M5 2h4l2 6-3 2a13 13 0 0 0 6 6l2-3 6 2v4a3 3 0 0 1-3 3A17 17 0 0 1 2 5a3 3 0 0 1 3-3z"/></svg>
@@ -89,7 +92,7 @@
         <span>${AlarmShapes.renderShape("p1")} ${page.text("message.kind.stop")}</span><kbd>F8</kbd>
       `, css = "btn stop")
     `)
-  @else
+  @elseif(!page.isTrial())
     <p class="soft">${page.text(page.isObserver() ? "frame.observer" : "frame.viewer")}</p>
   @endif
 </header>

@@ -35,25 +35,27 @@
     </p>
     <p class="note">${page.text("settings.notifications.about")}</p>
   `)
-  @if(!page.isObserver())
+  @if(!page.isObserver() && !page.isTrial())
     @template.frame.setting(page.text("calls.title"), body = @`@template.call.microphoneTest(page)`)
   @endif
   @template.frame.setting(page.text("settings.account"), body = @`
     <div class="row">@template.frame.visitor(page, buttonCss = "btn")</div>
     @if(page.visitor().officer() != null)<p><a href="/account">${page.text("account.title")}</a></p>@endif
-    @if(!page.isObserver() && page.visitor().officer() == null)
+    @if(!page.isObserver() && !page.isTrial() && page.visitor().officer() == null)
       <p class="note">${new OfficerKeySigning(page).status().sentence()}</p>
-    @elseif(!page.isObserver())
+    @elseif(!page.isObserver() && !page.isTrial())
       <p><a href="/watch#own-key">${page.text("signing.heading")}</a></p>
     @endif
   `)
   @template.frame.setting(page.text("settings.keys"), body = @`
     <dl class="facts">
-      <dt><kbd>F8</kbd></dt><dd>${page.text("settings.keys.send", page.text("message.kind.stop"))}</dd>
-      <dt><kbd>F9</kbd></dt><dd>${page.text("settings.keys.send", page.text("message.kind.distress"))}</dd>
       <dt><kbd>F2</kbd></dt><dd>${page.text("settings.keys.acknowledge")}</dd>
-      <dt><kbd>F7</kbd></dt><dd>${page.text("settings.keys.call")}</dd>
-      <dt><kbd>F4</kbd></dt><dd>${page.text("settings.keys.talk")}</dd>
+      @if(!page.isTrial())
+        <dt><kbd>F8</kbd></dt><dd>${page.text("settings.keys.send", page.text("message.kind.stop"))}</dd>
+        <dt><kbd>F9</kbd></dt><dd>${page.text("settings.keys.send", page.text("message.kind.distress"))}</dd>
+        <dt><kbd>F7</kbd></dt><dd>${page.text("settings.keys.call")}</dd>
+        <dt><kbd>F4</kbd></dt><dd>${page.text("settings.keys.talk")}</dd>
+      @endif
     </dl>
   `)
   @template.frame.setting(page.text("settings.line"), body = @`
@@ -61,7 +63,7 @@
     <p class="note" id="line-facts" data-live>
       @if(page.line().lastProven() != null)${page.text("todo.calm.tested", page.line().lastProven())}@endif
       @if(record.confirmedAt() != null)${page.text("frame.confirmed", record.confirmedAt())}@endif
-      @if(!page.hasUrgentProfile())
+      @if(!page.hasUrgentProfile() && !page.isTrial())
         ${page.text("frame.unconfirmed", record.size() - record.confirmedSize(), page.line().outbox().waiting())}
       @endif
     </p>

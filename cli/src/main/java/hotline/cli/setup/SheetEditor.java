@@ -118,10 +118,12 @@ public final class SheetEditor {
    *
    * @throws IllegalArgumentException if clauses are invalid; the message has one line for each
    */
-  public Terms buildTerms(Instant now) { return buildTerms(now, new DraftedLines(_ -> Optional.empty())); }
+  public Terms buildTerms(Instant now) {
+    return buildTerms(now, new DraftedLines(_ -> Optional.empty()));
+  }
 
-/** Works like {@link #buildTerms(Instant)}, and lets {@code lines} prepare the agreed lines. */
-public Terms buildTerms(Instant now, DraftedLines lines) {
+  /** Works like {@link #buildTerms(Instant)}, and lets {@code lines} prepare the agreed lines. */
+  public Terms buildTerms(Instant now, DraftedLines lines) {
     return switch (lines.buildTerms(sheet, editedValues, Micros.fromInstant(now))) {
       case SheetResult.Valid(Terms terms) -> terms;
       case SheetResult.Invalid(List<SheetResult.FieldError> problems) ->

@@ -56,14 +56,19 @@ final class ClauseOptions {
   private List<String> valuesToAdd = List.of();
 
   /** Builds the terms, reads the files that their lines name, and prints what to check. */
-static Terms buildTerms(SheetEditor edit, NodeOptions node) {
-var lines = new DraftedLines(positions -> Optional.of(positions).filter(each -> each.matches("(?i).*\\.(geojson|json|kml|kmz)")).map(name -> node.readFile(Path.of(name), ImportApi.IMPORT_BYTES_MAX)));
-Terms terms = edit.buildTerms(Instant.now(), lines);
-node.printUnlessJson(output -> lines.notes().forEach(each -> output.printLine(each.toString())));
-return terms;
-}
+  static Terms buildTerms(SheetEditor edit, NodeOptions node) {
+    var lines =
+        new DraftedLines(positions ->
+            Optional.of(positions)
+                .filter(each -> each.matches("(?i).*\\.(geojson|json|kml|kmz)"))
+                .map(name -> node.readFile(Path.of(name), ImportApi.IMPORT_BYTES_MAX)));
+    Terms terms = edit.buildTerms(Instant.now(), lines);
+    node.printUnlessJson(
+        output -> lines.notes().forEach(each -> output.printLine(each.toString())));
+    return terms;
+  }
 
-SheetEditor applyTo(SheetEditor edit) {
+  SheetEditor applyTo(SheetEditor edit) {
     return edit.add("zones", zones)
         .add("points", points)
         .add("observers", GuestFiles.observerClauseValues(observers))

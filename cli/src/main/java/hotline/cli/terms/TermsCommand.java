@@ -25,7 +25,6 @@ import hotline.text.BadInput;
 import hotline.text.TextDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -53,7 +53,10 @@ final class TermsPrinter {
     }
     if (result.hash() != null) {
       output.printLine("terms " + result.hash() + ", not proposed", Tone.HEADING);
-      printChanges(output, result.changes()); Optional.ofNullable(result.notes()).orElse(List.of()).forEach(each -> output.printLine(each.toString()));
+      printChanges(output, result.changes());
+      Optional.ofNullable(result.notes())
+          .orElse(List.of())
+          .forEach(each -> output.printLine(each.toString()));
     }
   }
 

@@ -37,21 +37,25 @@ public final class PastedNotice {
 
   private static final int SCHEDULE_CHARS_MAX = 200;
 
-/** Matches a schedule together with the times and dates around it. */
-private static final Pattern SCHEDULE_PHRASE_PATTERN = Pattern.compile(
-"(?:\\b\\d{4}Z?(?: TO |-)\\d{4}Z?(?: UTC)?,? (?:AND )?){0,6}(?:" + SCHEDULE_PATTERN.pattern() + ").*?(?=[.§^]| IN AREA| WI\\b| \\d{10}-|$)");
+  /** Matches a schedule together with the times and dates around it. */
+  private static final Pattern SCHEDULE_PHRASE_PATTERN =
+      Pattern.compile(
+          "(?:\\b\\d{4}Z?(?: TO |-)\\d{4}Z?(?: UTC)?,? (?:AND )?){0,6}(?:"
+              + SCHEDULE_PATTERN.pattern()
+              + ").*?(?=[.§^]| IN AREA| WI\\b| \\d{10}-|$)");
 
-/** Matches a natural boundary that closes a list of corners. */
-private static final Pattern SHORE_PATTERN = Pattern.compile(
-"\\bSHORELINE|\\b(?:TO|BY|AND|BTN|BETWEEN|FM|FROM) (?:THE )?(?:SHORE|RIVER|MAINLAND)\\b");
+  /** Matches a natural boundary that closes a list of corners. */
+  private static final Pattern SHORE_PATTERN =
+      Pattern.compile(
+          "\\bSHORELINE|\\b(?:TO|BY|AND|BTN|BETWEEN|FM|FROM) (?:THE )?(?:SHORE|RIVER|MAINLAND)\\b");
 
-/** Matches an exclusion of airspace, but not one of aircraft, as in {@code EXC HEMS FLT}. */
+  /** Matches an exclusion of airspace, but not one of aircraft, as in {@code EXC HEMS FLT}. */
   private static final Pattern EXCLUSION_PATTERN =
       Pattern.compile(
           "\\b(?:EXC|EXCEPT|EXCL|EXCLUD\\w+|OUTSIDE|MINUS|NOT INCL\\w*)\\b"
               + "(?![^.§]{0,40}\\b(?:ACFT|AIRCRAFT|FLTS?|FLIGHTS?|TFC|TRAFFIC|AUTH\\w*|HEMS|SAR"
-+ "|OPS|VESSELS?|ATC|PPR)\\b| (?:AS (?:SPECIFIED|DESCRIBED|LISTED)|\\^"
-+ "|(?:SAT(?:URDAY)?|SUN(?:DAY)?|HOL(?:IDAY)?)S?\\b))");
+              + "|OPS|VESSELS?|ATC|PPR)\\b| (?:AS (?:SPECIFIED|DESCRIBED|LISTED)|\\^"
+              + "|(?:SAT(?:URDAY)?|SUN(?:DAY)?|HOL(?:IDAY)?)S?\\b))");
 
   /** Matches a position that was not recognised, and would otherwise be omitted. */
   private static final Pattern STRAY_POSITION_PATTERN =
@@ -80,8 +84,11 @@ private static final Pattern SHORE_PATTERN = Pattern.compile(
             .collect(Collectors.joining("\n"));
     Map<String, String> found = NotamFields.split(text);
     // The FAA letters its paragraphs, and a navigational warning its corners, like fields.
-boolean hasOtherLetters = !found.containsKey("Q") && (text.matches("(?s)!?FDC .*") || !DescribedArea.of(found.getOrDefault("A", "")).positions().isEmpty());
-fields = found.containsKey("E") && !hasOtherLetters ? found : Map.of();
+    boolean hasOtherLetters =
+        !found.containsKey("Q")
+            && (text.matches("(?s)!?FDC .*")
+                || !DescribedArea.of(found.getOrDefault("A", "")).positions().isEmpty());
+    fields = found.containsKey("E") && !hasOtherLetters ? found : Map.of();
     description = fields.getOrDefault("E", text).replaceAll("\\s+", " ").strip();
     area = DescribedArea.ofOutline(description);
   }
@@ -97,7 +104,7 @@ fields = found.containsKey("E") && !hasOtherLetters ? found : Map.of();
     if (text.contains("NOTAMC")) {
       throw new BadInput("keep-out.refused.unread", "NOTAMC");
     }
-    
+
     if (EXCLUSION_PATTERN.matcher(remainder).find()) {
       throw new BadInput("keep-out.refused.exclusion");
     }
@@ -106,8 +113,9 @@ fields = found.containsKey("E") && !hasOtherLetters ? found : Map.of();
     }
     Optional<String> unread =
         area.uninterpretedPart()
-            .or(() -> SHORE_PATTERN.matcher(remainder).results().map(MatchResult::group).findFirst())
-.or(() ->
+            .or(() ->
+                SHORE_PATTERN.matcher(remainder).results().map(MatchResult::group).findFirst())
+            .or(() ->
                 STRAY_POSITION_PATTERN
                     .matcher(remainder)
                     .results()
@@ -210,13 +218,22 @@ fields = found.containsKey("E") && !hasOtherLetters ? found : Map.of();
   }
 
   /** Returns the words of the notice's schedule, if it has one. */
-public Optional<String> schedule() {
-Stream<String> inText = SCHEDULE_PHRASE_PATTERN.matcher(area.remainder()).results().map(each -> each.group().strip());
-String all = Stream.concat(Stream.ofNullable(fields.get("D")), inText).distinct().collect(Collectors.joining("; "));
-return Optional.of(all.length() > SCHEDULE_CHARS_MAX ? all.substring(0, SCHEDULE_CHARS_MAX) + "…" : all).filter(each -> !each.isEmpty());
-}
+  public Optional<String> schedule() {
+    Stream<String> inText =
+        SCHEDULE_PHRASE_PATTERN
+            .matcher(area.remainder())
+            .results()
+            .map(each -> each.group().strip());
+    String all =
+        Stream.concat(Stream.ofNullable(fields.get("D")), inText)
+            .distinct()
+            .collect(Collectors.joining("; "));
+    return Optional.of(
+            all.length() > SCHEDULE_CHARS_MAX ? all.substring(0, SCHEDULE_CHARS_MAX) + "…" : all)
+        .filter(each -> !each.isEmpty());
+  }
 
-/** Returns field F), or an empty string. */
+  /** Returns field F), or an empty string. */
   public String floor() {
     return NotamParser.normaliseVerticalLimit(fields.getOrDefault("F", ""));
   }

@@ -97,8 +97,10 @@ public abstract class FakeDisputeFeatures extends FakeTrafficFeatures {
     return SampleSheet.termsSheet();
   }
 
-@Override
-public TermsSheetApi.LinePoints readLineFile(byte[] file) { throw new BadInput("terms.line.none"); }
+  @Override
+  public TermsSheetApi.LinePoints readLineFile(byte[] file) {
+    throw new BadInput("terms.line.none");
+  }
 
   @Override
   public Filled checkTermsSheet(TermsRequest.Sheet sheet) {

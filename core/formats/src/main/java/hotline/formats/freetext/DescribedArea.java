@@ -38,8 +38,6 @@ public final class DescribedArea {
    */
   public record Arc(Position from, Position centre, Position to, List<Long> radiiMm, int turn) {}
 
-  
-
   private static final Pattern RETURN_TO_ORIGIN_PATTERN =
       PlaceholderText.compile(
           "(@)(.*?)(?:BACK )?\\bTO (?:THE )?(?:POINT OF )?(?:ORIGIN|BEGINNING|START(?:ING)?)(?: POINT)?\\b");
@@ -395,8 +393,10 @@ public final class DescribedArea {
    */
   private String extractPolygons(MatchResult positionList, boolean isOnlyList) {
     List<Position> points = placeholderText.positionsIn(positionList.group());
-// A ring may repeat its first corner, and then still say TO POINT OF ORIGIN.
-if (points.getLast().equals(points.get(points.size() - 2))) { points = points.subList(0, points.size() - 1); }
+    // A ring may repeat its first corner, and then still say TO POINT OF ORIGIN.
+    if (points.getLast().equals(points.get(points.size() - 2))) {
+      points = points.subList(0, points.size() - 1);
+    }
     List<Figure> polygons = new ArrayList<>();
     for (int from = 0; from < points.size(); ) {
       int closingOffset = points.subList(from + 1, points.size()).indexOf(points.get(from));
@@ -450,7 +450,7 @@ if (points.getLast().equals(points.get(points.size() - 2))) { points = points.su
   /** Returns the circles, corridors and polygons that were recognised in the description. */
   public List<Figure> figures() {
     // A notice may repeat its area for each of its periods.
-return tracesOutline ? figures.stream().distinct().toList() : figures;
+    return tracesOutline ? figures.stream().distinct().toList() : figures;
   }
 
   /** Returns the arcs that {@link #ofOutline} has found. The figures have straight edges there. */

@@ -16,109 +16,168 @@ import java.util.stream.IntStream;
  * It never removes a position, and whatever it does not recognise remains, and is refused later.
  */
 final class NoticeWording {
-private static final List<String> NUMBER_WORDS = List.of("ONE", "TWO", "THREE", "FOUR", "FIVE", "SIX", "SEVEN", "EIGHT", "NINE", "TEN");
+  private static final List<String> NUMBER_WORDS =
+      List.of("ONE", "TWO", "THREE", "FOUR", "FIVE", "SIX", "SEVEN", "EIGHT", "NINE", "TEN");
 
-/** Matches a number word, unless it could end a longer number such as TWENTY FIVE. */
-private static final Pattern NUMBER_WORD = Pattern.compile("(?<=WITHIN |WI |RADIUS |OF |[.,] |\\d[EW] )(" + String.join("|", NUMBER_WORDS) + ")(?= (?:NAUTICAL |STATUTE )?(?:MILE|NM|CABLE))");
+  /** Matches a number word, unless it could end a longer number such as TWENTY FIVE. */
+  private static final Pattern NUMBER_WORD =
+      Pattern.compile(
+          "(?<=WITHIN |WI |RADIUS |OF |[.,] |\\d[EW] )("
+              + String.join("|", NUMBER_WORDS)
+              + ")(?= (?:NAUTICAL |STATUTE )?(?:MILE|NM|CABLE))");
 
-/** Matches a length in miles or cables. A mile is nautical, and thus larger, unless stated. */
-private static final Pattern MILES = Pattern.compile("(?<![\\w.,/])(\\d{1,4}(?:[.,]\\d\\d?)?) ?(MILES?|STATUTE MILES?|SM|CABLES?(?= (?:BERTH|OF|RADIUS)))\\b");
+  /** Matches a length in miles or cables. A mile is nautical, and thus larger, unless stated. */
+  private static final Pattern MILES =
+      Pattern.compile(
+          "(?<![\\w.,/])(\\d{1,4}(?:[.,]\\d\\d?)?) ?(MILES?|STATUTE MILES?|SM|CABLES?(?= (?:BERTH|OF|RADIUS)))\\b");
 
-private static final Pattern LABELLED_POSITION = Pattern.compile("\\bLAT\\.? ?(\\d\\d[- °][\\d .,'\"-]{2,12}[NS])[-, ]{1,3}LONG?\\.? ?");
+  private static final Pattern LABELLED_POSITION =
+      Pattern.compile("\\bLAT\\.? ?(\\d\\d[- °][\\d .,'\"-]{2,12}[NS])[-, ]{1,3}LONG?\\.? ?");
 
-private static final Pattern PART_START = Pattern.compile("(?<!END )\\bPART (\\d\\d?) OF (\\d\\d?)\\b");
+  private static final Pattern PART_START =
+      Pattern.compile("(?<!END )\\bPART (\\d\\d?) OF (\\d\\d?)\\b");
 
-/** Matches what the FAA inserts between two parts, even in the middle of a list of corners. */
-private static final Pattern PART_SEAM = Pattern.compile("(?:\\d{10}-\\w{4,13} )?END PART \\d+ OF \\d+ ?|(?:!?FDC \\d/\\d{4} [A-Z]{3} )?PART \\d+ OF \\d+ ?");
+  /** Matches what the FAA inserts between two parts, even in the middle of a list of corners. */
+  private static final Pattern PART_SEAM =
+      Pattern.compile(
+          "(?:\\d{10}-\\w{4,13} )?END PART \\d+ OF \\d+ ?|(?:!?FDC \\d/\\d{4} [A-Z]{3} )?PART \\d+ OF \\d+ ?");
 
-private static final Pattern FAA_HEADING = PlaceholderText.compile("(?:\\b[A-Z]{2}\\.\\. ?)?\\bAIRSPACE (?:#|(?!\\b(?:WI|WITHIN|ALONG)\\b)[\\w ,.'/()-]){1,80}?(?:\\.|, [A-Z]{2})\\. ?TEMPORARY(?: FLI?G?H?T)?(?: RESTRICTIONS?)?");
+  private static final Pattern FAA_HEADING =
+      PlaceholderText.compile(
+          "(?:\\b[A-Z]{2}\\.\\. ?)?\\bAIRSPACE (?:#|(?!\\b(?:WI|WITHIN|ALONG)\\b)[\\w ,.'/()-]){1,80}?(?:\\.|, [A-Z]{2})\\. ?TEMPORARY(?: FLI?G?H?T)?(?: RESTRICTIONS?)?");
 
-private static final Pattern HARMLESS_PHRASE = PlaceholderText.compile(
-"\\b(?:COAST ?GUARD|COAST(?:AL)? (?:RADIO|(?:NAV\\w* )?WARNING)|BORDER (?:PATROL|PROTECTION))\\b"
-+ "|\\bTHIS AREA ENCOMPASSES(?:[, ]|[RW]-?\\d+[A-Z]?|AND|PORTIONS OF){1,80}+(?=\\.)"
-+ "|\\bTOWING [A-Z\\d ]{0,20}#(?= (?:LONG|CABLE|STREAMER))"
-+ "|(?<=@) OR THE [A-Z /()]{3,50}\\d{3} DEGREE RADIAL AT #"
-+ "|(?<=@) ?\\([A-Z]{2,3} ?\\d{6}(?:\\.\\d)?\\)");
+  private static final Pattern HARMLESS_PHRASE =
+      PlaceholderText.compile(
+          "\\b(?:COAST ?GUARD|COAST(?:AL)? (?:RADIO|(?:NAV\\w* )?WARNING)|BORDER (?:PATROL|PROTECTION))\\b"
+              + "|\\bTHIS AREA ENCOMPASSES(?:[, ]|[RW]-?\\d+[A-Z]?|AND|PORTIONS OF){1,80}+(?=\\.)"
+              + "|\\bTOWING [A-Z\\d ]{0,20}#(?= (?:LONG|CABLE|STREAMER))"
+              + "|(?<=@) OR THE [A-Z /()]{3,50}\\d{3} DEGREE RADIAL AT #"
+              + "|(?<=@) ?\\([A-Z]{2,3} ?\\d{6}(?:\\.\\d)?\\)");
 
-/** Matches the first word that can belong to the description of an area. */
-private static final Pattern END_OF_HEADING = PlaceholderText.compile(
-"@|#|\\b(?:WI|WITHIN|BTN|BETWEEN|ALONG|BOUND\\w*|(?<!NAV )AREAS?|ZONE|AIRSPACE|WATERS|FROM|FM|\\w*LIMIT\\w*|ENCLOS\\w*|JOIN\\w*|ALL|ENTIRE|WHOLE|PROHIBITED|CLOSED|CLSD)\\b");
+  /** Matches the first word that can belong to the description of an area. */
+  private static final Pattern END_OF_HEADING =
+      PlaceholderText.compile(
+          "@|#|\\b(?:WI|WITHIN|BTN|BETWEEN|ALONG|BOUND\\w*|(?<!NAV )AREAS?|ZONE|AIRSPACE|WATERS|FROM|FM|\\w*LIMIT\\w*|ENCLOS\\w*|JOIN\\w*|ALL|ENTIRE|WHOLE|PROHIBITED|CLOSED|CLSD)\\b");
 
-/** Matches the name of a region, if its sentence ends with it or goes on to an activity. */
-private static final Pattern REGION = Pattern.compile(
-"\\b(?:COAST|(?:NORTH|SOUTH|EAST|WEST|[NS][EW]) OF(?= (?!LINE|LAT|LON|PARALLEL|MERIDIAN)[A-Z]{4}))\\b"
-+ "(?=[^.]*\\.|(?!.*\\b(?:AND|OR|PLUS|ALSO)\\b).*\\b(?:EXER|FIRING|GUNNERY|OPERATIONS))");
+  /** Matches the name of a region, if its sentence ends with it or goes on to an activity. */
+  private static final Pattern REGION =
+      Pattern.compile(
+          "\\b(?:COAST|(?:NORTH|SOUTH|EAST|WEST|[NS][EW]) OF(?= (?!LINE|LAT|LON|PARALLEL|MERIDIAN)[A-Z]{4}))\\b"
+              + "(?=[^.]*\\.|(?!.*\\b(?:AND|OR|PLUS|ALSO)\\b).*\\b(?:EXER|FIRING|GUNNERY|OPERATIONS))");
 
-private static final String BOUNDED_BY = "\\b(?:BOUND(?:ED)?|DELIMITED) BY(?: (?:THE|FLW|FOLLOWING|LINES?|JOINING|POINTS|POSITIONS|PSNS?|COORD\\w*)){0,5}+[: ]{0,3}+";
-private static final String LIST = "@(?:(?:[-,; ]|TO){0,6}+@)++";
-private static final String LABELLED_CORNER = "\\(?\\b([A-Z]|\\d\\d?)(?:[.:)][- ]{0,3}| - | )(@)";
-private static final Pattern CORNER = PlaceholderText.compile(LABELLED_CORNER);
+  private static final String BOUNDED_BY =
+      "\\b(?:BOUND(?:ED)?|DELIMITED) BY(?: (?:THE|FLW|FOLLOWING|LINES?|JOINING|POINTS|POSITIONS|PSNS?|COORD\\w*)){0,5}+[: ]{0,3}+";
+  private static final String LIST = "@(?:(?:[-,; ]|TO){0,6}+@)++";
+  private static final String LABELLED_CORNER = "\\(?\\b([A-Z]|\\d\\d?)(?:[.:)][- ]{0,3}| - | )(@)";
+  private static final Pattern CORNER = PlaceholderText.compile(LABELLED_CORNER);
 
-/** Matches corners that each have a label. A label with several positions names an area. */
-private static final Pattern LABELLED_CORNERS = PlaceholderText.compile("(" + BOUNDED_BY + "|\\bAREA:? )(?:[-,;. ]{0,3}" + LABELLED_CORNER + "){3,}+");
+  /** Matches corners that each have a label. A label with several positions names an area. */
+  private static final Pattern LABELLED_CORNERS =
+      PlaceholderText.compile(
+          "(" + BOUNDED_BY + "|\\bAREA:? )(?:[-,;. ]{0,3}" + LABELLED_CORNER + "){3,}+");
 
-private static final Pattern BOUNDARY_INTRODUCTION = PlaceholderText.compile(BOUNDED_BY + "(?=@)");
-private static final Pattern LAST_CORNER_AFTER_AND = PlaceholderText.compile("(BOUNDED BY " + LIST + "),? AND (@)(?=\\.|$)");
+  private static final Pattern BOUNDARY_INTRODUCTION =
+      PlaceholderText.compile(BOUNDED_BY + "(?=@)");
+  private static final Pattern LAST_CORNER_AFTER_AND =
+      PlaceholderText.compile("(BOUNDED BY " + LIST + "),? AND (@)(?=\\.|$)");
 
-/** Matches a last position that lacks its full stop, before words that cannot be a corner. */
-private static final Pattern UNPUNCTUATED_END = PlaceholderText.compile(
-"(@)[,=]? (?=\\d\\. ?[A-Z]{3}|(?:FROM |FM )?(?:\\d{6} ?(?:Z|UTC)\\b|\\d{10})|# BERTH"
-+ "|(?:CANCEL|CNL|NNNN|IS|WIDE BERTH|CAUTION|MARINERS|VESSELS|SHIPS|EFFECTIVE|DLY|DAILY|CREATED|VERTICAL)\\b)");
+  /** Matches a last position that lacks its full stop, before words that cannot be a corner. */
+  private static final Pattern UNPUNCTUATED_END =
+      PlaceholderText.compile(
+          "(@)[,=]? (?=\\d\\. ?[A-Z]{3}|(?:FROM |FM )?(?:\\d{6} ?(?:Z|UTC)\\b|\\d{10})|# BERTH"
+              + "|(?:CANCEL|CNL|NNNN|IS|WIDE BERTH|CAUTION|MARINERS|VESSELS|SHIPS|EFFECTIVE|DLY|DAILY|CREATED|VERTICAL)\\b)");
 
-private static final Pattern BERTH = PlaceholderText.compile("(#) (?:WIDE )?BERTH|(?:WIDE )?BERTH OF (#)");
-private static final Pattern BERTHED_FIGURE = PlaceholderText.compile(
-"BOUNDED BY (?=" + LIST + "\\.)|(ALONG (?:TRACK)?LINE JOINING):? (?=@)|\\b(?:IN|AT|VICINITY(?: OF)?|POSITION|PSN) (?=@\\.)");
+  private static final Pattern BERTH =
+      PlaceholderText.compile("(#) (?:WIDE )?BERTH|(?:WIDE )?BERTH OF (#)");
+  private static final Pattern BERTHED_FIGURE =
+      PlaceholderText.compile(
+          "BOUNDED BY (?="
+              + LIST
+              + "\\.)|(ALONG (?:TRACK)?LINE JOINING):? (?=@)|\\b(?:IN|AT|VICINITY(?: OF)?|POSITION|PSN) (?=@\\.)");
 
-private NoticeWording() {}
+  private NoticeWording() {}
 
-/** Rewrites the units and positions of a text, and joins its parts if none is missing. */
-static String normaliseSpelling(String original) {
-String text = hasAllParts(original) ? PART_SEAM.matcher(original).replaceAll("") : original;
-text = LABELLED_POSITION.matcher(text).replaceAll("$1 ");
-text = NUMBER_WORD.matcher(text).replaceAll(word -> String.valueOf(NUMBER_WORDS.indexOf(word.group()) + 1));
-return MILES.matcher(text).replaceAll(NoticeWording::toNauticalMiles);
-}
+  /** Rewrites the units and positions of a text, and joins its parts if none is missing. */
+  static String normaliseSpelling(String original) {
+    String text = hasAllParts(original) ? PART_SEAM.matcher(original).replaceAll("") : original;
+    text = LABELLED_POSITION.matcher(text).replaceAll("$1 ");
+    text =
+        NUMBER_WORD
+            .matcher(text)
+            .replaceAll(word -> String.valueOf(NUMBER_WORDS.indexOf(word.group()) + 1));
+    return MILES.matcher(text).replaceAll(NoticeWording::toNauticalMiles);
+  }
 
-private static boolean hasAllParts(String text) {
-List<MatchResult> parts = PART_START.matcher(text).results().toList();
-return !parts.isEmpty() && IntStream.range(0, parts.size()).allMatch(i -> parts.get(i).group().equals("PART " + (i + 1) + " OF " + parts.size()));
-}
+  private static boolean hasAllParts(String text) {
+    List<MatchResult> parts = PART_START.matcher(text).results().toList();
+    return !parts.isEmpty()
+        && IntStream.range(0, parts.size())
+            .allMatch(i -> parts.get(i).group().equals("PART " + (i + 1) + " OF " + parts.size()));
+  }
 
-private static String toNauticalMiles(MatchResult length) {
-String factor = switch (length.group(2).charAt(0)) { case 'S' -> "0.87"; case 'C' -> "0.1"; default -> "1"; };
-return new BigDecimal(length.group(1).replace(',', '.')).multiply(new BigDecimal(factor)).toPlainString() + "NM";
-}
+  private static String toNauticalMiles(MatchResult length) {
+    String factor =
+        switch (length.group(2).charAt(0)) {
+          case 'S' -> "0.87";
+          case 'C' -> "0.1";
+          default -> "1";
+        };
+    return new BigDecimal(length.group(1).replace(',', '.'))
+            .multiply(new BigDecimal(factor))
+            .toPlainString()
+        + "NM";
+  }
 
-/** Rewrites the phrases of a text that has the placeholders of {@link PlaceholderText}. */
-static String normalisePhrases(String original) {
-String text = FAA_HEADING.matcher(original).replaceAll("").replaceAll(" +", " ");
-text = withoutRegions(HARMLESS_PHRASE.matcher(text).replaceAll(""));
-text = LABELLED_CORNERS.matcher(text).replaceAll(NoticeWording::withoutLabels);
-text = BOUNDARY_INTRODUCTION.matcher(text).replaceAll("BOUNDED BY ");
-text = LAST_CORNER_AFTER_AND.matcher(text).replaceAll("$1, $2");
-text = UNPUNCTUATED_END.matcher(text).replaceAll("$1. ");
-// A date and time directly before a figure would be taken for a damaged position.
-text = text.replaceAll("(\\d{6}Z) (?=WI)", "$1 IN AREA ");
-return withBerthAsMargin(text).replace("WIDE BERTH", "BERTH");
-}
+  /** Rewrites the phrases of a text that has the placeholders of {@link PlaceholderText}. */
+  static String normalisePhrases(String original) {
+    String text = FAA_HEADING.matcher(original).replaceAll("").replaceAll(" +", " ");
+    text = withoutRegions(HARMLESS_PHRASE.matcher(text).replaceAll(""));
+    text = LABELLED_CORNERS.matcher(text).replaceAll(NoticeWording::withoutLabels);
+    text = BOUNDARY_INTRODUCTION.matcher(text).replaceAll("BOUNDED BY ");
+    text = LAST_CORNER_AFTER_AND.matcher(text).replaceAll("$1, $2");
+    text = UNPUNCTUATED_END.matcher(text).replaceAll("$1. ");
+    // A date and time directly before a figure would be taken for a damaged position.
+    text = text.replaceAll("(\\d{6}Z) (?=WI)", "$1 IN AREA ");
+    return withBerthAsMargin(text).replace("WIDE BERTH", "BERTH");
+  }
 
-private static String withoutRegions(String text) {
-Matcher end = END_OF_HEADING.matcher(text);
-return end.find() ? REGION.matcher(text.substring(0, end.start())).replaceAll("") + text.substring(end.start()) : text;
-}
+  private static String withoutRegions(String text) {
+    Matcher end = END_OF_HEADING.matcher(text);
+    return end.find()
+        ? REGION.matcher(text.substring(0, end.start())).replaceAll("")
+            + text.substring(end.start())
+        : text;
+  }
 
-/** Removes the labels of corners, unless a gap in them shows that a corner is missing. */
-private static String withoutLabels(MatchResult list) {
-List<MatchResult> corners = CORNER.matcher(list.group()).results().toList();
-boolean isComplete = IntStream.range(0, corners.size()).allMatch(i -> corners.get(i).group(1).matches("0?" + (i + 1) + "|" + (char) Math.min('Z', 'A' + i)));
-return isComplete ? corners.stream().map(each -> each.group(2)).collect(Collectors.joining(", ", "BOUNDED BY ", "")) : list.group();
-}
+  /** Removes the labels of corners, unless a gap in them shows that a corner is missing. */
+  private static String withoutLabels(MatchResult list) {
+    List<MatchResult> corners = CORNER.matcher(list.group()).results().toList();
+    boolean isComplete =
+        IntStream.range(0, corners.size())
+            .allMatch(i ->
+                corners
+                    .get(i)
+                    .group(1)
+                    .matches("0?" + (i + 1) + "|" + (char) Math.min('Z', 'A' + i)));
+    return isComplete
+        ? corners.stream()
+            .map(each -> each.group(2))
+            .collect(Collectors.joining(", ", "BOUNDED BY ", ""))
+        : list.group();
+  }
 
-/** Makes a requested berth the margin of the point, track or polygon before it. */
-private static String withBerthAsMargin(String text) {
-Matcher berth = BERTH.matcher(text);
-Matcher figure = BERTHED_FIGURE.matcher(text);
-if (!berth.find() || !figure.region(0, berth.start()).find()) { return text; }
-return text.substring(0, figure.start()) + "AREA WI " + berth.group(berth.group(1) == null ? 2 : 1) + (figure.group(1) == null ? " OF " : " OF LINE ") + text.substring(figure.end(), berth.start()) + text.substring(berth.end());
-}
+  /** Makes a requested berth the margin of the point, track or polygon before it. */
+  private static String withBerthAsMargin(String text) {
+    Matcher berth = BERTH.matcher(text);
+    Matcher figure = BERTHED_FIGURE.matcher(text);
+    if (!berth.find() || !figure.region(0, berth.start()).find()) {
+      return text;
+    }
+    return text.substring(0, figure.start())
+        + "AREA WI "
+        + berth.group(berth.group(1) == null ? 2 : 1)
+        + (figure.group(1) == null ? " OF " : " OF LINE ")
+        + text.substring(figure.end(), berth.start())
+        + text.substring(berth.end());
+  }
 }

@@ -62,9 +62,11 @@ public final class KeepOutParser {
     PastedNotice notice = ground.notice();
     if (notice != null) {
       Optional<String> schedule = notice.schedule();
-if (schedule.isPresent() && period.to().isEmpty()) { throw new BadInput("keep-out.refused.period-needed", schedule.get()); }
-schedule.ifPresent(words -> notes.add(Sentence.of("keep-out.note.schedule", words)));
-if (notice.usesFullCircle()) {
+      if (schedule.isPresent() && period.to().isEmpty()) {
+        throw new BadInput("keep-out.refused.period-needed", schedule.get());
+      }
+      schedule.ifPresent(words -> notes.add(Sentence.of("keep-out.note.schedule", words)));
+      if (notice.usesFullCircle()) {
         notes.add(Sentence.of("import.note.full-circle"));
       }
       if (notice.mentionsLimits()

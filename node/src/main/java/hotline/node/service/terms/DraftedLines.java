@@ -37,93 +37,157 @@ import java.util.stream.Stream;
  * lie. This class is not thread-safe.
  */
 public final class DraftedLines {
-private static final String CLAUSE = "lines";
-private static final int POSITIONS_PART = 3;
-private static final List<String> DIRECTIONS = List.of("n", "ne", "e", "se", "s", "sw", "w", "nw");
+  private static final String CLAUSE = "lines";
+  private static final int POSITIONS_PART = 3;
+  private static final List<String> DIRECTIONS =
+      List.of("n", "ne", "e", "se", "s", "sw", "w", "nw");
 
-/** A line that is at least this far from all other places of the terms may be misplaced. */
-private static final long REMOTE_MM = 100 * TypedDistance.NAUTICAL_MILE_MM;
+  /** A line that is at least this far from all other places of the terms may be misplaced. */
+  private static final long REMOTE_MM = 100 * TypedDistance.NAUTICAL_MILE_MM;
 
-private final PlaceReader places = new FieldReader(new InputReader(0, List.of(), 1_000).withGazetteer(WorldGazetteer.INSTANCE), _ -> {}).placeReader();
-private final Function<String, Optional<byte[]>> files;
-private final List<Sentence> notes = new ArrayList<>();
-private final Map<String, Sentence> simplificationByName = new HashMap<>();
-private final Set<String> namesWithoutHemispheres = new HashSet<>();
+  private final PlaceReader places =
+      new FieldReader(
+              new InputReader(0, List.of(), 1_000).withGazetteer(WorldGazetteer.INSTANCE), _ -> {})
+          .placeReader();
+  private final Function<String, Optional<byte[]>> files;
+  private final List<Sentence> notes = new ArrayList<>();
+  private final Map<String, Sentence> simplificationByName = new HashMap<>();
+  private final Set<String> namesWithoutHemispheres = new HashSet<>();
 
-/** Creates a draft in which {@code files} reads a file that is named in place of positions. */
-public DraftedLines(Function<String, Optional<byte[]>> files) { this.files = files; }
+  /** Creates a draft in which {@code files} reads a file that is named in place of positions. */
+  public DraftedLines(Function<String, Optional<byte[]>> files) {
+    this.files = files;
+  }
 
-/** Works like {@link Sheet#buildTerms}, and collects the {@link #notes}. */
-public SheetResult buildTerms(Sheet sheet, Map<String, List<String>> entered, long nowUs) {
-try {
-Map<String, List<String>> values = new LinkedHashMap<>(entered);
-values.computeIfPresent(CLAUSE, (_, rows) -> rows.stream().map(this::prepare).toList());
-SheetResult result = sheet.buildTerms(values, nowUs);
-if (result instanceof SheetResult.Valid(Terms terms)) {
-terms.agreedLines().stream().filter(each -> !sheet.initialTerms().agreedLines().contains(each)).forEach(each -> review(each, terms));
-}
-return result;
-} catch (BadInput e) {
-return new SheetResult.Invalid(List.of(new SheetResult.FieldError(CLAUSE, sheet.clause(CLAUSE).orElseThrow().number(), e.sentence())));
-}
-}
+  /** Works like {@link Sheet#buildTerms}, and collects the {@link #notes}. */
+  public SheetResult buildTerms(Sheet sheet, Map<String, List<String>> entered, long nowUs) {
+    try {
+      Map<String, List<String>> values = new LinkedHashMap<>(entered);
+      values.computeIfPresent(CLAUSE, (_, rows) -> rows.stream().map(this::prepare).toList());
+      SheetResult result = sheet.buildTerms(values, nowUs);
+      if (result instanceof SheetResult.Valid(Terms terms)) {
+        terms.agreedLines().stream()
+            .filter(each -> !sheet.initialTerms().agreedLines().contains(each))
+            .forEach(each -> review(each, terms));
+      }
+      return result;
+    } catch (BadInput e) {
+      return new SheetResult.Invalid(
+          List.of(
+              new SheetResult.FieldError(
+                  CLAUSE, sheet.clause(CLAUSE).orElseThrow().number(), e.sentence())));
+    }
+  }
 
-/** Returns what the user should check about the new and changed lines. */
-public List<Sentence> notes() { return List.copyOf(notes); }
+  /** Returns what the user should check about the new and changed lines. */
+  public List<Sentence> notes() {
+    return List.copyOf(notes);
+  }
 
-boolean hasSimplified() { return !simplificationByName.isEmpty(); }
+  boolean hasSimplified() {
+    return !simplificationByName.isEmpty();
+  }
 
-static TermsSheetApi.LinePoints simplify(List<Position> points) {
-SimplifiedLine line = SimplifiedLine.of(points, AgreedLine.POINTS_MAX);
-return new TermsSheetApi.LinePoints(QuantityFormat.formatPositions(line.points()),
-Sentence.of("terms.line.simplified", line.points().size(), points.size(), Math.ceilDiv(line.deviationMm(), 1_000)));
-}
+  static TermsSheetApi.LinePoints simplify(List<Position> points) {
+    SimplifiedLine line = SimplifiedLine.of(points, AgreedLine.POINTS_MAX);
+    return new TermsSheetApi.LinePoints(
+        QuantityFormat.formatPositions(line.points()),
+        Sentence.of(
+            "terms.line.simplified",
+            line.points().size(),
+            points.size(),
+            Math.ceilDiv(line.deviationMm(), 1_000)));
+  }
 
-private String prepare(String row) {
-String[] parts = row.split("=", -1);
-if (parts.length <= POSITIONS_PART) { return row; }
-String positions = parts[POSITIONS_PART].strip();
-if (positions.chars().noneMatch(Character::isLetter)) { namesWithoutHemispheres.add(parts[0].strip()); }
-List<String> typed = List.of(positions.split(";", -1));
-Optional<List<Position>> points = typed.size() > AgreedLine.POINTS_MAX ? Optional.of(typed.stream().map(TypedPosition::position).toList()) : files.apply(positions).map(SimplifiedLine::readFile);
-points.map(DraftedLines::simplify).ifPresent(line -> {
-parts[POSITIONS_PART] = " " + line.positions() + " ";
-simplificationByName.put(parts[0].strip(), line.note());
-});
-return String.join("=", parts);
-}
+  private String prepare(String row) {
+    String[] parts = row.split("=", -1);
+    if (parts.length <= POSITIONS_PART) {
+      return row;
+    }
+    String positions = parts[POSITIONS_PART].strip();
+    if (positions.chars().noneMatch(Character::isLetter)) {
+      namesWithoutHemispheres.add(parts[0].strip());
+    }
+    List<String> typed = List.of(positions.split(";", -1));
+    Optional<List<Position>> points =
+        typed.size() > AgreedLine.POINTS_MAX
+            ? Optional.of(typed.stream().map(TypedPosition::position).toList())
+            : files.apply(positions).map(SimplifiedLine::readFile);
+    points
+        .map(DraftedLines::simplify)
+        .ifPresent(line -> {
+          parts[POSITIONS_PART] = " " + line.positions() + " ";
+          simplificationByName.put(parts[0].strip(), line.note());
+        });
+    return String.join("=", parts);
+  }
 
-private void review(AgreedLine line, Terms terms) {
-notes.add(Sentence.of("terms.line.course", line.title(), describe(line.points().getFirst()), describe(line.points().getLast())));
-notes.add(describeSides(line));
-Optional.ofNullable(simplificationByName.get(line.name())).ifPresent(notes::add);
-if (namesWithoutHemispheres.contains(line.name()) && line.points().stream().allMatch(each -> Math.abs(each.lngNanodegrees()) <= Position.LAT_MAX_NANODEGREES)) {
-List<Position> swapped = line.points().stream().map(each -> new Position(each.lngNanodegrees(), each.latNanodegrees())).toList();
-Sentence doubt = Sentence.of("terms.line.order", describe(line.points().getFirst()), describe(swapped.getFirst()));
-if (!isNearOtherPlaces(line.points(), terms) && isNearOtherPlaces(swapped, terms)) { throw new BadInput("clause.error.in", line.title(), doubt); }
-notes.add(doubt);
-}
-}
+  private void review(AgreedLine line, Terms terms) {
+    notes.add(
+        Sentence.of(
+            "terms.line.course",
+            line.title(),
+            describe(line.points().getFirst()),
+            describe(line.points().getLast())));
+    notes.add(describeSides(line));
+    Optional.ofNullable(simplificationByName.get(line.name())).ifPresent(notes::add);
+    if (namesWithoutHemispheres.contains(line.name())
+        && line.points().stream()
+            .allMatch(each -> Math.abs(each.lngNanodegrees()) <= Position.LAT_MAX_NANODEGREES)) {
+      List<Position> swapped =
+          line.points().stream()
+              .map(each -> new Position(each.lngNanodegrees(), each.latNanodegrees()))
+              .toList();
+      Sentence doubt =
+          Sentence.of(
+              "terms.line.order", describe(line.points().getFirst()), describe(swapped.getFirst()));
+      if (!isNearOtherPlaces(line.points(), terms) && isNearOtherPlaces(swapped, terms)) {
+        throw new BadInput("clause.error.in", line.title(), doubt);
+      }
+      notes.add(doubt);
+    }
+  }
 
-private static boolean isNearOtherPlaces(List<Position> points, Terms terms) {
-return Stream.of(terms.referencePoints().stream().map(ReferencePoint::position), terms.zones().stream().flatMap(each -> each.outline().stream()), terms.area().stream().flatMap(each -> each.outline().stream()))
-.flatMap(Function.identity()).anyMatch(place -> points.stream().anyMatch(each -> each.distanceMm(place) < REMOTE_MM));
-}
+  private static boolean isNearOtherPlaces(List<Position> points, Terms terms) {
+    return Stream.of(
+            terms.referencePoints().stream().map(ReferencePoint::position),
+            terms.zones().stream().flatMap(each -> each.outline().stream()),
+            terms.area().stream().flatMap(each -> each.outline().stream()))
+        .flatMap(Function.identity())
+        .anyMatch(place -> points.stream().anyMatch(each -> each.distanceMm(place) < REMOTE_MM));
+  }
 
-/** Describes the sides at the leg that best follows the whole line, which may meander. */
-private Sentence describeSides(AgreedLine line) {
-List<Position> points = line.points();
-long course = points.getFirst().initialBearingMillidegrees(points.getLast());
-IntToLongFunction bearing = i -> points.get(i).initialBearingMillidegrees(points.get(i + 1));
-int leg = IntStream.range(0, points.size() - 1).boxed().max(Comparator.comparingDouble(i -> Math.cos(Math.toRadians((bearing.applyAsLong(i) - course) / 1e3)))).orElseThrow();
-long ahead = bearing.applyAsLong(leg);
-Position middle = points.get(leg).toward(ahead, points.get(leg).distanceMm(points.get(leg + 1)) / 2);
-return Sentence.of("terms.line.sides", line.left().orElse("–"), direction(ahead - 90_000), line.right().orElse("–"), direction(ahead + 90_000), describe(middle));
-}
+  /** Describes the sides at the leg that best follows the whole line, which may meander. */
+  private Sentence describeSides(AgreedLine line) {
+    List<Position> points = line.points();
+    long course = points.getFirst().initialBearingMillidegrees(points.getLast());
+    IntToLongFunction bearing = i -> points.get(i).initialBearingMillidegrees(points.get(i + 1));
+    int leg =
+        IntStream.range(0, points.size() - 1)
+            .boxed()
+            .max(
+                Comparator.comparingDouble(
+                    i -> Math.cos(Math.toRadians((bearing.applyAsLong(i) - course) / 1e3))))
+            .orElseThrow();
+    long ahead = bearing.applyAsLong(leg);
+    Position middle =
+        points.get(leg).toward(ahead, points.get(leg).distanceMm(points.get(leg + 1)) / 2);
+    return Sentence.of(
+        "terms.line.sides",
+        line.left().orElse("–"),
+        direction(ahead - 90_000),
+        line.right().orElse("–"),
+        direction(ahead + 90_000),
+        describe(middle));
+  }
 
-private static Sentence direction(long millidegrees) {
-return Sentence.displayNameOf("terms.line.towards", DIRECTIONS.get(Math.floorMod(Math.round(millidegrees / 45e3), DIRECTIONS.size())));
-}
+  private static Sentence direction(long millidegrees) {
+    return Sentence.displayNameOf(
+        "terms.line.towards",
+        DIRECTIONS.get(Math.floorMod(Math.round(millidegrees / 45e3), DIRECTIONS.size())));
+  }
 
-private Sentence describe(Position at) { return places.describePosition(at.latNanodegrees(), at.lngNanodegrees()); }
+  private Sentence describe(Position at) {
+    return places.describePosition(at.latNanodegrees(), at.lngNanodegrees());
+  }
 }

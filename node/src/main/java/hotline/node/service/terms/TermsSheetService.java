@@ -92,13 +92,19 @@ public final class TermsSheetService implements TermsSheetApi {
     Sentence outdatedError = errorIfBaseTermsOutdated(request, termsInForce);
     if (outdatedError != null) {
       return new TermsSheetApi.Filled(
-          null, List.of(), List.of(new TermsSheetApi.WrongClause("after", "", outdatedError)), null);
+          null,
+          List.of(),
+          List.of(new TermsSheetApi.WrongClause("after", "", outdatedError)),
+          null);
     }
     var lines = new DraftedLines(_ -> Optional.empty());
-return switch (buildTermsFromSheet(request, termsInForce, lines)) {
+    return switch (buildTermsFromSheet(request, termsInForce, lines)) {
       case SheetResult.Valid(Terms drafted) ->
           new TermsSheetApi.Filled(
-              drafted.hash().hex(), TermsService.clauseChanges(termsInForce, drafted), List.of(), lines.notes().isEmpty() ? null : lines.notes());
+              drafted.hash().hex(),
+              TermsService.clauseChanges(termsInForce, drafted),
+              List.of(),
+              lines.notes().isEmpty() ? null : lines.notes());
       case SheetResult.Invalid(List<SheetResult.FieldError> errors) ->
           new TermsSheetApi.Filled(
               null,
@@ -106,17 +112,22 @@ return switch (buildTermsFromSheet(request, termsInForce, lines)) {
               errors.stream()
                   .map(each ->
                       new TermsSheetApi.WrongClause(each.name(), each.number(), each.sentence()))
-                  .toList(), null);
+                  .toList(),
+              null);
     };
   }
 
   @Override
-public LinePoints readLineFile(byte[] file) { return DraftedLines.simplify(SimplifiedLine.readFile(file)); }
+  public LinePoints readLineFile(byte[] file) {
+    return DraftedLines.simplify(SimplifiedLine.readFile(file));
+  }
 
-private SheetResult buildTermsFromSheet(TermsRequest.Sheet request, Optional<Terms> termsInForce, DraftedLines lines) {
+  private SheetResult buildTermsFromSheet(
+      TermsRequest.Sheet request, Optional<Terms> termsInForce, DraftedLines lines) {
     Map<String, List<String>> valuesByClause = new LinkedHashMap<>();
     request.clauses().forEach(clause -> valuesByClause.put(clause.name(), clause.values()));
-    return lines.buildTerms(sheetFor(termsInForce), valuesByClause, Micros.fromInstant(context.clock().instant()));
+    return lines.buildTerms(
+        sheetFor(termsInForce), valuesByClause, Micros.fromInstant(context.clock().instant()));
   }
 
   /**
@@ -137,14 +148,15 @@ private SheetResult buildTermsFromSheet(TermsRequest.Sheet request, Optional<Ter
       return Reply.refused(RefusalCodes.SHEET_STALE, outdatedError);
     }
     var lines = new DraftedLines(_ -> Optional.empty());
-return switch (buildTermsFromSheet(request, termsInForce, lines)) {
+    return switch (buildTermsFromSheet(request, termsInForce, lines)) {
       case SheetResult.Invalid(List<SheetResult.FieldError> errors) ->
           StatementService.refused(Refusals.TERMS_INVALID, describeErrors(errors));
       case SheetResult.Valid(Terms drafted) -> {
         String reviewedHash = request.hash();
-if (reviewedHash == null && lines.hasSimplified()) {
-yield StatementService.refused(Refusals.TERMS_INVALID, Sentence.of("terms.line.unreviewed"));
-}
+        if (reviewedHash == null && lines.hasSimplified()) {
+          yield StatementService.refused(
+              Refusals.TERMS_INVALID, Sentence.of("terms.line.unreviewed"));
+        }
         yield reviewedHash == null || reviewedHash.equals(drafted.hash().hex())
             ? proposer.apply(drafted)
             : Reply.refused(RefusalCodes.SHEET_CHANGED, Sentence.of("reply.sheet-changed"));

@@ -26,11 +26,11 @@ public interface TermsSheetApi {
       summary = "The changes or errors in an edited draft of the terms; nothing is sent")
   Filled checkTermsSheet(TermsRequest.Sheet sheet);
 
-/** Reads and simplifies the only line of a GeoJSON or KML file, or throws {@code BadInput}. */
-LinePoints readLineFile(byte[] file);
+  /** Reads and simplifies the only line of a GeoJSON or KML file, or throws {@code BadInput}. */
+  LinePoints readLineFile(byte[] file);
 
-/** The positions of a line as a sheet lists them, and how they differ from the original. */
-record LinePoints(String positions, Sentence note) {}
+  /** The positions of a line as a sheet lists them, and how they differ from the original. */
+  record LinePoints(String positions, Sentence note) {}
 
   /**
    * A form for drafting terms, with one field for each clause.
@@ -64,10 +64,13 @@ record LinePoints(String positions, Sentence note) {}
    * @param hash the hash of the terms that would be proposed; null if there are errors
    * @param changes the differences from the terms in force; empty if there are errors
    * @param wrong the invalid clauses, each with its error message
- * @param notes what to check about new agreed lines; null if there is nothing
+   * @param notes what to check about new agreed lines; null if there is nothing
    */
   record Filled(
-      @Nullable String hash, List<TermsViews.ClauseChange> changes, List<WrongClause> wrong, @Nullable List<Sentence> notes) {}
+      @Nullable String hash,
+      List<TermsViews.ClauseChange> changes,
+      List<WrongClause> wrong,
+      @Nullable List<Sentence> notes) {}
 
   /**
    * An invalid clause in a draft of the terms, with its error message.

@@ -112,9 +112,10 @@ public final class Navigation {
     return TABS.stream().filter(tab -> !isExcluded(page, tab.path())).toList();
   }
 
-  /** Returns whether the other party's profile excludes the page with the given path. */
+  /** Returns whether a trial or the other party's profile excludes the page with the given path. */
   public static boolean isExcluded(PageContext page, String path) {
-    return page.hasUrgentProfile() && FULL_NODE_PATHS.contains(path);
+    return TrialPages.excludes(page, path)
+        || (page.hasUrgentProfile() && FULL_NODE_PATHS.contains(path));
   }
 
   /**

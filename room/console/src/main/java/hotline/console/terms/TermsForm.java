@@ -25,15 +25,18 @@ import org.jspecify.annotations.Nullable;
  * @param fileNote how the line of an uploaded file was simplified; null without such a file
  */
 public record TermsForm(
-    Pages.Request request, TermsSheetApi.Sheet sheet, TermsSheetApi.@Nullable Filled validation, @Nullable Sentence fileNote) {
+    Pages.Request request,
+    TermsSheetApi.Sheet sheet,
+    TermsSheetApi.@Nullable Filled validation,
+    @Nullable Sentence fileNote) {
   /** The result of submitting the form for a preview of its changes. */
   public static final FormResult PREVIEW_RESULT =
       FormResult.preview(Sentence.of("terms.draft.check"));
 
   /** The columns of a line that are typed beside its file. */
-public static final List<String> UPLOAD_COLUMNS = List.of("title", "left", "right", "ahead");
+  public static final List<String> UPLOAD_COLUMNS = List.of("title", "left", "right", "ahead");
 
-/** The prefix of the name of a clause's field. */
+  /** The prefix of the name of a clause's field. */
   private static final String CLAUSE_FIELD_PREFIX = "c-";
 
   /** The clauses that parties most often change, in the order of display. */
@@ -80,48 +83,55 @@ public static final List<String> UPLOAD_COLUMNS = List.of("title", "left", "righ
   public static TermsForm of(PageContext page) {
     Pages.Request request = page.request();
     TermsSheetApi api = page.api().termsSheets();
-TermsSheetApi.Sheet sheet = api.termsSheet();
-Sentence fileNote = null;
-byte[] file = request.upload();
-if (file != null) {
-try {
-TermsSheetApi.LinePoints line = api.readLineFile(file);
-request = withUploadedLine(request, sheet, line.positions());
-fileNote = line.note();
-} catch (BadInput e) {
-var error = new TermsSheetApi.WrongClause(RowClause.LINES.clauseName(), "", e.sentence());
-return new TermsForm(request, sheet, new TermsSheetApi.Filled(null, List.of(), List.of(error), null), null);
-}
-}
-var filled = request.form().isEmpty() ? null : api.checkTermsSheet(readSheetRequest(request));
-return new TermsForm(request, sheet, filled, fileNote);
-}
+    TermsSheetApi.Sheet sheet = api.termsSheet();
+    Sentence fileNote = null;
+    byte[] file = request.upload();
+    if (file != null) {
+      try {
+        TermsSheetApi.LinePoints line = api.readLineFile(file);
+        request = withUploadedLine(request, sheet, line.positions());
+        fileNote = line.note();
+      } catch (BadInput e) {
+        var error = new TermsSheetApi.WrongClause(RowClause.LINES.clauseName(), "", e.sentence());
+        return new TermsForm(
+            request, sheet, new TermsSheetApi.Filled(null, List.of(), List.of(error), null), null);
+      }
+    }
+    var filled = request.form().isEmpty() ? null : api.checkTermsSheet(readSheetRequest(request));
+    return new TermsForm(request, sheet, filled, fileNote);
+  }
 
-/** Returns the form as if the line had been typed into a new row below the agreed ones. */
-private static Pages.Request withUploadedLine(Pages.Request request, TermsSheetApi.Sheet sheet, String positions) {
-RowClause type = RowClause.LINES;
-Map<String, String> added = new HashMap<>(Map.of("sort", "line", "positions", positions.replace("; ", "\n")));
-UPLOAD_COLUMNS.forEach(each -> added.put(each, request.formField(each)));
-List<RowClause.Row> rows = new ArrayList<>();
-sheet.clauses().stream().filter(each -> each.name().equals(type.clauseName())).forEach(each -> each.values().forEach(value -> rows.add(type.parse(value))));
-rows.add(new RowClause.Row(added, false));
-Map<String, List<String>> fields = new HashMap<>(request.form());
-for (String column : type.columns()) {
-fields.put(type.fieldName(column), rows.stream().map(row -> row.get(column)).toList());
-}
-return request.forPage(request.path(), fields, null);
-}
+  /** Returns the form as if the line had been typed into a new row below the agreed ones. */
+  private static Pages.Request withUploadedLine(
+      Pages.Request request, TermsSheetApi.Sheet sheet, String positions) {
+    RowClause type = RowClause.LINES;
+    Map<String, String> added =
+        new HashMap<>(Map.of("sort", "line", "positions", positions.replace("; ", "\n")));
+    UPLOAD_COLUMNS.forEach(each -> added.put(each, request.formField(each)));
+    List<RowClause.Row> rows = new ArrayList<>();
+    sheet.clauses().stream()
+        .filter(each -> each.name().equals(type.clauseName()))
+        .forEach(each -> each.values().forEach(value -> rows.add(type.parse(value))));
+    rows.add(new RowClause.Row(added, false));
+    Map<String, List<String>> fields = new HashMap<>(request.form());
+    for (String column : type.columns()) {
+      fields.put(type.fieldName(column), rows.stream().map(row -> row.get(column)).toList());
+    }
+    return request.forPage(request.path(), fields, null);
+  }
 
-/** Returns whether a file can still be read without discarding a submitted draft. */
-public boolean offersUpload() { return validation == null || request.upload() != null; }
+  /** Returns whether a file can still be read without discarding a submitted draft. */
+  public boolean offersUpload() {
+    return validation == null || request.upload() != null;
+  }
 
-/** Returns what to check about the new lines before they are proposed. */
-public List<Sentence> notes() {
-List<Sentence> notes = new ArrayList<>();
-Optional.ofNullable(validation).map(TermsSheetApi.Filled::notes).ifPresent(notes::addAll);
-Optional.ofNullable(fileNote).ifPresent(notes::add);
-return notes;
-}
+  /** Returns what to check about the new lines before they are proposed. */
+  public List<Sentence> notes() {
+    List<Sentence> notes = new ArrayList<>();
+    Optional.ofNullable(validation).map(TermsSheetApi.Filled::notes).ifPresent(notes::addAll);
+    Optional.ofNullable(fileNote).ifPresent(notes::add);
+    return notes;
+  }
 
   /** Converts the form to a request. */
   public static TermsRequest.Sheet readSheetRequest(Pages.Request request) {

@@ -6,6 +6,7 @@
   if (!chart?.forDrawing) return;
   const { map, doing, press, say, stroke, ink, setArea } = chart.forDrawing;
   const CORNERS_MAX = 64;
+  const SIDE_OFFSET_PX = 70;
   const GEOMETRY_TYPES = { zone: "Polygon", point: "Point", line: "LineString" };
   const POSITION = /^(\d+(?:\.\d+)?) ?([NS]) ?(\d+(?:\.\d+)?) ?([EW])$/i;
 
@@ -39,13 +40,28 @@
     if (spots.length === 0) return [];
     const geometry = spots.length === 1 ? new ol.geom.Point(spots[0])
       : element.dataset.shape === "line" ? new ol.geom.LineString(spots) : new ol.geom.Polygon([[...spots, spots[0]]]);
-    return [new ol.Feature({ geometry, label: fieldOf(element, "-title")?.value ?? element.dataset.label ?? "" })];
+    return [new ol.Feature({ geometry, label: fieldOf(element, "-title")?.value ?? element.dataset.label ?? "" }), ...sideLabels(element, spots)];
+  }
+
+  // Names the party on each side of a line, beside its middle.
+  function sideLabels(row, spots) {
+    const course = Math.atan2(spots.at(-1)[1] - spots[0][1], spots.at(-1)[0] - spots[0][0]);
+    return [["-left", -SIDE_OFFSET_PX], ["-right", SIDE_OFFSET_PX]].flatMap(([suffix, offset]) => {
+      const party = fieldOf(row, suffix)?.value;
+      if (!party || String(spots[0]) === String(spots.at(-1))) return [];
+      const label = new ol.Feature({ geometry: new ol.geom.Point(new ol.geom.LineString(spots).getCoordinateAt(0.5)), label: party });
+      const text = styleOf(label).getText();
+      text.setOffsetX(offset * Math.sin(course));
+      text.setOffsetY(offset * Math.cos(course));
+      label.setStyle(new ol.style.Style({ text }));
+      return [label];
+    });
   }
 
   function showShapes() {
     source.clear();
     source.addFeatures([...document.querySelectorAll("main [data-shape]")].flatMap(toFeature));
-    chart.dataset.shapes = source.getFeatures().length;
+    chart.dataset.shapes = source.getFeatures().filter((each) => !each.getStyle()).length;
     for (const row of document.querySelectorAll(".term-row.spare")) {
       if ([...row.querySelectorAll("textarea, input:not([type])")].some((field) => field.value)) row.classList.remove("spare");
     }
