@@ -86,7 +86,7 @@
                   <excludedScopes>test,provided</excludedScopes>
                   <failOnMissing>true</failOnMissing>
                   <failOnBlacklist>true</failOnBlacklist>
-                  <includedLicenses>Apache-2.0|BSD-2-Clause|BSD-3-Clause|EPL-2.0|MIT</includedLicenses>
+                  <includedLicenses>0BSD|Apache-2.0|BSD-2-Clause|BSD-3-Clause|EPL-2.0|MIT</includedLicenses>
                   <licenseMerges>
                     <licenseMerge>Apache-2.0|Apache Software License, Version 2.0|Apache License Version 2.0|Apache 2|Apache 2.0|Apache License, Version 2.0|Apache License, version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
                     <licenseMerge>BSD-2-Clause|The BSD 2-Clause License</licenseMerge>

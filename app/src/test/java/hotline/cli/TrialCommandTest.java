@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +32,11 @@ import tools.jackson.databind.JsonNode;
 class TrialCommandTest {
   private static final Await AWAIT =
       Await.atMost(Duration.ofSeconds(90)).pollingEvery(Duration.ofMillis(250));
+
+  private static final Pattern OFFER_TO_ANOTHER_PARTY =
+      Pattern.compile(
+          "(?:href|action)=\"(?:/act)?/(?:urgent|messages|notices|flights|keep-out|terms|incidents"
+              + "|ask|alerts/1/warn)[^\"]*\"(?! hidden)");
 
   @TempDir private Path temp;
 
@@ -142,10 +148,11 @@ class TrialCommandTest {
           .containsIgnoringCase("00a002")
           .doesNotContainIgnoringCase("stand-in", "terms", "the watch");
       for (String path : List.of("/", "/traffic", "/alerts/1", "/encounters", "/menu")) {
-        assertThat(trial.get(path))
-            .contains("No other party is connected")
-            .doesNotContainPattern(
-                "(?:href|action)=\"(?:/act)?/(?:urgent|messages|notices|flights|keep-out|terms|incidents|alerts/1/warn)");
+        String html = trial.get(path);
+        assertThat(html).contains("No other party is connected");
+        assertThat(OFFER_TO_ANOTHER_PARTY.matcher(html).results().map(MatchResult::group))
+            .as(path)
+            .isEmpty();
       }
       assertThat(trial.pressStop()).contains("Nobody would receive it");
       assertThat(Cli.runExpectingRefusal("stop --data", data).toString())
