@@ -1,5 +1,6 @@
 package hotline.safetynet.flight;
 
+import hotline.traffic.track.Tracks;
 import hotline.safetynet.flight.Strip.ExpectedLoss;
 import hotline.safetynet.flight.Strip.State;
 import hotline.traffic.track.Track;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OpenStrip {
   // A radar may show a parked aircraft without the ground flag, so a take-off needs one of these.
-  private static final int FLYING_KNOTS = 45;
+  static final int FLYING_KNOTS = 45;
   private static final int LIFT_OFF_CLIMB_FPM = 300;
   private static final int LIFT_OFF_HEIGHT_FT = 300;
   private static final double LIFT_OFF_DISTANCE_NM = 1.5;
@@ -40,7 +41,7 @@ final class OpenStrip {
   private static final double TAKE_OFF_RUN_MIN_NM = 0.2;
   private static final long TAKE_OFF_RUN_MAX_US = 60_000_000;
 
-  /** How long before a landing an aircraft that still reports a height must have descended. */
+  /** How long before a landing a hovering aircraft must have descended. */
   private static final long FINAL_DESCENT_US = 300_000_000;
 
   /**
@@ -80,6 +81,8 @@ final class OpenStrip {
   private boolean isInContact;
   private boolean hasActiveRole;
   private long contactSinceUs;
+private boolean wasFlaggedInHover;
+private long liftOffUs;
 
   /** Opens an expected strip for the aircraft of a role, without giving it that role. */
   OpenStrip(long number, AircraftRole role, long nowUs) {
@@ -134,8 +137,10 @@ final class OpenStrip {
             && before != null
             && (isUnconfirmed
                 || (before.squawk() != null && !before.squawk().equals(now.squawk())));
-    if (isOnGround(next, now, airfields)) {
-      ground = now.fix();
+    if (before != null && before.onGround() != now.onGround()) { noteChangeOfFlag(before.fix(), next); }
+// Most feeds report no height on the ground, so the first one after lift-off stands for it.
+if (ground != null && now.fix() != null && next.hasHeight() && next.lastUs() - liftOffUs <= Tracks.HELD_US) { ground = ground.withHeight(now.fix().heightFt()); liftOffUs = 0; }
+if (isOnGround(next, now, airfields)) { noteGround(now.fix(), next.hasHeight());
       seen = now.withoutDescent();
       enter(state == State.EXPECTED ? state : State.LANDED, nowUs);
     } else if (state == State.NOT_SEEN) {
@@ -147,7 +152,7 @@ final class OpenStrip {
         enter(State.AIRBORNE, nowUs);
       }
     } else if (state != State.AIRBORNE && isFlying(next)) {
-      ground = ground == null || !isNear(now.fix(), ground) ? ground : withHeightOf(ground, now);
+      
       takeOff(nowUs);
     }
   }
@@ -159,10 +164,7 @@ final class OpenStrip {
   }
 
   /**
-   * Returns whether the aircraft stands or taxis. An aircraft that is first seen on an airfield
-   * needs no ground flag. The flag does not land one that a feed still shows at the height at which
-   * it flew.
-   */
+   * Returns whether the aircraft stands or taxis. An aircraft that is first seen on an airfield needs no ground flag. A flag that appears in a high hover counts only after a descent, and once no feed reports a height. */
   private boolean isOnGround(Track next, LastSeen now, Airfields airfields) {
     PositionFix fix = now.fix();
     if (!next.hasLanded()) {
@@ -171,12 +173,7 @@ final class OpenStrip {
           && fix != null
           && ExpectedLosses.isTaxiing(fix, null, airfields);
     }
-    return state != State.AIRBORNE
-        || !next.hasHeight()
-        || fix == null
-        || !now.isTrusted()
-        || now.hasDescendedWithin(FINAL_DESCENT_US)
-        || ExpectedLosses.isTaxiing(fix, ground, airfields);
+    return state != State.AIRBORNE || !wasFlaggedInHover || fix == null || !now.isTrusted() || ExpectedLosses.isLow(fix, ground, airfields) || (!next.hasHeight() && now.hasDescendedWithin(FINAL_DESCENT_US));
   }
 
   private boolean wasLastSeenTakingOff() {
@@ -214,10 +211,18 @@ final class OpenStrip {
     return one != null && one.distanceNm(other) <= LIFT_OFF_DISTANCE_NM;
   }
 
-  /** Most feeds report no height on the ground, so the first one after lift-off stands for it. */
-  private static PositionFix withHeightOf(PositionFix place, LastSeen liftOff) {
-    return liftOff.fix() == null ? place : place.withHeight(liftOff.fix().heightFt());
-  }
+  private void noteChangeOfFlag(@Nullable PositionFix before, Track next) {
+PositionFix fix = PositionFix.of(next);
+if (before == null || fix == null || fix.atUs() - before.atUs() > Tracks.HELD_US) { wasFlaggedInHover = false; return; }
+wasFlaggedInHover = next.onGround() && before.knots() != null && before.knots() < FLYING_KNOTS;
+
+if (!next.onGround() && !state.mayBeFlying() && ground != null && isNear(fix, ground)) { liftOffUs = fix.atUs(); }
+}
+
+/** Notes where the aircraft stands. A height that was reported in flight is not its elevation. */
+private void noteGround(@Nullable PositionFix fix, boolean hasHeight) {
+Integer knownFt = ground != null && isNear(fix, ground) ? ground.heightFt() : null;
+ground = fix == null || hasHeight ? fix : fix.withHeight(knownFt); }
 
   private boolean isFlying(Track next) {
     PositionFix fix = PositionFix.of(next);
