@@ -35,10 +35,10 @@ final class ExpectedLosses {
   private static final int APRON_HEIGHT_MAX_FT = 400;
 
   private static final int TAXI_SPEED_MAX_KNOTS = 30;
-private static final int LEVEL_FPM = 200;
+  private static final int LEVEL_FPM = 200;
 
-/** How far a pressure altitude exceeds the elevation in a deep depression. */
-private static final int PRESSURE_ERROR_MAX_FT = 1_000;
+  /** How far a pressure altitude exceeds the elevation in a deep depression. */
+  private static final int PRESSURE_ERROR_MAX_FT = 1_000;
 
   /** An aircraft that descends faster than this at the end of its route may be out of control. */
   private static final int ROUTE_END_DESCENT_MAX_FPM = 5_000;
@@ -76,8 +76,10 @@ private static final int PRESSURE_ERROR_MAX_FT = 1_000;
     if (seen == null || last == null || !seen.isTrusted() || strip.isUnconfirmed()) {
       return null;
     }
-    boolean isRolling = seen.onGround() && Objects.requireNonNullElse(last.knots(), 0) >= OpenStrip.FLYING_KNOTS;
-if ((isNormalApproach(seen, last) && (isRolling || isInbound(seen, last, strip.ground(), airfields)))
+    boolean isRolling =
+        seen.onGround() && Objects.requireNonNullElse(last.knots(), 0) >= OpenStrip.FLYING_KNOTS;
+    if ((isNormalApproach(seen, last)
+            && (isRolling || isInbound(seen, last, strip.ground(), airfields)))
         || (seen.descendedUs() != 0 && isTaxiing(last, strip.ground(), airfields))) {
       return ExpectedLoss.PRESUMED_LANDED;
     }
@@ -105,14 +107,23 @@ if ((isNormalApproach(seen, last) && (isRolling || isInbound(seen, last, strip.g
     Integer direction = seen.trackMillidegrees();
     PositionFix ahead = direction == null ? last : last.movedBy(direction, LOOK_AHEAD_NM);
     double heightFt = heightAboveAirfieldFt(last, AIRFIELD_RANGE_NM, departure, airfields);
-// An aircraft in level flight may be passing, so it must head closer to the airfield.
-boolean isLevel = last.climbFpm() != null && last.climbFpm() > -LEVEL_FPM && heightFt > APRON_HEIGHT_MAX_FT;
-return heightFt <= APPROACH_HEIGHT_MAX_FT && heightAboveAirfieldFt(ahead, isLevel ? APRON_RANGE_NM : INBOUND_RANGE_NM, departure, airfields) <= APPROACH_HEIGHT_MAX_FT; }
+    // An aircraft in level flight may be passing, so it must head closer to the airfield.
+    boolean isLevel =
+        last.climbFpm() != null && last.climbFpm() > -LEVEL_FPM && heightFt > APRON_HEIGHT_MAX_FT;
+    return heightFt <= APPROACH_HEIGHT_MAX_FT
+        && heightAboveAirfieldFt(
+                ahead, isLevel ? APRON_RANGE_NM : INBOUND_RANGE_NM, departure, airfields)
+            <= APPROACH_HEIGHT_MAX_FT;
+  }
 
-/** Returns whether an aircraft may be low above an airfield or, away from any, above sea level. */
-static boolean isLow(PositionFix fix, @Nullable PositionFix departure, Airfields airfields) {
-double heightFt = heightAboveAirfieldFt(fix, APRON_RANGE_NM, departure, airfields);
-return Double.isNaN(heightFt) ? Objects.requireNonNullElse(fix.heightFt(), 0) <= APPROACH_HEIGHT_MAX_FT : heightFt <= PRESSURE_ERROR_MAX_FT;
+  /**
+   * Returns whether an aircraft may be low above an airfield or, away from any, above sea level.
+   */
+  static boolean isLow(PositionFix fix, @Nullable PositionFix departure, Airfields airfields) {
+    double heightFt = heightAboveAirfieldFt(fix, APRON_RANGE_NM, departure, airfields);
+    return Double.isNaN(heightFt)
+        ? Objects.requireNonNullElse(fix.heightFt(), 0) <= APPROACH_HEIGHT_MAX_FT
+        : heightFt <= PRESSURE_ERROR_MAX_FT;
   }
 
   /**

@@ -1,9 +1,9 @@
 package hotline.safetynet.flight;
 
-import hotline.traffic.track.Tracks;
 import hotline.safetynet.flight.Strip.ExpectedLoss;
 import hotline.safetynet.flight.Strip.State;
 import hotline.traffic.track.Track;
+import hotline.traffic.track.Tracks;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -81,8 +81,8 @@ final class OpenStrip {
   private boolean isInContact;
   private boolean hasActiveRole;
   private long contactSinceUs;
-private boolean wasFlaggedInHover;
-private long liftOffUs;
+  private boolean wasFlaggedInHover;
+  private long liftOffUs;
 
   /** Opens an expected strip for the aircraft of a role, without giving it that role. */
   OpenStrip(long number, AircraftRole role, long nowUs) {
@@ -137,10 +137,19 @@ private long liftOffUs;
             && before != null
             && (isUnconfirmed
                 || (before.squawk() != null && !before.squawk().equals(now.squawk())));
-    if (before != null && before.onGround() != now.onGround()) { noteChangeOfFlag(before.fix(), next); }
-// Most feeds report no height on the ground, so the first one after lift-off stands for it.
-if (ground != null && now.fix() != null && next.hasHeight() && next.lastUs() - liftOffUs <= Tracks.HELD_US) { ground = ground.withHeight(now.fix().heightFt()); liftOffUs = 0; }
-if (isOnGround(next, now, airfields)) { noteGround(now.fix(), next.hasHeight());
+    if (before != null && before.onGround() != now.onGround()) {
+      noteChangeOfFlag(before.fix(), next);
+    }
+    // Most feeds report no height on the ground, so the first one after lift-off stands for it.
+    if (ground != null
+        && now.fix() != null
+        && next.hasHeight()
+        && next.lastUs() - liftOffUs <= Tracks.HELD_US) {
+      ground = ground.withHeight(now.fix().heightFt());
+      liftOffUs = 0;
+    }
+    if (isOnGround(next, now, airfields)) {
+      noteGround(now.fix(), next.hasHeight());
       seen = now.withoutDescent();
       enter(state == State.EXPECTED ? state : State.LANDED, nowUs);
     } else if (state == State.NOT_SEEN) {
@@ -152,7 +161,7 @@ if (isOnGround(next, now, airfields)) { noteGround(now.fix(), next.hasHeight());
         enter(State.AIRBORNE, nowUs);
       }
     } else if (state != State.AIRBORNE && isFlying(next)) {
-      
+
       takeOff(nowUs);
     }
   }
@@ -164,7 +173,10 @@ if (isOnGround(next, now, airfields)) { noteGround(now.fix(), next.hasHeight());
   }
 
   /**
-   * Returns whether the aircraft stands or taxis. An aircraft that is first seen on an airfield needs no ground flag. A flag that appears in a high hover counts only after a descent, and once no feed reports a height. */
+   * Returns whether the aircraft stands or taxis. An aircraft that is first seen on an airfield
+   * needs no ground flag. A flag that appears in a high hover counts only after a descent, and once
+   * no feed reports a height.
+   */
   private boolean isOnGround(Track next, LastSeen now, Airfields airfields) {
     PositionFix fix = now.fix();
     if (!next.hasLanded()) {
@@ -173,7 +185,12 @@ if (isOnGround(next, now, airfields)) { noteGround(now.fix(), next.hasHeight());
           && fix != null
           && ExpectedLosses.isTaxiing(fix, null, airfields);
     }
-    return state != State.AIRBORNE || !wasFlaggedInHover || fix == null || !now.isTrusted() || ExpectedLosses.isLow(fix, ground, airfields) || (!next.hasHeight() && now.hasDescendedWithin(FINAL_DESCENT_US));
+    return state != State.AIRBORNE
+        || !wasFlaggedInHover
+        || fix == null
+        || !now.isTrusted()
+        || ExpectedLosses.isLow(fix, ground, airfields)
+        || (!next.hasHeight() && now.hasDescendedWithin(FINAL_DESCENT_US));
   }
 
   private boolean wasLastSeenTakingOff() {
@@ -212,17 +229,23 @@ if (isOnGround(next, now, airfields)) { noteGround(now.fix(), next.hasHeight());
   }
 
   private void noteChangeOfFlag(@Nullable PositionFix before, Track next) {
-PositionFix fix = PositionFix.of(next);
-if (before == null || fix == null || fix.atUs() - before.atUs() > Tracks.HELD_US) { wasFlaggedInHover = false; return; }
-wasFlaggedInHover = next.onGround() && before.knots() != null && before.knots() < FLYING_KNOTS;
+    PositionFix fix = PositionFix.of(next);
+    if (before == null || fix == null || fix.atUs() - before.atUs() > Tracks.HELD_US) {
+      wasFlaggedInHover = false;
+      return;
+    }
+    wasFlaggedInHover = next.onGround() && before.knots() != null && before.knots() < FLYING_KNOTS;
 
-if (!next.onGround() && !state.mayBeFlying() && ground != null && isNear(fix, ground)) { liftOffUs = fix.atUs(); }
-}
+    if (!next.onGround() && !state.mayBeFlying() && ground != null && isNear(fix, ground)) {
+      liftOffUs = fix.atUs();
+    }
+  }
 
-/** Notes where the aircraft stands. A height that was reported in flight is not its elevation. */
-private void noteGround(@Nullable PositionFix fix, boolean hasHeight) {
-Integer knownFt = ground != null && isNear(fix, ground) ? ground.heightFt() : null;
-ground = fix == null || hasHeight ? fix : fix.withHeight(knownFt); }
+  /** Notes where the aircraft stands. A height that was reported in flight is not its elevation. */
+  private void noteGround(@Nullable PositionFix fix, boolean hasHeight) {
+    Integer knownFt = ground != null && isNear(fix, ground) ? ground.heightFt() : null;
+    ground = fix == null || hasHeight ? fix : fix.withHeight(knownFt);
+  }
 
   private boolean isFlying(Track next) {
     PositionFix fix = PositionFix.of(next);

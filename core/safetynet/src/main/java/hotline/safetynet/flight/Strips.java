@@ -46,13 +46,19 @@ public record Strips(
 
   /**
    * Merges each former track of our aircraft into its successor, as the tracker does for tracks
-   * that overlap in time. Every check then follows the aircraft across the gap. A ground flag that has not landed its strip is removed, so that the aircraft is still checked.
+   * that overlap in time. Every check then follows the aircraft across the gap. A ground flag that
+   * has not landed its strip is removed, so that the aircraft is still checked.
    */
   public List<Track> withSuccessions(List<Track> tracks) {
     Map<String, List<String>> formerIdsById = new HashMap<>();
     Set<String> hovering = new HashSet<>();
-Set<String> succeeded = new HashSet<>();
-    for (Followed each : all) { if (each.track() != null && each.track().hasLanded() && each.strip().state() == Strip.State.AIRBORNE) { hovering.add(each.track().id()); }
+    Set<String> succeeded = new HashSet<>();
+    for (Followed each : all) {
+      if (each.track() != null
+          && each.track().hasLanded()
+          && each.strip().state() == Strip.State.AIRBORNE) {
+        hovering.add(each.track().id());
+      }
       if (each.track() != null && !each.formerIds().isEmpty()) {
         formerIdsById.put(each.track().id(), each.formerIds());
         succeeded.addAll(each.formerIds());
@@ -63,7 +69,7 @@ Set<String> succeeded = new HashSet<>();
         : tracks.stream()
             .filter(each -> !succeeded.contains(each.id()) || formerIdsById.containsKey(each.id()))
             .map(each -> hovering.contains(each.id()) ? withoutGroundFlag(each) : each)
-.map(each -> {
+            .map(each -> {
               List<String> formerIds = formerIdsById.get(each.id());
               return formerIds == null
                   ? each
@@ -72,14 +78,37 @@ Set<String> succeeded = new HashSet<>();
             .toList();
   }
 
-  private static Track withoutGroundFlag(Track track) { return new Track(track.id(),track.callsign(),track.squawk(),track.source(),track.state(),track.lastUs(),track.place(),track.placeUs(),track.pressureFt(),track.geometricFt(),track.clearedFt(),track.speedMilliknots(),track.trackMillidegrees(),track.climbFpm(),false,track.leftOut(),track.repeated(),track.assessment()); }
+  private static Track withoutGroundFlag(Track track) {
+    return new Track(
+        track.id(),
+        track.callsign(),
+        track.squawk(),
+        track.source(),
+        track.state(),
+        track.lastUs(),
+        track.place(),
+        track.placeUs(),
+        track.pressureFt(),
+        track.geometricFt(),
+        track.clearedFt(),
+        track.speedMilliknots(),
+        track.trackMillidegrees(),
+        track.climbFpm(),
+        false,
+        track.leftOut(),
+        track.repeated(),
+        track.assessment());
+  }
 
-/** Returns the tracks of the aircraft that still fly together after their flight has ended. */
+  /** Returns the tracks of the aircraft that still fly together after their flight has ended. */
   List<Set<String>> endedFormations() {
     Map<String, Set<String>> byFlight = new TreeMap<>();
     for (Followed each : all) {
       for (AircraftRole role : each.strip().roles()) {
-        if (each.track() != null && role.flight() != null && role.flight().equals(each.strip().flight()) && !claims.containsKey(role)) {
+        if (each.track() != null
+            && role.flight() != null
+            && role.flight().equals(each.strip().flight())
+            && !claims.containsKey(role)) {
           byFlight.computeIfAbsent(role.flight(), _ -> new HashSet<>()).add(each.track().id());
         }
       }

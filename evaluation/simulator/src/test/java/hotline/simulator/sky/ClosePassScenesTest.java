@@ -8,6 +8,7 @@ import static hotline.simulator.sky.SceneFeed.SECOND_RADAR;
 import static hotline.simulator.sky.SceneFeed.SLOW_RADAR;
 import static hotline.simulator.sky.SceneFeed.SOUTH;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,8 @@ class ClosePassScenesTest extends OwnAircraftScenes {
   @Test
   void strangerWithOurCallsignIsNoMember() {
     var ours = cruising("HAWK1", 0);
-    var other = scene.aircraft("HAWK1", 0.1, 20).flies(180, 300, 15_300).vanishes().at(15).seenBy(ADSB);
+    var other =
+        scene.aircraft("HAWK1", 0.1, 20).flies(180, 300, 15_300).vanishes().at(15).seenBy(ADSB);
     scene.north.launches(ours, cruising("HAWK2", -20));
     mustWarn(ours, other, 15, 60, 120);
   }
@@ -110,18 +112,33 @@ class ClosePassScenesTest extends OwnAircraftScenes {
 
   @Test
   void lightAircraftWhoseGroundFlagSticksInFlightSounds() {
-    mustWarn(ours(110, 3_000), scene.aircraft("OTHER", 0, 9).flies(180, 90, 3_000).at(10).onGround(true), 1, 102, 162);
+    mustWarn(
+        ours(110, 3_000),
+        scene.aircraft("OTHER", 0, 9).flies(180, 90, 3_000).at(10).onGround(true),
+        1,
+        102,
+        162);
   }
 
   @Test
   void ourHoverWithAFalseGroundFlagIsWarned() {
     var ours = ours(60, 3_000).speedTo(0).at(15).onGround(true).at(0).seenBy(ADSB, RADAR);
-    mustWarn(ours, scene.aircraft("OTHER", 0, 10).flies(180, 300, 3_000).vanishes().at(40).seenBy(ADSB), 40, 60, 120);
+    mustWarn(
+        ours,
+        scene.aircraft("OTHER", 0, 10).flies(180, 300, 3_000).vanishes().at(40).seenBy(ADSB),
+        40,
+        60,
+        120);
   }
 
   @Test
   void climbFromDirectlyBelowSounds() {
-    mustWarn(ours(250, 8_000), scene.aircraft("OTHER", 0, 0).flies(0, 250, 6_000).at(20).heightTo(9_000, 1_500), 20, 40, 100);
+    mustWarn(
+        ours(250, 8_000),
+        scene.aircraft("OTHER", 0, 0).flies(0, 250, 6_000).at(20).heightTo(9_000, 1_500),
+        20,
+        40,
+        100);
   }
 
   @Test
@@ -131,22 +148,45 @@ class ClosePassScenesTest extends OwnAircraftScenes {
 
   @Test
   void diveToOurLevelInASlowRadarSounds() {
-    mustWarn(ours(300, 3_000), opposite(0, 11_000).seenBy(SLOW_RADAR).heightTo(3_000, 6_000), 1, 60, 90);
+    mustWarn(
+        ours(300, 3_000), opposite(0, 11_000).seenBy(SLOW_RADAR).heightTo(3_000, 6_000), 1, 60, 90);
   }
 
   @Test
   void accelerationFromTrailSounds() {
-    mustWarn(ours(250, 8_000), scene.aircraft("OTHER", 0, -3).flies(0, 250, 8_000).at(20).speedTo(450), 20, 45, 94);
+    mustWarn(
+        ours(250, 8_000),
+        scene.aircraft("OTHER", 0, -3).flies(0, 250, 8_000).at(20).speedTo(450),
+        20,
+        45,
+        94);
   }
 
   @Test
   void radarTrackThatOvertakesWithTheVfrCodeSounds() {
-    mustWarn(ours(100, 3_000).squawks("7000"), scene.aircraft("OTHER", 0, -0.6).flies(0, 125, 3_000).squawks("7000").seenBy(RADAR), 1, 50, 86);
+    mustWarn(
+        ours(100, 3_000).squawks("7000"),
+        scene.aircraft("OTHER", 0, -0.6).flies(0, 125, 3_000).squawks("7000").seenBy(RADAR),
+        1,
+        50,
+        86);
   }
 
   @Test
   void primaryTrackThatAppearsBehindOursSounds() {
-    mustWarn(ours(100, 3_000), scene.aircraft("OTHER", 0, -0.8).flies(0, 130, 3_000).squawks("").sendsHeight(false).vanishes().at(20).seenBy(RADAR), 20, 65, 96);
+    mustWarn(
+        ours(100, 3_000),
+        scene
+            .aircraft("OTHER", 0, -0.8)
+            .flies(0, 130, 3_000)
+            .squawks("")
+            .sendsHeight(false)
+            .vanishes()
+            .at(20)
+            .seenBy(RADAR),
+        20,
+        65,
+        96);
   }
 
   @Test
@@ -178,13 +218,18 @@ class ClosePassScenesTest extends OwnAircraftScenes {
 
   @Test
   void steadyMembersOnRadarAreSilent() {
-    scene.north.launches(cruising("HAWK1", 0).at(15).seenBy(RADAR), cruising("HAWK2", 0.3).at(15).seenBy(SECOND_RADAR));
+    scene.north.launches(
+        cruising("HAWK1", 0).at(15).seenBy(RADAR),
+        cruising("HAWK2", 0.3).at(15).seenBy(SECOND_RADAR));
     soundsAtMost(0, 150);
   }
 
   @Test
   void strangerThatPassesOurFormationSoundsAsOneEncounter() {
-    scene.north.launches(cruising("HAWK1", 0), scene.aircraft("HAWK2", -0.1, -0.4).flies(0, 300, 15_000), scene.aircraft("HAWK3", -0.2, -0.8).flies(0, 300, 15_000));
+    scene.north.launches(
+        cruising("HAWK1", 0),
+        scene.aircraft("HAWK2", -0.1, -0.4).flies(0, 300, 15_000),
+        scene.aircraft("HAWK3", -0.2, -0.8).flies(0, 300, 15_000));
     scene.aircraft("OTHER", 1.15, 17).flies(180, 300, 15_000);
     scene.playUntil(115);
     scene.assertSounds(0, 115, ALERT).hasSizeBetween(1, 3);
@@ -200,7 +245,14 @@ class ClosePassScenesTest extends OwnAircraftScenes {
   @Test
   void overflightOfATakeOffRunIsSilent() {
     ours(250, 12_000);
-    scene.aircraft("OTHER", 0, 3).isParked().at(5).speedTo(165).at(38).onGround(false).heightTo(3_000);
+    scene
+        .aircraft("OTHER", 0, 3)
+        .isParked()
+        .at(5)
+        .speedTo(165)
+        .at(38)
+        .onGround(false)
+        .heightTo(3_000);
     soundsAtMost(0, 70);
   }
 }

@@ -7,6 +7,7 @@ import static hotline.simulator.sky.SceneFeed.ADSB;
 import static hotline.simulator.sky.SceneFeed.RADAR;
 import static hotline.simulator.sky.SceneFeed.SECOND_RADAR;
 import static hotline.simulator.sky.SceneFeed.SLOW_RADAR;
+
 import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.Map;
@@ -42,14 +43,23 @@ class WatchContinuityScenesTest extends OwnAircraftScenes {
 
   @Test
   void newRadarTrackWithTheVfrCodeDoesNotHideOurLoss() {
-    scene.north.launches(scene.aircraft("HAWK1", 0, 0).flies(0, 120, 3_000).squawks("7000").at(20).vanishes());
-    scene.aircraft("OTHER", 3, 0).flies(90, 90, 1_500).squawks("7000").vanishes().at(50).seenBy(RADAR);
+    scene.north.launches(
+        scene.aircraft("HAWK1", 0, 0).flies(0, 120, 3_000).squawks("7000").at(20).vanishes());
+    scene
+        .aircraft("OTHER", 3, 0)
+        .flies(90, 90, 1_500)
+        .squawks("7000")
+        .vanishes()
+        .at(50)
+        .seenBy(RADAR);
     lossMustSound(20);
   }
 
   @Test
   void wingmanWhoAppearsOnRadarWithHisOwnCodeDoesNotHideTheLoss() {
-    scene.north.launches(cruising("HAWK1", 0).at(20).vanishes(), cruising("HAWK2", 0.3).vanishes().at(24).seenBy(RADAR));
+    scene.north.launches(
+        cruising("HAWK1", 0).at(20).vanishes(),
+        cruising("HAWK2", 0.3).vanishes().at(24).seenBy(RADAR));
     lossMustSound(20);
   }
 
@@ -69,14 +79,23 @@ class WatchContinuityScenesTest extends OwnAircraftScenes {
 
   @Test
   void falseGroundFlagInAHighHoverDoesNotHideTheLoss() {
-    scene.north.launches(scene.aircraft("HAWK1", 0, 0).flies(0, 60, 5_000).speedTo(10).at(20).onGround(true).at(60).vanishes());
+    scene.north.launches(
+        scene
+            .aircraft("HAWK1", 0, 0)
+            .flies(0, 60, 5_000)
+            .speedTo(10)
+            .at(20)
+            .onGround(true)
+            .at(60)
+            .vanishes());
     lossMustSound(60);
   }
 
   @Test
   void falseGroundFlagAfterADescentDoesNotLandAHoverThatARadarShows() {
     var ours = scene.aircraft("HAWK1", 0, 0).flies(0, 60, 5_300).seenBy(ADSB, RADAR);
-    scene.north.launches(ours.heightTo(5_000, 900).speedTo(10).at(40).onGround(true).at(70).vanishes());
+    scene.north.launches(
+        ours.heightTo(5_000, 900).speedTo(10).at(40).onGround(true).at(70).vanishes());
     lossMustSound(70);
   }
 
@@ -95,13 +114,16 @@ class WatchContinuityScenesTest extends OwnAircraftScenes {
 
   @Test
   void takeOffJustAfterTheBlockHasExpiredIsFollowed() {
-    scene.north.launches(circle(20).until(30), parked().at(45).onGround(false).speedTo(200).heightTo(6_000).at(80).vanishes());
+    scene.north.launches(
+        circle(20).until(30),
+        parked().at(45).onGround(false).speedTo(200).heightTo(6_000).at(80).vanishes());
     lossMustSound(80);
   }
 
   @Test
   void restartOnTheTakeOffRunKeepsTheWatch() {
-    scene.north.launches(parked().at(5).speedTo(200).at(30).onGround(false).heightTo(6_000).at(60).vanishes());
+    scene.north.launches(
+        parked().at(5).speedTo(200).at(30).onGround(false).heightTo(6_000).at(60).vanishes());
     scene.playUntil(22);
     scene.restartNorth();
     lossMustSound(60);
@@ -123,7 +145,16 @@ class WatchContinuityScenesTest extends OwnAircraftScenes {
 
   @Test
   void newCodeAndThenANewRadarKeepTheWatch() {
-    scene.north.launches(cruising("HAWK1", 0).at(10).squawks("4321").at(20).seenBy(RADAR).at(50).seenBy(SECOND_RADAR).at(80).vanishes());
+    scene.north.launches(
+        cruising("HAWK1", 0)
+            .at(10)
+            .squawks("4321")
+            .at(20)
+            .seenBy(RADAR)
+            .at(50)
+            .seenBy(SECOND_RADAR)
+            .at(80)
+            .vanishes());
     lossMustSound(80);
     scene.mustNotHaveSounded(0, 115, "");
   }
@@ -138,7 +169,9 @@ class WatchContinuityScenesTest extends OwnAircraftScenes {
 
   @Test
   void membersThatSwapCodesKeepTheirStrips() {
-    scene.north.launches(cruising("HAWK1", 0).at(10).squawks("2003"), cruising("HAWK2", 1).at(10).squawks("2002").at(20).vanishes());
+    scene.north.launches(
+        cruising("HAWK1", 0).at(10).squawks("2003"),
+        cruising("HAWK2", 1).at(10).squawks("2002").at(20).vanishes());
     lossMustSound(20);
     scene.mustNotHaveSounded(0, 100, "LOST.*HAWK1 is");
   }
@@ -165,26 +198,37 @@ class WatchContinuityScenesTest extends OwnAircraftScenes {
 
   @Test
   void emergencyOnFinalApproachIsNoPresumedLanding() {
-    scene.north.launches(circuit().at(70).heightTo(500, 800).at(126).squawks("7700").at(130).vanishes());
+    scene.north.launches(
+        circuit().at(70).heightTo(500, 800).at(126).squawks("7700").at(130).vanishes());
     scene.playUntil(210);
     scene.mustHaveSounded(150, 210, "EMERGENCY|LOST");
   }
 
   @Test
   void diveInTheLastSecondsOfAnApproachSounds() {
-    scene.north.launches(circuit().at(70).heightTo(500, 700).at(100).heightTo(500, 6_000).at(104).vanishes());
+    scene.north.launches(
+        circuit().at(70).heightTo(500, 700).at(100).heightTo(500, 6_000).at(104).vanishes());
     lossMustSound(104);
   }
 
   @Test
   void goAroundThatIsHeardWithoutAPositionIsNoPresumedLanding() {
-    scene.north.launches(circuit().at(70).heightTo(500, 800).at(100).sendsPosition(false).heightTo(6_000, 3_000).at(125).vanishes());
+    scene.north.launches(
+        circuit()
+            .at(70)
+            .heightTo(500, 800)
+            .at(100)
+            .sendsPosition(false)
+            .heightTo(6_000, 3_000)
+            .at(125)
+            .vanishes());
     lossMustSound(125);
   }
 
   @Test
   void trackerThatReportsOnceAfterTakeOffIsAirborne() {
-    scene.north.launches(parked().reportsBySatellite(2, 120, 5).at(60).onGround(false).speedTo(100).heightTo(2_000));
+    scene.north.launches(
+        parked().reportsBySatellite(2, 120, 5).at(60).onGround(false).speedTo(100).heightTo(2_000));
     scene.playUntil(135);
     assertStates(AIRBORNE);
   }

@@ -170,7 +170,10 @@ public final class AlertService implements AlertApi {
     return traffic.picture().isOwn(first.id()) ? second.id() : first.id();
   }
 
-  /** Returns the difference of the reported velocities, or 0 if one is not reported. */
+  /**
+   * Returns the difference of the reported velocities, or 0 if one is not reported. It is infinite
+   * for opposed tracks above 30 kt, which are never a formation.
+   */
   private static double relativeSpeedKnots(Track first, Track second) {
     Integer oneSpeed = first.speedMilliknots();
     Integer otherSpeed = second.speedMilliknots();
@@ -180,6 +183,9 @@ public final class AlertService implements AlertApi {
       return 0;
     }
     double angle = Math.toRadians((oneTrack - otherTrack) / 1e3);
+    if (Math.cos(angle) < 0 && Math.min(oneSpeed, otherSpeed) > 30_000) {
+      return Double.POSITIVE_INFINITY;
+    }
     return Math.hypot(oneSpeed - otherSpeed * Math.cos(angle), otherSpeed * Math.sin(angle)) / 1e3;
   }
 
