@@ -44,7 +44,11 @@ class KeepOutBrowserTest {
         receive(north);
         findWayAround(north);
         change(south, north);
+        north.navigateTo("/keepouts").awaitText("#keep-out-list tbody", "until");
         south.click(south.locateAll("#stopbox summary")).pressButton("Yes, lift it");
+        north.awaitText("#keep-out-list", "No keep-out is in effect");
+        north.navigateTo("/messages").awaitText("main", "lifted at");
+
         north.navigateTo("/").awaitText("#todo", "has lifted");
         awaitKeepOutsOnMap(north, 0);
         assertThat(north.takeErrors()).isEmpty();

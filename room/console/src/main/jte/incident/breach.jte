@@ -47,6 +47,7 @@
   </td>
   <td class="full">
     @for(var step : breach.followUps())
+      <span id="b-${step.by().id()}"></span>
       ${page.partyBadge(step.by().party(), true)}
       @template.incident.remark(page, page.word("breaches.step", step.step()), step.words(), step.by())
     @endfor

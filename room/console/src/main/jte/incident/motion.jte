@@ -25,7 +25,8 @@
     @endif
   @endfor
   @for(String party : motion.needed())
-    @if(motion.signatures().stream().noneMatch(signature -> signature.by().party().equals(party)))
+    @if(motion.signatures().stream().noneMatch(signature -> signature.by().party().equals(party))
+        && motion.vetoes().stream().noneMatch(veto -> veto.by().party().equals(party)))
       <p>${page.partyBadge(party, true)} ${page.text("terms.not-signed")}</p>
     @endif
   @endfor

@@ -14,7 +14,7 @@
           @template.watch.handedOver(page, post)
           @template.watch.taker(page, form)
           @if(!page.hasUrgentProfile())@template.call.microphoneTest(page)@endif
-          <button class="btn go big">${page.text("desk.take")}</button>
+          <button class="btn${post.officer() == null || post.handingTo() != null ? " go" : ""} big">${page.text("desk.take")}</button>
         `)
         @if(post.officer() != null)@template.watch.handOver(page, post)@endif
       `, aside = here ? page.text("desk.here") : null)

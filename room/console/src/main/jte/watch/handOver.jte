@@ -12,7 +12,7 @@
   @template.part.area(form, "note", page.text("handover.note.field"), max = WatchRequest.HandOver.NOTE_LENGTH_MAX,
       preset = pendingNote)
   <p class="note">${page.text("handover.keep")}</p>
-  <button class="btn big">${page.text("handover.send")}</button>
+  <button class="btn${post.handingTo() == null ? " go" : ""} big">${page.text("handover.send")}</button>
   !{var items = TodoList.of(page).itemsToHandOver();}
   <div class="stack tight" id="open-${post.post()}" data-live>
     @if(post.handingTo() == null)@template.watch.openItems(page, items)@endif

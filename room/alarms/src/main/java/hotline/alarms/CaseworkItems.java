@@ -46,6 +46,7 @@ final class CaseworkItems {
       case BREACH ->
           switch (item.step()) {
             case ANSWER -> Sentence.of("waiting.breach", party);
+            case NARROWED -> Sentence.of("waiting.breach.narrowed", party);
             case PROMISED_ANSWER -> Sentence.of("waiting.breach.promised", party);
             case AGREED -> Sentence.of("waiting.breach.accepted", party);
             case DISPUTED -> Sentence.of("waiting.breach.disputed", party);
@@ -80,6 +81,8 @@ final class CaseworkItems {
       case VETOED -> Sentence.of("waiting.file.vetoed", file, party);
       case DISPUTED -> Sentence.of("waiting.file.disputed", file, party);
       case DONE -> Sentence.of("waiting.file.done", file, party);
+      case ANSWERED -> Sentence.of("waiting.file.answered", file, party);
+      case UNSIGNED -> Sentence.of("waiting.file.unsigned", file);
       case REOPENED -> Sentence.of("waiting.file.reopened", file, party);
 
       default ->

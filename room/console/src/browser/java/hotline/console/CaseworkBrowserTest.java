@@ -98,10 +98,9 @@ class CaseworkBrowserTest extends BrowserTest {
   }
 
   /**
-   * Shows the incident as the node renders it, after a script has changed the document {@code
-   * fresh}.
+   * Shows the page as the node renders it, after a script has changed the document {@code fresh}.
    */
-  private static void updateIncident(Page page, String change) {
+  private static void update(Page page, String change) {
     page.evaluate(
         """
         async () => {
@@ -123,13 +122,27 @@ class CaseworkBrowserTest extends BrowserTest {
     fold.locator("summary").click();
     fold.locator("textarea").fill("Both crews");
 
-    updateIncident(page, "fresh.getElementById('incident-summary').id = 'rebuilt'");
+    update(page, "fresh.getElementById('incident-summary').id = 'rebuilt'");
     page.locator("#rebuilt").waitFor();
     page.keyboard().type(" complied.");
     assertThat(page.locator("[action$='/findings'] textarea").inputValue())
         .isEqualTo("Both crews complied.");
 
-    updateIncident(page, "fresh.getElementById('incident-summary').remove()");
+    update(page, "fresh.getElementById('incident-summary').remove()");
     assertThat(page.locator(".unsent-text").innerText()).contains("Both crews complied.");
+  }
+
+  @Test
+  void termsThatReplaceThoseOnThePageAreSignedOnlyAfterAConfirmation() {
+    Page page = openConsole(true, ColorScheme.LIGHT);
+    navigateTo(page, "/terms");
+    Locator form = page.locator("form:has([data-if-replaced])");
+    assertThat(form.evaluate("form => form.matches(':valid')")).isEqualTo(true);
+
+    update(page, "fresh.querySelector('form:has([data-if-replaced]) [name=form]').value = 'other'");
+    assertThat(form.evaluate("form => form.matches(':valid')")).isEqualTo(false);
+    form.locator("[type=checkbox]").check();
+    clickAndAwaitPage(form.locator("button"));
+    assertThat(line.receivedRequests).anyMatch(each -> each.contains("SIGN"));
   }
 }

@@ -3,13 +3,16 @@ package hotline.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.access.Rights;
+import hotline.api.alarm.WarningKind;
 import hotline.api.auth.Role;
 import hotline.api.auth.SignIn;
 import hotline.api.auth.Visitor;
 import hotline.api.page.Pages;
 import hotline.api.page.SignInOptions;
 import hotline.api.view.MessagingViews;
+import hotline.api.view.Views;
 import hotline.testkit.GateTest;
+import hotline.text.Sentence;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -196,6 +199,42 @@ class LapsedSignInTest {
     String expired = "you cannot answer a STOP";
     assertThat(listOf(visitor(ON_WATCH, Role.OFFICER, SignIn.State.EXPIRED))).contains(expired);
     assertThat(listOf(visitor("Anna", Role.OFFICER, SignIn.State.EXPIRED))).doesNotContain(expired);
+  }
+
+  @Test
+  void finalEndIsAnnouncedToEveryScreenWithoutAPromiseOfAlarms() {
+    Instant end = Samples.NOW.plusSeconds(3_600);
+    var expired = new SignIn(SignIn.State.EXPIRED, Instant.EPOCH, Instant.EPOCH, end);
+    for (Visitor each :
+        List.of(
+            Visitor.ofLink(end),
+            Visitor.of(ON_WATCH, Role.OFFICER, expired),
+            Visitor.of("Anna", Role.VIEWER, expired))) {
+      assertThat(listOf(each))
+          .contains("session is ending", "shows no alarms")
+          .doesNotContain("keep working");
+    }
+    assertThat(listOf(Visitor.ofLink(end.plusSeconds(1)))).doesNotContain("session is ending");
+  }
+
+  @Test
+  void silentPostIsNotToldToCallItsOwnOfficer() {
+    String post =
+        line.watches().watch().stream()
+            .filter(each -> ON_WATCH.equals(each.officer()))
+            .findFirst()
+            .orElseThrow()
+            .post();
+    line.warnings.add(
+        new Views.Trouble(
+            Samples.NOW,
+            WarningKind.SILENT_POST.about(post),
+            Sentence.of("post.silent", post, ON_WATCH)));
+    assertThat(fetch("/todo", visitor(ON_WATCH, Role.OFFICER, SignIn.State.ACTIVE)))
+        .contains("its sound is off")
+        .doesNotContain("who has the watch there");
+    assertThat(fetch("/todo", visitor("Anna", Role.VIEWER, SignIn.State.ACTIVE)))
+        .contains("who has the watch there");
   }
 
   private String listOf(Visitor visitor) {

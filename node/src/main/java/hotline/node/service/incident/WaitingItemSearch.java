@@ -107,6 +107,19 @@ final class WaitingItemSearch {
           breach.said().party(),
           words,
           latest.answer().byUs().orElse(null));
+    } else if (accusesUs) {
+      breach.followUps().reversed().stream()
+          .filter(each ->
+              each.followUp().step() == BreachBody.Step.NARROWED
+                  && each.said().index() > latest.said().index())
+          .findFirst()
+          .ifPresent(each ->
+              addOutcome(
+                  matter,
+                  WaitingStep.NARROWED,
+                  latest.said(),
+                  each.said(),
+                  each.followUp().words()));
     }
   }
 
@@ -117,6 +130,11 @@ final class WaitingItemSearch {
     if (file.latestAccountBy(party).isEmpty() && !hasEverClosed(file.closings())) {
       addStatement(matter, WaitingStep.ANSWER, opening.said(), title);
     } else if (isOpenForUs(file.closings())) {
+      file.accounts()
+          .values()
+          .forEach(versions ->
+              addOutcome(
+                  matter, WaitingStep.ANSWERED, opening.said(), versions.getFirst().said(), title));
       file.exhibits().reversed().stream()
           .filter(each ->
               !isOwn(each.said()) && each.isInEffect() && each.latestAssessmentBy(party).isEmpty())
@@ -176,6 +194,17 @@ final class WaitingItemSearch {
       Motion.End end = motion.end();
       if (end != null) {
         addOutcomeOf(matter, motion, end);
+      } else if (closings.closed() && isOwn(motion.said())) {
+        Attribution closing = closings.said().getLast().said();
+        if (!isOwn(closing) && isRecent(Math.max(motion.said().saidUs(), closing.saidUs()))) {
+          add(
+              matter,
+              WaitingStep.UNSIGNED,
+              idOf("unsigned " + motion.id()),
+              closing.party(),
+              motion.content().words(),
+              null);
+        }
       } else if (isOpenForUs(closings) && motion.missingSigners().contains(party)) {
         addStatement(
             matter,
@@ -188,7 +217,9 @@ final class WaitingItemSearch {
       DueAction.Done done = task.done();
       if (done != null) {
         addOutcome(matter, WaitingStep.DONE, task.said(), done.said(), task.content().words());
-      } else if (!closings.closed() && task.content().party().equals(party)) {
+      } else if (task.content().party().equals(party)
+          && !(closings.closed() && seenIds.contains(task.id().toString()))) {
+        // A closed file accepts no report, so there the task is listed only until it is seen.
         add(
             matter,
             WaitingStep.TASK,

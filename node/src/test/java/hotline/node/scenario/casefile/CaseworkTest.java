@@ -360,6 +360,7 @@ class CaseworkTest {
       awaitSteps(line, south, WaitingStep.ANSWER);
       submitForId(south, new IncidentRequest.Account(incident, "Not close."));
 
+      seeOutcome(line, WaitingStep.ANSWERED);
       String fact = submitForId(north, new FileRequest.Fact(incident, "1 NM.", List.of()));
       awaitSteps(line, south, WaitingStep.FACT);
       submitForId(south, new FileRequest.Veto(fact, "All", "It was 3 NM.", null));
@@ -382,6 +383,7 @@ class CaseworkTest {
       submitForId(north, new FileRequest.Close(incident, "", null));
       awaitSteps(line, south, WaitingStep.FINDING, WaitingStep.CLOSING);
       submitForId(south, new FileRequest.Close(incident, "", null));
+      seeOutcome(line, WaitingStep.UNSIGNED);
 
       String breach =
           submitForId(

@@ -93,8 +93,12 @@ public interface CaseworkApi {
     LAPSED,
     OVERTAKEN,
     DISPUTED,
-    /** The accused party has answered a breach claim without accepting or disputing it. */
+    /** Another party has given its account, or has neither accepted nor disputed a breach claim. */
     ANSWERED,
+    /** The file was closed while a text of this party lacked a signature. */
+    UNSIGNED,
+    /** A breach claim was narrowed after this party had answered it. */
+    NARROWED,
     DONE,
     REOPENED;
 

@@ -62,7 +62,8 @@ public record IncidentSummary(CaseViews.Incident incident, String party) {
   /** Returns what the party has to do or, if there is nothing, how the incident can go on. */
   public List<Step> nextSteps() {
     if (incident.closings().closed()) {
-      return List.of(new Step("closing.closed", ""));
+      Step closed = new Step("closing.closed", "");
+      return hasTask() ? List.of(closed, new Step("incident.next.task", "du")) : List.of(closed);
     }
     List<Step> steps = new ArrayList<>();
     boolean hasClosed = incident.closings().by().contains(party);
@@ -75,8 +76,7 @@ public record IncidentSummary(CaseViews.Incident incident, String party) {
     if (!hasClosed && incident.exhibits().stream().anyMatch(IncidentSummary::awaitsOurView)) {
       steps.add(new Step("incident.next.assess", "ie"));
     }
-    if (incident.dues().stream()
-        .anyMatch(each -> each.done() == null && each.party().equals(party))) {
+    if (hasTask()) {
       steps.add(new Step("incident.next.task", "du"));
     }
     return steps.isEmpty()
@@ -84,7 +84,15 @@ public record IncidentSummary(CaseViews.Incident incident, String party) {
         : steps;
   }
 
+  private boolean hasTask() {
+    return incident.dues().stream()
+        .anyMatch(each -> each.done() == null && each.party().equals(party));
+  }
+
   private Step continuation() {
+    if (incident.dues().stream().anyMatch(each -> each.done() == null)) {
+      return new Step("incident.next.await-task", "du");
+    }
     if (incident.closings().by().isEmpty()) {
       if (!motions(MotionState.OPEN).isEmpty()) {
         return new Step("incident.next.await-signature", "");

@@ -48,6 +48,7 @@ public record WaitingCounts(List<WaitingItem> items) {
     return switch (item.step()) {
       case FACT, FINDING, PROPOSAL, MINUTES -> "#m-" + item.id();
       case ASSESSMENT -> "#e-" + item.id();
+      case ANSWERED -> item.kind() == WaitingKind.INCIDENT ? "#incident-accounts" : "";
       case POSITION -> "#cg";
       case TASK, DONE -> "#du";
       case CLOSING, REOPENED -> "#cl";
