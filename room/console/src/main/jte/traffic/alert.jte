@@ -56,11 +56,11 @@
       `, none = page.text("traffic.advice.none"), aside = page.text("traffic.advice.note"))
     @endif
   </div>
-  @template.part.pane("ald", page.text("traffic.warn"), live = "al-do", body = @`
+  @template.part.pane("ald", page.text(page.isTrial() ? "todo.details" : "traffic.warn"), live = "al-do", body = @`
     !{var draft = detail.warning();}
     @if(alert.life().warned() != null)
       <p><a href="/messages/${alert.life().warning()}">${page.text("traffic.warned", alert.life().warned())}</a></p>
-    @elseif(draft != null && alert.state() != hotline.api.view.traffic.AlertState.PAST)
+    @elseif(draft != null && !page.isTrial() && alert.state() != hotline.api.view.traffic.AlertState.PAST)
       <p>${page.text("traffic.warn.note")}</p>
       <blockquote>${Format.userText(draft.text())}</blockquote>
       <p>${page.localise(draft.place())} · ${Format.isolateValue(draft.floor() + "–" + draft.ceiling())}</p>

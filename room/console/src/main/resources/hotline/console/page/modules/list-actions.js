@@ -1,12 +1,12 @@
 // The buttons of the to-do list and the key F2, which act without leaving the page.
-import { onAcknowledged } from "./list-layout.js";
+import { SOUNDING_STOP, onAcknowledged } from "./list-layout.js";
 import { refreshSoon } from "./page-updates.js";
 
 const TIMEOUT_MS = 15_000; // A routine statement waits for the record.
 const IN_PLACE = "#todo, #todo-all, #alarm-banner, #side-view, #strips, .stopbox";
 const OPEN_ALARM = "#todo .item[data-state=unaccepted]:not([data-folded])";
 /** The order of F2. The banner, which stands for every STOP and DISTRESS, is above the list. */
-const SOUNDING = [".alarm-banner", `${OPEN_ALARM}:is([data-key^=STOP-], [data-key^=DISTRESS-])`, OPEN_ALARM];
+const SOUNDING = [".alarm-banner", OPEN_ALARM + SOUNDING_STOP, OPEN_ALARM];
 const LIST_UPDATE_MS = 1_000; // The list shows an acknowledgement within this time.
 
 /**

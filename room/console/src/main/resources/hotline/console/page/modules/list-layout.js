@@ -5,8 +5,9 @@ import { aimedItem } from "./steady-aim.js";
 const CARDS = "#todo .todo-cards > .item";
 const ROWS = "#todo .todo-rows > [data-encounter]";
 const SOUNDING = "[data-state=unaccepted]";
+export const SOUNDING_STOP = `${SOUNDING}:is([data-key^=STOP-], [data-key^=DISTRESS-])`;
 /** These cards are folded only if the card that the officer needs next would not fit otherwise. */
-const ESSENTIAL = "[data-pin=danger], [data-pin=stop]:has(.answer, .confirm), [data-key^=call-]:has(.call)";
+const ESSENTIAL = `[data-pin=danger], [data-pin=stop]:has(.answer, .confirm), ${SOUNDING_STOP}, [data-key^=call-]:has(.call)`;
 /** Pinned cards leave this much room, so that the other items can still be reached. */
 const SCROLLING_MIN_PX = 44;
 const STOP_ROW_PX = 48;
@@ -53,7 +54,7 @@ function foldToFit(cards, required, frozen) {
     .filter((card) => !required.includes(card) && !frozen.includes(card))
     .reverse();
   const headings = find(
-    "#todo-act-now > h2, #todo .profile-note, #todo .local, #todo .clear-calls",
+    "#todo-act-now > h2, #todo .profile-note, #todo > [role=alert]:has(+ #todo-list), #todo .clear-calls",
   );
   // Without a danger, a card is folded only to bring an alarm into view; the rest can be scrolled to.
 const hasDanger = cards[0]?.dataset.pin === "danger";
@@ -101,19 +102,31 @@ function stackPinned(cards) {
   column.style.setProperty("--pinned", `${topPx}px`);
 }
 
+const hasBanner = () => document.querySelector(".alarm-banner") !== null;
+
+/**
+ * Returns the card that F2 acknowledges next.
+ *
+ * @param {HTMLElement[]} cards
+ */
+const nextAlarm = (cards) => cards.find((card) => hasBanner() && card.matches(SOUNDING_STOP)) ?? cards.find((card) => card.matches(SOUNDING));
+
 /** Folds and pins the cards, and brings a new alarm into view. */
 export function arrangeList() {
   const cards = find(CARDS);
-  const alarm = cards.find((card) => card.matches(SOUNDING));
+  const alarm = nextAlarm(cards);
   const isNewAlarm = alarm !== undefined && alarm.dataset.key !== alarmKey;
   const aimed = aimedItem();
+if (isNewAlarm && !aimed && !column.querySelector(".confirm[open]")) isPressed = false;
   const situation = JSON.stringify([
     cards.map(({ dataset }) => [dataset.key, dataset.state]),
     [chosenId, isPressed, innerWidth, column.clientHeight, column.closest(".frame")?.className],
   ]);
   const isSame = situation === previous.situation;
-  const required = cards.filter(
-    (card) => card === alarm || (isPressed && card.dataset.id === chosenId),
+  const pressed = cards.find((card) => isPressed && card.dataset.id === chosenId);
+// The banner stands in for a STOP while the officer has opened another card.
+const required = cards.filter(
+    (card) => card === pressed || (card === alarm && !(hasBanner() && pressed)),
   );
   const frozen = cards.slice(0, cards.findIndex((card) => card === aimed) + 1);
   const scrolled = [column, ...cards].map((each) => ({ each, top: each.scrollTop }));
@@ -161,6 +174,7 @@ function onClick({ target, isTrusted }) {
   chosenId = item.dataset.id;
   isPressed = !target.closest("form");
   if (!wasFolded) return;
+alarmKey = nextAlarm(find(CARDS))?.dataset.key;
   arrangeList();
   reveal(item);
   if (!isTrusted) return;
