@@ -124,8 +124,8 @@ interface MapAircraft {
   /** Whether it gets a full data block. */
   prominent: boolean;
   alert?: string;
-/** The name of what lies ahead, if that is a close pass or worse. */
-threat?: string;
+  /** The name of what lies ahead, if that is a close pass or worse. */
+  threat?: string;
   report?: { party: string; side: string };
   flight?: MapFlight;
   source?: MarkerSource;
@@ -145,19 +145,19 @@ interface MapScene {
   aircraft: MapAircraft[];
   markers: MapMarker[];
   links: MapAircraft[][];
-passes?: MapPass[];
+  passes?: MapPass[];
   dimmed: boolean;
   isUnseen(flight: MapFlight): boolean;
 }
 
 /** The predicted closest point of two aircraft (TrackData.java). */
 interface MapPass {
-pair: MapAircraft[];
-/** Where each will be then, if it flies straight on. */
-ends: MapPoint[];
-inMs: number;
-distances: string;
-collision: boolean;
+  pair: MapAircraft[];
+  /** Where each will be then, if it flies straight on. */
+  ends: MapPoint[];
+  inMs: number;
+  distances: string;
+  collision: boolean;
 }
 
 interface TextLine {

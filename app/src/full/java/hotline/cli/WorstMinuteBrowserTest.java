@@ -137,7 +137,8 @@ class WorstMinuteBrowserTest {
     ours.turnRight(170);
     other.turnRight(170);
     north.awaitText("#todo", "moving apart").screenshot("worst-passed");
-    assertThat(north.textOf("#todo")).doesNotContain("immediately", "clear of traffic");
+    assertThat(north.textOf("#todo"))
+        .doesNotContain("immediately", "no longer separates", "clear of traffic");
     other.climb(5_000);
     north.awaitText("#todo .phrase", "NOR2, clear of traffic");
     assertInView("clear", ".clear-calls .phrase");

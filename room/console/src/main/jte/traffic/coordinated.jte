@@ -14,7 +14,7 @@
 @if(passed)
   <p class="advice"><b>${page.text("traffic.advice.passed")}</b></p>
   @for(var each : AlertAdvice.coordinated(detail).stream().filter(one -> !AlertAdvice.isForOtherSide(alert, one)).toList())
-    @if(each.withdrawn() != null)<p class="advice">${page.text("traffic.advice.changed", each.since(), each.withdrawn(), each.reason())}</p>@endif
+    @if(hotline.console.traffic.AfterThePass.mustStillCancel(each))<p class="advice">${page.text("traffic.advice.changed", each.since(), each.withdrawn(), each.reason())}</p>@endif
     @if(each.call() == null && each.caution() != null)<p class="advice"><b>${page.localise(each.caution())}</b></p>@endif
   @endfor
 @endif

@@ -14,15 +14,22 @@
       !{long count = rows.stream().filter(row -> row.strip().state() == state).count();}
       @if(count > 0)<span>${page.word("strip.count", state)}: ${count}</span>@endif
     @endfor
+    @for(var concern : rows.stream().flatMap(row -> row.concerns().stream()).distinct().sorted().limit(2).toList())
+      ${AlarmShapes.renderLabelledShape(concern.priority(), page.word("strip.concern", concern))}
+    @endfor
   </summary>
   <ol id="strip-rows" data-live>
     @for(var row : rows.stream().limit(StripRow.ROWS_MAX).toList())
       !{var strip = row.strip();}
       !{String key = row.selectionKey();}
-      <li class="${row.priority()}" data-key="strip-${strip.number()}" data-id="strip-${strip.number()}" data-select="${key}">
+      <li class="${row.concerns().isEmpty() ? null : row.concerns().getFirst().priority()}" data-key="strip-${strip.number()}" data-id="strip-${strip.number()}" data-select="${key}">
         <a class="name" href="${key == null ? "/traffic#tsh" : "/?view=map&select=" + key}" data-select="${key}">${Format.isolateValue(strip.name())}</a>
-        <span>
-          @if(row.concern() != null)${AlarmShapes.renderLabelledShape(row.priority(), page.word("strip.concern", row.concern()))}@else${page.word("strip.count", strip.state())}@endif
+        <span class="concerns">
+          @for(var concern : row.concerns())
+            ${AlarmShapes.renderLabelledShape(concern.priority(), page.word("strip.concern", concern))}
+          @else
+            ${page.word("strip.count", strip.state())}
+          @endfor
         </span>
         <span class="where">
           @if(strip.state() == StripState.NOT_SEEN)

@@ -143,6 +143,9 @@ public record Card(TodoItem item, List<TodoItem> joined) {
 
   /** Returns the most prominent of the sections of the card's items. */
   TodoSection section(Instant now) {
+    if (item.kind() == ItemKind.OWN_AIRCRAFT_LOST && DangerOrder.isOpenDanger(item)) {
+      return TodoSection.ACT_NOW; // An acknowledgement does not find the aircraft.
+    }
     return Stream.concat(Stream.of(item), joined.stream())
         .map(each -> each.section(now))
         .min(Comparator.naturalOrder())

@@ -2,6 +2,7 @@ package hotline.console.todo;
 
 import hotline.api.query.TodoItem;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
+import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews.Alert;
 import hotline.console.traffic.PredictedPass;
 import java.util.Comparator;
@@ -14,12 +15,14 @@ final class DangerOrder {
   private enum Gravity {
     OUR_IMMINENT_COLLISION,
     OUR_COLLISION_COURSE,
+    OUR_RESOLUTION_ADVISORY,
     OUR_CLOSE_PASS,
     STRANGERS_COLLISION_COURSE,
-    OURS_CONVERGING,
     OUR_EMERGENCY,
-    OURS_TOO_CLOSE,
+    OURS_CONVERGING,
     LOST_FROM_SIGHT,
+    OURS_IN_FORBIDDEN_AIRSPACE,
+    OURS_TOO_CLOSE,
     STRANGERS_CONVERGING,
     OTHER
   }
@@ -37,7 +40,13 @@ final class DangerOrder {
     Card card = Card.of(item);
     if (!card.isOpenAlert()) {
       return switch (item.kind()) {
-        case OWN_AIRCRAFT_EMERGENCY, OWN_AIRCRAFT_ADVISORY -> Gravity.OUR_EMERGENCY;
+        case PROXIMITY ->
+            item.subjectAs(ProximityViews.Warning.class).aircraft().stream()
+                    .anyMatch(each -> each.aircraft().own())
+                ? Gravity.OURS_IN_FORBIDDEN_AIRSPACE
+                : Gravity.OTHER;
+        case OWN_AIRCRAFT_ADVISORY -> Gravity.OUR_RESOLUTION_ADVISORY;
+        case OWN_AIRCRAFT_EMERGENCY -> Gravity.OUR_EMERGENCY;
         case OWN_AIRCRAFT_LOST, CONTACT_LOST, REPORTED_CONTACT_LOST -> Gravity.LOST_FROM_SIGHT;
         default -> Gravity.OTHER;
       };

@@ -2,6 +2,7 @@ package hotline.console.traffic;
 
 import hotline.api.view.StripViews;
 import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.AlertViews.Coordinated;
 import hotline.api.view.traffic.AlertViews.Detail;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.TrackState;
@@ -9,6 +10,7 @@ import hotline.api.view.traffic.TrafficViews.Aircraft;
 import hotline.api.view.traffic.TrafficViews.Alert;
 import hotline.api.view.traffic.TrafficViews.Track;
 import hotline.console.page.PageContext;
+import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -77,6 +79,14 @@ public final class AfterThePass {
             * Math.cos(Math.toRadians(from.latNanodegrees() / 1e9));
     return from.speedKnots()
         * Math.cos(Math.atan2(east, north) - Math.toRadians(from.trackDegrees()));
+  }
+
+  /** Returns whether withdrawn advice still matters. That it would not have sufficed does not. */
+  public static boolean mustStillCancel(Coordinated advice) {
+    Sentence reason = advice.reason();
+    return reason != null
+        && !Set.of("traffic.advice.change.insufficient", "traffic.advice.change.not-flown")
+            .contains(reason.key());
   }
 
   private static boolean isTrusted(@Nullable Track track) {

@@ -70,6 +70,8 @@ public final class AlertAdvice {
             .sorted(
                 Comparator.comparing((Alert each) -> each.closestApproach() == null)
                     .thenComparingInt(each -> doubtfulAircraft(each).size())
+                    .thenComparing(
+                        each -> PredictedPass.of(each).filter(PredictedPass::isCollision).isEmpty())
                     .thenComparing(each -> each.first().id())
                     .thenComparing(each -> each.second().id()))
             .toList();

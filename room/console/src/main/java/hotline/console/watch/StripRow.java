@@ -14,23 +14,25 @@ import hotline.console.traffic.PredictedPass;
 import hotline.console.traffic.TrafficText;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One of this party's aircraft on the watch page.
  *
  * @param track its track, unless it has none, is no longer seen or has not taken off
- * @param concern its worst danger; null if it has none
+ * @param concerns what is wrong with it, the worst first
  * @param notice its flight; null if that is over
  */
 public record StripRow(
     AircraftStrip strip,
     @Nullable Track track,
-    @Nullable Concern concern,
+    List<Concern> concerns,
     FlightViews.@Nullable Notice notice) {
   public static final int ROWS_MAX = 50;
 
@@ -38,10 +40,10 @@ public record StripRow(
   public enum Concern {
     COLLISION,
     ADVISORY,
-    TOO_CLOSE,
     EMERGENCY,
-    TRAFFIC,
     LOSS,
+    TOO_CLOSE,
+    TRAFFIC,
     CONTACT_LOST,
     AIRSPACE,
     DEVIATION,
@@ -50,7 +52,16 @@ public record StripRow(
     /** Its flight is active, but no feed has shown it in the air. */
     NOT_YET_SEEN,
     /** A silent alert. */
-    NEARBY
+    NEARBY;
+
+    /** Returns the priority of its shape. */
+    public String priority() {
+      return switch (this) {
+        case COLLISION -> "p1";
+        case NOT_YET_SEEN, NEARBY -> "p4";
+        default -> "p2";
+      };
+    }
   }
 
   /**
@@ -67,7 +78,7 @@ public record StripRow(
       return List.of();
     }
     Map<String, Track> tracks = TrafficText.tracksById(page);
-    Map<String, Concern> concerns = concernsByTrack(page);
+    Map<String, Set<Concern>> concerns = concernsByTrack(page);
     List<StripViews.AircraftDanger> dangers =
         page.api().ownAircraft().stripsNeedingAttention().dangers();
     Map<String, FlightViews.Notice> notices = new HashMap<>();
@@ -79,8 +90,7 @@ public record StripRow(
           strip.state() == StripState.AIRBORNE || strip.state() == StripState.LANDED
               ? tracks.get(strip.track())
               : null;
-      List<Concern> all = new ArrayList<>();
-      Optional.ofNullable(concerns.get(strip.track())).ifPresent(all::add);
+      List<Concern> all = new ArrayList<>(concerns.getOrDefault(strip.track(), Set.of()));
       dangers.stream()
           .filter(each -> each.aircraft().number() == strip.number())
           .forEach(each -> all.add(concernOf(each)));
@@ -105,7 +115,7 @@ public record StripRow(
           new StripRow(
               strip,
               track,
-              all.stream().min(Comparator.naturalOrder()).orElse(null),
+              all.stream().distinct().sorted().toList(),
               flight == null ? null : notices.get(flight.entity())));
     }
     rows.sort(
@@ -118,7 +128,9 @@ public record StripRow(
   }
 
   private int rank() {
-    return concern == null ? Integer.MAX_VALUE : List.of(Concern.values()).indexOf(concern);
+    return concerns.isEmpty()
+        ? Integer.MAX_VALUE
+        : List.of(Concern.values()).indexOf(concerns.getFirst());
   }
 
   private static Concern concernOf(StripViews.AircraftDanger danger) {
@@ -130,8 +142,8 @@ public record StripRow(
     };
   }
 
-  private static Map<String, Concern> concernsByTrack(PageContext page) {
-    Map<String, Concern> concerns = new HashMap<>();
+  private static Map<String, Set<Concern>> concernsByTrack(PageContext page) {
+    Map<String, Set<Concern>> concerns = new HashMap<>();
     for (Alert alert : page.api().alerts().alerts(false)) {
       if (TrafficText.isSilent(alert)) {
         if (alert.state() != AlertState.PAST) {
@@ -168,10 +180,9 @@ public record StripRow(
   }
 
   private static void add(
-      Map<String, Concern> concerns, @Nullable Aircraft aircraft, Concern concern) {
+      Map<String, Set<Concern>> concerns, @Nullable Aircraft aircraft, Concern concern) {
     if (aircraft != null) {
-      concerns.merge(
-          aircraft.id(), concern, (one, other) -> one.compareTo(other) < 0 ? one : other);
+      concerns.computeIfAbsent(aircraft.id(), _ -> EnumSet.noneOf(Concern.class)).add(concern);
     }
   }
 
@@ -181,15 +192,5 @@ public record StripRow(
       return TrafficText.selectionKey(strip.track());
     }
     return strip.flight() == null ? null : "flight:" + strip.flight().entity();
-  }
-
-  /** Returns the priority of the concern's shape, or null if there is no concern. */
-  public @Nullable String priority() {
-    return switch (concern) {
-      case null -> null;
-      case COLLISION -> "p1";
-      case NOT_YET_SEEN, NEARBY -> "p4";
-      default -> "p2";
-    };
   }
 }

@@ -7,7 +7,7 @@ const ROWS = "#todo .todo-rows > [data-encounter]";
 const SOUNDING = "[data-state=unaccepted]";
 export const SOUNDING_STOP = `${SOUNDING}:is([data-key^=STOP-], [data-key^=DISTRESS-])`;
 /** These cards are folded only if the card that the officer needs next would not fit otherwise. */
-const ESSENTIAL = `[data-pin=danger], [data-pin=stop]:has(.answer, .confirm), ${SOUNDING_STOP}, [data-key^=call-]:has(.call)`;
+const ESSENTIAL = `[data-pin=danger], [data-pin]:has([action$='/warn']), [data-pin=stop]:has(.answer, .confirm), ${SOUNDING_STOP}, [data-key^=call-]:has(.call)`;
 /** Pinned cards leave this much room, so that the other items can still be reached. */
 const SCROLLING_MIN_PX = 44;
 const STOP_ROW_PX = 48;
@@ -57,26 +57,39 @@ function foldToFit(cards, required, frozen) {
     "#todo-act-now > h2, #todo .profile-note, #todo > [role=alert]:has(+ #todo-list), #todo .clear-calls",
   );
   // Without a danger, a card is folded only to bring an alarm into view; the rest can be scrolled to.
-const hasDanger = cards[0]?.dataset.pin === "danger";
-const major = cards.slice(0, cards.findLastIndex((card) => !card.matches(".p3")) + 1);
-const wanted = column.querySelector(".clear-calls .phrase") ? cards : cards.slice(0, cards.findLastIndex((card) => card.matches(SOUNDING) || (hasDanger && !card.matches(".p3"))) + 1);
-const overflows = (items = wanted) => heightOf([...headings, ...items]) > column.clientHeight;
+  const hasDanger = cards[0]?.dataset.pin === "danger";
+  const major = cards.slice(0, cards.findLastIndex((card) => !card.matches(".p3")) + 1);
+  const wanted = column.querySelector(".clear-calls .phrase")
+    ? cards
+    : cards.slice(
+        0,
+        cards.findLastIndex(
+          (card) => card.matches(SOUNDING) || (hasDanger && !card.matches(".p3")),
+        ) + 1,
+      );
+  const overflows = (items = wanted) => heightOf([...headings, ...items]) > column.clientHeight;
   /** @param {HTMLElement} card */
-  const worth = (card) => Number(card.dataset.id === chosenId) + 2 * Number(card.matches(`${SOUNDING}, :has(.answer)`));
+  const worth = (card) =>
+    Number(card.dataset.id === chosenId) + 2 * Number(card.matches(`${SOUNDING}, :has(.answer)`));
 
   // Above another page, a phone has room for little more than the rows.
   if (phone.matches && !column.closest(".list-view")) foldable.forEach((card) => fold(card));
   for (const card of foldable.toSorted((a, b) => worth(a) - worth(b))) {
     if (worth(card) > 0 && !frozen.length && overflows())
       column.toggleAttribute("data-tight", true);
-    if (!card.matches(ESSENTIAL) && overflows(card.dataset.pin && major.length > wanted.length ? major : wanted)) fold(card);
+    if (
+      !card.matches(ESSENTIAL) &&
+      overflows(card.dataset.pin && major.length > wanted.length ? major : wanted)
+    )
+      fold(card);
   }
   if (!frozen.length && overflows()) column.toggleAttribute("data-tight", true);
   const needed = cards.filter((card) => card.dataset.pin || required.includes(card));
   // The row of a danger keeps its phrase, so it goes first, unless its WARNING is still to be sent.
-const pinned = foldable.filter((card) => card.dataset.pin).reverse();
-const warning = pinned.filter((card) => card.querySelector("form[action$='/warn']"));
-for (const card of [...pinned.filter((each) => !warning.includes(each)), ...warning]) if (overflows(needed)) fold(card);
+  const pinned = foldable.filter((card) => card.dataset.pin).reverse();
+  const warning = pinned.filter((card) => card.querySelector("form[action$='/warn']"));
+  for (const card of [...pinned.filter((each) => !warning.includes(each)), ...warning.toReversed()])
+    if (overflows(needed)) fold(card);
 }
 
 /**
@@ -89,8 +102,7 @@ function stackPinned(cards) {
   const pinned = cards.filter((card) => card.dataset.pin && card.offsetHeight);
   const hasOthers = cards.some((card) => !card.dataset.pin && card.offsetHeight);
   const scrolls = column.scrollHeight > column.clientHeight;
-  const roomPx =
-    column.clientHeight - (hasOthers ? SCROLLING_MIN_PX : 0);
+  const roomPx = column.clientHeight - (hasOthers ? SCROLLING_MIN_PX : 0);
   let topPx = 0;
   for (const [i, card] of scrolls ? pinned.entries() : []) {
     const stopsBelow = pinned.slice(i + 1).filter((each) => each.dataset.pin === "stop").length;
@@ -109,7 +121,9 @@ const hasBanner = () => document.querySelector(".alarm-banner") !== null;
  *
  * @param {HTMLElement[]} cards
  */
-const nextAlarm = (cards) => cards.find((card) => hasBanner() && card.matches(SOUNDING_STOP)) ?? cards.find((card) => card.matches(SOUNDING));
+const nextAlarm = (cards) =>
+  cards.find((card) => hasBanner() && card.matches(SOUNDING_STOP)) ??
+  cards.find((card) => card.matches(SOUNDING));
 
 /** Folds and pins the cards, and brings a new alarm into view. */
 export function arrangeList() {
@@ -117,15 +131,15 @@ export function arrangeList() {
   const alarm = nextAlarm(cards);
   const isNewAlarm = alarm !== undefined && alarm.dataset.key !== alarmKey;
   const aimed = aimedItem();
-if (isNewAlarm && !aimed && !column.querySelector(".confirm[open]")) isPressed = false;
+  if (isNewAlarm && !aimed && !column.querySelector(".confirm[open]")) isPressed = false;
   const situation = JSON.stringify([
     cards.map(({ dataset }) => [dataset.key, dataset.state]),
     [chosenId, isPressed, innerWidth, column.clientHeight, column.closest(".frame")?.className],
   ]);
   const isSame = situation === previous.situation;
   const pressed = cards.find((card) => isPressed && card.dataset.id === chosenId);
-// The banner stands in for a STOP while the officer has opened another card.
-const required = cards.filter(
+  // The banner stands in for a STOP while the officer has opened another card.
+  const required = cards.filter(
     (card) => card === pressed || (card === alarm && !(hasBanner() && pressed)),
   );
   const frozen = cards.slice(0, cards.findIndex((card) => card === aimed) + 1);
@@ -174,7 +188,7 @@ function onClick({ target, isTrusted }) {
   chosenId = item.dataset.id;
   isPressed = !target.closest("form");
   if (!wasFolded) return;
-alarmKey = nextAlarm(find(CARDS))?.dataset.key;
+  alarmKey = nextAlarm(find(CARDS))?.dataset.key;
   arrangeList();
   reveal(item);
   if (!isTrusted) return;

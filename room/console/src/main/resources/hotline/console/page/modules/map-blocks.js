@@ -69,7 +69,11 @@ export const fullBlock = (aircraft) => [
     aircraft.feed && hotlineText("script.map.source", aircraft.feed),
     aircraft.feed !== undefined && age(aircraft),
   ),
-  ...linesOf("alert", ...reliability(aircraft), aircraft.threat ?? ALERT_TEXTS[aircraft.alert ?? ""]),
+  ...linesOf(
+    "alert",
+    ...reliability(aircraft),
+    aircraft.threat ?? ALERT_TEXTS[aircraft.alert ?? ""],
+  ),
 ];
 
 /** @param {MapAircraft} aircraft */

@@ -73,8 +73,14 @@ function layOut(room, screen, scene, { aircraft, shapes, brief }) {
           : null;
       return { marker, pixel, box };
     });
-  const passLabels = (scene.passes ?? []).map((pass) => passLabel(pass, screen)).filter(isOn(screen)).slice(0, PASS_LABELS_MAX);
-const labels = [...passLabels, ...chooseLabels(scene, { prominent, ordinary, markers, shapes }, { crowded, brief })].flatMap((label) => {
+  const passLabels = (scene.passes ?? [])
+    .map((pass) => passLabel(pass, screen))
+    .filter(isOn(screen))
+    .slice(0, PASS_LABELS_MAX);
+  const labels = [
+    ...passLabels,
+    ...chooseLabels(scene, { prominent, ordinary, markers, shapes }, { crowded, brief }),
+  ].flatMap((label) => {
     const box = room.place(label, symbols.labelSize(label));
     return box ? [{ ...label, box }] : [];
   });
@@ -88,15 +94,27 @@ const labels = [...passLabels, ...chooseLabels(scene, { prominent, ordinary, mar
  * @param {MapScene} scene
  * @param {Elapsed} elapsed
  */
-function paintPicture(pen, screen, { aircraft, markers, labels }, { links, passes = [], dimmed }, elapsed) {
+function paintPicture(
+  pen,
+  screen,
+  { aircraft, markers, labels },
+  { links, passes = [], dimmed },
+  elapsed,
+) {
   const style = { dimmed, crowded: aircraft.length > SYMBOLS_MAX };
   for (const each of aircraft)
     if (!each.aircraft.prominent) symbols.paintAircraft(pen, screen, each, style);
   pen.globalAlpha = 1;
   for (const each of aircraft) paintTrail(pen, screen, each);
-  for (const pass of passes) paintPass(pen, screen, pass, pass.pair.map((each) => pixelOf(each, screen, elapsed)));
-for (const pair of links) {
-if (passes.some((pass) => pass.pair.every((each) => pair.includes(each)))) continue;
+  for (const pass of passes)
+    paintPass(
+      pen,
+      screen,
+      pass,
+      pass.pair.map((each) => pixelOf(each, screen, elapsed)),
+    );
+  for (const pair of links) {
+    if (passes.some((pass) => pass.pair.every((each) => pair.includes(each)))) continue;
     pen.setLineDash(pair[0].alert === "CURRENT" ? [] : [5, 4]);
     const [from, to] = pair.map((each) => pixelOf(each, screen, elapsed));
     paintLine(pen, from, to, ink()["p2-edge"], 1.5);
