@@ -145,18 +145,35 @@ final class OfficerBrowser implements AutoCloseable {
     // Bypass the guard against accidental double presses.
     page.evaluate("sessionStorage.removeItem('hotline.pressed')");
     Locator card = todoItem(item).filter(new Locator.FilterOptions().setHasText(button)).first();
-    if (card.getAttribute("data-folded") != null) {
-      click(card.locator(".unfold"));
+    // An update can fold the card at any moment, so it is opened whenever that blocks the click.
+    Locator unfolder = card.locator(".unfold");
+    page.addLocatorHandler(
+        unfolder,
+        each -> {
+          actionCount++;
+          each.dispatchEvent("click");
+        },
+        new Page.AddLocatorHandlerOptions().setNoWaitAfter(true));
+    try {
+      actionCount++;
+      todoItem(item)
+          .locator("button, a, summary")
+          .filter(new Locator.FilterOptions().setHasText(button))
+          .first()
+          .click();
+    } finally {
+      page.removeLocatorHandler(unfolder);
     }
-    return click(
-        todoItem(item)
-            .locator("button, a, summary")
-            .filter(new Locator.FilterOptions().setHasText(button)));
+    return awaitPage();
   }
 
   OfficerBrowser click(Locator target) {
     actionCount++;
     target.first().click();
+    return awaitPage();
+  }
+
+  private OfficerBrowser awaitPage() {
     page.locator("html:not([data-loading])").waitFor();
     // If the click has loaded a new document, only a part of it may have been parsed so far.
     page.waitForLoadState();
