@@ -5,5 +5,5 @@
   @template.part.fact(page.text("field.aircraft"), page.localise(crossing.words()))
   @template.part.fact(page.text("field.where"), hotline.console.present.PlaceName.of(page, crossing.place()))
 </dl>
-@if(!crossing.own())@template.boundary.whose(page, crossing.track(), crossing.at(), "/ask/crossing-" + crossing.number())@endif
+@if(!crossing.own())@template.traffic.whose(page, crossing.track(), crossing.at(), "/ask/crossing-" + crossing.number())@endif
 <a href="/traffic#tb">${page.text("boundary.show")}</a>

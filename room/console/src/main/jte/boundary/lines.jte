@@ -19,7 +19,7 @@
           <td>${PlaceName.withCoordinates(page, crossing.place())}</td>
           <td class="full">
             <div class="row">
-              @if(!crossing.own())@template.boundary.whose(page, crossing.track(), crossing.at(), "/ask/crossing-" + crossing.number())@endif
+              @if(!crossing.own())@template.traffic.whose(page, crossing.track(), crossing.at(), "/ask/crossing-" + crossing.number())@endif
               @if(BoundaryLinks.canOpenIncident(page))<a class="btn" href="/event/crossing-${crossing.number()}">${page.text("incidents.open")}</a>@endif
               <a href="/?at=${crossing.at().toString()}">${page.text("incident.replay")}</a>
             </div>
