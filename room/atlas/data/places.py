@@ -119,7 +119,7 @@ if __name__ == "__main__":
         out.write(struct.pack(">i", len(rows)))
         for axis in "lat", "lng":
             out.write(struct.pack(f">{len(rows)}i", *(round(place[axis] * 1e5) for place in rows)))
-        out.write(struct.pack(f">{len(rows)}h", *(place.get("elevation", 0) for place in rows)))
+        out.write(bytes((place.get("elevation", 0) + 2000) // 100 for place in rows))
         out.write(bytes(place["zoom"] for place in rows))
         out.write("".join("\t".join(place["fields"]) + "\n" for place in rows).encode())
     print(len(all_towns), "towns,", len(all_airports), "airports")

@@ -20,6 +20,7 @@ class TrafficViewsTest {
   @Test
   void feedKindNamesAreStableInJson() {
     assertThat(JsonMapper.shared().convertValue(FeedKind.values(), String[].class))
-        .containsExactly("sbs", "beast", "cat062", "cat021", "aircraft-json", "csv", "pcap", "tak", "recording");
+        .containsExactly(
+            "sbs", "beast", "cat062", "cat021", "aircraft-json", "csv", "pcap", "tak", "recording");
   }
 }

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 /**
  * The towns and airports in {@code places.bin}, sorted by latitude. The file holds the number of
  * rows, all latitudes, and all longitudes, as big-endian integers of four bytes; angles are in 10⁻⁵
- * degree. They are followed by two bytes for each row's {@link #elevationFt}, a byte for each row's
+ * degree. They are followed by a byte for each row's {@link #elevationFt}, a byte for each row's
  * {@link #labelZoom}, and a line of UTF-8 text with each row's {@link Names}, separated by tabs.
  * Rows are decoded on demand, so loading is quick. Instances are immutable.
  */
@@ -56,7 +56,7 @@ final class PlaceTable {
     longitudes = new int[size];
     numbers.asIntBuffer().get(latitudes).get(longitudes);
     elevationsOffset = Integer.BYTES * (1 + 2 * size);
-    zoomsOffset = elevationsOffset + Short.BYTES * size;
+    zoomsOffset = elevationsOffset + size;
     lineOffsets = new int[size + 1];
     lineOffsets[0] = zoomsOffset + size;
     int row = 0;
@@ -108,9 +108,9 @@ final class PlaceTable {
     return file[zoomsOffset + row];
   }
 
-  /** Returns the elevation of an airport, or 0 for a town. */
+  /** Returns an airport's elevation, which is stored in whole hundreds of feet above -2,000 ft. */
   int elevationFt(int row) {
-    return ByteBuffer.wrap(file).getShort(elevationsOffset + Short.BYTES * row);
+    return 100 * Byte.toUnsignedInt(file[elevationsOffset + row]) - 2_000;
   }
 
   Names names(int row) {
