@@ -87,7 +87,8 @@ class UsageTest {
           .as("%s, in the list of commands", name)
           .endsWith(".");
       assertThat(leaf.getUsageMessage()).as(name).startsWith("Usage: " + name).endsWith("\n");
-      if (!List.of("hotline demo", "hotline up", "hotline witness", "hotline rehearse")
+      if (!List.of(
+              "hotline demo", "hotline up", "hotline trial", "hotline witness", "hotline rehearse")
           .contains(name)) {
         assertThat(leaf.getCommandSpec().findOption("--json")).as(name).isNotNull();
       }
