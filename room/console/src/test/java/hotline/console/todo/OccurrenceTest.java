@@ -158,7 +158,12 @@ class OccurrenceTest {
           }
         }
       }
-      open = readAfter(120).stream().filter(TodoItem::canBeAcknowledged).toList();
+      // Jamming that returns within 20 minutes is one occurrence.
+      boolean endsJamming = kind == ItemKind.UNRELIABLE_TRAFFIC && steps.get(i) == Step.CLEAR;
+      open =
+          readAfter(endsJamming ? 21 * 60 : 120).stream()
+              .filter(TodoItem::canBeAcknowledged)
+              .toList();
       assertThat(open)
           .as("after %s", steps.subList(0, i + 1))
           .extracting(TodoItem::kind)
