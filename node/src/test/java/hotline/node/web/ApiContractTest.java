@@ -152,6 +152,7 @@ class ApiContractTest {
               "pastSharedTraffic",
               "flightEvents",
               "loggedAlert",
+              "readLineFile",
               "recentAlarms",
               "ownTrackIds",
               "updateReply"));

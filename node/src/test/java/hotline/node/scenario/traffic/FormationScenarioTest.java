@@ -97,7 +97,9 @@ class FormationScenarioTest {
               .orElseThrow();
       assertSucceeded(
           north.submit(new TodoRequest.AcknowledgeItems(List.of(seen.id()), "duty", "")));
-      assertThat(cards(north)).filteredOn(each -> each.state() == TodoItem.State.ACCEPTED).hasSize(1);
+      assertThat(cards(north))
+          .filteredOn(each -> each.state() == TodoItem.State.ACCEPTED)
+          .hasSize(1);
 
       List<TrafficViews.Alert> joinable =
           north.alerts().alerts(false).stream().filter(each -> each.joinable() != null).toList();
