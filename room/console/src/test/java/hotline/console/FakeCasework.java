@@ -28,7 +28,7 @@ public final class FakeCasework implements CaseworkApi {
   }
 
   @Override
-  public List<WaitingItem> waitingItems() {
+  public List<WaitingItem> waitingItems(boolean all) {
     return List.copyOf(waitingItems);
   }
 

@@ -59,7 +59,7 @@ public final class FinalChapter implements Chapter {
   }
 
   private static void markWaitingItemsAsSeen(DemoParty side) {
-    for (CaseworkApi.WaitingItem item : side.client().casework().waitingItems()) {
+    for (CaseworkApi.WaitingItem item : side.client().casework().waitingItems(true)) {
       var _ = side.client().submit(new WaitingItemRequest.MarkSeen(item.id()));
     }
   }
@@ -110,7 +110,7 @@ public final class FinalChapter implements Chapter {
             node.line().troubles().stream().map(each -> "warning " + each.code()),
             node.conflicts().conflicts(false).stream().map(each -> "conflict " + each.reference()),
             openMessages(side).map(each -> each.kind() + " from " + each.from()),
-            node.casework().waitingItems().stream()
+            node.casework().waitingItems(true).stream()
                 .filter(each -> !each.seen())
                 .map(each -> "unseen " + each.kind()))
         .flatMap(items -> items)

@@ -83,8 +83,13 @@ public final class CaseworkService implements CaseworkApi {
   }
 
   @Override
-  public List<WaitingItem> waitingItems() {
-    return waitingItems.list();
+  public List<WaitingItem> waitingItems(boolean all) {
+    return waitingItems.list().stream()
+        .filter(each ->
+            all
+                || each.step() == CaseworkApi.WaitingStep.ANSWER
+                || each.kind() == CaseworkApi.WaitingKind.OFFER_ACCEPTED)
+        .toList();
   }
 
   public EventIncidents eventIncidents() {

@@ -51,7 +51,7 @@ class AwaitedAnswersTest {
   @BeforeEach
   void markAllAsSeen() {
     for (LineApi party : List.of(north, south)) {
-      party.casework().waitingItems().stream()
+      party.casework().waitingItems(true).stream()
           .filter(each -> !each.seen())
           .forEach(
               each -> assertSucceeded(party.submit(new WaitingItemRequest.MarkSeen(each.id()))));
@@ -66,7 +66,7 @@ class AwaitedAnswersTest {
   }
 
   private static List<WaitingStep> unseen(LineApi party) {
-    return party.casework().waitingItems().stream()
+    return party.casework().waitingItems(true).stream()
         .filter(each -> !each.seen())
         .map(WaitingItem::step)
         .toList();
