@@ -20,7 +20,8 @@ public interface CaseworkApi {
       value = "/waiting-items",
       summary =
           "Breach claims, incidents, cases, terms and accepted offers that wait for this party")
-  List<WaitingItem> waitingItems(boolean all);
+  List<WaitingItem> waitingItems(
+      @QueryParameter("Also later steps, and the outcomes of own proposals") boolean all);
 
   /** Returns the reference of the incident that this party has opened from a traffic alert. */
   @Query(
