@@ -162,12 +162,6 @@ public final class PairFindings implements Check {
         .filter(each -> each.number() != pair.number());
   }
 
-  /** Returns an alert's facts at the previous update, if it was open and had sounded. */
-  private Optional<DangerFacts> findSounded(Situation pair) {
-    return Optional.ofNullable(earlier.get(pair.number()))
-        .filter(each -> !each.isQuiet() && each.lostContact() == null);
-  }
-
   private Finding judge(Situation pair) {
     Course course = courses.get(pair.number());
 
@@ -196,15 +190,10 @@ public final class PairFindings implements Check {
     found.withIf(
         row.soundsForPredictedLoss(), new Aspect(DangerEvent.Type.RAISED, "", 0), lossRation);
     if (pair.state() == Situation.State.CURRENT) {
-      var loss = new Aspect(DangerEvent.Type.INFRINGED, "", 0);
-      if (!context.soundsAll()
-          && siblingsOf(pair)
-              .flatMap(each -> findSounded(each).stream())
-              .anyMatch(each -> each.state() == Situation.State.CURRENT)) {
-        found.withCovered(loss);
-      } else {
-        found.withIf(row.soundsForLoss(findSounded(pair).isPresent()), loss, lossRation);
-      }
+      DangerFacts last = earlier.get(pair.number());
+      boolean hasSounded = last != null && !last.isQuiet() && last.lostContact() == null;
+      found.withIf(
+          row.soundsForLoss(hasSounded), new Aspect(DangerEvent.Type.INFRINGED, "", 0), lossRation);
     }
     // Ghosts elsewhere must not use up the sound for a threat to our aircraft.
     judgeCourse(

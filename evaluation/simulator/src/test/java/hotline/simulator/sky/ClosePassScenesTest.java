@@ -225,14 +225,15 @@ class ClosePassScenesTest extends OwnAircraftScenes {
   }
 
   @Test
-  void strangerThatPassesOurFormationSoundsAsOneEncounter() {
+  void strangerThatPassesOurFormationSoundsOnceAheadAndForEachLoss() {
     scene.north.launches(
         cruising("HAWK1", 0),
         scene.aircraft("HAWK2", -0.1, -0.4).flies(0, 300, 15_000),
         scene.aircraft("HAWK3", -0.2, -0.8).flies(0, 300, 15_000));
     scene.aircraft("OTHER", 1.15, 17).flies(180, 300, 15_000);
     scene.playUntil(115);
-    scene.assertSounds(0, 115, ALERT).hasSizeBetween(1, 3);
+    scene.assertSounds(0, 70, ALERT).hasSize(1);
+    scene.assertSounds(71, 115, ALERT).hasSizeBetween(1, 3);
   }
 
   @Test
