@@ -14,9 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Builds and recognises the messages that start and end a voice call (docs/reference/calls.md).
- * Both are WARNING messages with a fixed text, so calls need no rule of their own. A node of an
- * earlier release, which does not support calls, shows that text to its officers.
+ * Builds and recognises the messages that start and end a voice call (spec/calls.md). Both are
+ * WARNING messages with a fixed text, so calls need no rule of their own. A node of an earlier
+ * release, which does not support calls, shows that text to its officers.
  *
  * <p>A WARNING that has any further content, such as a position, is never treated as part of a
  * call, because that content would then raise no alarm.

@@ -16,7 +16,7 @@ import java.util.List;
 
 /**
  * The proof file of a call, which contains the call's signed messages and audio streams
- * (docs/reference/calls.md). {@link CallProofCheck} verifies it.
+ * (spec/calls.md). {@link CallProofCheck} verifies it.
  *
  * @param statements the ring message that began the call, followed by the replies to it and the end
  *     messages

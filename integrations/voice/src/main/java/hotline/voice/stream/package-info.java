@@ -1,7 +1,6 @@
 /**
- * The signed, append-only audio stream that each party writes during a call
- * (docs/reference/calls.md). These classes use no clock, files or threads, and are not thread-safe
- * unless they are immutable.
+ * The signed, append-only audio stream that each party writes during a call (spec/calls.md). These
+ * classes use no clock, files or threads, and are not thread-safe unless they are immutable.
  */
 @NullMarked
 package hotline.voice.stream;

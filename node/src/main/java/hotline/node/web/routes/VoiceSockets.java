@@ -28,9 +28,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Serves {@code /voice/CALL}, the WebSocket on which a page speaks and listens during a call
- * (docs/reference/calls.md). Like a form submission, the request must have a session and come from
- * the node's own origin. The socket is closed within a second when its session ends or its user's
- * role changes.
+ * (spec/calls.md). Like a form submission, the request must have a session and come from the node's
+ * own origin. The socket is closed within a second when its session ends or its user's role
+ * changes.
  */
 public final class VoiceSockets {
   private static final Logger LOG = LoggerFactory.getLogger(VoiceSockets.class);

@@ -1,5 +1,5 @@
 // The codec and the WebSocket of a call. They run in a worker, so that a busy page cannot delay
-// speech, and a flood of packets cannot delay the STOP key. docs/reference/calls.md describes the
+// speech, and a flood of packets cannot delay the STOP key. spec/calls.md describes the
 // frames.
 "use strict";
 const SAMPLE_RATE = 48000;
