@@ -150,7 +150,7 @@ class BoundaryOracleTest {
   void linesAndClosedAreasAreWatchedInEverySecond() {
     SkyOracleTest.seeds(2, 20)
         .forEach(seed ->
-            assertThat(Simulator.withLoggingDisabled(() -> play(seed + 3)))
+            assertThat(Simulator.withLoggingDisabled(() -> play(seed)))
                 .as("seed %d", seed)
                 .isEmpty());
   }

@@ -28,7 +28,7 @@
  * <p>{@code SortieOracleTest} adds encounters of two to eight aircraft, with turns, repeated
  * passes, keep-outs, pilots who follow the advice, and separated traffic that must stay silent. The
  * officer acknowledges every sound, and the node is reloaded, restarted or has its clock set.
- * {@code SortieCheck} compares the node with the truth every second, and exempts no encounter. One
+ * {@code SortieCheck} compares the node with the truth every second. Its only exemption is for an aircraft that a fault hides: once its lost contact has been acknowledged, the danger need not be listed after a restart. One
  * seed has 49 sorties. {@code BoundaryOracleTest} does the same for 24 aircraft at agreed lines and
  * at our own keep-outs. {@code DangerFloodTest} has fifty spoofed aircraft, and a party that
  * toggles its positions.

@@ -135,13 +135,6 @@ public final class MapDrawing {
     return map.withTermsAndGrid().withDescription(name);
   }
 
-  /** Returns a map of one labelled place. */
-  public static MapDrawing ofPlace(PageContext page, FlightViews.Place place, String label) {
-    MapDrawing map = of(page, false, List.of(), List.of(), List.of(toLatLng(place)));
-    map.figure.addMarker("place", label, toLatLng(place));
-    return map.withDescription(label);
-  }
-
   /** Returns a map of observed tracks, keyed by their labels, and of a labelled place. */
   public static MapDrawing ofTracks(
       PageContext page,

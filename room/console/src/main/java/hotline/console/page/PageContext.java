@@ -15,7 +15,6 @@ import hotline.api.view.KeepOutViews;
 import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.NoticeStatus;
-import hotline.api.view.OfferState;
 import hotline.api.view.Permissions;
 import hotline.api.view.TermsViews;
 import hotline.api.view.Views;
@@ -172,11 +171,6 @@ public record PageContext(
   /** Returns the other parties of the line. */
   public List<Views.PartyStatus> otherParties() {
     return line.parties().stream().filter(party -> !party.own()).toList();
-  }
-
-  /** Returns whether an offer can still be answered. */
-  public static boolean isOpen(Views.Offer offer) {
-    return offer.state() == OfferState.OPEN;
   }
 
   /** Returns whether a handover is pending at any of this party's posts. */
