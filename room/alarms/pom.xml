@@ -14,5 +14,6 @@
   <dependencies>
     <dependency><groupId>hotline</groupId><artifactId>hotline-text</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-api</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>
