@@ -28,10 +28,11 @@
  * <p>{@code SortieOracleTest} adds encounters of two to eight aircraft, with turns, repeated
  * passes, keep-outs, pilots who follow the advice, and separated traffic that must stay silent. The
  * officer acknowledges every sound, and the node is reloaded, restarted or has its clock set.
- * {@code SortieCheck} compares the node with the truth every second. Its only exemption is for an aircraft that a fault hides: once its lost contact has been acknowledged, the danger need not be listed after a restart. One
- * seed has 49 sorties. {@code BoundaryOracleTest} does the same for 24 aircraft at agreed lines and
- * at our own keep-outs. {@code DangerFloodTest} has fifty spoofed aircraft, and a party that
- * toggles its positions.
+ * {@code SortieCheck} compares the node with the truth every second. Its only exemption is for an
+ * aircraft that a fault hides: once its lost contact has been acknowledged, the danger need not be
+ * listed after a restart. One seed has 49 sorties. {@code BoundaryOracleTest} does the same for 24
+ * aircraft at agreed lines and at our own keep-outs. {@code DangerFloodTest} has fifty spoofed
+ * aircraft, and a party that toggles its positions.
  *
  * <p>{@code StripOracleTest} adds take-offs, landings, and an officer who changes the flights at
  * any moment. One seed has 10 aircraft. The tests named {@code …ScenesTest} each play a scripted
