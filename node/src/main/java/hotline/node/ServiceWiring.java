@@ -177,6 +177,7 @@ final class ServiceWiring implements Closeable {
         new DirectExchange(
             new DirectExchange.DirectDependencies(
                 baseWiring.genesis().lineId(),
+                baseWiring.config().mode(),
                 baseWiring.config(),
                 recordWiring.directStore(),
                 context.record(),

@@ -27,7 +27,7 @@ public record ExternalWitness(VerifierKey key, URI prefix) {
   }
 
   /** Parses a witness from the settings: its verifier key (vkey) and its submission URL. */
-  static ExternalWitness parse(String vkey, String prefix) {
+  public static ExternalWitness parse(String vkey, String prefix) {
     VerifierKey key =
         switch (VerifierKey.parse(vkey)) {
           case Parsed.Good<VerifierKey> good -> good.value();

@@ -1,10 +1,12 @@
 package hotline.node.config;
 
-import static hotline.node.config.SettingValues.require;
+import static hotline.node.base.SettingChecks.require;
 
 import hotline.api.alarm.WarningKind;
 import hotline.api.view.UrgentProfile;
 import hotline.node.base.Warnings;
+import hotline.node.peer.PeerDirectory;
+import hotline.node.tls.TlsSetup;
 import hotline.oidc.SsoConfig;
 import hotline.record.cbor.Names;
 import hotline.record.statement.Mode;
@@ -21,7 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +69,8 @@ public record NodeConfig(
     SiteConfig site,
     @Nullable SsoConfig sso,
     @Nullable String urgentParty,
-    @Nullable TrialMark trial) {
+    @Nullable TrialMark trial)
+    implements TlsSetup, PeerDirectory {
   /**
    * The maximum number of addresses for one party. A party that hosts the line on several machines
    * has one address for each machine.
@@ -288,11 +290,23 @@ public record NodeConfig(
    * Returns the origin at which users reach the pages, such as {@code https://hotline.example}, if
    * the setting {@code public-url} gives one. It has no final slash.
    */
+  @Override
   public Optional<URI> publicUrl() {
     return Optional.ofNullable(site.publicUrl());
   }
 
-  /** Returns whether the node uses TLS for any port or peer. */
+  @Override
+  public List<String> listeningHosts() {
+    ListenAddress forPeers = tls.peers();
+    return forPeers == null ? List.of(host) : List.of(host, forPeers.host());
+  }
+
+  @Override
+  public List<String> furtherHosts() {
+    return tls.addresses();
+  }
+
+  @Override
   public boolean usesTls() {
     return tls.peers() != null
         || tls.machines() != null
@@ -310,27 +324,7 @@ public record NodeConfig(
             + "” is not a valid name: use a letter followed by up to 30 of a-z 0-9 -");
   }
 
-  /**
-   * Returns the names of all who may cosign checkpoints: the other parties with full nodes, and
-   * every other peer that has a configured address. Such peers are included because the terms may
-   * name them as witnesses.
-   */
-  public List<String> possibleCosigners(List<String> parties) {
-    return Stream.concat(parties.stream(), peers.keySet().stream().sorted())
-        .filter(name -> !name.equals(party) && runsFullNode(name))
-        .distinct()
-        .toList();
-  }
-
-  /**
-   * Returns those of the given parties that run a full node with a configured address. This node's
-   * own party is never among them.
-   */
-  public List<String> partiesWithAddress(List<String> parties) {
-    return parties.stream().filter(peers::containsKey).filter(this::runsFullNode).toList();
-  }
-
-  /** Returns whether a party answers all peer calls, as opposed to urgent ones only. */
+  @Override
   public boolean runsFullNode(String name) {
     return isTrial() ? name.equals(party) : !name.equals(urgentParty);
   }

@@ -30,7 +30,7 @@ import tools.jackson.dataformat.toml.TomlMapper;
  */
 public record NodeConfigFile(ObjectNode values) {
   /** The file's name in the data folder. */
-  public static final String FILE_NAME = "hotline.toml";
+  public static final String FILE_NAME = StoredFiles.SETTINGS_FILE_NAME;
 
   private static final TomlMapper TOML_MAPPER =
       TomlMapper.builder()

@@ -1,5 +1,7 @@
 package hotline.node.config;
 
+import static hotline.node.base.SettingChecks.require;
+
 import hotline.airspace.Minima;
 import hotline.airspace.conformance.Tolerance;
 import hotline.airspace.typed.TypedDistance;
@@ -21,12 +23,6 @@ final class SettingValues {
       Pattern.compile("(?i)^\\d{1,3}\\.\\d{3}(?=nm,)");
 
   private SettingValues() {}
-
-  static void require(boolean condition, String message) {
-    if (!condition) {
-      throw new IllegalArgumentException(message);
-    }
-  }
 
   static <E extends Enum<E>> E parseEnum(String settingKey, String text, E[] constants) {
     List<String> names =

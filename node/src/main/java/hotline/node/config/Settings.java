@@ -2,6 +2,7 @@ package hotline.node.config;
 
 import hotline.api.view.traffic.FeedKind;
 import hotline.connectors.tak.TakSettings;
+import hotline.node.base.SettingChecks;
 import hotline.record.statement.Mode;
 import hotline.safetynet.flight.MemberNames;
 import hotline.traffic.track.SilenceLimits;
@@ -162,7 +163,7 @@ record Settings(
           List<String> ours) {
     List<String> checkedNames() {
       for (String name : ours) {
-        SettingValues.require(
+        SettingChecks.require(
             MemberNames.isLasting(name.strip()),
             "aircraft: ours: '"
                 + name
@@ -275,8 +276,8 @@ record Settings(
           lost == null
               ? SilenceLimits.DEFAULT.lostUs()
               : 1_000_000L * SettingValues.parseWholeNumber(key + "lost", lost, "s");
-      SettingValues.require(coastingUs > 0, key + "coasting: must be at least 1s");
-      SettingValues.require(
+      SettingChecks.require(coastingUs > 0, key + "coasting: must be at least 1s");
+      SettingChecks.require(
           lostUs > coastingUs,
           key + "lost: must be longer than coasting, which is " + coastingUs / 1_000_000 + "s");
       return new SilenceLimits(coastingUs, lostUs);
@@ -293,7 +294,7 @@ record Settings(
         (name, address) -> peerAddresses.put(name, SettingValues.parseUris("peers", address)));
     String hostParty = Objects.requireNonNullElse(host, party);
     if (follow != null) {
-      SettingValues.require(
+      SettingChecks.require(
           !hostParty.equals(party), "follow: also set host to the name of the hosting party");
       peerAddresses.put(hostParty, SettingValues.parseUris("follow", follow));
     }
@@ -332,7 +333,7 @@ record Settings(
                     == PartyProfile.URGENT)
             .map(Map.Entry::getKey)
             .toList();
-    SettingValues.require(
+    SettingChecks.require(
         urgent.size() <= 1, "profiles: only one party can have the urgent profile");
     return urgent.isEmpty() ? null : urgent.getFirst();
   }
@@ -356,7 +357,7 @@ record Settings(
   }
 
   private void requireConnectorOfTakFeed(String name, FeedSource feed) {
-    SettingValues.require(
+    SettingChecks.require(
         !TakSettings.KIND.equalsIgnoreCase(feed.kind())
             || (feed.at() != null
                 && TakSettings.KIND.equals(

@@ -1,6 +1,6 @@
 package hotline.node.config;
 
-import static hotline.node.config.SettingValues.require;
+import static hotline.node.base.SettingChecks.require;
 
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -39,7 +39,7 @@ public record SiteConfig(
    * Resolves the paths of the certificate and its key against the data folder. Returns null if
    * neither is set.
    */
-  static @Nullable CertificateFiles certificateFiles(
+  public static @Nullable CertificateFiles certificateFiles(
       Path dataFolder, @Nullable String chain, @Nullable String key) {
     require(
         chain == null || key != null,
@@ -53,7 +53,7 @@ public record SiteConfig(
   }
 
   /** Parses the setting {@code public-url}. */
-  static URI parsePublicUrl(String text) {
+  public static URI parsePublicUrl(String text) {
     String malformed =
         "public-url: “" + text + "” is not valid; give a URL such as https://hotline.example";
     URI url;

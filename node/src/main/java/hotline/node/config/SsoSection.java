@@ -1,6 +1,6 @@
 package hotline.node.config;
 
-import static hotline.node.config.SettingValues.require;
+import static hotline.node.base.SettingChecks.require;
 
 import hotline.api.auth.Role;
 import hotline.oidc.SsoConfig;

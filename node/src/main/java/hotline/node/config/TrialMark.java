@@ -3,6 +3,7 @@ package hotline.node.config;
 import hotline.api.view.traffic.FeedKind;
 import hotline.line.base.RulesVersion;
 import hotline.line.party.Genesis;
+import hotline.node.base.SettingChecks;
 import hotline.record.cbor.Decoded;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -73,12 +74,12 @@ public enum TrialMark {
 
   /** Rejects the settings that a trial of this kind cannot have. */
   void validate(Set<String> peers, TrafficConfig traffic) {
-    SettingValues.require(
+    SettingChecks.require(
         peers.isEmpty(), "peers: a trial has no other party; set up a real line in a new folder");
-    SettingValues.require(
+    SettingChecks.require(
         traffic.alerts().warn() == AlertConfig.WarningSender.OFFICER,
         "alerts: warn: a trial has no other party to warn");
-    SettingValues.require(
+    SettingChecks.require(
         traffic.feeds().stream().allMatch(each -> forFeed(each.kind()) == this),
         this == LIVE
             ? "feeds: this trial's log is of a live feed; play a recording in another folder"

@@ -8,9 +8,9 @@ import hotline.line.body.MessageBody;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
-import hotline.node.config.NodeConfig;
 import hotline.node.outbox.Outbox;
 import hotline.node.outbox.Submitter;
+import hotline.node.peer.PeerDirectory;
 import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.peer.PeerTransport;
 import hotline.node.record.Confirmations;
@@ -18,6 +18,7 @@ import hotline.node.record.LocalRecord;
 import hotline.node.record.keys.Keyring;
 import hotline.record.statement.Header;
 import hotline.record.statement.LineId;
+import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.text.Sentence;
@@ -71,7 +72,8 @@ public final class DirectExchange implements Closeable {
    */
   public record DirectDependencies(
       LineId line,
-      NodeConfig config,
+      Mode mode,
+      PeerDirectory config,
       DirectStore store,
       LocalRecord record,
       Keyring keyring,

@@ -117,7 +117,7 @@ final class DirectReceiver {
       return refusalReply(
           SIGNATURE_REFUSAL_CODE, "This statement is not signed with a key in force.");
     }
-    if (header.mode() != dependencies.config().mode()) {
+    if (header.mode() != dependencies.mode()) {
       return refusalReply("wrong-mode", "The statement's mode differs from this node's mode.");
     }
     return addressees.isAddressee(direct, dependencies.config().party())

@@ -7,7 +7,6 @@ import hotline.line.disclosure.TlsAuthority;
 import hotline.line.party.Genesis;
 import hotline.line.party.PartyTerms;
 import hotline.node.base.Micros;
-import hotline.node.config.NodeConfig;
 import hotline.node.store.StoredFiles;
 import hotline.record.cbor.Decoded;
 import hotline.record.merkle.Merkle;
@@ -53,8 +52,8 @@ public final class LineFolder {
    * file names no TLS certificate authority.
    */
   public static PartyFile buildOwnPartyFile(
-      NodeConfig config, PartyKeys keys, List<String> addresses) {
-    return buildOwnPartyFile(config, keys, addresses, Optional.empty());
+      NodeIdentity self, PartyKeys keys, List<String> addresses) {
+    return buildOwnPartyFile(self, keys, addresses, Optional.empty());
   }
 
   /**
@@ -62,15 +61,15 @@ public final class LineFolder {
    * file includes the TLS certificate authority of the party's nodes, if one is given.
    */
   public static PartyFile buildOwnPartyFile(
-      NodeConfig config, PartyKeys keys, List<String> addresses, Optional<TlsAuthority> authority) {
+      NodeIdentity self, PartyKeys keys, List<String> addresses, Optional<TlsAuthority> authority) {
     return new PartyFile(
-        config.party(),
+        self.party(),
         keys.root().publicKey(),
-        List.of(new PartyFile.Node(config.node(), keys.node().publicKey())),
+        List.of(new PartyFile.Node(self.node(), keys.node().publicKey())),
         keys.log().publicKey(),
         keys.outcome().publicKey(),
         keys.cosigner().publicKey(),
-        config.posts().stream().sorted().distinct().toList(),
+        self.posts().stream().sorted().distinct().toList(),
         addresses,
         authority);
   }
@@ -82,13 +81,13 @@ public final class LineFolder {
    * @throws IOException if the root key is not available
    */
   public static byte[] exportPartyFile(
-      NodeConfig config,
+      NodeIdentity self,
       PartyKeys keys,
       List<String> addresses,
       InstantSource clock,
       SecureRandom random)
       throws IOException {
-    return exportPartyFile(buildOwnPartyFile(config, keys, addresses), keys, clock, random);
+    return exportPartyFile(buildOwnPartyFile(self, keys, addresses), keys, clock, random);
   }
 
   /**

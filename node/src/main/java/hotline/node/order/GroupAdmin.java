@@ -1,6 +1,7 @@
 package hotline.node.order;
 
 import hotline.node.config.ListenAddress;
+import hotline.node.tls.MachineTls;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,10 +56,10 @@ public final class GroupAdmin {
   private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
   private final ListenAddress contactAddress;
-  private final GroupMember.Tls tls;
+  private final MachineTls.Managers tls;
 
   /** Creates a client that contacts the machine at {@code contactAddress}. */
-  public GroupAdmin(ListenAddress contactAddress, GroupMember.Tls tls) {
+  public GroupAdmin(ListenAddress contactAddress, MachineTls.Managers tls) {
     this.contactAddress = contactAddress;
     this.tls = tls;
   }
@@ -293,7 +294,7 @@ public final class GroupAdmin {
     return RaftClient.newBuilder()
         .setRaftGroup(RaftGroup.valueOf(RatisServer.GROUP_ID, peers))
         .setProperties(RatisSettings.setClientTimeout(new RaftProperties(), timeout))
-        .setParameters(tls.toRatisParameters())
+        .setParameters(RatisSettings.tlsParameters(tls))
         .setRetryPolicy(
             RetryPolicies.retryUpToMaximumCountWithFixedSleep(
                 REQUEST_ATTEMPTS_MAX, RatisSettings.toTimeDuration(RETRY_DELAY)))

@@ -1,19 +1,14 @@
 package hotline.node.order;
 
 import hotline.node.config.ListenAddress;
+import hotline.node.tls.MachineTls;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.TrustManager;
-import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 
 /**
  * A machine of the host's group.
@@ -24,22 +19,8 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
  * @param founds whether it may create a group by itself; otherwise it waits to be added to one
  * @param tls the certificates with which the machines authenticate each other
  */
-public record GroupMember(String id, ListenAddress listen, boolean founds, Tls tls) {
-  /** This machine's key and certificate, and the verifier of the other machines' certificates. */
-  public record Tls(KeyManager keys, TrustManager trust) {
-    Parameters toRatisParameters() {
-      GrpcTlsConfig.Builder tls = new GrpcTlsConfig.Builder();
-      // Use the JDK's TLS implementation, as the rest of the node does.
-      tls.setKeyManager(keys)
-          .setTrustManager(trust)
-          .setMutualTls(true)
-          .setSslProvider(SslProvider.JDK)
-          .setProtocols("TLSv1.3");
-      Parameters parameters = new Parameters();
-      GrpcConfigKeys.TLS.setConf(parameters, tls.build());
-      return parameters;
-    }
-  }
+public record GroupMember(
+    String id, ListenAddress listen, boolean founds, MachineTls.Managers tls) {
 
   private static final String ID_FILE_NAME = "machine";
 

@@ -107,7 +107,7 @@ public final class GroupSequencer implements Sequencer {
     GroupStateMachine stateMachine =
         new GroupStateMachine(
             machine, supervisor::wake, groupListener, peer -> newClient(List.of(peer)), nanoTime);
-    Parameters parameters = member.tls().toRatisParameters();
+    Parameters parameters = RatisSettings.tlsParameters(member.tls());
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters, (builder, _) -> builder.intercept(new DurableVoteInterceptor(stateMachine)));
     RatisServer server =
@@ -249,7 +249,7 @@ public final class GroupSequencer implements Sequencer {
     return new RaftGroupClient(
         peers,
         RatisSettings.forGroupMember(raftLogFolder, snapshotIntervalEntries, member.listen()),
-        member.tls().toRatisParameters());
+        RatisSettings.tlsParameters(member.tls()));
   }
 
   /**

@@ -1,15 +1,19 @@
 package hotline.node.order;
 
 import hotline.node.config.ListenAddress;
+import hotline.node.tls.MachineTls;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.client.RaftClientConfigKeys;
+import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
@@ -154,5 +158,19 @@ final class RatisSettings {
 
   static TimeDuration toTimeDuration(Duration duration) {
     return TimeDuration.valueOf(duration.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Returns the parameters with which the machines of a group authenticate each other. */
+  static Parameters tlsParameters(MachineTls.Managers managers) {
+    GrpcTlsConfig.Builder tls = new GrpcTlsConfig.Builder();
+    // Use the JDK's TLS implementation, as the rest of the node does.
+    tls.setKeyManager(managers.keys())
+        .setTrustManager(managers.trust())
+        .setMutualTls(true)
+        .setSslProvider(SslProvider.JDK)
+        .setProtocols("TLSv1.3");
+    Parameters parameters = new Parameters();
+    GrpcConfigKeys.TLS.setConf(parameters, tls.build());
+    return parameters;
   }
 }

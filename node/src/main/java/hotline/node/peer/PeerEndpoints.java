@@ -1,6 +1,5 @@
 package hotline.node.peer;
 
-import hotline.voice.stream.VoiceBatch;
 import java.time.Instant;
 import java.util.regex.Pattern;
 
@@ -62,7 +61,7 @@ public interface PeerEndpoints {
     /** Delivers a batch of the positions that the terms provide for. */
     POSITIONS("positions", 8_192),
     /** Delivers the next part of a party's audio stream in a voice call. */
-    VOICE("voice", VoiceBatch.ENCODED_BYTES_MAX),
+    VOICE("voice", 16_640),
     /**
      * Submits a {@link StatementBatch} to the host's sequencer. The reply is a single promise for
      * the whole batch.

@@ -8,7 +8,6 @@ import hotline.line.base.QuantityFormat;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
-import hotline.node.config.NodeConfig;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.text.Sentence;
 import java.io.Closeable;
@@ -203,7 +202,7 @@ public final class PeerMonitor implements Closeable {
    * @param isParty tests whether a name is currently a party of the line
    */
   public static PeerMonitor start(
-      NodeConfig config,
+      PeerDirectory config,
       Predicate<String> isParty,
       PeerTransport transport,
       Warnings warnings,

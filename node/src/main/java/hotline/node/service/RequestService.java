@@ -43,7 +43,6 @@ import hotline.node.service.boundary.OwnershipQuestions;
 import hotline.node.service.check.FlightCheckService;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.SigningKeyCheck;
-import hotline.node.service.common.ViewContext;
 import hotline.node.service.guidance.GuidanceService;
 import hotline.node.service.health.HealthService;
 import hotline.node.service.imports.ImportService;
@@ -58,6 +57,7 @@ import hotline.node.service.message.OpenUrgentMessages;
 import hotline.node.service.message.PeerClocks;
 import hotline.node.service.message.PhraseReviews;
 import hotline.node.service.message.PostMonitor;
+import hotline.node.service.message.StatementText;
 import hotline.node.service.notice.BulkDeclaration;
 import hotline.node.service.notice.FlightAttentionService;
 import hotline.node.service.notice.KeyedDeclarations;
@@ -328,7 +328,7 @@ public final class RequestService implements Closeable {
 
   Reply updateReply(Reply earlier) {
     return Optional.ofNullable(earlier.id())
-        .flatMap(ViewContext::parseStatementId)
+        .flatMap(StatementText::parseId)
         .flatMap(context.statements()::findResult)
         .filter(result -> !result.done() || isAccepted(result.index()))
         .map(earlier::updatedBy)

@@ -7,7 +7,6 @@ import hotline.node.account.Accounts;
 import hotline.node.account.AuditLog;
 import hotline.node.base.TextFiles;
 import hotline.node.base.Warnings;
-import hotline.node.config.NodeConfigFile;
 import hotline.node.keys.SecretFiles;
 import hotline.node.store.StoredFiles;
 import hotline.oidc.OidcClient;
@@ -148,7 +147,7 @@ public final class SingleSignOn implements AutoCloseable {
     return new IOException(
         "%s: sso: %s: %s %s"
             .formatted(
-                dataFolder.resolve(NodeConfigFile.FILE_NAME),
+                dataFolder.resolve(StoredFiles.SETTINGS_FILE_NAME),
                 key,
                 StoredFiles.describeFileError(cause),
                 remedy),

@@ -1,6 +1,7 @@
 package hotline.node.stick;
 
 import hotline.node.base.Micros;
+import hotline.node.service.message.OfflineArrivals;
 import hotline.node.store.FramedFile;
 import hotline.node.store.StatementFrames;
 import hotline.record.statement.Statement;
@@ -24,7 +25,7 @@ import java.util.Optional;
  * Stores the statements that first arrived by offline transfer, such as on a USB stick. This class
  * is thread-safe.
  */
-public final class OfflineTransferStore implements Closeable {
+public final class OfflineTransferStore implements Closeable, OfflineArrivals {
   /** The maximum number of statements retained. Beyond it, the oldest is dropped. */
   private static final int RETAINED_STATEMENTS_MAX = 10_000;
 
@@ -119,6 +120,11 @@ public final class OfflineTransferStore implements Closeable {
    */
   public synchronized Optional<ImportedStatement> find(StatementId id) {
     return Optional.ofNullable(statementsById.get(id));
+  }
+
+  @Override
+  public boolean contains(StatementId id) {
+    return find(id).isPresent();
   }
 
   /** Returns all imported statements, newest first. */

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Utilities for checking and replacing files, and for describing file errors to users. */
 public final class StoredFiles {
+  /** The name of the file in the data folder that holds the node's settings. */
+  public static final String SETTINGS_FILE_NAME = "hotline.toml";
+
   private StoredFiles() {}
 
   /**

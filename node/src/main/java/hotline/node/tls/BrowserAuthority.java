@@ -1,6 +1,5 @@
 package hotline.node.tls;
 
-import hotline.node.config.NodeConfig;
 import hotline.node.config.SiteConfig;
 import hotline.node.keys.SecretFiles;
 import hotline.node.store.StoredFiles;
@@ -73,7 +72,7 @@ public final class BrowserAuthority {
   }
 
   /** Returns the authority, if the settings select it and have a public URL. */
-  public static Optional<BrowserAuthority> of(NodeConfig config) {
+  public static Optional<BrowserAuthority> of(TlsSetup config) {
     SiteConfig.CertificateFiles files = config.site().certificate();
     return config
         .publicUrl()

@@ -1,7 +1,6 @@
 package hotline.node.tls;
 
 import hotline.line.disclosure.PartyFile;
-import hotline.node.config.NodeConfig;
 import hotline.node.config.SiteConfig;
 import hotline.node.keys.LineFolder;
 import hotline.node.store.StoredFiles;
@@ -25,7 +24,7 @@ public record CertificateExpiry(String party, String kind, Instant expiresAt) {
    * Returns the expiry times of this node's certificates, if they exist, and of every party's
    * certificate authority. The list is empty if the node does not use TLS.
    */
-  public static List<CertificateExpiry> listAll(NodeConfig config) throws IOException {
+  public static List<CertificateExpiry> listAll(TlsSetup config) throws IOException {
     List<CertificateExpiry> all = new ArrayList<>();
     if (!config.usesTls()) {
       return all;

@@ -1,6 +1,5 @@
 package hotline.node.tls;
 
-import hotline.node.order.GroupMember;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -12,7 +11,9 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,18 +25,21 @@ public final class MachineTls {
   private static final Duration ADMIN_CERTIFICATE_VALIDITY = Duration.ofHours(1);
   private static final char[] EMPTY_PASSWORD = {};
 
+  /** A machine's key and certificate, and the verifier of the other machines' certificates. */
+  public record Managers(KeyManager keys, TrustManager trust) {}
+
   private MachineTls() {}
 
   /**
    * Returns the TLS settings of the machine in {@code dataFolder}. Its key and certificate are
    * created and renewed as needed.
    */
-  public static GroupMember.Tls forMachine(
+  public static Managers forMachine(
       Path dataFolder, String party, String machine, InstantSource clock, SecureRandom random)
       throws IOException {
     TlsIdentity self =
         TlsIdentity.openForMachine(dataFolder, new NodeName(party, machine), clock, random);
-    return new GroupMember.Tls(
+    return new Managers(
         new IdentityKeyManager(self),
         new MachineTrustManager(party, self.authorityCertificate(), clock));
   }
@@ -44,7 +48,7 @@ public final class MachineTls {
    * Returns TLS settings with a new one-hour certificate for administering the host's group of
    * machines. This requires the private key of the party's certificate authority.
    */
-  public static GroupMember.Tls forAdministration(
+  public static Managers forAdministration(
       Path dataFolder, String party, InstantSource clock, SecureRandom random) throws IOException {
     Certificates.Authority authority =
         TlsIdentity.openAuthority(
@@ -65,7 +69,7 @@ public final class MachineTls {
           "admin", keys.getPrivate(), EMPTY_PASSWORD, new Certificate[] {certificate});
       KeyManagerFactory factory = KeyManagerFactory.getInstance("PKIX");
       factory.init(store, EMPTY_PASSWORD);
-      return new GroupMember.Tls(
+      return new Managers(
           factory.getKeyManagers()[0],
           new MachineTrustManager(party, authority.certificate(), clock));
     } catch (GeneralSecurityException e) {

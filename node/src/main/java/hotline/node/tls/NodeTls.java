@@ -3,8 +3,6 @@ package hotline.node.tls;
 import hotline.api.alarm.WarningKind;
 import hotline.node.base.RateLimit;
 import hotline.node.base.Warnings;
-import hotline.node.config.ListenAddress;
-import hotline.node.config.NodeConfig;
 import hotline.node.config.SiteConfig;
 import hotline.node.peer.PeerTls;
 import hotline.text.Sentence;
@@ -96,7 +94,7 @@ public final class NodeTls implements PeerTls {
 
   /** Loads the TLS identity of a node, and creates its key and certificate if they are missing. */
   public static NodeTls open(
-      NodeConfig config, InstantSource clock, SecureRandom random, Warnings warnings)
+      TlsSetup config, InstantSource clock, SecureRandom random, Warnings warnings)
       throws IOException {
     TlsIdentity identity =
         TlsIdentity.open(
@@ -121,13 +119,12 @@ public final class NodeTls implements PeerTls {
    * Returns the host names and IP addresses at which a browser may reach this node. They include
    * the machine's own addresses and those in the configuration.
    */
-  public static Set<String> reachableHostNames(NodeConfig config) throws IOException {
+  public static Set<String> reachableHostNames(TlsSetup config) throws IOException {
     Set<String> hosts = new LinkedHashSet<>(List.of("localhost", "127.0.0.1", "::1"));
-    hosts.addAll(config.tls().addresses());
-    boolean listensOnAllInterfaces = addUnlessWildcard(hosts, config.host());
-    ListenAddress peers = config.tls().peers();
-    if (peers != null) {
-      listensOnAllInterfaces |= addUnlessWildcard(hosts, peers.host());
+    hosts.addAll(config.furtherHosts());
+    boolean listensOnAllInterfaces = false;
+    for (String host : config.listeningHosts()) {
+      listensOnAllInterfaces |= addUnlessWildcard(hosts, host);
     }
     if (listensOnAllInterfaces) {
       NetworkInterface.networkInterfaces()

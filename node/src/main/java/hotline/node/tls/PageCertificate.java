@@ -2,8 +2,6 @@ package hotline.node.tls;
 
 import hotline.api.alarm.WarningKind;
 import hotline.node.base.Warnings;
-import hotline.node.config.NodeConfig;
-import hotline.node.config.NodeConfigFile;
 import hotline.node.config.SiteConfig;
 import hotline.node.store.StoredFiles;
 import hotline.text.Sentence;
@@ -62,7 +60,7 @@ public final class PageCertificate {
    * start and receive a STOP.
    */
   PageCertificate(
-      NodeConfig config, SiteConfig.CertificateFiles files, InstantSource clock, Warnings warnings)
+      TlsSetup config, SiteConfig.CertificateFiles files, InstantSource clock, Warnings warnings)
       throws IOException {
     this.files = files;
     this.dataFolder = config.data();
@@ -120,7 +118,7 @@ public final class PageCertificate {
       return credential;
     } catch (IOException e) {
       throw new IOException(
-          dataFolder.resolve(NodeConfigFile.FILE_NAME) + ": " + e.getMessage(), e);
+          dataFolder.resolve(StoredFiles.SETTINGS_FILE_NAME) + ": " + e.getMessage(), e);
     }
   }
 

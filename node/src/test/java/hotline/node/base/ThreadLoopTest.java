@@ -3,11 +3,10 @@ package hotline.node.base;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.view.Views;
-import hotline.node.Waiting;
+import hotline.testkit.Await;
 import hotline.testkit.GateTest;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -31,14 +30,14 @@ class ThreadLoopTest {
             .withLoopFailureWarnings(warnings)
             .newUrgentLoop("urgent to south", round)) {
       loop.start();
-      Waiting.until(
-          () -> !warnings.activeWarnings().isEmpty(), "a warning is raised", TIMEOUT, Map.of());
+      Await.atMost(TIMEOUT)
+          .until(() -> !warnings.activeWarnings().isEmpty(), "a warning is raised");
       assertThat(warnings.activeWarnings())
           .extracting(Views.Trouble::code)
           .containsExactly("part-urgent-to-south");
       fails.set(false);
-      Waiting.until(
-          () -> warnings.activeWarnings().isEmpty(), "the warning is cleared", TIMEOUT, Map.of());
+      Await.atMost(TIMEOUT)
+          .until(() -> warnings.activeWarnings().isEmpty(), "the warning is cleared");
     }
   }
 }

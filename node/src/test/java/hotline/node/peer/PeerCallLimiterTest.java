@@ -147,4 +147,9 @@ class PeerCallLimiterTest {
     assertThat(limiter.findRefusalForBody("east", Call.STATEMENTS, request)).isEmpty();
     assertThat(limiter.findRefusalForBody("east", Call.DETAILS, new byte[] {1})).isEmpty();
   }
+
+  @Test
+  void voiceCallHoldsTheLargestBatch() {
+    assertThat(Call.VOICE.bodyBytesMax()).isEqualTo(VoiceBatch.ENCODED_BYTES_MAX);
+  }
 }

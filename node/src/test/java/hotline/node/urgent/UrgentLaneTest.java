@@ -6,19 +6,18 @@ import hotline.api.view.Views;
 import hotline.line.body.KeyBody;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
-import hotline.node.Waiting;
 import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.peer.PeerProblems;
 import hotline.record.signature.SigningKey;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
+import hotline.testkit.Await;
 import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,7 +45,7 @@ class UrgentLaneTest {
   }
 
   private static void waitUntil(BooleanSupplier condition, String description) {
-    Waiting.until(condition, description, WAIT_TIMEOUT, Map.of());
+    Await.atMost(WAIT_TIMEOUT).until(condition::getAsBoolean, description);
   }
 
   @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.node.config.ListenAddress;
 import hotline.node.order.GroupAdmin;
-import hotline.node.order.GroupMember;
 import hotline.node.scenario.HostGroup;
 import hotline.node.scenario.PowerCut;
 import hotline.node.tls.MachineTls;
@@ -93,7 +92,7 @@ class DurableVoteTest {
    * officers' machine), which the test has killed.
    */
   private static ManagedChannel openChannelToMachineB(HostGroup host) throws IOException {
-    GroupMember.Tls tls =
+    MachineTls.Managers tls =
         MachineTls.forMachine(
             host.dataFolder(HostGroup.OFFICERS_MACHINE),
             HostGroup.NORTH,

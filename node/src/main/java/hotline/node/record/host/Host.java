@@ -6,8 +6,8 @@ import hotline.node.base.Causes;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
 import hotline.node.config.ExternalWitness;
-import hotline.node.config.NodeConfig;
 import hotline.node.order.Sequencer;
+import hotline.node.peer.PeerDirectory;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerTransport;
 import hotline.node.record.Confirmations;
@@ -80,7 +80,7 @@ public final class Host
    *     the terms may name, and third-party witnesses. A party without an address is never
    *     contacted.
    */
-  public Host(HostDependencies dependencies, NodeConfig config) {
+  public Host(HostDependencies dependencies, PeerDirectory config) {
     this.record = dependencies.record();
     this.keys = dependencies.keys();
     this.warnings = dependencies.warnings();

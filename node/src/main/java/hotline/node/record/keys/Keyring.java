@@ -11,6 +11,7 @@ import hotline.line.party.PartyTerms;
 import hotline.line.terms.Terms;
 import hotline.node.keys.LineFolder;
 import hotline.node.peer.PeerRole;
+import hotline.node.record.LineMembers;
 import hotline.node.record.LocalRecord;
 import hotline.record.note.Note;
 import hotline.record.note.SignedCheckpoint;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * party's later key statements. Before the first terms, it uses the party files that were exchanged
  * in person. This class is thread-safe.
  */
-public final class Keyring {
+public final class Keyring implements LineMembers {
   /**
    * The name of the post that is assumed for a party whose posts are unknown. Every party has at
    * least one post.
@@ -170,13 +171,14 @@ public final class Keyring {
    * Returns the parties of the terms in force, in order. If no terms are known, returns the parties
    * of the genesis.
    */
+  @Override
   public List<String> parties() {
     List<String> currentParties =
         savedKeysInUse().map(SavedKeys::parties).orElseGet(record.recordedKeys()::parties);
     return currentParties.isEmpty() ? genesis.parties() : currentParties;
   }
 
-  /** Returns whether the given party once belonged to the line and no longer does. */
+  @Override
   public boolean hasLeft(String party) {
     return record.recordedKeys().hasLeft(party);
   }
@@ -197,6 +199,7 @@ public final class Keyring {
    * Resolves the addresses of a message by the terms in force. While no terms are available, the
    * posts are not known for certain, so each named post of a party is assumed to exist.
    */
+  @Override
   public Addressees resolveAddressees(String sender, List<Address> to, Lane lane) {
     Optional<Terms> terms = terms();
     if (terms.isPresent()) {
@@ -242,6 +245,7 @@ public final class Keyring {
    * sends directly to this node. A party's enrolments and revocations apply here as soon as they
    * arrive, even if they are not yet in the record.
    */
+  @Override
   public Optional<PublicKey> keyForDirectStatement(String party, String node, KeyId keyId) {
     return key(party, node, keyId)
         .or(() -> directKeys.findEnrolledKey(party, node, keyId).filter(_ -> hasNode(party, node)))
@@ -367,6 +371,7 @@ public final class Keyring {
    * Returns whether {@code name} is a party of the line. Only the cosignatures of parties help to
    * confirm entries.
    */
+  @Override
   public boolean isParty(String name) {
     return parties().contains(name);
   }

@@ -27,8 +27,8 @@ import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.peer.PeerTransport;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.SigningKeyCheck;
-import hotline.node.service.common.ViewContext;
-import hotline.node.service.message.CallMessages;
+import hotline.node.service.message.CallSummaries;
+import hotline.node.service.message.StatementText;
 import hotline.node.service.message.WatchService;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.merkle.Merkle;
@@ -281,13 +281,13 @@ public final class CallService implements CallApi {
 
   @Override
   public Optional<VoiceCall> call(String id) {
-    return ViewContext.parseStatementId(id).flatMap(switchboard.archive()::find);
+    return StatementText.parseId(id).flatMap(switchboard.archive()::find);
   }
 
   @Override
   public List<MessagingViews.Message> callSummaries(String id) {
     return call(id).stream()
-        .flatMap(call -> CallMessages.findSummaryIds(context.get(), call).stream())
+        .flatMap(call -> CallSummaries.findIds(context.get(), call).stream())
         .flatMap(each -> api.get().messages().message(each.toString()).stream())
         .toList();
   }
@@ -322,7 +322,7 @@ public final class CallService implements CallApi {
 
   @Override
   public List<CallViews.CallReception> callReception(String id) {
-    return ViewContext.parseStatementId(id).map(switchboard.archive()::reception).orElse(List.of());
+    return StatementText.parseId(id).map(switchboard.archive()::reception).orElse(List.of());
   }
 
   /** Checks the right to listen, and waits for the memory in which the export is built. */
@@ -382,7 +382,7 @@ public final class CallService implements CallApi {
   }
 
   private static StatementId parseId(String id) {
-    return ViewContext.parseStatementId(id).orElseThrow(CallService::unknownCall);
+    return StatementText.parseId(id).orElseThrow(CallService::unknownCall);
   }
 
   private static RefusedException unknownCall() {

@@ -1,11 +1,8 @@
 package hotline.node.service.common;
 
 import hotline.api.view.LineMode;
-import hotline.api.view.SignedBy;
 import hotline.api.view.casefile.CaseViews;
-import hotline.line.Outcome;
 import hotline.line.casefile.Attribution;
-import hotline.line.key.OfficerCheck;
 import hotline.node.base.Micros;
 
 /** Builds the view of who signed a statement and when. */
@@ -30,14 +27,5 @@ public final class AttributionViews {
 
   public boolean isOwnParty(String party) {
     return party.equals(context.party());
-  }
-
-  /** Returns who signed a statement, given the check of its officer's signature. */
-  public static SignedBy signedBy(OfficerCheck check) {
-    return switch (check) {
-      case OfficerCheck.None _ -> SignedBy.NODE;
-      case OfficerCheck.Signed signed -> new SignedBy(signed.officerKey().officer(), Outcome.OK);
-      case OfficerCheck.Invalid bad -> new SignedBy(null, bad.refusal().refusal().code());
-    };
   }
 }

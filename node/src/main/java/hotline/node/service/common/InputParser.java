@@ -12,6 +12,7 @@ import hotline.line.rule.CaseRefusals;
 import hotline.line.rule.Refusal;
 import hotline.line.rule.Refusals;
 import hotline.node.base.RuleRefusals;
+import hotline.node.service.message.StatementText;
 import hotline.record.merkle.Hash;
 import hotline.record.statement.StatementId;
 import hotline.text.BadInput;
@@ -115,7 +116,7 @@ public final class InputParser {
 
   /** Parses a statement ID, and refuses the request with {@code refusal} if it is malformed. */
   public static StatementId parseStatementId(String value, Refusal refusal, Object... details) {
-    return ViewContext.parseStatementId(value.strip().toLowerCase(Locale.ROOT))
+    return StatementText.parseId(value.strip().toLowerCase(Locale.ROOT))
         .orElseThrow(() -> RuleRefusals.toException(refusal, details));
   }
 

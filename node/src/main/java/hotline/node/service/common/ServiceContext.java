@@ -19,6 +19,7 @@ import hotline.node.record.follower.Follower;
 import hotline.node.record.host.Host;
 import hotline.node.record.keys.Keyring;
 import hotline.node.record.snapshot.PastStates;
+import hotline.node.service.message.StatementText;
 import hotline.node.stick.OfflineTransferStore;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.note.Note;
@@ -96,7 +97,7 @@ public record ServiceContext(
   public SignedBy signedBy(Statement statement, long index) {
     return statement.officer().isEmpty()
         ? SignedBy.NODE
-        : AttributionViews.signedBy(
+        : StatementText.signedBy(
             record.read(state ->
                 state
                     .keys()

@@ -19,11 +19,9 @@ import hotline.node.config.NodeConfig;
 import hotline.node.keepout.KeepOutObstacles;
 import hotline.node.record.keys.Keyring;
 import hotline.record.statement.Statement;
-import hotline.record.statement.StatementId;
 import hotline.text.Sentence;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -156,16 +154,5 @@ public interface ViewContext {
 
   default <T> T read(Function<LineState, T> query) {
     return view().read(query);
-  }
-
-  /** Parses a statement ID from hexadecimal digits, or returns empty if they are malformed. */
-  static Optional<StatementId> parseStatementId(String hex) {
-    try {
-      return hex.length() == 2 * StatementId.BYTES
-          ? Optional.of(StatementId.of(HexFormat.of().parseHex(hex)))
-          : Optional.empty();
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
   }
 }

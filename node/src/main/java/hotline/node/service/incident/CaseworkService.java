@@ -22,9 +22,9 @@ import hotline.node.service.common.FlightHistory;
 import hotline.node.service.common.InputParser;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.StatementService;
-import hotline.node.service.common.ViewContext;
 import hotline.node.service.message.MessageStatus;
 import hotline.node.service.message.MessageViews;
+import hotline.node.service.message.StatementText;
 import hotline.node.service.traffic.TrafficRecorder;
 import hotline.record.merkle.Hash;
 import hotline.record.merkle.Merkle;
@@ -120,7 +120,7 @@ public final class CaseworkService implements CaseworkApi {
   public List<Acknowledgement> acknowledgements(String message) {
     List<Acknowledgement> all = new ArrayList<>();
     for (MessageStatus.PartyProgress step :
-        ViewContext.parseStatementId(message)
+        StatementText.parseId(message)
             .flatMap(messages::find)
             .map(MessageStatus::steps)
             .orElse(List.of())) {
@@ -225,7 +225,7 @@ public final class CaseworkService implements CaseworkApi {
     }
     Reply opened = context.statements().submit(draft.opening());
     Optional<StatementId> incident =
-        Optional.ofNullable(opened.id()).flatMap(ViewContext::parseStatementId);
+        Optional.ofNullable(opened.id()).flatMap(StatementText::parseId);
     if (!opened.done() || incident.isEmpty()) {
       return opened;
     }
@@ -274,7 +274,7 @@ public final class CaseworkService implements CaseworkApi {
   }
 
   private Optional<StatementId> findOwnIncidentReferringTo(String message) {
-    return ViewContext.parseStatementId(message)
+    return StatementText.parseId(message)
         .flatMap(id -> findOwnIncident(opening -> opening.refers().contains(id)));
   }
 

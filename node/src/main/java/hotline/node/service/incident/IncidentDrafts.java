@@ -19,6 +19,7 @@ import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.message.MessageViews;
+import hotline.node.service.message.StatementText;
 import hotline.node.service.traffic.TrafficRecorder;
 import hotline.record.statement.StatementId;
 import java.io.IOException;
@@ -232,7 +233,7 @@ final class IncidentDrafts {
     return Stream.concat(subjects, others)
         .distinct()
         .limit(REFERENCES_MAX)
-        .flatMap(id -> ViewContext.parseStatementId(id).stream())
+        .flatMap(id -> StatementText.parseId(id).stream())
         .toList();
   }
 

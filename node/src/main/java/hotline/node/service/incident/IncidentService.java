@@ -15,7 +15,7 @@ import hotline.line.casefile.incident.Incident;
 import hotline.node.base.ChangeCounter;
 import hotline.node.service.common.InputParser;
 import hotline.node.service.common.SigningContext;
-import hotline.node.service.common.ViewContext;
+import hotline.node.service.message.StatementText;
 import hotline.node.service.notice.VolumeDisclosure;
 import hotline.record.merkle.Hash;
 import hotline.record.merkle.Merkle;
@@ -163,7 +163,7 @@ public final class IncidentService implements NodeQueries.SealedFileQueries {
   @Override
   public Optional<Content> sealedContent(String exhibitId) throws IOException {
     Optional<Exhibit> exhibit =
-        ViewContext.parseStatementId(exhibitId.strip().toLowerCase(Locale.ROOT))
+        StatementText.parseId(exhibitId.strip().toLowerCase(Locale.ROOT))
             .flatMap(this::findExhibit);
     if (exhibit.isPresent()
         && exhibit.get().content()

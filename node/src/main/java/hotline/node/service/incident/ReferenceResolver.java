@@ -10,6 +10,7 @@ import hotline.line.rule.CaseRefusals;
 import hotline.node.base.RuleRefusals;
 import hotline.node.service.common.References;
 import hotline.node.service.common.ViewContext;
+import hotline.node.service.message.StatementText;
 import hotline.node.service.notice.NoticeService;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
@@ -49,7 +50,7 @@ public final class ReferenceResolver {
                 ReferenceResolver::shortReference,
                 normalised)
             .map(Incident::id)
-        : ViewContext.parseStatementId(idOrReference.strip().toLowerCase(Locale.ROOT));
+        : StatementText.parseId(idOrReference.strip().toLowerCase(Locale.ROOT));
   }
 
   /**
@@ -64,7 +65,7 @@ public final class ReferenceResolver {
                 ReferenceResolver::shortReference,
                 normalised)
             .map(Case::id)
-        : ViewContext.parseStatementId(idOrReference.strip().toLowerCase(Locale.ROOT));
+        : StatementText.parseId(idOrReference.strip().toLowerCase(Locale.ROOT));
   }
 
   /**

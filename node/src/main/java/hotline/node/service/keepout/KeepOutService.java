@@ -32,6 +32,8 @@ import hotline.node.service.keepout.KeepOutRegister.Standing;
 import hotline.node.service.message.KeepOutGeometry;
 import hotline.node.service.message.KeepOutLabels;
 import hotline.node.service.message.KeepOutMessages;
+import hotline.node.service.message.KeepOutWording;
+import hotline.node.service.message.KnownKeepOutLabels;
 import hotline.node.service.message.MessageService;
 import hotline.node.service.message.MessageStatus;
 import hotline.node.service.message.PeerClocks;
@@ -273,7 +275,7 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
             ? labels.lookUp(message)
             : labels.describe(
                 keepOut.meaning().area(),
-                KeepOutLabels.nameOf(
+                KnownKeepOutLabels.nameOf(
                     keepOut.meaning().replaces().map(StatementId::toString).orElse(keepOut.id())),
                 null);
     knownNames.put(keepOut.id(), KeepOutTitles.inSentence(keepOut.party(), keepOut.own(), label));
@@ -369,7 +371,7 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
         keepOut.own(),
         Micros.toInstant(keepOut.signedUs()),
         message,
-        KeepOutMessages.describe(keepOut.meaning(), label),
+        KeepOutWording.toView(keepOut.meaning(), label),
         toViews(register.toObstacle(entry).volumes()),
         entry.period(),
         check,
@@ -390,7 +392,7 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
     var obstacle = new KeepOutObstacle("preview", services.context().party(), true, volumes);
     KeepOutEffect effect = effectsOf(services, List.of(obstacle), true).get(obstacle.id());
     return new KeepOutViews.KeepOutPreview(
-        KeepOutMessages.describe(
+        KeepOutWording.toView(
             meaning, services.messages().labels().describe(meaning.area(), null, null)),
         toViews(volumes),
         text,
@@ -398,7 +400,7 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
         effect == null
             ? KeepOutSummary.ofUnchecked(KeepOutCheck.RECORD_CLOSED, null)
             : KeepOutSummary.of(effect),
-        enclosed == null ? null : KeepOutMessages.flatten(enclosed),
+        enclosed == null ? null : KeepOutWording.flatten(enclosed),
         parsed.note().isEmpty() ? null : parsed.note());
   }
 
@@ -413,7 +415,7 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
       views.add(
           new FlightViews.Volume(
               views.size(),
-              KeepOutMessages.flatten(points),
+              KeepOutWording.flatten(points),
               each.footprint() instanceof Circle circle ? circle.radiusMm() : null,
               PlaceText.describeBand(each.heights()),
               Micros.toInstant(each.times().startUs()),

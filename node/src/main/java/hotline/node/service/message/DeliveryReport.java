@@ -60,7 +60,7 @@ final class DeliveryReport {
     Reply reply = send.get();
     Optional<StatementId> alarmId =
         Optional.ofNullable(reply.id())
-            .flatMap(ViewContext::parseStatementId)
+            .flatMap(StatementText::parseId)
             .flatMap(messageViews::find)
             .filter(MessageViewBuilder::isAlarm)
             .map(MessageStatus::id);

@@ -1,17 +1,25 @@
 package hotline.node.service.message;
 
+import static hotline.node.service.message.KnownKeepOutLabels.areaOf;
+import static hotline.node.service.message.KnownKeepOutLabels.nameIfFirst;
+
+import hotline.airspace.Position;
+import hotline.airspace.typed.EarthSurface;
+import hotline.airspace.typed.EarthSurface.SeaLevel;
+import hotline.airspace.typed.InputReader;
+import hotline.airspace.typed.TypedDistance;
+import hotline.api.input.FieldReader;
+import hotline.api.input.PlaceReader;
 import hotline.api.view.KeepOutViews.KeepOutChange;
 import hotline.api.view.KeepOutViews.KeepOutLabel;
 import hotline.line.message.KeepOutArea;
 import hotline.line.message.KeepOutText;
-import hotline.line.message.StopNotes;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.service.common.MessageContext;
-import hotline.record.statement.StatementId;
 import hotline.safetynet.picture.TermsMinima;
+import hotline.text.Sentence;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -38,6 +46,8 @@ public final class KeepOutLabels {
   /** Limits how much of a gap in the period a sender can conceal by postdating its change. */
   private static final long CLOCK_LEAD_MAX_US = 60_000_000;
 
+  private static final long NEAR_MM = 5 * TypedDistance.NAUTICAL_MILE_MM;
+
   private final MessageContext context;
   private final StandingStops stops;
   private final KnownKeepOutLabels known;
@@ -47,28 +57,6 @@ public final class KeepOutLabels {
     this.known = known;
     this.context = context;
     this.stops = stops;
-  }
-
-  /**
-   * Derives a name from the id of a first version. It has no letter, unlike the name of a conflict.
-   * The derivation must not change, because the parties can run different releases.
-   */
-  public static String nameOf(String firstId) {
-    return String.format(Locale.ROOT, "%04d", Long.parseLong(firstId.substring(0, 8), 16) % 10_000);
-  }
-
-  /** Returns the name that a version gives to its successors, or null if an earlier one does. */
-  static @Nullable String nameIfFirst(MessageStatus version) {
-    Optional<StatementId> replaces = StandingStops.keepOutOf(version).orElseThrow().replaces();
-    Optional<StatementId> repeats = StopNotes.repetitionOf(version.body());
-    // After a change of host, the earlier versions are on the former line.
-    return replaces.isPresent() && repeats.isEmpty()
-        ? null
-        : nameOf(replaces.or(() -> repeats).orElse(version.id()).toString());
-  }
-
-  static KeepOutArea areaOf(MessageStatus version) {
-    return StandingStops.keepOutOf(version).orElseThrow().area();
   }
 
   /** Returns the result of the latest lookup, as {@link KnownKeepOutLabels#of} does. */
@@ -115,7 +103,7 @@ public final class KeepOutLabels {
   public KeepOutLabel describe(
       KeepOutArea area, @Nullable String name, @Nullable KeepOutChange change) {
     try {
-      return KeepOutWording.of(context.inputReader(), context.surface()).label(area, name, change);
+      return wordingFor(context.inputReader(), context.surface()).label(area, name, change);
     } catch (RuntimeException | LinkageError e) {
       LOG.debug("the place of a keep-out cannot be looked up", e);
       return KeepOutWording.WITHOUT_LOOKUPS.label(area, name, change);
@@ -178,5 +166,29 @@ public final class KeepOutLabels {
         KeepOutGeometry.describeLoss(
                 before, after, changedUs, TermsMinima.datumMarginFt(context.terms()))
             .orElse(null));
+  }
+
+  /** Returns a wording that uses the named points, the gazetteer and the geoid. */
+  public static KeepOutWording wordingFor(InputReader input, EarthSurface surface) {
+    PlaceReader places = new FieldReader(input, _ -> {}).placeReader();
+    return new KeepOutWording(
+        at -> describePlace(at, places),
+        places.areaWording(),
+        area ->
+            KeepOutGeometry.footprintsOf(area).stream()
+                .map(surface::seaLevel)
+                .reduce((all, next) ->
+                    new SeaLevel(
+                        Math.min(all.lowestMm(), next.lowestMm()),
+                        Math.max(all.highestMm(), next.highestMm())))
+                .orElseThrow());
+  }
+
+  private static Sentence describePlace(Position at, PlaceReader places) {
+    PlaceReader.Found nearest = places.nearestLandmark(at.latNanodegrees(), at.lngNanodegrees());
+    return at.distanceMm(new Position(nearest.latNanodegrees(), nearest.lngNanodegrees()))
+            <= NEAR_MM
+        ? Sentence.of("keep-out.near", nearest.title())
+        : places.describePosition(at.latNanodegrees(), at.lngNanodegrees());
   }
 }

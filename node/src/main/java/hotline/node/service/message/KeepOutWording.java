@@ -2,22 +2,28 @@ package hotline.node.service.message;
 
 import hotline.airspace.HeightBand;
 import hotline.airspace.Position;
-import hotline.airspace.typed.EarthSurface;
 import hotline.airspace.typed.EarthSurface.SeaLevel;
-import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedPosition;
 import hotline.api.input.AreaWording;
-import hotline.api.input.FieldReader;
-import hotline.api.input.PlaceReader;
+import hotline.api.input.Distances;
 import hotline.api.input.RoundedLevels;
+import hotline.api.view.KeepOutViews;
 import hotline.api.view.KeepOutViews.KeepOutChange;
 import hotline.api.view.KeepOutViews.KeepOutLabel;
+import hotline.api.view.KeepOutViews.KeepOutShape;
 import hotline.line.message.KeepOutArea;
 import hotline.line.message.KeepOutText;
+import hotline.line.message.MessageMeaning;
+import hotline.node.base.Micros;
+import hotline.node.service.common.PlaceText;
+import hotline.record.statement.StatementId;
 import hotline.text.Sentence;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,32 +45,6 @@ public record KeepOutWording(
           AreaWording.COORDINATES,
           _ -> RoundedLevels.ANY_SEA_LEVEL);
 
-  private static final long NEAR_MM = 5 * TypedDistance.NAUTICAL_MILE_MM;
-
-  /** Returns a wording that uses the named points, the gazetteer and the geoid. */
-  public static KeepOutWording of(InputReader input, EarthSurface surface) {
-    PlaceReader places = new FieldReader(input, _ -> {}).placeReader();
-    return new KeepOutWording(
-        at -> describe(at, places),
-        places.areaWording(),
-        area ->
-            KeepOutGeometry.footprintsOf(area).stream()
-                .map(surface::seaLevel)
-                .reduce((all, next) ->
-                    new SeaLevel(
-                        Math.min(all.lowestMm(), next.lowestMm()),
-                        Math.max(all.highestMm(), next.highestMm())))
-                .orElseThrow());
-  }
-
-  private static Sentence describe(Position at, PlaceReader places) {
-    PlaceReader.Found nearest = places.nearestLandmark(at.latNanodegrees(), at.lngNanodegrees());
-    return at.distanceMm(new Position(nearest.latNanodegrees(), nearest.lngNanodegrees()))
-            <= NEAR_MM
-        ? Sentence.of("keep-out.near", nearest.title())
-        : places.describePosition(at.latNanodegrees(), at.lngNanodegrees());
-  }
-
   public KeepOutLabel label(
       KeepOutArea area, @Nullable String name, @Nullable KeepOutChange change) {
     List<Position> points = area.points();
@@ -85,5 +65,66 @@ public record KeepOutWording(
     HeightBand band = area.heights();
     return RoundedLevels.of(
         band.datum(), band.floor(), band.ceiling(), () -> seaLevels.apply(area));
+  }
+
+  /** Returns the view of what a keep-out states. */
+  public static KeepOutViews.KeepOutArea toView(
+      MessageMeaning.KeepOut keepOut, KeepOutLabel label) {
+    var area = keepOut.area();
+    List<Position> points = area.points();
+    KeepOutShape shape =
+        area.isPolygon()
+            ? KeepOutShape.POLYGON
+            : area.isCircle() ? KeepOutShape.CIRCLE : KeepOutShape.CORRIDOR;
+    Sentence positions =
+        Sentence.join(" – ", points.stream().map(KeepOutWording::formatExactly).toList());
+    Sentence where =
+        switch (shape) {
+          case CIRCLE -> Sentence.of("keep-out.circle", formatRadius(area.radiusMm()), positions);
+          case CORRIDOR ->
+              Sentence.of("keep-out.corridor", formatRadius(area.radiusMm()), positions);
+          case POLYGON -> Sentence.of("keep-out.polygon", positions);
+        };
+    String levels =
+        KeepOutText.formatFloor(area.heights()) + "–" + KeepOutText.formatCeiling(area.heights());
+    Instant start = Micros.toInstant(area.times().startUs());
+    Instant end = area.hasEnd() ? Micros.toInstant(area.times().endUs()) : null;
+    return new KeepOutViews.KeepOutArea(
+        shape,
+        flatten(points),
+        area.isPolygon() ? null : area.radiusMm(),
+        PlaceText.describeBand(area.heights()),
+        start,
+        end,
+        keepOut.replaces().map(StatementId::toString).orElse(null),
+        end == null
+            ? Sentence.of("keep-out.area.open", where, levels, start)
+            : Sentence.of("keep-out.area", where, levels, start, end),
+        label);
+  }
+
+  /** Returns alternating latitudes and longitudes. */
+  public static List<Long> flatten(List<Position> points) {
+    return points.stream()
+        .flatMap(each -> Stream.of(each.latNanodegrees(), each.lngNanodegrees()))
+        .toList();
+  }
+
+  /** Uses degrees and minutes only if they are exact, because a reader may type them back. */
+  private static String formatExactly(Position point) {
+    String readable = TypedPosition.readable(point);
+    return TypedPosition.read(readable).asOptional().equals(Optional.of(point))
+        ? readable
+        : KeepOutText.formatPoint(point);
+  }
+
+  /**
+   * Keeps the released wording where it is exact. Its rounding could otherwise understate the
+   * radius.
+   */
+  private static String formatRadius(long mm) {
+    return mm % (TypedDistance.NAUTICAL_MILE_MM / 10) == 0
+        ? Distances.formatSeparation(mm)
+        : KeepOutText.formatRadius(mm);
   }
 }

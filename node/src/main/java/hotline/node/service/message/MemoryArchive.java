@@ -7,8 +7,6 @@ import hotline.node.ledger.LedgerMessage;
 import hotline.node.ledger.MessageLedger;
 import hotline.node.record.Confirmations;
 import hotline.node.record.RecordFacts;
-import hotline.node.service.common.AttributionViews;
-import hotline.node.stick.OfflineTransferStore;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
@@ -18,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Answers for the record and the ledger with what they have pushed into memory, so it never waits.
@@ -29,14 +26,14 @@ final class MemoryArchive implements MessageArchive {
   private final Supplier<RecordFacts> facts;
   private final MessageLedger ledger;
   private volatile Confirmations confirmations = new Confirmations();
-  private volatile @Nullable OfflineTransferStore offlineTransfers;
+  private volatile OfflineArrivals offlineTransfers = _ -> false;
 
   MemoryArchive(Supplier<RecordFacts> facts, MessageLedger ledger) {
     this.facts = facts;
     this.ledger = ledger;
   }
 
-  void onRecordOpened(Confirmations ofRecord, OfflineTransferStore transfers) {
+  void onRecordOpened(Confirmations ofRecord, OfflineArrivals transfers) {
     confirmations = ofRecord;
     offlineTransfers = transfers;
   }
@@ -79,8 +76,7 @@ final class MemoryArchive implements MessageArchive {
 
   @Override
   public boolean arrivedByOfflineTransfer(StatementId id) {
-    OfflineTransferStore store = offlineTransfers;
-    return store != null && store.find(id).isPresent();
+    return offlineTransfers.contains(id);
   }
 
   /** Only the message's own page shows whether the officer's signature had been used before. */
@@ -88,8 +84,7 @@ final class MemoryArchive implements MessageArchive {
   public SignedBy signedBy(MessageStatus message, Optional<Statement> inMemory) {
     long index = Objects.requireNonNullElse(message.index(), Long.MAX_VALUE);
     return inMemory
-        .map(each ->
-            AttributionViews.signedBy(facts.get().keys().checkOfficerSignature(each, index)))
+        .map(each -> StatementText.signedBy(facts.get().keys().checkOfficerSignature(each, index)))
         .orElse(SignedBy.NODE);
   }
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Everything about messages that may have to be read from a file or from the record. {@link
+ * Everything about messages that may have to be read from a file or from the record. {@code
  * RecordArchive} reads it from there, whereas {@link MemoryArchive} answers with what is in memory.
  */
 interface MessageArchive {

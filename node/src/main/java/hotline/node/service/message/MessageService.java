@@ -22,7 +22,6 @@ import hotline.node.service.common.InputParser;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.StatementService;
-import hotline.node.service.common.ViewContext;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.statement.Lane;
 import hotline.record.statement.StatementId;
@@ -190,7 +189,7 @@ public final class MessageService {
       return Optional.empty();
     }
     StatementId originalId =
-        ViewContext.parseStatementId(request.translates())
+        StatementText.parseId(request.translates())
             .filter(id -> messageViews.find(id).isPresent())
             .orElseThrow(() -> new BadInput("message.refused.no-original"));
     if (kind != Kind.TEXT
@@ -325,7 +324,7 @@ public final class MessageService {
       Function<Body, Reply> routineSubmitter) {
     Word answerWord = Word.valueOf(request.word().name());
     Optional<Reply> refusal =
-        ViewContext.parseStatementId(request.message())
+        StatementText.parseId(request.message())
             .flatMap(messageViews::find)
             .flatMap(message -> refusalIfAnswerNotAllowed(message, answerWord, request.version()));
     if (refusal.isPresent()) {
@@ -385,8 +384,7 @@ public final class MessageService {
       Function<StatementId, Body> replyBodyBuilder,
       Function<MessageStatus.PartyProgress, @Nullable Long> alreadySentTimeUs,
       Function<Body, Reply> routineSubmitter) {
-    Optional<MessageStatus> original =
-        ViewContext.parseStatementId(messageId).flatMap(messageViews::find);
+    Optional<MessageStatus> original = StatementText.parseId(messageId).flatMap(messageViews::find);
     if (original.isEmpty()) {
       return StatementService.refused(Refusals.MESSAGE_UNKNOWN);
     }

@@ -4,9 +4,9 @@ import hotline.line.body.Kind;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.ledger.MessageLedger;
+import hotline.node.record.LineMembers;
 import hotline.node.record.RecordFacts;
 import hotline.node.record.RecordedMessages;
-import hotline.node.record.keys.Keyring;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
@@ -31,14 +31,14 @@ record MessageSources(
     String party,
     Mode mode,
     InstantSource clock,
-    Supplier<Keyring> keyrings,
+    Supplier<LineMembers> keyrings,
     Supplier<RecordFacts> recordFacts,
     UrgentLane lane,
     MessageLedger ledger,
     MessageArchive archive,
     @Nullable Instant past) {
 
-  Keyring keyring() {
+  LineMembers keyring() {
     return keyrings.get();
   }
 

@@ -7,6 +7,7 @@ import hotline.api.view.MessageWay;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.SignedBy;
 import hotline.api.view.Understood;
+import hotline.line.base.Reference;
 import hotline.line.body.Address;
 import hotline.line.body.MessageBody;
 import hotline.line.message.LiftText;
@@ -15,7 +16,6 @@ import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
 import hotline.node.base.Micros;
 import hotline.node.ledger.LedgerMessage;
-import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.PlaceText;
 import hotline.node.urgent.LateRule;
 import hotline.node.urgent.UrgentLane;
@@ -93,7 +93,7 @@ final class MessageViewBuilder {
         body.language().orElse(null),
         body.position().map(each -> PlaceText.describePosition(each, terms)).orElse(null),
         body.band().map(PlaceText::describeBand).orElse(null),
-        body.notices().stream().map(each -> NoticeText.shortReference(each.entity())).toList(),
+        body.notices().stream().map(each -> Reference.ofNotice(each.entity())).toList(),
         toDeliveryView(message),
         message.answerViews(),
         successor != null || (late && liftedAt != null)
@@ -119,7 +119,7 @@ final class MessageViewBuilder {
             CallMessages.linkOf(message).orElse(null),
             answerDeadlineOfStop(message, terms),
             StandingStops.keepOutOf(message)
-                .map(each -> KeepOutMessages.describe(each, labels.of(message)))
+                .map(each -> KeepOutWording.toView(each, labels.of(message)))
                 .orElse(null),
             Objects.toString(successor, null),
             StopNotes.detailsOf(body).map(StatementId::toString).orElse(null),

@@ -8,7 +8,6 @@ import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.node.base.DiskThread;
 import hotline.node.service.common.MessageContext;
-import hotline.node.service.common.ViewContext;
 import hotline.record.statement.Lane;
 import hotline.record.statement.StatementId;
 import java.io.IOException;
@@ -62,7 +61,7 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
 
   @Override
   public Optional<MessagingViews.Message> message(String id) {
-    return ViewContext.parseStatementId(id)
+    return StatementText.parseId(id)
         .flatMap(messageFinder::find)
         .map(each -> toLabelledViews(List.of(each)).getFirst());
   }

@@ -16,10 +16,8 @@ import hotline.node.ledger.LedgerMessage;
 import hotline.node.ledger.MessageLedger;
 import hotline.node.ledger.OpenGroup;
 import hotline.node.record.Confirmations;
+import hotline.node.record.LineMembers;
 import hotline.node.record.RecordFacts;
-import hotline.node.record.keys.Keyring;
-import hotline.node.service.common.ViewContext;
-import hotline.node.stick.OfflineTransferStore;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.statement.Lane;
 import hotline.record.statement.Mode;
@@ -65,7 +63,7 @@ public final class OpenUrgentMessages implements NodeQueries.AlarmQueries {
       String party,
       Mode mode,
       InstantSource clock,
-      Supplier<Keyring> keyring,
+      Supplier<LineMembers> keyring,
       Supplier<RecordFacts> facts,
       UrgentLane lane,
       MessageLedger ledger) {
@@ -77,7 +75,7 @@ public final class OpenUrgentMessages implements NodeQueries.AlarmQueries {
   }
 
   /** Supplies two further facts about delivery, which are also held in memory. */
-  public void onRecordOpened(Confirmations confirmations, OfflineTransferStore offlineTransfers) {
+  public void onRecordOpened(Confirmations confirmations, OfflineArrivals offlineTransfers) {
     archive.onRecordOpened(confirmations, offlineTransfers);
   }
 
@@ -92,7 +90,7 @@ public final class OpenUrgentMessages implements NodeQueries.AlarmQueries {
 
   @Override
   public Optional<MessagingViews.Message> message(String id) {
-    return ViewContext.parseStatementId(id)
+    return StatementText.parseId(id)
         .flatMap(this::find)
         .map(each -> toViews(List.of(each)).getFirst());
   }

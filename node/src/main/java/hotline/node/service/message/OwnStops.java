@@ -13,7 +13,6 @@ import hotline.node.base.Micros;
 import hotline.node.service.common.InputParser;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.StatementService;
-import hotline.node.service.common.ViewContext;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
@@ -108,8 +107,7 @@ final class OwnStops {
   }
 
   private Reply withOwnStop(String messageId, Function<MessageStatus, Reply> action) {
-    MessageStatus stop =
-        ViewContext.parseStatementId(messageId).flatMap(messageViews::find).orElse(null);
+    MessageStatus stop = StatementText.parseId(messageId).flatMap(messageViews::find).orElse(null);
     if (stop == null) {
       return StatementService.refused(Refusals.MESSAGE_UNKNOWN);
     }

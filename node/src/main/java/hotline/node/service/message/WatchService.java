@@ -18,7 +18,6 @@ import hotline.node.record.LocalRecord;
 import hotline.node.record.RecordFacts;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.StatementService;
-import hotline.node.service.common.ViewContext;
 import hotline.record.statement.Mode;
 import hotline.record.statement.StatementId;
 import hotline.text.Sentence;
@@ -195,7 +194,7 @@ public final class WatchService implements LineQueries.WatchQueries {
     }
     List<StatementId> open = new ArrayList<>();
     for (String item : openItemIds) {
-      Optional<StatementId> id = ViewContext.parseStatementId(item);
+      Optional<StatementId> id = StatementText.parseId(item);
       if (id.isEmpty()) {
         return Reply.refused(RefusalCodes.NOT_UNDERSTOOD, Sentence.of("handover.no-id", item));
       }

@@ -10,7 +10,7 @@ import hotline.line.body.NoticeBody;
 import hotline.line.rule.Refusals;
 import hotline.node.base.RunningTasks;
 import hotline.node.service.common.StatementService;
-import hotline.node.service.common.ViewContext;
+import hotline.node.service.message.StatementText;
 import hotline.record.statement.StatementId;
 import hotline.text.Sentence;
 import java.util.ArrayList;
@@ -141,8 +141,7 @@ public final class BulkDeclaration {
       replies.set(index, reply);
       String id = reply.id();
       if (reply.done() && id != null) {
-        pendingNotices.add(
-            new PendingNotice(index, ViewContext.parseStatementId(id).orElseThrow(), body));
+        pendingNotices.add(new PendingNotice(index, StatementText.parseId(id).orElseThrow(), body));
       }
     });
     preparedNotices.clear();

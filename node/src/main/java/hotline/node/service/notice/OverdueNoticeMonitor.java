@@ -11,7 +11,7 @@ import hotline.node.outbox.OutboxSender;
 import hotline.node.record.ApplyResult;
 import hotline.node.record.LocalRecord;
 import hotline.node.service.common.SigningContext;
-import hotline.node.service.common.ViewContext;
+import hotline.node.service.message.StatementText;
 import hotline.record.cbor.Decoded;
 import hotline.record.statement.Statement;
 import java.io.Closeable;
@@ -116,7 +116,7 @@ public final class OverdueNoticeMonitor implements Closeable {
 
   private boolean isStatementAcceptedInRecord(String statementId) throws IOException {
     OptionalLong index =
-        ViewContext.parseStatementId(statementId).map(record::indexOf).orElse(OptionalLong.empty());
+        StatementText.parseId(statementId).map(record::indexOf).orElse(OptionalLong.empty());
     return index.isPresent()
         && Outcome.decodeLeaf(record.outcomes().entry(index.getAsLong()))
             instanceof Decoded.Value<Outcome.Leaf>(Outcome.Leaf outcome)

@@ -31,8 +31,8 @@ import hotline.node.service.common.KeepOutCrossing;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.StatementService;
-import hotline.node.service.common.ViewContext;
 import hotline.node.service.message.MessageService;
+import hotline.node.service.message.StatementText;
 import hotline.record.cbor.Decoded;
 import hotline.record.statement.StatementId;
 import hotline.safetynet.flight.MemberNames;
@@ -356,9 +356,7 @@ public final class PlanningService {
       return volumeCountRefusal.get();
     }
     Optional<StatementId> answeredStatementId =
-        answeredMessageId == null
-            ? Optional.empty()
-            : ViewContext.parseStatementId(answeredMessageId);
+        answeredMessageId == null ? Optional.empty() : StatementText.parseId(answeredMessageId);
     if (answeredMessageId != null && answeredStatementId.isEmpty()) {
       return StatementService.refused(Refusals.MESSAGE_UNKNOWN);
     }

@@ -10,7 +10,7 @@ import hotline.line.notice.Notice;
 import hotline.node.base.Threads;
 import hotline.node.details.RateLimitedException;
 import hotline.node.service.common.SigningContext;
-import hotline.node.service.common.ViewContext;
+import hotline.node.service.message.StatementText;
 import hotline.node.service.plan.ProposedPlan.Move;
 import hotline.planner.Displacement;
 import hotline.planner.Planner;
@@ -197,7 +197,7 @@ final class PlanApplication implements PlanTask {
   }
 
   private static Optional<StatementId> statementIdOf(Reply reply) {
-    return Optional.ofNullable(reply.id()).flatMap(ViewContext::parseStatementId);
+    return Optional.ofNullable(reply.id()).flatMap(StatementText::parseId);
   }
 
   private void checkMoves(

@@ -13,7 +13,7 @@ import hotline.line.rule.Refusal;
 import hotline.node.base.Micros;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.service.common.ServiceContext;
-import hotline.node.service.common.ViewContext;
+import hotline.node.service.message.StatementText;
 import hotline.record.cbor.Decoded;
 import hotline.record.note.Checkpoint;
 import hotline.record.note.Note;
@@ -196,7 +196,7 @@ public final class RecordService implements NodeQueries.EntryQueries {
 
   @Override
   public Optional<String> inclusionProof(String statementId) {
-    Optional<StatementId> id = ViewContext.parseStatementId(statementId);
+    Optional<StatementId> id = StatementText.parseId(statementId);
     OptionalLong index = id.isEmpty() ? OptionalLong.empty() : context.record().indexOf(id.get());
     return index.isEmpty() ? Optional.empty() : buildInclusionProof(index.getAsLong());
   }

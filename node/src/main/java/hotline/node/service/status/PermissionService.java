@@ -17,6 +17,7 @@ import hotline.line.status.Statuses.BlockedFlights;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.service.common.ViewContext;
+import hotline.node.service.message.StatementText;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -149,7 +150,7 @@ public final class PermissionService implements PermissionApi {
   public List<StatusRequest.Verb> responsesTo(String offer) {
     return onLine().allows(LineAction.OFFER)
         ? context.read(state ->
-            ViewContext.parseStatementId(offer)
+            StatementText.parseId(offer)
                 .flatMap(state.statuses()::offer)
                 .map(each -> responsesTo(each, state))
                 .orElse(List.of()))

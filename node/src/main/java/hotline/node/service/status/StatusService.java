@@ -21,7 +21,7 @@ import hotline.node.base.Micros;
 import hotline.node.service.common.InputParser;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.StatementService;
-import hotline.node.service.common.ViewContext;
+import hotline.node.service.message.StatementText;
 import hotline.record.statement.StatementId;
 import hotline.text.Sentence;
 import java.time.Instant;
@@ -218,7 +218,7 @@ public final class StatusService implements LineQueries.OfferQueries {
       return Reply.refused(RefusalCodes.NOT_UNDERSTOOD, Sentence.of("reply.offer-lapse"));
     }
     Optional<StatementId> counteredOfferId =
-        InputParser.nonBlankText(request.counters()).flatMap(ViewContext::parseStatementId);
+        InputParser.nonBlankText(request.counters()).flatMap(StatementText::parseId);
     if (counteredOfferId.isEmpty() && InputParser.nonBlankText(request.counters()).isPresent()) {
       return StatementService.refused(Refusals.OFFER_UNKNOWN);
     }
@@ -239,7 +239,7 @@ public final class StatusService implements LineQueries.OfferQueries {
   }
 
   private Reply decideOnOffer(StatusRequest.Decide request) {
-    Optional<StatementId> id = ViewContext.parseStatementId(request.offer());
+    Optional<StatementId> id = StatementText.parseId(request.offer());
     if (id.isEmpty()) {
       return StatementService.refused(Refusals.OFFER_UNKNOWN);
     }

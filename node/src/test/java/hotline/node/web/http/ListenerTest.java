@@ -2,8 +2,8 @@ package hotline.node.web.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.node.Waiting;
 import hotline.node.tls.ConnectionLimiter;
+import hotline.testkit.Await;
 import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -11,7 +11,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -72,7 +71,7 @@ class ListenerTest {
         // process runs out of file descriptors.
         RunningServer failed = listener.server().orElseThrow();
         failed.socket().close();
-        Waiting.until(listener::isListening, "the port is open", Duration.ofSeconds(30), Map.of());
+        Await.atMost(Duration.ofSeconds(30)).until(listener::isListening, "the port is open");
 
         assertThat(listener.port()).isEqualTo(port);
         assertThat(requestStatusLine(port)).isEqualTo("HTTP/1.1 200");

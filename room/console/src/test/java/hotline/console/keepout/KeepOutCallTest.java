@@ -15,6 +15,7 @@ import hotline.api.input.PlaceReader;
 import hotline.atlas.WorldGazetteer;
 import hotline.line.message.KeepOutArea;
 import hotline.node.service.guidance.KeepOutCall;
+import hotline.node.service.message.KeepOutLabels;
 import hotline.node.service.message.KeepOutWording;
 import hotline.terrain.Terrain;
 import hotline.text.Languages;
@@ -43,7 +44,7 @@ class KeepOutCallTest {
   private static final InputReader INPUT =
       new InputReader(NOW_US, List.of(), 1_000).withGazetteer(WorldGazetteer.INSTANCE);
   private static final PlaceReader PLACES = new FieldReader(INPUT, _ -> {}).placeReader();
-  private static final KeepOutWording WORDING = KeepOutWording.of(INPUT, new Terrain(null));
+  private static final KeepOutWording WORDING = KeepOutLabels.wordingFor(INPUT, new Terrain(null));
 
   private static final double EQUATOR_M = 6_378_137;
   private static final double POLE_M = 6_356_752.314;

@@ -19,7 +19,7 @@ import hotline.line.message.KeepOutText;
 import hotline.line.message.MessageMeaning;
 import hotline.node.service.keepout.KeepOutParser;
 import hotline.node.service.message.KeepOutGeometry;
-import hotline.node.service.message.KeepOutMessages;
+import hotline.node.service.message.KeepOutLabels;
 import hotline.node.service.message.KeepOutWording;
 import hotline.terrain.Terrain;
 import java.time.Instant;
@@ -43,7 +43,7 @@ class KeepOutInputTest {
   private static final InputReader INPUT =
       new InputReader(NOW_US, List.of(), 1_000).withGazetteer(WorldGazetteer.INSTANCE);
   private static final Terrain EARTH = new Terrain(null);
-  private static final KeepOutWording WORDING = KeepOutWording.of(INPUT, EARTH);
+  private static final KeepOutWording WORDING = KeepOutLabels.wordingFor(INPUT, EARTH);
   private static final String CIRCLE = "20 NM around 47N 8E";
 
   private final Random random = new Random(Long.getLong("seed", 1));
@@ -322,7 +322,7 @@ class KeepOutInputTest {
   }
 
   private static KeepOutViews.KeepOutArea viewOf(KeepOutArea area, KeepOutWording wording) {
-    return KeepOutMessages.describe(
+    return KeepOutWording.toView(
         new MessageMeaning.KeepOut(area, Optional.empty()), wording.label(area, null, null));
   }
 
