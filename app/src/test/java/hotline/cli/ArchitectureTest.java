@@ -151,7 +151,7 @@ class ArchitectureTest {
     List<JavaCodeUnit> roots = new ArrayList<>();
     for (String name :
         List.of(
-            "service.message.OpenUrgentMessages#.*",
+            "message.OpenUrgentMessages#.*",
             "urgent.UrgentLane#receive",
             "service.traffic.AlertService#alerts",
             "service.traffic.ProximityService#proximityWarnings",

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.auth.Visitor;
 import hotline.api.query.CallConnection;
-import hotline.node.Node;
+import hotline.node.wiring.Node;
 import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -9,8 +9,8 @@ import static hotline.cli.TwoPartyLine.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.setup.PartyFolder;
-import hotline.node.Node;
 import hotline.node.config.NodeConfigFile;
+import hotline.node.wiring.Node;
 import hotline.record.merkle.Merkle;
 import hotline.testkit.Await;
 import hotline.testkit.LongTest;

@@ -4,9 +4,9 @@ import static hotline.cli.Cli.runSuccessfully;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.OverloadClients.RequestKind;
-import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
+import hotline.node.site.ListenAddress;
 import hotline.testkit.LongTest;
 import hotline.testkit.Suite;
 import java.io.IOException;

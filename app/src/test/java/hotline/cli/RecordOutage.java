@@ -1,6 +1,6 @@
 package hotline.cli;
 
-import hotline.node.Node;
+import hotline.node.wiring.Node;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.reflect.Field;

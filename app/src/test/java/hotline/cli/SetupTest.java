@@ -12,9 +12,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.command.ExitCode;
 import hotline.cli.setup.PartyFolder;
-import hotline.node.Node;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
+import hotline.node.wiring.Node;
 import hotline.testkit.FreePort;
 import hotline.testkit.GateTest;
 import java.io.ByteArrayInputStream;

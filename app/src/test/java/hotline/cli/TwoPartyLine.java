@@ -5,8 +5,8 @@ import static hotline.cli.Cli.singleArgument;
 
 import hotline.cli.setup.PartyFolder;
 import hotline.console.Console;
-import hotline.node.Node;
 import hotline.node.config.NodeConfigFile;
+import hotline.node.wiring.Node;
 import hotline.testkit.Await;
 import hotline.testkit.FreePort;
 import java.io.IOException;

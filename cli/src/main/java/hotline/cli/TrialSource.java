@@ -2,9 +2,9 @@ package hotline.cli;
 
 import hotline.api.view.traffic.FeedKind;
 import hotline.cli.client.FileException;
-import hotline.node.feed.RecordedFeed;
-import hotline.node.feed.RecordedTimeline;
-import hotline.node.feed.RecordingFile;
+import hotline.node.watch.feed.RecordedFeed;
+import hotline.node.watch.feed.RecordedTimeline;
+import hotline.node.watch.feed.RecordingFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

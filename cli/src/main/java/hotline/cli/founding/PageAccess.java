@@ -1,10 +1,10 @@
 package hotline.cli.founding;
 
 import hotline.cli.setup.ServiceCommands;
-import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
-import hotline.node.config.SiteConfig;
+import hotline.node.site.ListenAddress;
+import hotline.node.site.SiteConfig;
 import hotline.node.tls.BrowserAuthority;
 import hotline.node.tls.PageCertificate;
 import java.io.IOException;

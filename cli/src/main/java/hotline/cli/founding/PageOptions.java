@@ -5,7 +5,7 @@ import hotline.node.account.Account;
 import hotline.node.account.Accounts;
 import hotline.node.base.TextFiles;
 import hotline.node.config.NodeConfigFile;
-import hotline.node.config.SiteConfig;
+import hotline.node.site.SiteConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package hotline.cli.founding;
 import hotline.cli.founding.PageAccess.Route;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
-import hotline.node.config.SiteConfig;
+import hotline.node.site.SiteConfig;
 import hotline.node.tls.BrowserAuthority;
 import java.io.IOException;
 import java.net.URI;

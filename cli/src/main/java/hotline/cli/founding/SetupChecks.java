@@ -2,8 +2,8 @@ package hotline.cli.founding;
 
 import hotline.cli.health.HealthFinding;
 import hotline.cli.health.Probes;
-import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
+import hotline.node.site.ListenAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,7 +1,7 @@
 package hotline.cli.health;
 
 import hotline.cli.print.QuantityText;
-import hotline.node.config.ListenAddress;
+import hotline.node.site.ListenAddress;
 import hotline.node.store.DiskReserve;
 import java.io.IOException;
 import java.lang.foreign.Arena;

@@ -1,11 +1,11 @@
 package hotline.bench;
 
 import hotline.console.Console;
-import hotline.node.Node;
 import hotline.node.base.Micros;
 import hotline.node.config.TrafficConfig;
-import hotline.node.encounter.EncounterStore;
 import hotline.node.store.NodeDatabase;
+import hotline.node.watch.encounter.EncounterStore;
+import hotline.node.wiring.Node;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerEvent;
 import hotline.safetynet.danger.DangerFacts;

@@ -1,7 +1,7 @@
 package hotline.bench;
 
 import hotline.api.query.LineApi;
-import hotline.node.peer.PeerCallLimiter;
+import hotline.node.web.routes.PeerCallLimiter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

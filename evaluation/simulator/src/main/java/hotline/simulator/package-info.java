@@ -6,7 +6,7 @@
  * <p>Each seed creates a world of two to four parties. They found a line, agree on terms, and
  * exchange statements for one to four simulated minutes while faults are injected. The faults are
  * then repaired, and the line must settle. These parts are simulated behind {@code
- * hotline.node.Environment}:
+ * hotline.node.wiring.Environment}:
  *
  * <ul>
  *   <li>Threads are events in one queue; one iteration of a loop is one event.

@@ -1,5 +1,6 @@
 package hotline.node.config;
 
+import hotline.node.site.ListenAddress;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

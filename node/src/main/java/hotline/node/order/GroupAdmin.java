@@ -1,6 +1,6 @@
 package hotline.node.order;
 
-import hotline.node.config.ListenAddress;
+import hotline.node.site.ListenAddress;
 import hotline.node.tls.MachineTls;
 import java.io.IOException;
 import java.time.Duration;

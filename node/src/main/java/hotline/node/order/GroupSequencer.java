@@ -1,7 +1,7 @@
 package hotline.node.order;
 
-import hotline.node.config.ListenAddress;
 import hotline.node.order.NotOrderedException.Reason;
+import hotline.node.site.ListenAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

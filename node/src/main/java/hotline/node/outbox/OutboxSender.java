@@ -4,6 +4,7 @@ import hotline.node.base.Backoff;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import hotline.node.peer.StatementBatch;
+import hotline.node.peer.Submitter;
 import hotline.record.signature.KeyId;
 import hotline.record.statement.Header;
 import hotline.record.statement.Statement;

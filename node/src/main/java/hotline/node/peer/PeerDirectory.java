@@ -1,6 +1,5 @@
 package hotline.node.peer;
 
-import hotline.node.config.ExternalWitness;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

@@ -8,6 +8,8 @@ import hotline.line.VerifiedSignature;
 import hotline.line.base.UnsupportedRulesException;
 import hotline.line.statistics.Report;
 import hotline.node.cache.CacheFolder;
+import hotline.node.facts.RecordFacts;
+import hotline.node.facts.RecordedKeys;
 import hotline.record.merkle.Frontier;
 import hotline.record.merkle.Hash;
 import hotline.record.statement.Basis;

@@ -2,6 +2,7 @@ package hotline.node.service;
 
 import hotline.node.details.ConflictTracker;
 import hotline.node.details.DetailExchange;
+import hotline.node.message.OpenUrgentMessages;
 import hotline.node.record.snapshot.PastStates;
 import hotline.node.service.common.FlightHistory;
 import hotline.node.service.common.ServiceContext;
@@ -17,7 +18,6 @@ import hotline.node.service.incident.SealedFiles;
 import hotline.node.service.incident.StatisticsViews;
 import hotline.node.service.incident.ThirdPartyService;
 import hotline.node.service.message.MessageViews;
-import hotline.node.service.message.OpenUrgentMessages;
 import hotline.node.service.message.WatchService;
 import hotline.node.service.notice.ConflictViews;
 import hotline.node.service.notice.ExcludedNoticeViews;

@@ -1,7 +1,7 @@
 package hotline.node.stick;
 
 import hotline.node.base.Micros;
-import hotline.node.service.message.OfflineArrivals;
+import hotline.node.message.OfflineArrivals;
 import hotline.node.store.FramedFile;
 import hotline.node.store.StatementFrames;
 import hotline.record.statement.Statement;

@@ -1,7 +1,7 @@
 package hotline.node.tls;
 
-import hotline.node.config.SiteConfig;
 import hotline.node.keys.SecretFiles;
+import hotline.node.site.SiteConfig;
 import hotline.node.store.StoredFiles;
 import java.io.IOException;
 import java.net.InetAddress;

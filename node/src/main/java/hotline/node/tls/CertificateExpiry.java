@@ -1,8 +1,8 @@
 package hotline.node.tls;
 
 import hotline.line.disclosure.PartyFile;
-import hotline.node.config.SiteConfig;
 import hotline.node.keys.LineFolder;
+import hotline.node.site.SiteConfig;
 import hotline.node.store.StoredFiles;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package hotline.node.tls;
 
 import hotline.api.alarm.WarningKind;
 import hotline.node.base.Warnings;
-import hotline.node.config.SiteConfig;
+import hotline.node.site.SiteConfig;
 import hotline.node.store.StoredFiles;
 import hotline.text.Sentence;
 import java.io.IOException;

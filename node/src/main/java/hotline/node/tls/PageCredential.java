@@ -1,6 +1,6 @@
 package hotline.node.tls;
 
-import hotline.node.config.SiteConfig;
+import hotline.node.site.SiteConfig;
 import hotline.node.store.StoredFiles;
 import java.io.IOException;
 import java.io.InputStream;

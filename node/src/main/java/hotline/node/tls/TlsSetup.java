@@ -1,7 +1,7 @@
 package hotline.node.tls;
 
-import hotline.node.config.SiteConfig;
 import hotline.node.keys.NodeIdentity;
+import hotline.node.site.SiteConfig;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

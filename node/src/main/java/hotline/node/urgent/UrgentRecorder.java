@@ -6,7 +6,7 @@ import hotline.line.body.Kind;
 import hotline.line.rule.Refusals;
 import hotline.node.base.Backoff;
 import hotline.node.base.Loop;
-import hotline.node.outbox.Submitter;
+import hotline.node.peer.Submitter;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.text.Sentence;

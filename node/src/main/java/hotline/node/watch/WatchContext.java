@@ -9,7 +9,7 @@ import hotline.node.base.ChangeCounter;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
 import hotline.node.config.NodeConfig;
-import hotline.node.keepout.KeepOutObstacles;
+import hotline.node.watch.keepout.KeepOutObstacles;
 import hotline.safetynet.flight.DeclaredPlans;
 import hotline.text.Sentence;
 import java.time.Duration;

@@ -1,7 +1,6 @@
 package hotline.node.web;
 
 import hotline.api.RefusalCodes;
-import hotline.node.peer.PeerCallLimiter;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerRole;
 import hotline.node.reverse.ReverseChannels;
@@ -15,6 +14,7 @@ import hotline.node.web.http.RequestReader;
 import hotline.node.web.http.Route;
 import hotline.node.web.http.WebRequest;
 import hotline.node.web.http.WebResponse;
+import hotline.node.web.routes.PeerCallLimiter;
 import hotline.node.web.routes.PeerRoutes;
 import hotline.node.web.routes.ReverseRoutes;
 import io.helidon.webserver.http.ServerRequest;

@@ -1,6 +1,5 @@
 package hotline.node.web;
 
-import hotline.node.peer.PeerCallLimiter;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.tls.ConnectionLimiter;
 import hotline.node.web.http.HttpAdapter;
@@ -8,6 +7,7 @@ import hotline.node.web.http.HttpListener;
 import hotline.node.web.http.Route;
 import hotline.node.web.http.WebRequest;
 import hotline.node.web.http.WebResponse;
+import hotline.node.web.routes.PeerCallLimiter;
 import hotline.node.web.routes.PeerRoutes;
 import io.helidon.webserver.http.ServerRequest;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package hotline.node.witness;
 
 import hotline.node.base.Warnings;
-import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
-import hotline.node.peer.PeerCallLimiter;
 import hotline.node.peer.PeerRole;
+import hotline.node.site.ListenAddress;
 import hotline.node.tls.NodeTls;
 import hotline.node.web.PeerServer;
 import hotline.node.web.WitnessServer;
+import hotline.node.web.routes.PeerCallLimiter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;

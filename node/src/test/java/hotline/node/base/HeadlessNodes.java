@@ -1,9 +1,9 @@
 package hotline.node.base;
 
-import hotline.node.Environment;
-import hotline.node.NoPages;
-import hotline.node.Node;
 import hotline.node.config.NodeConfig;
+import hotline.node.wiring.Environment;
+import hotline.node.wiring.NoPages;
+import hotline.node.wiring.Node;
 import java.io.IOException;
 
 /** Starts nodes without web pages, in an environment that the test supplies. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hotline.api.view.traffic.FeedKind;
+import hotline.node.peer.ExternalWitness;
+import hotline.node.site.ListenAddress;
 import hotline.record.statement.Mode;
 import hotline.testkit.GateTest;
 import hotline.traffic.track.SilenceLimits;

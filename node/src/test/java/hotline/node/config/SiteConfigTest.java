@@ -3,6 +3,7 @@ package hotline.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.node.site.TrustedProxies;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

@@ -11,7 +11,7 @@ import hotline.api.request.Request;
 import hotline.api.view.FlightViews;
 import hotline.api.view.PlanViews.Plan;
 import hotline.api.view.PlanViews.PlannedMove;
-import hotline.node.Node;
+import hotline.node.wiring.Node;
 import hotline.testkit.Chance;
 import java.time.Duration;
 import java.time.Instant;

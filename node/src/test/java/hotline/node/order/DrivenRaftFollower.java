@@ -1,6 +1,6 @@
 package hotline.node.order;
 
-import hotline.node.config.ListenAddress;
+import hotline.node.site.ListenAddress;
 import hotline.testkit.FreePort;
 import java.io.Closeable;
 import java.io.IOException;

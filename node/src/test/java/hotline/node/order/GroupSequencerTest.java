@@ -3,7 +3,7 @@ package hotline.node.order;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.node.config.ListenAddress;
+import hotline.node.site.ListenAddress;
 import hotline.node.tls.MachineTls;
 import hotline.node.tls.TlsIdentity;
 import hotline.testkit.Await;

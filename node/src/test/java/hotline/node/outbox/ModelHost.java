@@ -3,6 +3,7 @@ package hotline.node.outbox;
 import hotline.node.base.Loop;
 import hotline.node.base.StepThreads;
 import hotline.node.base.Threads;
+import hotline.node.peer.Submitter;
 import hotline.record.statement.Chain;
 import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;

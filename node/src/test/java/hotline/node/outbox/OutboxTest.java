@@ -8,6 +8,7 @@ import hotline.line.body.Kind;
 import hotline.line.body.TermsBody;
 import hotline.node.base.StepThreads;
 import hotline.node.keys.PartyKeys;
+import hotline.node.peer.Submitter;
 import hotline.record.merkle.Merkle;
 import hotline.record.statement.LineId;
 import hotline.record.statement.Mode;

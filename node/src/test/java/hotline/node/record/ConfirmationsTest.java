@@ -2,6 +2,7 @@ package hotline.node.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.node.facts.Confirmations;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 

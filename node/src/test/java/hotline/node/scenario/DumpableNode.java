@@ -1,8 +1,8 @@
 package hotline.node.scenario;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
-import hotline.node.Node;
 import hotline.node.config.NodeConfigFile;
+import hotline.node.wiring.Node;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,6 +1,6 @@
 package hotline.node.scenario;
 
-import hotline.node.config.ListenAddress;
+import hotline.node.site.ListenAddress;
 import hotline.testkit.Chance;
 import java.io.Closeable;
 import java.io.IOException;

@@ -2,13 +2,13 @@ package hotline.node.scenario;
 
 import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
-import hotline.node.HostMachine;
-import hotline.node.Node;
-import hotline.node.config.ListenAddress;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.order.GroupAdmin;
+import hotline.node.site.ListenAddress;
 import hotline.node.tls.MachineTls;
+import hotline.node.wiring.HostMachine;
+import hotline.node.wiring.Node;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

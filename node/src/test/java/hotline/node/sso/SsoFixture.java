@@ -4,8 +4,8 @@ import static hotline.api.page.SignInOptions.START_PATH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.auth.Role;
+import hotline.api.page.LayerSource;
 import hotline.api.view.Views;
-import hotline.connectors.layer.LayerSource;
 import hotline.node.account.Account;
 import hotline.node.account.Accounts;
 import hotline.node.account.AuditLog;

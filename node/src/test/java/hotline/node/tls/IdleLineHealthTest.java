@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.alarm.CheckName;
 import hotline.api.query.HealthApi.HealthCheck;
-import hotline.node.Waiting;
+import hotline.node.scenario.Waiting;
 import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package hotline.node.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hotline.node.config.ListenAddress;
 import hotline.node.order.GroupMember;
 import hotline.node.order.GroupSequencer;
 import hotline.node.order.OrderedMachine;
+import hotline.node.site.ListenAddress;
 import hotline.testkit.FreePort;
 import hotline.testkit.GateTest;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import hotline.api.request.MessageRequest;
 import hotline.api.request.Request;
 import hotline.api.view.MessageKind;
 import hotline.api.view.Views;
-import hotline.node.Waiting;
+import hotline.node.scenario.Waiting;
 import hotline.testkit.LongTest;
 import hotline.testkit.link.SimulatedLink;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import hotline.line.body.MessageBody;
 import hotline.node.base.DiskThread;
 import hotline.node.base.StepThreads;
 import hotline.node.base.Warnings;
-import hotline.node.outbox.Submitter;
+import hotline.node.peer.Submitter;
 import hotline.record.signature.PublicKey;
 import hotline.record.signature.SigningKey;
 import hotline.record.statement.Chain;

@@ -1,6 +1,6 @@
 package hotline.bench.sounds;
 
-import hotline.node.feed.RecordingFile;
+import hotline.node.watch.feed.RecordingFile;
 import hotline.traffic.csv.RecordingReader;
 import hotline.traffic.report.Place;
 import hotline.traffic.report.TargetReport;

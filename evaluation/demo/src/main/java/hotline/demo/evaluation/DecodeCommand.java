@@ -5,7 +5,7 @@ import static hotline.cli.print.QuantityText.formatCount;
 import hotline.cli.client.FileException;
 import hotline.cli.print.Output;
 import hotline.cli.print.Table;
-import hotline.node.feed.RecordingFile;
+import hotline.node.watch.feed.RecordingFile;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.nio.file.Files;

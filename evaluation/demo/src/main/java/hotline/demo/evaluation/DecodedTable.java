@@ -1,9 +1,9 @@
 package hotline.demo.evaluation;
 
-import hotline.node.feed.AsterixDatagrams;
-import hotline.node.feed.LoggedSbsLine;
-import hotline.node.feed.ReceiverOutput;
-import hotline.node.feed.RecordingFile;
+import hotline.node.watch.feed.AsterixDatagrams;
+import hotline.node.watch.feed.LoggedSbsLine;
+import hotline.node.watch.feed.ReceiverOutput;
+import hotline.node.watch.feed.RecordingFile;
 import hotline.traffic.asterix.Asterix;
 import hotline.traffic.modes.BeastClock;
 import hotline.traffic.modes.BeastStream;

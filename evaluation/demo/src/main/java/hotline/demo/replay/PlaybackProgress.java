@@ -1,6 +1,6 @@
 package hotline.demo.replay;
 
-import hotline.node.feed.RecordedFeed;
+import hotline.node.watch.feed.RecordedFeed;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -2,13 +2,13 @@ package hotline.simulator.world;
 
 import hotline.api.query.LineApi;
 import hotline.api.query.TodoApi;
-import hotline.node.Environment;
-import hotline.node.Node;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
-import hotline.node.feed.FeedDriver;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerTransport;
+import hotline.node.watch.feed.FeedDriver;
+import hotline.node.wiring.Environment;
+import hotline.node.wiring.Node;
 import hotline.simulator.disk.DiskListener;
 import hotline.simulator.disk.PowerCut;
 import hotline.simulator.disk.SimDisk;

@@ -1,6 +1,6 @@
 package hotline.simulator.world;
 
-import hotline.node.feed.FeedDriver;
+import hotline.node.watch.feed.FeedDriver;
 import hotline.text.Sentence;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

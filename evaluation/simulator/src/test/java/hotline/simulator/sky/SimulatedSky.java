@@ -14,7 +14,7 @@ import hotline.line.body.Kind;
 import hotline.line.terms.AgreedLine;
 import hotline.line.terms.Clauses;
 import hotline.line.terms.PositionSharing;
-import hotline.node.feed.FeedDriver;
+import hotline.node.watch.feed.FeedDriver;
 import hotline.simulator.world.LineSetup;
 import hotline.simulator.world.Machine;
 import hotline.simulator.world.Seed;

@@ -3,6 +3,7 @@ package hotline.connectors.layer;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
+import hotline.api.page.LayerSource;
 import hotline.api.query.LayerApi;
 import hotline.api.query.LineApi;
 import hotline.api.request.LayerRequest;

@@ -2,10 +2,10 @@ package hotline.node.scenario.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.node.config.ListenAddress;
 import hotline.node.order.GroupAdmin;
 import hotline.node.scenario.HostGroup;
 import hotline.node.scenario.PowerCut;
+import hotline.node.site.ListenAddress;
 import hotline.node.tls.MachineTls;
 import hotline.testkit.LongTest;
 import hotline.testkit.RealTime;

@@ -6,7 +6,7 @@ import hotline.node.base.Backoff;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
-import hotline.node.config.ExternalWitness;
+import hotline.node.peer.ExternalWitness;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerTransport;
 import hotline.node.peer.WitnessClient;

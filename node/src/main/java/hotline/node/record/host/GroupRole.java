@@ -2,9 +2,9 @@ package hotline.node.record.host;
 
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
+import hotline.node.facts.Confirmations;
 import hotline.node.order.Sequencer;
 import hotline.node.peer.PeerEndpoints;
-import hotline.node.record.Confirmations;
 import hotline.node.record.LocalRecord;
 import hotline.node.record.keys.Keyring;
 import hotline.record.note.Cosignature;

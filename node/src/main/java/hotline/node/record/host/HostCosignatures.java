@@ -1,7 +1,7 @@
 package hotline.node.record.host;
 
+import hotline.node.facts.Confirmations;
 import hotline.node.peer.PeerEndpoints;
-import hotline.node.record.Confirmations;
 import hotline.node.record.LocalRecord;
 import hotline.node.record.keys.Keyring;
 import hotline.record.note.Checkpoint;

@@ -11,7 +11,7 @@ import hotline.node.base.Micros;
 import hotline.node.base.Threads;
 import hotline.node.order.NotOrderedException;
 import hotline.node.order.Sequencer;
-import hotline.node.outbox.Submitter;
+import hotline.node.peer.Submitter;
 import hotline.node.record.CheckedEntry;
 import hotline.node.record.LocalRecord;
 import hotline.node.record.keys.Keyring;

@@ -13,7 +13,7 @@ import hotline.api.view.PlanViews;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
-import hotline.node.service.common.PlaceText;
+import hotline.node.message.PlaceText;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.plan.FlightAdvisor;
 import hotline.text.Sentence;

@@ -5,6 +5,7 @@ import hotline.api.view.ConformanceViews;
 import hotline.api.view.FlightViews;
 import hotline.line.disclosure.Telemetry;
 import hotline.line.terms.Terms;
+import hotline.node.message.PlaceText;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -12,7 +12,7 @@ import hotline.line.rule.CaseRefusals;
 import hotline.line.rule.Refusal;
 import hotline.line.rule.Refusals;
 import hotline.node.base.RuleRefusals;
-import hotline.node.service.message.StatementText;
+import hotline.node.message.StatementText;
 import hotline.record.merkle.Hash;
 import hotline.record.statement.StatementId;
 import hotline.text.BadInput;

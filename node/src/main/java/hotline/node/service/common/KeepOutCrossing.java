@@ -4,7 +4,7 @@ import hotline.airspace.AgreedMinima;
 import hotline.airspace.DeclaredVolume;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Terms;
-import hotline.node.keepout.KeepOutObstacle;
+import hotline.node.watch.keepout.KeepOutObstacle;
 import java.util.List;
 
 /**

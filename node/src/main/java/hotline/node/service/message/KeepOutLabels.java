@@ -1,7 +1,7 @@
 package hotline.node.service.message;
 
-import static hotline.node.service.message.KnownKeepOutLabels.areaOf;
-import static hotline.node.service.message.KnownKeepOutLabels.nameIfFirst;
+import static hotline.node.message.KnownKeepOutLabels.areaOf;
+import static hotline.node.message.KnownKeepOutLabels.nameIfFirst;
 
 import hotline.airspace.Position;
 import hotline.airspace.typed.EarthSurface;
@@ -16,6 +16,10 @@ import hotline.line.message.KeepOutArea;
 import hotline.line.message.KeepOutText;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
+import hotline.node.message.KeepOutWording;
+import hotline.node.message.KnownKeepOutLabels;
+import hotline.node.message.MessageStatus;
+import hotline.node.message.StandingStops;
 import hotline.node.service.common.MessageContext;
 import hotline.safetynet.picture.TermsMinima;
 import hotline.text.Sentence;

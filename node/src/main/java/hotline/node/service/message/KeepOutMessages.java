@@ -1,6 +1,9 @@
 package hotline.node.service.message;
 
 import hotline.api.view.MessagingViews;
+import hotline.node.message.MessageStatus;
+import hotline.node.message.StandingStops;
+import hotline.node.message.StatementText;
 import java.util.List;
 import java.util.Optional;
 

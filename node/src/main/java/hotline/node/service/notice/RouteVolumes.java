@@ -15,7 +15,7 @@ import hotline.line.planning.FlightPathConverter;
 import hotline.line.terms.Planning;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
-import hotline.node.service.common.PlaceText;
+import hotline.node.message.PlaceText;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.time.Duration;

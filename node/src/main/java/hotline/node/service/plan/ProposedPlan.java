@@ -12,7 +12,7 @@ import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
 import hotline.node.details.ConflictTracker.PairState;
 import hotline.node.details.PrivateStore;
-import hotline.node.service.common.PlaceText;
+import hotline.node.message.PlaceText;
 import hotline.node.service.notice.ConflictViews;
 import hotline.planner.Displacement;
 import hotline.planner.Obstacle;

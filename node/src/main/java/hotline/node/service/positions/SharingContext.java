@@ -2,13 +2,13 @@ package hotline.node.service.positions;
 
 import hotline.line.base.EntityId;
 import hotline.line.terms.PositionSharing;
-import hotline.node.alert.DangerRecorder;
 import hotline.node.base.Micros;
-import hotline.node.feed.LiveTraffic;
-import hotline.node.proximity.ProximityMonitor;
 import hotline.node.record.keys.Keyring;
 import hotline.node.service.common.NoticeText;
 import hotline.node.watch.WatchContext;
+import hotline.node.watch.alert.DangerRecorder;
+import hotline.node.watch.feed.LiveTraffic;
+import hotline.node.watch.proximity.ProximityMonitor;
 import hotline.positions.SharingPlan;
 import hotline.record.statement.LineId;
 import java.util.Optional;

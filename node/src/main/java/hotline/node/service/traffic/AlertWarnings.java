@@ -6,7 +6,7 @@ import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
 import hotline.api.view.traffic.AlertViews;
 import hotline.node.base.Micros;
-import hotline.node.feed.LiveTraffic;
+import hotline.node.watch.feed.LiveTraffic;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerEvent;
 import hotline.safetynet.danger.DangerFacts;

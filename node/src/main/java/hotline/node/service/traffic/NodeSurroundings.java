@@ -1,8 +1,8 @@
 package hotline.node.service.traffic;
 
 import hotline.airspace.typed.EarthSurface;
-import hotline.node.feed.LiveTraffic;
 import hotline.node.watch.WatchContext;
+import hotline.node.watch.feed.LiveTraffic;
 import hotline.text.BadInput;
 import hotline.traffic.watch.Advice;
 import hotline.traffic.watch.Surroundings;

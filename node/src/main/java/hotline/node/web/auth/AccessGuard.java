@@ -2,7 +2,7 @@ package hotline.node.web.auth;
 
 import hotline.api.RefusalCodes;
 import hotline.node.account.Account;
-import hotline.node.config.TrustedProxies;
+import hotline.node.site.TrustedProxies;
 import hotline.node.web.http.HostNames;
 import hotline.node.web.http.Problem;
 import hotline.node.web.http.WebRequest;

@@ -5,7 +5,7 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.view.Content;
 import hotline.node.base.RequestMemory;
-import hotline.node.config.TrustedProxies;
+import hotline.node.site.TrustedProxies;
 import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;

@@ -1,6 +1,6 @@
 package hotline.node.web.http;
 
-import hotline.node.config.SiteConfig;
+import hotline.node.site.SiteConfig;
 import hotline.node.tls.NodeTls;
 import java.io.IOException;
 import java.net.InetAddress;

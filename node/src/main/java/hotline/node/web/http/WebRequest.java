@@ -1,7 +1,7 @@
 package hotline.node.web.http;
 
 import hotline.api.RefusalCodes;
-import hotline.node.config.TrustedProxies;
+import hotline.node.site.TrustedProxies;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package hotline.node.web.routes;
 
 import hotline.api.RefusalCodes;
-import hotline.connectors.layer.LayerSource;
+import hotline.api.page.LayerSource;
 import hotline.node.web.http.HostNames;
 import hotline.node.web.http.Problem;
 import hotline.node.web.http.WebRequest;

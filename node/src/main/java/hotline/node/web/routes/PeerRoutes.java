@@ -4,7 +4,6 @@ import hotline.api.RefusalCodes;
 import hotline.node.peer.FileRange;
 import hotline.node.peer.Heartbeat;
 import hotline.node.peer.HttpDate;
-import hotline.node.peer.PeerCallLimiter;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.node.peer.PeerEndpoints.PeerReply;

@@ -1,6 +1,6 @@
 package hotline.node.scenario.call;
 
-import hotline.node.Node;
+import hotline.node.wiring.Node;
 import hotline.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import hotline.api.request.CallRequest;
 import hotline.api.view.CallViews.CallState;
-import hotline.node.Node;
 import hotline.node.scenario.TwoNodes;
+import hotline.node.wiring.Node;
 import hotline.record.merkle.Merkle;
 import hotline.testkit.LongTest;
 import java.net.InetAddress;

@@ -2,15 +2,15 @@ package hotline.node.scenario.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.node.HostMachine;
-import hotline.node.Node;
-import hotline.node.feed.SnapshottingMachines;
 import hotline.node.keys.PartyKeys;
 import hotline.node.peer.HttpPeerTransport;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.node.scenario.GroupWriters;
 import hotline.node.scenario.HostGroup;
 import hotline.node.scenario.KillableHost;
+import hotline.node.watch.feed.SnapshottingMachines;
+import hotline.node.wiring.HostMachine;
+import hotline.node.wiring.Node;
 import hotline.record.statement.Statement;
 import hotline.testkit.LongTest;
 import hotline.testkit.RealTime;

@@ -2,10 +2,10 @@ package hotline.node.scenario.recovery;
 
 import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
-import hotline.node.Waiting;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.record.LocalRecord;
 import hotline.node.scenario.TwoNodes;
+import hotline.node.scenario.Waiting;
 import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.alarm.CheckName;
 import hotline.api.query.ItemKind;
-import hotline.node.Node;
 import hotline.node.config.ConnectorsConfig;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.config.TrafficConfig;
 import hotline.node.scenario.TwoNodes;
+import hotline.node.wiring.Node;
 import hotline.testkit.GateTest;
 import hotline.testkit.RecordingHttpServer;
 import java.io.Closeable;

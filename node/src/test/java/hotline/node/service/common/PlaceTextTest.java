@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
 import hotline.api.view.FlightViews;
+import hotline.node.message.PlaceText;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

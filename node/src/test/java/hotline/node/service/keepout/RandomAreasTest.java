@@ -14,7 +14,7 @@ import hotline.line.message.KeepOutArea;
 import hotline.line.message.KeepOutText;
 import hotline.line.planning.FlightPathConverter;
 import hotline.line.terms.TermsDefaults;
-import hotline.node.keepout.KeepOutObstacle;
+import hotline.node.watch.keepout.KeepOutObstacle;
 import hotline.testkit.GateTest;
 import hotline.testkit.ProjectRoot;
 import hotline.testkit.Suite;

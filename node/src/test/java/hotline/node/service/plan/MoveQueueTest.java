@@ -8,7 +8,7 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.PlanViews.PlannedMove;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
-import hotline.node.service.common.PlaceText;
+import hotline.node.message.PlaceText;
 import hotline.node.service.plan.ProposedPlan.Move;
 import hotline.planner.Displacement;
 import hotline.testkit.Chance;

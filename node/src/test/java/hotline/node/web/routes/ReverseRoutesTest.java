@@ -3,7 +3,6 @@ package hotline.node.web.routes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.node.peer.HttpDate;
-import hotline.node.peer.PeerCallLimiter;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.peer.PeerHandlers;

@@ -1,8 +1,0 @@
-/**
- * Stores the dangers that {@code hotline.safetynet} finds, and relates them to the to-do list. The
- * file is private, and nothing in it enters the record.
- */
-@NullMarked
-package hotline.node.alert;
-
-import org.jspecify.annotations.NullMarked;

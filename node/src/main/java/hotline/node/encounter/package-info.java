@@ -1,8 +1,0 @@
-/**
- * The log of encounters, which summarises each danger and crossing in one row. It is private to the
- * party, and no check or alarm depends on it.
- */
-@NullMarked
-package hotline.node.encounter;
-
-import org.jspecify.annotations.NullMarked;

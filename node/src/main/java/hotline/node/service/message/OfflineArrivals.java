@@ -1,8 +1,0 @@
-package hotline.node.service.message;
-
-import hotline.record.statement.StatementId;
-
-/** Knows, without reading a file, which statements were imported from a removable medium. */
-public interface OfflineArrivals {
-  boolean contains(StatementId id);
-}

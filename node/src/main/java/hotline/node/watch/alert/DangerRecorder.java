@@ -1,0 +1,241 @@
+package hotline.node.watch.alert;
+
+import hotline.api.alarm.WarningKind;
+import hotline.api.query.TodoApi;
+import hotline.api.view.traffic.AlertViews;
+import hotline.line.terms.Retention;
+import hotline.line.terms.Terms;
+import hotline.line.terms.TermsDefaults;
+import hotline.node.base.Loop;
+import hotline.node.base.Micros;
+import hotline.node.base.Threads;
+import hotline.node.base.Warnings;
+import hotline.node.store.NodeDatabase;
+import hotline.node.watch.encounter.EncounterStore;
+import hotline.node.watch.feed.Feeds;
+import hotline.node.watch.feed.LiveTraffic;
+import hotline.safetynet.SafetyNet;
+import hotline.safetynet.danger.Danger;
+import hotline.safetynet.danger.Dangers;
+import hotline.safetynet.flight.StripBoard;
+import hotline.safetynet.picture.TrafficPicture;
+import hotline.text.Sentence;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the strips, the dangers and the doubts on a thread of its own, so that a slow or failing
+ * disk delays no alarm, and restores them when the node starts. This class is thread-safe.
+ */
+public final class DangerRecorder implements Closeable {
+  private static final Duration WRITE_INTERVAL = Duration.ofSeconds(1);
+
+  /** Every so many rounds, expired dangers are deleted and unchanged doubts are stored again. */
+  private static final int ROUNDS_PER_UPKEEP = 60;
+
+  private final Path file;
+  private final NodeDatabase.Opener opener;
+  private final InstantSource clock;
+  private final Warnings warnings;
+  private final SafetyNet net;
+  private final Feeds feeds;
+  private final DangerItems items;
+  private final Loop loop;
+  private volatile Supplier<Optional<Terms>> terms = Optional::empty;
+  private volatile @Nullable DangerStore store;
+
+  /** Why the earlier dangers are unknown. Nothing is then stored, since it could replace them. */
+  private volatile @Nullable IOException restoreFailure;
+
+  private boolean isRestored;
+  private final AtomicBoolean isStarted = new AtomicBoolean();
+
+  // These three fields are accessed only by the writing thread.
+  private List<?> savedSummary = List.of();
+  private long round;
+  private long lastPictureUs;
+
+  public DangerRecorder(
+      Path data,
+      NodeDatabase.Opener opener,
+      InstantSource clock,
+      Threads threads,
+      Warnings warnings,
+      LiveTraffic traffic,
+      TodoApi todo) {
+    this.file = data.resolve("alerts.db");
+    this.opener = opener;
+    this.clock = clock;
+    this.warnings = warnings;
+    net = traffic.net();
+    feeds = traffic.feeds();
+    items = new DangerItems(todo, net.dangers(), clock);
+    loop = threads.newDiskWriterLoop("dangers", Duration.ZERO, this::write);
+  }
+
+  public DangerItems items() {
+    return items;
+  }
+
+  /**
+   * Restores what an earlier run has stored, unless that has been done. It must precede the checks.
+   *
+   * @param nowUs the time on the clock of the tracks
+   */
+  public synchronized void open(
+      Supplier<Optional<Terms>> termsInForce, boolean hasFeeds, long nowUs) {
+    terms = termsInForce;
+    if (hasFeeds || Files.exists(file)) {
+      try {
+        if (!isRestored) {
+          store().restore(net, nowUs);
+        }
+      } catch (IOException | RuntimeException e) {
+        restoreFailure =
+            new IOException(file + " cannot be read. Move it away, and restart the node.", e);
+      }
+      start();
+    }
+    isRestored = true;
+  }
+
+  /** Starts the thread, unless it is running. A node without any source of positions needs none. */
+  public void start() {
+    if (!isStarted.getAndSet(true)) {
+      loop.start();
+    }
+  }
+
+  private synchronized DangerStore store() throws IOException {
+    IOException failure = restoreFailure;
+    if (failure != null) {
+      throw failure;
+    }
+    DangerStore opened = store == null ? new DangerStore(file, opener) : store;
+    store = opened;
+    return opened;
+  }
+
+  private Duration write() {
+    long nowUs = Micros.fromInstant(clock.instant());
+    boolean isUpkeep = ++round % ROUNDS_PER_UPKEEP == 0;
+    net.dangers().all().forEach(items::recordAcknowledgements);
+    try {
+      DangerStore opened = store();
+      opened.strips().save(net.stripBoard());
+      for (Dangers each : net.dangers().all()) {
+        List<Danger> changed = each.unsaved();
+        if (!changed.isEmpty()) {
+          opened.save(changed, each::awaitsSound, nowUs, feeds::toNodeTime);
+          each.onSaved(changed);
+        }
+      }
+      opened.save(net.crossings(), nowUs, feeds::toNodeTime);
+      TrafficPicture picture = net.picture();
+      if (picture.nowUs() != lastPictureUs && feeds.isAnyWorking(picture.outages())) {
+        opened.encounters().noteWatching(nowUs, feeds.playbackSpeed());
+      }
+      lastPictureUs = picture.nowUs();
+      SafetyNet.Carried carried = net.carried();
+      List<?> summary =
+          Arrays.asList(
+              carried.foreign(),
+              carried.doubts().stream()
+                  .map(each -> each.address() + each.jumpUs() + each.hasLostIntegrity())
+                  .toList());
+      if (!summary.equals(savedSummary) || (isUpkeep && !carried.doubts().isEmpty())) {
+        opened.save(carried);
+        savedSummary = summary;
+      }
+      if (isUpkeep) {
+        opened.deleteBefore(
+            nowUs
+                - terms
+                    .get()
+                    .map(each -> each.get(Retention.CLAUSE))
+                    .orElse(TermsDefaults.RETENTION)
+                    .privateUs());
+      }
+      warnings.clear(WarningKind.ALERTS_NOT_STORED);
+    } catch (IOException e) {
+      warnings.raise(
+          WarningKind.ALERTS_NOT_STORED, Sentence.of("warning.alerts-unwritten", e.getMessage()));
+    }
+    return WRITE_INTERVAL;
+  }
+
+  /** Returns the statistics of the stored alerts, which are zero if they cannot be read. */
+  public AlertViews.Counts countAlerts() {
+    long unacknowledged =
+        net.alerts().list().stream()
+            .filter(each -> !each.facts().isQuiet() && items.acknowledgementOf(each).isEmpty())
+            .count();
+    var none = new AlertViews.Counts(null, 0, 0, 0, 0, 0, unacknowledged);
+    DangerStore opened = store;
+    try {
+      return opened == null ? none : opened.count(clock.instant(), unacknowledged);
+    } catch (IOException _) {
+      return none;
+    }
+  }
+
+  /** Reads an alert from the disk. */
+  public Optional<LoggedAlert> findAlert(long number) throws IOException {
+    return isStarted.get() ? store().findAlert(number) : Optional.empty();
+  }
+
+  /** Replaces a stored alert that the checks no longer list. This method waits for the disk. */
+  public void update(LoggedAlert alert) throws IOException {
+    store().update(alert);
+  }
+
+  /** Returns the log of encounters, or empty if the node has never had a source of positions. */
+  public Optional<EncounterStore> encounters() throws IOException {
+    return isStarted.get() ? Optional.of(store().encounters()) : Optional.empty();
+  }
+
+  /**
+   * Returns the latest releases of aircraft, the newest first, whether or not they are stored yet.
+   */
+  public List<StripBoard.Release> releases() {
+    List<StripBoard.Release> unsaved = net.stripBoard().unsavedReleases().reversed();
+    DangerStore opened = store;
+    try {
+      return Stream.concat(
+              unsaved.stream(),
+              opened == null ? Stream.empty() : opened.strips().releases().stream())
+          .distinct()
+          .limit(StripStore.RELEASES_LISTED_MAX)
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the log of releases", e);
+    }
+  }
+
+  /** Stores what has changed without waiting for the next round. */
+  public void wake() {
+    loop.wake();
+  }
+
+  @Override
+  public void close() throws IOException {
+    loop.close();
+    try (DangerStore opened = store) {
+      if (opened != null) {
+        var _ = write();
+      }
+    }
+  }
+}

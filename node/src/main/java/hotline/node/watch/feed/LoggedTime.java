@@ -1,0 +1,46 @@
+package hotline.node.watch.feed;
+
+import hotline.node.base.Micros;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the timestamps that loggers and databases write. One without a zone is taken as UTC. */
+final class LoggedTime {
+  private static final Pattern CLOCK_TIME =
+      Pattern.compile(
+          "(?:(\\d{4}[-/]\\d\\d[-/]\\d\\d)[T ,_])?(\\d\\d:\\d\\d:\\d\\d(?:[.,]\\d{1,9})?) ?([-+]\\d\\d:?\\d\\d)?");
+
+  /** Matches seconds since 1970 with any fraction, and thereby also smaller units. */
+  private static final Pattern EPOCH_TIME = Pattern.compile("(?<![\\d.])(\\d{10})[.,]?(\\d{0,6})");
+
+  private LoggedTime() {}
+
+  /** Returns the first time in a text in µs since 1970 UTC, or 0 if there is none. */
+  static long findUs(String text) {
+    Matcher epoch = EPOCH_TIME.matcher(text);
+    if (epoch.find()) {
+      return Long.parseLong(epoch.group(1) + (epoch.group(2) + "000000").substring(0, 6));
+    }
+    Matcher clock = CLOCK_TIME.matcher(text);
+    if (!clock.find()) {
+      return 0;
+    }
+    try {
+      LocalTime time = LocalTime.parse(clock.group(2).replace(',', '.'));
+      if (clock.group(1) == null) {
+        return RecordedInput.UNDATED_ORIGIN_US + time.toNanoOfDay() / 1_000;
+      }
+      ZoneOffset zone = clock.group(3) == null ? ZoneOffset.UTC : ZoneOffset.of(clock.group(3));
+      return Math.max(
+          0,
+          Micros.fromInstant(
+              LocalDate.parse(clock.group(1).replace('/', '-')).atTime(time).toInstant(zone)));
+    } catch (DateTimeException _) {
+      return 0;
+    }
+  }
+}

@@ -1,0 +1,162 @@
+package hotline.node.watch.feed;
+
+import hotline.text.BadInput;
+import hotline.traffic.csv.CsvColumns;
+import hotline.traffic.csv.CsvReader;
+import hotline.traffic.csv.CsvReader.Column;
+import hotline.traffic.csv.RecordingReader;
+import hotline.traffic.report.AircraftLimits;
+import hotline.traffic.report.Place;
+import hotline.traffic.report.TargetReport;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads OpenSky's table of state vectors, whose units are metres and metres per second.
+ *
+ * <p>OpenSky repeats an aircraft's last state for five minutes. A position is therefore dated by
+ * the column {@code lastposupdate}, and a state that is no longer fresh is omitted.
+ */
+final class OpenSkyRows {
+  private static final Pattern HEADER = Pattern.compile("(?i)\\bbaroaltitude\\b");
+  private static final Pattern ADDRESS_PATTERN = Pattern.compile("[0-9a-fA-F]{1,6}");
+  private static final Pattern SQUAWK_PATTERN = Pattern.compile("([0-7]{1,4})(?:[.,]0*)?");
+  private static final double METRES_PER_FOOT = 0.3048;
+  private static final long FRESH_US = 15_000_000;
+
+  private static final Column TIME = new Column("time", true);
+  private static final Column ADDRESS = new Column("icao24", true);
+  private static final Column LAT = new Column("lat", true);
+  private static final Column LON = new Column("lon", true);
+  private static final Column HEIGHT = new Column("baroaltitude", true);
+  private static final Column GEOMETRIC_HEIGHT = new Column("geoaltitude", false);
+  private static final Column SPEED = new Column("velocity", false);
+  private static final Column TRACK = new Column("heading", false);
+  private static final Column CLIMB = new Column("vertrate", false);
+  private static final Column CALLSIGN = new Column("callsign", false);
+  private static final Column ON_GROUND = new Column("onground", false);
+  private static final Column SQUAWK = new Column("squawk", false);
+  private static final Column POSITION_TIME = new Column("lastposupdate", false);
+  private static final Column CONTACT_TIME = new Column("lastcontact", false);
+
+  private final CsvReader csv;
+  private final Consumer<RecordingReader.Problem> problemListener;
+
+  OpenSkyRows(Iterator<String> lines, Consumer<RecordingReader.Problem> problemListener) {
+    this.problemListener = problemListener;
+    csv =
+        new CsvReader(
+            lines,
+            List.of(
+                TIME,
+                ADDRESS,
+                LAT,
+                LON,
+                HEIGHT,
+                GEOMETRIC_HEIGHT,
+                SPEED,
+                TRACK,
+                CLIMB,
+                CALLSIGN,
+                ON_GROUND,
+                SQUAWK,
+                POSITION_TIME,
+                CONTACT_TIME));
+    try {
+      csv.readHeading();
+    } catch (BadInput e) {
+      report(RecordingReader.Reject.HEADER, e);
+    }
+  }
+
+  /** Returns whether the start of a table names OpenSky's columns, and not Hotline's as well. */
+  static boolean hasHeader(String head) {
+    return HEADER.matcher(head).find() && !head.contains("baro_alt_ft");
+  }
+
+  /** Returns the next usable row, or null at the end. */
+  @Nullable TargetReport nextReport() {
+    while (true) {
+      try {
+        if (!csv.next()) {
+          return null;
+        }
+        long rowUs = timeUs(TIME);
+        long contactUs = csv.isKnown(CONTACT_TIME) ? timeUs(CONTACT_TIME) : rowUs;
+        if (rowUs - contactUs <= FRESH_US) {
+          return toReport(rowUs, contactUs);
+        }
+      } catch (BadInput e) {
+        report(RecordingReader.Reject.MALFORMED, e);
+      }
+    }
+  }
+
+  private void report(RecordingReader.Reject reason, BadInput error) {
+    problemListener.accept(new RecordingReader.Problem(reason, csv.line(), error.sentence()));
+  }
+
+  private TargetReport toReport(long rowUs, long contactUs) {
+    if (!ADDRESS_PATTERN.matcher(csv.text(ADDRESS)).matches()) {
+      throw csv.wrong(ADDRESS, "csv.address");
+    }
+    long positionUs = csv.isKnown(POSITION_TIME) ? timeUs(POSITION_TIME) : rowUs;
+    boolean hasPosition = csv.isKnown(LAT) && csv.isKnown(LON) && rowUs - positionUs <= FRESH_US;
+    var report =
+        new TargetReport.Builder(hasPosition ? positionUs : contactUs)
+            .aircraft(csv.text(ADDRESS))
+            .callsign(csv.isKnown(CALLSIGN) ? csv.text(CALLSIGN) : "")
+            .place(hasPosition ? new Place(nanodegrees(LAT, 90), nanodegrees(LON, 180)) : null)
+            .pressureFt(toFeet(quantity(HEIGHT)))
+            .geometricFt(toFeet(quantity(GEOMETRIC_HEIGHT)))
+            .climbFpm(toFeet(60 * quantity(CLIMB)))
+            .speedKnots(quantity(SPEED) * AircraftLimits.KNOTS_PER_MPS);
+    if (csv.isKnown(TRACK)) {
+      report.trackDegrees(quantity(TRACK));
+    }
+    if (csv.isKnown(ON_GROUND)) {
+      report.onGround(
+          Set.of("true", "t", "1").contains(csv.text(ON_GROUND).toLowerCase(Locale.ROOT)));
+    }
+    Matcher squawk = SQUAWK_PATTERN.matcher(csv.text(SQUAWK));
+    if (squawk.matches()) {
+      report.squawk(Integer.parseInt(squawk.group(1), 8));
+    }
+    return report.build();
+  }
+
+  private long timeUs(Column column) {
+    long timeUs = LoggedTime.findUs(csv.text(column));
+    if (!RecordedInput.isDated(timeUs)) {
+      throw csv.wrong(column, "csv.time");
+    }
+    return timeUs;
+  }
+
+  private long nanodegrees(Column column, int degreesMax) {
+    // A coordinate is below 1,000, so a comma in it can only be a decimal mark.
+    long value = CsvColumns.whole(csv.text(column).replace(',', '.'), 9).orElse(Long.MAX_VALUE);
+    if (Math.abs(value) > degreesMax * 1_000_000_000L) {
+      throw csv.wrong(column, "csv.degrees");
+    }
+    return value;
+  }
+
+  private double quantity(Column column) {
+    double value = csv.number(column);
+    if (Math.abs(value) >= 100_000) {
+      throw csv.wrong(column, "csv.large");
+    }
+    return value;
+  }
+
+  private static @Nullable Integer toFeet(double metres) {
+    return Double.isNaN(metres) ? null : (int) Math.round(metres / METRES_PER_FOOT);
+  }
+}

@@ -1,0 +1,92 @@
+package hotline.node.watch.feed;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Names the known formats that are not read as recordings, and says what to do with each. */
+final class UnreadFormats {
+  private static final String SAVE_A_FEED = "Save Beast, BaseStation or aircraft.json instead.";
+
+  private record Format(Pattern signature, String description) {
+    Format(String signature, String description) {
+      this(Pattern.compile(signature, Pattern.DOTALL), description);
+    }
+  }
+
+  private static final List<Format> CONTAINERS =
+      List.of(
+          new Format(
+              "^(?:\\x28\\xb5\\x2f\\xfd|\\x50\\x2a\\x4d\\x18)",
+              "compressed with zstd. Unpack it with `zstd -d`."),
+          new Format("^\\x04\\x22\\x4d\\x18", "compressed with LZ4. Unpack it with `lz4 -d`."),
+          new Format("^7z\\xbc\\xaf", "a 7z archive. Unpack it with `7z x`."),
+          new Format("^Rar!\\x1a", "a RAR archive. Unpack it with `unrar x`."),
+          new Format(
+              "^.{257}ustar",
+              "a tar archive. Unpack it with `tar -xf`, and name the file or folder in it."),
+          new Format(
+              "^PK\\x03\\x04",
+              "a zip file in a pipe or in another archive. Save the zip file, and name it."),
+          new Format("^PAR1\\x15", "a Parquet table. Export it as CSV."),
+          new Format("^Obj\\x01", "an Avro table. Export it as CSV."),
+          new Format("^SQLite format 3", "an SQLite database. Export its positions as CSV."),
+          new Format(
+              "^\\xd0\\xcf\\x11\\xe0", "an Excel workbook or an office document. Save it as CSV."),
+          new Format("^%PDF-", "a PDF document. " + SAVE_A_FEED));
+
+  private static final List<Format> TEXTS =
+      List.of(
+          new Format(
+              "\"aircraft\"\\s*:\\s*\\[\\s*\\[",
+              "a chunk of tar1090's history, which has no vertical rates or squawks. Replay readsb's folder `traces`, or copies of aircraft.json."),
+          new Format(
+              "\"acList\"\\s*:|\"postime\"\\s*:",
+              "an aircraft list of Virtual Radar Server, or of version 1 of ADSBExchange's API. "
+                  + SAVE_A_FEED),
+          new Format(
+              "\"states\"\\s*:\\s*\\[",
+              "an answer of OpenSky's live API. Use OpenSky's table of state vectors, as CSV."),
+          new Format(
+              "Timestamp,UTC,Callsign,Position",
+              "Flightradar24's table of a single flight. " + SAVE_A_FEED),
+          new Format(
+              "<kml\\b|<gpx\\b|\"FeatureCollection\"",
+              "a map file (KML, GPX or GeoJSON). " + SAVE_A_FEED),
+          new Format(
+              "(?i)^.{0,500}<html\\b",
+              "a web page. Save the receiver's data/aircraft.json instead."));
+
+  private static final List<Format> REMAINDER =
+      List.of(
+          new Format(
+              "^[^!-~]{0,20}+[\\[\\s]{0,20}+\\{\\s*\"",
+              "JSON, but not in a format of readsb or ADSBExchange. " + SAVE_A_FEED),
+          new Format(
+              "^(?!\\xff\\xfe|\\xfe\\xff).{0,500}[\\x01-\\x08]",
+              "a binary file, but not Beast, ASTERIX or a packet capture. " + SAVE_A_FEED));
+
+  private UnreadFormats() {}
+
+  /** Refuses an archive or a binary table, given its first bytes as ISO 8859-1. */
+  static void refuseContainer(String name, String head) {
+    refuse(CONTAINERS, name, head);
+  }
+
+  /** Refuses the known text formats, some of which resemble one that is read. */
+  static void refuseText(String name, String head) {
+    refuse(TEXTS, name, head);
+  }
+
+  /** Refuses a file of no known format, unless it could be a table with a wrong header row. */
+  static void refuseUnlessTable(String name, String head) {
+    refuse(REMAINDER, name, head);
+  }
+
+  private static void refuse(List<Format> formats, String name, String head) {
+    for (Format each : formats) {
+      if (each.signature().matcher(head).find()) {
+        throw RecordedFeed.refusal(name + " is " + each.description());
+      }
+    }
+  }
+}
