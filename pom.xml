@@ -35,7 +35,11 @@
     <module>integrations/connectors</module>
     <module>integrations/voice</module>
     <module>integrations/oidc</module>
-    <module>node</module>
+    <module>node/transport</module>
+    <module>node/urgent</module>
+    <module>node/replica</module>
+    <module>node/web</module>
+    <module>node/server</module>
     <module>room/console</module>
     <module>evaluation/simulator</module>
     <module>evaluation/bench</module>
@@ -90,7 +94,11 @@
       <dependency><groupId>hotline</groupId><artifactId>hotline-planner</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-terrain</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-line</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>hotline</groupId><artifactId>hotline-node</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-transport</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-urgent</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-replica</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-web</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-casebook</artifactId><version>${project.version}</version></dependency>

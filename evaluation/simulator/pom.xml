@@ -12,7 +12,7 @@
   <description>Whole lines in one thread from one seed.</description>
 
   <dependencies>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-node</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-server</artifactId></dependency>
     <!-- The officer's list, which the duty-room model is compared with. -->
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>

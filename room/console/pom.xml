@@ -26,7 +26,7 @@
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- Runs the templates that the build below compiles. -->
     <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId></dependency>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-node</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-web</artifactId><scope>test</scope></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
     <!-- Reads the templates, to hold them to the rules for markup. -->
     <dependency><groupId>gg.jte</groupId><artifactId>jte</artifactId><version>${jte.version}</version><scope>test</scope></dependency>

@@ -1,0 +1,89 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>hotline</groupId>
+    <artifactId>hotline</artifactId>
+    <version>0.7.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>hotline-server</artifactId>
+  <description>The services, the live watch and the settings, assembled into a node.</description>
+
+  <properties>
+    <test.parallel>false</test.parallel>
+    <test.forks>2</test.forks>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-transport</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-urgent</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-replica</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-web</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-atlas</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-formats</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-terrain</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-spreadsheet</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-connectors</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-positions</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-safetynet</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-alarms</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-planner</artifactId></dependency>
+    <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-toml</artifactId></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
+    <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk-platform-logging</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-transport</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-replica</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-web</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
+  </dependencies>
+
+  <build>
+    <!-- The wire samples, with their sources and licences, are kept with the decoders. -->
+    <testResources>
+      <testResource><directory>src/test/resources</directory></testResource>
+      <testResource><directory>../../core/traffic/src/test/resources</directory></testResource>
+    </testResources>
+  </build>
+
+  <profiles>
+    <!--
+      Pages in a real browser: Chromium comes from the system, by CHROMIUM or in the usual places. A disk that forgets
+      and one that is full: powercut.c of testkit, built by the C compiler of the system.
+    -->
+    <profile>
+      <id>full</id>
+      <dependencies>
+        <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>com.deque.html.axe-core</groupId><artifactId>playwright</artifactId><scope>test</scope></dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>generate-test-sources</phase>
+                <goals><goal>add-test-source</goal></goals>
+                <configuration><sources><source>src/browser/java</source><source>src/full/java</source></sources></configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <environmentVariables><PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>1</PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD></environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+</project>

@@ -1,0 +1,100 @@
+package hotline.node.watch.alert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.node.base.Micros;
+import hotline.node.store.NodeDatabase;
+import hotline.node.watch.encounter.EncounterService;
+import hotline.safetynet.SafetyNet;
+import hotline.safetynet.danger.AircraftCondition;
+import hotline.safetynet.danger.Danger;
+import hotline.safetynet.danger.DangerEvent;
+import hotline.safetynet.danger.DangerFacts;
+import hotline.safetynet.danger.DangerKind;
+import hotline.testkit.ProjectRoot;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Opens a dump of a running node's {@code alerts.db}, so that renaming a stored field cannot go
+ * unnoticed.
+ */
+class StoredDangersTest {
+  private static final long STORED_US = 1_798_739_800_000_000L;
+
+  @Test
+  void dangersDoubtsAndCrossingsAreRestored(@TempDir Path folder) throws IOException {
+    Path file = folder.resolve("alerts.db");
+    List<String> dump =
+        Files.readAllLines(
+            ProjectRoot.resolve(
+                "node/server/src/test/resources/hotline/node/watch/alert/alerts-0.6.0.sql"));
+    NodeDatabase.open(file, NodeDatabase.Opener.FILE_OPENER, dump).close();
+    SafetyNet net = new SafetyNet(() -> {});
+    try (var store = new DangerStore(file, NodeDatabase.Opener.FILE_OPENER)) {
+      store.restore(net, STORED_US);
+      store.save(net.dangers().stream().toList(), _ -> false, STORED_US, Micros::toInstant);
+      var log =
+          new EncounterService(
+              () -> Instant.parse("2027-01-01T00:00:00Z"),
+              () -> Optional.of(store.encounters()),
+              Optional::empty);
+      assertThat(new String(log.exportEncounters("", "", "", false, ""), StandardCharsets.UTF_8))
+          .contains(
+              ",area,1,,LOST1,a10001,yes,The River,", ",6.258,,collision-course | contact-lost,")
+          .contains(
+              ",alert,39,,AEA1516 | RYR8809,'341583 | fca37c,no,,47.13286,7.39957,1.031,0,infringed",
+              ",73,\"AEA1516 after 27 s: DESCEND TO FL360");
+    }
+    assertThat(net.dangers().stream())
+        .hasSize(3)
+        .noneMatch(Danger::hasEnded)
+        .allMatch(each -> each.place() != null);
+    Danger alert = net.alerts().find(2).orElseThrow();
+    assertThat(alert.aircraft("a10002").name()).isEqualTo("NORDO2");
+    assertThat(alert.latest(DangerEvent.Type.ADVISED).orElseThrow().detail())
+        .startsWith("TURN_RIGHT");
+    assertThat(net.dangers().of(DangerKind.AREA, "").list().getFirst().title().line())
+        .isEqualTo("The River");
+    assertThat(net.carried().doubts())
+        .singleElement()
+        .matches(each -> each.address().equals("a10007") && each.hasLostIntegrity());
+    assertThat(net.crossings().list(STORED_US))
+        .singleElement()
+        .matches(each -> "CROSS".equals(each.callsign()) && each.toOurSide());
+  }
+
+  @Test
+  void dangerOfOneAircraftIsRestoredFromATableThatEarlierReleasesIgnore(@TempDir Path folder)
+      throws IOException {
+    Path file = folder.resolve("alerts.db");
+    var facts =
+        DangerFacts.of(
+            new AircraftCondition("HAWK1", "7700", STORED_US),
+            new DangerFacts.Involved("a10001", "HAWK1", true, false),
+            null);
+    var raised = new DangerEvent(DangerEvent.Type.RAISED, STORED_US, 1, "", "");
+    SafetyNet net = new SafetyNet(() -> {});
+    try (var store = new DangerStore(file, NodeDatabase.Opener.FILE_OPENER)) {
+      store.save(
+          List.of(
+              new Danger(DangerKind.EMERGENCY, "", 7, 1, null, facts, null, List.of(raised), null)),
+          _ -> false,
+          STORED_US,
+          Micros::toInstant);
+      store.restore(net, STORED_US);
+    }
+    assertThat(net.dangers().of(DangerKind.EMERGENCY, "").find(7).orElseThrow().hasEnded())
+        .isFalse();
+    try (var database = NodeDatabase.open(file, NodeDatabase.Opener.FILE_OPENER, List.of())) {
+      assertThat(database.read("SELECT kind FROM danger", row -> row.getString(1))).isEmpty();
+    }
+  }
+}

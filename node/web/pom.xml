@@ -1,0 +1,47 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>hotline</groupId>
+    <artifactId>hotline</artifactId>
+    <version>0.7.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>hotline-web</artifactId>
+  <description>Serves HTTP to officers, programs and other nodes, and signs users in.</description>
+
+  <properties>
+    <test.parallel>false</test.parallel>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-transport</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-voice</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-oidc</artifactId></dependency>
+    <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver</artifactId></dependency>
+    <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver-sse</artifactId></dependency>
+    <dependency><groupId>io.helidon.websocket</groupId><artifactId>helidon-websocket</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
+  </dependencies>
+
+  <!-- The fixtures that the tests of other modules use. -->
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals><goal>test-jar</goal></goals>
+            <configuration>
+              <includes><include>**/WebFixture*</include><include>**/RandomLineApi*</include></includes>
+              <!-- Maven resolves this jar even if it compiles no test. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
