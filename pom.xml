@@ -42,7 +42,6 @@
     <module>node/server</module>
     <module>room/console</module>
     <module>evaluation/simulator</module>
-    <module>evaluation/bench</module>
     <module>evaluation/casebook</module>
     <module>cli</module>
     <module>evaluation/demo</module>
@@ -362,6 +361,10 @@
     -->
     <profile>
       <id>full</id>
+      <!-- The benchmarks have no quick test, so the quick suite does not build them. -->
+      <modules>
+        <module>evaluation/bench</module>
+      </modules>
       <properties><test.parallel>false</test.parallel></properties>
       <build>
         <plugins>
