@@ -76,6 +76,37 @@ class ArchitectureTest {
         .check(MAIN_CLASSES);
   }
 
+  /**
+   * The modules of a node share the package {@code hotline.node}, so their jars tell them apart.
+   */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "transport, text airspace record line api",
+    "urgent, text airspace record line api transport",
+    "replica, text record line api transport",
+    "web, text record line api voice oidc transport"
+  })
+  void moduleOfTheNodeDependsOnlyOnTheListedModules(String module, String dependencies) {
+    assertThat(
+            MAIN_CLASSES.stream()
+                .filter(type -> moduleOf(type).equals(module))
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .map(dependency -> dependency.getTargetClass().getBaseComponentType())
+                .filter(type -> type.getName().startsWith("hotline."))
+                .map(ArchitectureTest::moduleOf)
+                .distinct())
+        .contains(module)
+        .isSubsetOf((module + " " + dependencies).split(" ", -1));
+  }
+
+  private static String moduleOf(JavaClass type) {
+    return type.getSource()
+        .orElseThrow()
+        .getUri()
+        .toString()
+        .replaceFirst(".*/([a-z]+)/target/.*", "$1");
+  }
+
   @Test
   void onlyTheWebPackageDependsOnHelidon() {
     noClasses()
