@@ -58,7 +58,7 @@ exec_hotline() {
   shift 3
   # A short command starts fastest without the optimising compiler.
   case "${1:-} ${2:-} ${3:-}" in
-    up\ * | witness\ * | "host machine up") kind=$node_flags ;;
+    up\ * | trial\ * | witness\ * | "host machine up") kind=$node_flags ;;
     replay\ * | decode\ * | separation\ * | "record verify "*) kind=-XX:MaxRAMPercentage=75 ;;
     # Several simulated worlds occupy all cores. Optimising pays only after the first seeds.
     "simulate --only"*) kind="$batch_flags -XX:TieredStopAtLevel=1" ;;

@@ -154,7 +154,7 @@ class LauncherTest {
     assertThat(first.out()).contains("<-XX:TieredStopAtLevel=1>").contains("<-XX:AOTCache=");
 
     assertThat(runLauncher(checkoutDirectory, hotline, "up").err()).isEmpty();
-    for (String serverCommand : List.of("up", "witness", "host machine up")) {
+    for (String serverCommand : List.of("up", "trial", "witness", "host machine up")) {
       assertThat(runLauncher(checkoutDirectory, hotline, serverCommand.split(" ")).out())
           .doesNotContain("Tiered")
           .contains("<-XX:+ExitOnOutOfMemoryError>", "<-XX:+DisplayVMOutputToStderr>");
