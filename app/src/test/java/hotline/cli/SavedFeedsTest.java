@@ -129,6 +129,22 @@ class SavedFeedsTest {
   }
 
   @Test
+  void openSkyTableKeepsItsFirstRowAndHasItsDecimalMarkAndUnitsChecked() throws IOException {
+    String header = "time;icao24;lat;lon;velocity;heading;baroaltitude\n";
+    String table = rows("EPOCH;HEX;1;LON;185.125;TRACK;9144", 10, 1, 2).replace('.', ',');
+
+    assertThat(replay(save(header + table)).at("/recording/reports").asInt()).isEqualTo(26);
+    assertThat(Cli.run("replay", save(header + "s;;deg;deg;m/s;deg;ft\n" + table)).err())
+        .contains("baroaltitude", "ft");
+  }
+
+  @Test
+  void dateWithoutSeparatorsIsNotTakenForSecondsSince1970() throws IOException {
+    assertThat(Cli.run("replay", save(baseStation("20231114221320 "))).err())
+        .contains("timestamps");
+  }
+
+  @Test
   void tableIsPlayedAsAFeedIfOurAircraftAreNamed() throws IOException {
     assertEncounterSounds(
         save(
@@ -171,6 +187,8 @@ class SavedFeedsTest {
             "tar1090",
             "{\"acList\":[]}",
             "Virtual Radar Server",
+            baseStation("ISO,").replace(',', ';'),
+            "BaseStation that another program",
             "{\"other\":1}",
             "is JSON, but",
             "\1\377\377",

@@ -58,19 +58,12 @@ public final class CsvReader {
    * @param name the column's name, which ends with the unit if the column is numeric
    * @param needed whether the column is required
    */
-  public record Column(String name, boolean needed) {
-    private String unit() {
-      return name.substring(name.lastIndexOf('_') + 1);
-    }
-
-    private boolean isNumeric() {
-      return UNIT_SPELLING_PATTERNS.containsKey(unit());
-    }
-  }
+  public record Column(String name, boolean needed) {}
 
   private final Iterator<String> lines;
   private final Deque<String> lookahead = new ArrayDeque<>();
   private final List<Column> wantedColumns;
+  private final Map<Column, String> unitByColumn;
   private final IdentityHashMap<Column, Integer> indexByColumn = new IdentityHashMap<>();
   private CsvColumns columns = CsvColumns.of("");
   private CsvNumberParser numberParser = new CsvNumberParser(',');
@@ -80,7 +73,18 @@ public final class CsvReader {
 
   /** Creates a reader of lines without terminators. Call {@link #readHeading} first. */
   public CsvReader(Iterator<String> lines, List<Column> wantedColumns) {
+    this(lines, wantedColumns, Map.of());
+  }
+
+  /**
+   * Creates a reader of a table whose numeric columns do not name their units.
+   *
+   * @param unitByColumn the suffix that the name of each such column lacks, such as {@code mps}
+   */
+  public CsvReader(
+      Iterator<String> lines, List<Column> wantedColumns, Map<Column, String> unitByColumn) {
     this.lines = lines;
+    this.unitByColumn = Map.copyOf(unitByColumn);
     this.wantedColumns = wantedColumns;
   }
 
@@ -135,8 +139,13 @@ public final class CsvReader {
     }
   }
 
+  private String unitOf(Column column) {
+    return unitByColumn.getOrDefault(
+        column, column.name().substring(column.name().lastIndexOf('_') + 1));
+  }
+
   private Stream<Column> numericColumns() {
-    return wantedColumns.stream().filter(Column::isNumeric);
+    return wantedColumns.stream().filter(each -> UNIT_SPELLING_PATTERNS.containsKey(unitOf(each)));
   }
 
   private void skipUnitsRow() {
@@ -151,7 +160,7 @@ public final class CsvReader {
     for (Column column : numericColumns().toList()) {
       String unit = text(column).toLowerCase(Locale.ROOT).replaceAll("[ ()\\[\\]]", "");
       if (unit.matches(anyUnit)
-          && !unit.matches(UNIT_SPELLING_PATTERNS.getOrDefault(column.unit(), ""))) {
+          && !unit.matches(UNIT_SPELLING_PATTERNS.getOrDefault(unitOf(column), ""))) {
         throw wrong(column, "csv.other-unit");
       }
     }
@@ -164,7 +173,7 @@ public final class CsvReader {
       if (!currentCells.isEmpty()) {
         numericColumns()
             .forEach(column ->
-                numberParser.observeDecimalMark(text(column), column.unit().equals("deg")));
+                numberParser.observeDecimalMark(text(column), unitOf(column).equals("deg")));
       }
     }
   }

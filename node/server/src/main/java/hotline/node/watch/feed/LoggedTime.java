@@ -14,8 +14,12 @@ final class LoggedTime {
       Pattern.compile(
           "(?:(\\d{4}[-/]\\d\\d[-/]\\d\\d)[T ,_])?(\\d\\d:\\d\\d:\\d\\d(?:[.,]\\d{1,9})?) ?([-+]\\d\\d:?\\d\\d)?");
 
-  /** Matches seconds since 1970 with any fraction, and thereby also smaller units. */
-  private static final Pattern EPOCH_TIME = Pattern.compile("(?<![\\d.])(\\d{10})[.,]?(\\d{0,6})");
+  /**
+   * Matches the seconds, milliseconds, microseconds or nanoseconds since 1970. Any other number of
+   * digits means something else, as in {@code 20231114221320}.
+   */
+  private static final Pattern EPOCH_TIME =
+      Pattern.compile("(?<![\\d.])(\\d{10})(?=(?:\\d{3}){0,3}(?!\\d))[.,]?(\\d{0,6})");
 
   private LoggedTime() {}
 

@@ -11,6 +11,7 @@ import hotline.traffic.report.TargetReport;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -45,6 +46,17 @@ final class OpenSkyRows {
   private static final Column POSITION_TIME = new Column("lastposupdate", false);
   private static final Column CONTACT_TIME = new Column("lastcontact", false);
 
+  private static final Map<Column, String> UNITS =
+      Map.of(
+          TIME, "s",
+          LAT, "deg",
+          LON, "deg",
+          TRACK, "deg",
+          HEIGHT, "m",
+          GEOMETRIC_HEIGHT, "m",
+          SPEED, "mps",
+          CLIMB, "mps");
+
   private final CsvReader csv;
   private final Consumer<RecordingReader.Problem> problemListener;
 
@@ -67,7 +79,8 @@ final class OpenSkyRows {
                 ON_GROUND,
                 SQUAWK,
                 POSITION_TIME,
-                CONTACT_TIME));
+                CONTACT_TIME),
+            UNITS);
     try {
       csv.readHeading();
     } catch (BadInput e) {

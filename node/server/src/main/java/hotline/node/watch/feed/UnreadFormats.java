@@ -59,6 +59,9 @@ final class UnreadFormats {
   private static final List<Format> REMAINDER =
       List.of(
           new Format(
+              "\\b(?:MSG|MLAT)[\",;\\t ]{1,4}[1-8](?:\\.0)?[\",;\\t]",
+              "BaseStation that another program, such as a spreadsheet, has rewritten. Name the file as it was recorded."),
+          new Format(
               "^[^!-~]{0,20}+[\\[\\s]{0,20}+\\{\\s*\"",
               "JSON, but not in a format of readsb or ADSBExchange. " + SAVE_A_FEED),
           new Format(
