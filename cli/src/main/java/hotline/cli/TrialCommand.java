@@ -141,7 +141,7 @@ final class TrialCommand implements Callable<Integer> {
       Node.SettingsSource settings = () -> readConfig(data);
       NodeConfig config = settings.read();
       var server =
-          new NodeLauncher(data, settings, err).start(config, node -> announce(node, config));
+          new NodeLauncher(data, settings, err).start(config, node -> announce(node, config, source));
       resources.register(server.process());
       return new ServerOptions.RunningServer(resources, server.announce(), server.reload());
     } catch (IOException | RuntimeException e) {
@@ -266,7 +266,7 @@ final class TrialCommand implements Callable<Integer> {
     StoredFiles.replace(config.data(), LineFolder.GENESIS_FILE, genesis);
   }
 
-  private void announce(Node node, NodeConfig config) {
+  private void announce(Node node, NodeConfig config, TrialSource source) {
     PrintWriter out = spec.commandLine().getOut();
     List<String> names = config.traffic().conformance().ours();
     UpCommand.printReadyMessage(node, config, out);
@@ -277,11 +277,16 @@ final class TrialCommand implements Callable<Integer> {
         names.isEmpty()
             ? "No aircraft counts as yours. Name yours with --ours."
             : "Your aircraft: " + String.join(", ", names) + ".");
+    if (speed > 1) {
+      out.println("At this speed, the times of the traffic run ahead of the clock on the pages.");
+    }
     out.println("A link works once. To sign in again, run: hotline page --data " + config.data());
     out.println(
         keptFolder == null
             ? "Ctrl+C ends the trial, and nothing is kept. To keep its log, give --data DIR."
-            : "Ctrl+C stops the trial, and the same command resumes it with its log.");
+            : source.kind().isRecorded()
+                ? "Ctrl+C stops the trial. The same command keeps its log, but plays the recording from its start and logs its encounters again."
+                : "Ctrl+C stops the trial, and the same command resumes it with its log.");
     out.flush();
   }
 }

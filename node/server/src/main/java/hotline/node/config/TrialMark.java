@@ -15,11 +15,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Marks a data folder as that of a trial, in which one party runs a node alone.
+ * The kind of a trial, in which one party runs a node alone. A trial's node refuses to send a STOP,
+ * so a real line must never be mistaken for one.
  *
- * <p>Such a node refuses to send a STOP, so no real line may ever be taken for a trial. The mark
- * therefore has two parts: a file in the folder, which no other party can write, and a fixed nonce
- * in the genesis, which nobody can add to an existing line.
+ * <p>A data folder is that of a trial only if both of these conditions hold:
+ *
+ * <ul>
+ *   <li>The line's genesis has the nonce of one of these constants instead of a random one. A
+ *       genesis cannot change, so an existing line cannot be turned into a trial.
+ *   <li>The folder has the file {@value #FILE_NAME}, which is a copy of that genesis. Only {@code
+ *       hotline trial} writes this file, so another party cannot turn our node into a trial by
+ *       founding a real line with such a nonce.
+ * </ul>
  */
 public enum TrialMark {
   /** The trial's log holds live traffic. */
