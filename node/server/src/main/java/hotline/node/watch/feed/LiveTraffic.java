@@ -49,6 +49,7 @@ public final class LiveTraffic implements Closeable {
 
   // This object's lock guards the remaining fields.
   private final OutageTracker outageTracker;
+  private boolean isConfigured;
   private WatchSettings settings = WatchSettings.DEFAULT;
   private DeclaredPlans plans = DeclaredPlans.NONE;
   private LongFunction<DeclaredPlans> planSource = _ -> plans;
@@ -76,8 +77,12 @@ public final class LiveTraffic implements Closeable {
     loop = threads.newDiskWriterLoop("traffic", Duration.ZERO, this::poll);
   }
 
-  /** Applies the settings, at the start and after each reload. */
+  /**
+   * Applies the settings, at the start and after each reload. No check runs before the first call,
+   * so that the stored strips and dangers can be restored completely until then.
+   */
   public synchronized void configure(TrafficConfig config) {
+    isConfigured = true;
     settings = config.toWatchSettings();
     for (FeedConfig closed : feeds.configure(config.feeds())) {
       if (!config.feeds().contains(closed)) {
@@ -117,7 +122,7 @@ public final class LiveTraffic implements Closeable {
   public void updateStripsWithoutFeeds(TrafficConfig config) {
     if (!isStarted) {
       synchronized (this) {
-        if (!isStarted) {
+        if (isConfigured && !isStarted) {
           long utcUs = feeds.nowUs() + feeds.clockOffsetUs();
           net.updateWithoutFeeds(utcUs, config.toWatchSettings(), planSource.apply(utcUs));
         }

@@ -61,6 +61,39 @@ class LiveTrafficTest {
         Map.of());
   }
 
+  /** A page that asked during the restoration would raise each stored loss a second time. */
+  @Test
+  void stripsAreNotUpdatedBeforeTheSettingsAreApplied() {
+    var clock = InstantSource.system();
+    var usual = ConformanceConfig.DEFAULT;
+    var config =
+        new TrafficConfig(
+            List.of(),
+            null,
+            TrafficConfig.DEFAULT_JITTER_FT,
+            TrafficConfig.DEFAULT_LOOK_AHEAD_S,
+            new ConformanceConfig(
+                usual.raise(),
+                usual.tolerance(),
+                usual.afterS(),
+                usual.contingentS(),
+                List.of("HAWK1")));
+    try (var traffic =
+        new LiveTraffic(
+            FeedFixture.newFeeds(clock, Threads.system()),
+            clock,
+            Threads.system(),
+            new Warnings(clock, () -> {}),
+            () -> {})) {
+      traffic.updateStripsWithoutFeeds(config);
+      assertThat(traffic.net().strips().all()).isEmpty();
+
+      traffic.configure(config);
+      traffic.updateStripsWithoutFeeds(config);
+      assertThat(traffic.net().strips().all()).hasSize(1);
+    }
+  }
+
   @Test
   void headOnAircraftRaiseAnAlert() throws IOException {
     StringBuilder rows =
