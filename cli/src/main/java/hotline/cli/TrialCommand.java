@@ -141,7 +141,8 @@ final class TrialCommand implements Callable<Integer> {
       Node.SettingsSource settings = () -> readConfig(data);
       NodeConfig config = settings.read();
       var server =
-          new NodeLauncher(data, settings, err).start(config, node -> announce(node, config, source));
+          new NodeLauncher(data, settings, err)
+              .start(config, node -> announce(node, config, source));
       resources.register(server.process());
       return new ServerOptions.RunningServer(resources, server.announce(), server.reload());
     } catch (IOException | RuntimeException e) {
