@@ -74,8 +74,9 @@ public final class PastedNotice {
   private final DescribedArea area;
 
   public PastedNotice(String pasted) {
+    // An e-mail program begins each line of a quoted notice with ">".
     text =
-        pasted
+        (pasted.startsWith(">") ? pasted.replaceAll("(?m)^[> ]+", "") : pasted)
             .toUpperCase(Locale.ROOT)
             .replaceAll("\\p{Pd}", "-")
             .replaceAll("[\\u200b\\ufeff]", "")

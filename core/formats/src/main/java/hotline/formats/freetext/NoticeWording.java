@@ -29,7 +29,7 @@ final class NoticeWording {
   /** Matches a length in miles or cables. A mile is nautical, and thus larger, unless stated. */
   private static final Pattern MILES =
       Pattern.compile(
-          "(?<![\\w.,/])(\\d{1,4}(?:[.,]\\d\\d?)?) ?(MILES?|STATUTE MILES?|SM|CABLES?(?= (?:BERTH|OF|RADIUS)))\\b");
+          "(?<![\\w.,/])(\\d{1,4}(?:[.,]\\d\\d?)?) ?(MILES?|STATUTE MILES?|SM|CABLES?(?= (?:BERTH|OF|RADIUS|CLEAR|AROUND|FROM)))\\b");
 
   private static final Pattern LABELLED_POSITION =
       Pattern.compile("\\bLAT\\.? ?(\\d\\d[- °][\\d .,'\"-]{2,12}[NS])[-, ]{1,3}LONG?\\.? ?");
