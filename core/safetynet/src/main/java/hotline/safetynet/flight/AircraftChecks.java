@@ -111,7 +111,7 @@ public final class AircraftChecks {
   public void run() {
     run(DangerKind.DEVIATION, this::findDeviation, this::answerForDeviation);
     run(DangerKind.EMERGENCY, this::findEmergencies, this::answerForEmergency);
-    run(DangerKind.AIRCRAFT_LOSS, this::findLoss, (danger, aircraft) -> clear(danger, aircraft));
+    run(DangerKind.AIRCRAFT_LOSS, this::findLoss, AircraftChecks::clear);
   }
 
   private void run(
@@ -146,22 +146,29 @@ public final class AircraftChecks {
         nowUs + clockOffsetUs);
   }
 
+  /**
+   * Finds the loss of an aircraft. A loss that shares the sound of a failed feed sounds again if
+   * the feed returns without the aircraft, because the failure then no longer explains it.
+   */
   private Stream<Finding> findLoss(Followed aircraft, Map<String, Danger> open) {
     Strip strip = aircraft.strip();
     if (!strip.isMissing()) {
       return Stream.empty();
     }
+    LastSeen seen = seenOf(strip);
     String subject = Long.toString(strip.number());
     Danger known = open.get(subject);
     LostContact restored = known == null ? null : known.facts().lostContact();
     String cause = known == null ? "" : conditionOf(known).detail();
-    if (restored != null) {
+    if (isOutageOf(seen.feed(), cause)) {
+      cause = strips.interruptedFeeds().contains(seen.feed()) ? cause : "";
+    } else if (restored != null) {
       cause = outageCause(restored.source(), restored.sinceUs());
     } else if (cause.isEmpty() && (known == null || nowUs - strip.sinceUs() <= SAME_LOSS_US)) {
       cause = causeOfLoss(strip);
     }
-    long heardUs = seenOf(strip).heardUs() + clockOffsetUs;
-    return Stream.of(found(strip, new AircraftCondition(subject, cause, heardUs), 0));
+    var condition = new AircraftCondition(subject, cause, seen.heardUs() + clockOffsetUs);
+    return Stream.of(found(strip, condition, isOutageOf(seen.feed(), cause) ? 1 : 0));
   }
 
   /** Returns the failure of the aircraft's feed, or the lost contact that its loss has caused. */
@@ -186,6 +193,10 @@ public final class AircraftChecks {
   /** Names an outage as the to-do list does. */
   public static String outageCause(String feed, long sinceUs) {
     return "outage-" + feed + "-" + Math.floorDiv(sinceUs, 1_000_000);
+  }
+
+  private static boolean isOutageOf(String feed, String cause) {
+    return cause.startsWith("outage-" + feed + "-");
   }
 
   private Stream<Finding> findDeviation(Followed aircraft, Map<String, Danger> open) {
@@ -243,10 +254,20 @@ public final class AircraftChecks {
         .anyMatch(each -> each.trackIds().anyMatch(track.id()::equals));
   }
 
-  /** An aircraft that has been switched off on the ground is no longer in an emergency. */
+  /**
+   * Answers for an emergency that is no longer reported. It is over if the aircraft has landed or
+   * is heard without it. After a loss or a restart, positions may arrive long before the code does,
+   * so the code must be known too.
+   */
   private Answer answerForEmergency(Danger danger, Followed aircraft) {
     Track track = aircraft.track();
-    boolean isHeard = track != null && TrackSuccession.isCurrent(track, nowUs);
+    boolean needsCode =
+        danger.facts().lostContact() != null
+            && !conditionOf(danger).subject().endsWith(ADVISORY_SUFFIX);
+    boolean isHeard =
+        track != null
+            && TrackSuccession.isCurrent(track, nowUs)
+            && (track.squawk() != null || !needsCode);
     return isHeard || !aircraft.strip().state().mayBeFlying()
         ? clear(danger, aircraft)
         : undecided(danger, aircraft.strip());
@@ -259,7 +280,8 @@ public final class AircraftChecks {
   }
 
   /**
-   * A danger stays as it is while reports are awaited, and is a lost contact once none can come.
+   * Answers for a danger that cannot be judged. It stays as it is while reports are awaited, and is
+   * a lost contact once the aircraft is no longer seen.
    */
   private Answer undecided(Danger danger, Strip strip) {
     LostContact known = danger.facts().lostContact();

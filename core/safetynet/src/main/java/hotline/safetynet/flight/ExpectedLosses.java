@@ -1,14 +1,15 @@
 package hotline.safetynet.flight;
 
-import hotline.airspace.Position;
 import hotline.safetynet.flight.Strip.ExpectedLoss;
-import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
 import java.util.Objects;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/** Recognises the two ways in which the track of a healthy aircraft ends. */
+/**
+ * Recognises the two ways in which the track of a healthy aircraft ends, and judges how close an
+ * aircraft is to the ground.
+ */
 final class ExpectedLosses {
   private static final double AIRFIELD_RANGE_NM = 5;
 
@@ -52,21 +53,12 @@ final class ExpectedLosses {
    * Returns whether an aircraft without a strip is on a normal approach that is low at an airfield.
    */
   static boolean isLanding(Track track, Airfields airfields) {
-    Place place = track.place();
-    Integer heightFt = track.pressureFt();
-    int climbFpm = Objects.requireNonNullElse(track.climbFpm(), 0);
-    return place != null
-        && heightFt != null
-        && !track.isDoubtful()
-        && climbFpm < 0
-        && climbFpm >= -APPROACH_DESCENT_MAX_FPM
-        && Objects.requireNonNullElse(track.speedMilliknots(), Integer.MAX_VALUE)
-            <= APPROACH_SPEED_MAX_KNOTS * 1000
-        && airfields
-            .elevationFtNear(
-                new Position(place.latNanodegrees(), place.lngNanodegrees()), AIRFIELD_RANGE_NM)
-            .stream()
-            .anyMatch(each -> heightFt - each <= APPROACH_HEIGHT_MAX_FT);
+    PositionFix fix =
+        track.isDoubtful() || track.pressureFt() == null ? null : PositionFix.of(track);
+    return fix != null
+        && Objects.requireNonNullElse(fix.climbFpm(), 0) < 0
+        && hasApproachMotion(fix)
+        && heightAboveAirfieldFt(fix, AIRFIELD_RANGE_NM, null, airfields) <= APPROACH_HEIGHT_MAX_FT;
   }
 
   /** Returns why the loss of a strip's track is expected, or null if it is not. */
@@ -93,12 +85,17 @@ final class ExpectedLosses {
   }
 
   private static boolean isNormalApproach(LastSeen seen, PositionFix last) {
-    int climbFpm = Objects.requireNonNullElse(last.climbFpm(), 0);
-    return last.knots() != null
-        && last.knots() <= APPROACH_SPEED_MAX_KNOTS
-        && climbFpm >= -APPROACH_DESCENT_MAX_FPM
-        && climbFpm < GO_AROUND_CLIMB_FPM
+    return hasApproachMotion(last)
         && seen.hasDescendedWithin(seen.onGround() ? ROLL_OUT_MAX_US : DESCENT_AGE_MAX_US);
+  }
+
+  /** Returns whether an aircraft is slow enough to land, and neither dives nor goes around. */
+  private static boolean hasApproachMotion(PositionFix fix) {
+    int climbFpm = Objects.requireNonNullElse(fix.climbFpm(), 0);
+    return fix.knots() != null
+        && fix.knots() <= APPROACH_SPEED_MAX_KNOTS
+        && climbFpm >= -APPROACH_DESCENT_MAX_FPM
+        && climbFpm < GO_AROUND_CLIMB_FPM;
   }
 
   /** Returns whether an aircraft is low near an airfield, and is not flying away from it. */
@@ -124,6 +121,17 @@ final class ExpectedLosses {
     return Double.isNaN(heightFt)
         ? Objects.requireNonNullElse(fix.heightFt(), 0) <= APPROACH_HEIGHT_MAX_FT
         : heightFt <= PRESSURE_ERROR_MAX_FT;
+  }
+
+  /**
+   * Returns whether an aircraft may be at the elevation of an airfield or, away from any, at sea
+   * level. That is so if its height is unknown.
+   */
+  static boolean isAtGroundLevel(
+      PositionFix fix, @Nullable PositionFix departure, Airfields airfields) {
+    double heightFt = heightAboveAirfieldFt(fix, APRON_RANGE_NM, departure, airfields);
+    return (Double.isNaN(heightFt) ? Objects.requireNonNullElse(fix.heightFt(), 0) : heightFt)
+        <= APRON_HEIGHT_MAX_FT;
   }
 
   /**

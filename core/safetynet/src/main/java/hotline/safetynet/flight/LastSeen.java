@@ -39,15 +39,18 @@ public record LastSeen(
     boolean isTrusted = fix != null && track.lastUs() - fix.atUs() <= Tracks.HELD_US;
     long descendedUs = before == null ? 0 : before.descendedUs;
     Integer peakFt = before == null ? null : before.peakFt;
+    // A pressure altitude does not depend on satellites, so it shows a descent under jamming too.
+    Integer feet = fix != null && isTrusted ? fix.heightFt() : track.pressureFt();
+    if (feet != null) {
+      boolean hasDescended = peakFt != null && peakFt - feet >= DESCENT_MIN_FT;
+      long atUs = isTrusted ? track.placeUs() : track.lastUs();
+      descendedUs = hasDescended ? atUs : descendedUs;
+      peakFt = peakFt == null || hasDescended ? feet : Math.max(peakFt, feet);
+    }
     if (fix == null || (earlier != null && !isTrusted)) {
       fix = earlier;
     } else if (earlier != null && fix.heightFt() == null) {
       fix = fix.withHeight(earlier.heightFt());
-    } else if (fix.heightFt() != null) {
-      int feet = fix.heightFt();
-      boolean hasDescended = peakFt != null && peakFt - feet >= DESCENT_MIN_FT;
-      descendedUs = hasDescended ? fix.atUs() : descendedUs;
-      peakFt = peakFt == null || hasDescended ? feet : Math.max(peakFt, feet);
     }
     String callsign = TrackIndex.identifierOf(track, IdentifierKind.CALLSIGN);
     String squawk = AircraftIdentifiers.isDiscrete(track.squawk()) ? track.squawk() : null;

@@ -34,15 +34,13 @@ final class OpenStrip {
   private static final double LIFT_OFF_DISTANCE_NM = 1.5;
 
   /**
-   * Receivers repeat a landing speed of up to this value, so a run of some length must confirm it.
+   * The highest speed of a landing. Receivers may repeat that speed for a parked aircraft, so a
+   * lower one shows a take-off only together with a run of some length.
    */
   private static final int LANDING_MAX_KNOTS = 200;
 
   private static final double TAKE_OFF_RUN_MIN_NM = 0.2;
   private static final long TAKE_OFF_RUN_MAX_US = 60_000_000;
-
-  /** How long before a landing a hovering aircraft must have descended. */
-  private static final long FINAL_DESCENT_US = 300_000_000;
 
   /**
    * How long a missing aircraft must be heard without a position before its loss ends. At the edge
@@ -76,12 +74,11 @@ final class OpenStrip {
   private boolean isReleased;
 
   // The remaining fields are not stored.
+  private final GroundFlag groundFlag = new GroundFlag();
   private @Nullable Track track;
-
   private boolean isInContact;
   private boolean hasActiveRole;
   private long contactSinceUs;
-  private boolean wasFlaggedInHover;
   private long liftOffUs;
 
   /** Opens an expected strip for the aircraft of a role, without giving it that role. */
@@ -107,6 +104,10 @@ final class OpenStrip {
     expectedLoss = stored.expectedLoss();
     isUnconfirmed = stored.isUnconfirmed();
     isReleased = stored.isReleased();
+    PositionFix fix = seen == null || !seen.onGround() ? null : seen.fix();
+    if (state == State.AIRBORNE && fix != null && fix.isSlowerThan(FLYING_KNOTS)) {
+      groundFlag.refute();
+    }
   }
 
   /** Takes the aircraft's track of this update, which may be lost or missing. */
@@ -114,18 +115,19 @@ final class OpenStrip {
     contactSinceUs = isInContact ? contactSinceUs : nowUs;
     track = next;
     isInContact = next != null && TrackSuccession.isInContact(next, nowUs);
+    LastSeen before = seen;
     if (next == null || !TrackSuccession.isCurrent(next, nowUs)) {
       if (!state.mayBeFlying() && wasLastSeenTakingOff()) {
         takeOff(nowUs);
+      } else if (state == State.AIRBORNE
+          && before != null
+          && groundFlag.precededShutdown(before)
+          && groundFlag.showsLanding(before, false, ground, airfields)) {
+        stand(before, false, nowUs);
       }
       return;
     }
-    LastSeen before = seen;
-    // Without a new report, a track changes only because its values or sources expire.
-    if (before != null
-        && before.track().equals(next.id())
-        && before.heardUs() == next.lastUs()
-        && nowUs - next.lastUs() > SAME_REPORT_US) {
+    if (hasOutdatedTrack() || (before != null && hasNoNewReport(next, before, nowUs))) {
       return;
     }
     noteFormerTrack(before, next.id());
@@ -137,8 +139,9 @@ final class OpenStrip {
             && before != null
             && (isUnconfirmed
                 || (before.squawk() != null && !before.squawk().equals(now.squawk())));
-    if (before != null && before.onGround() != now.onGround()) {
-      noteChangeOfFlag(before.fix(), next);
+    if (before != null) {
+      groundFlag.update(before, next);
+      noteLiftOff(before, next);
     }
     // Most feeds report no height on the ground, so the first one after lift-off stands for it.
     if (ground != null
@@ -148,10 +151,11 @@ final class OpenStrip {
       ground = ground.withHeight(now.fix().heightFt());
       liftOffUs = 0;
     }
-    if (isOnGround(next, now, airfields)) {
-      noteGround(now.fix(), next.hasHeight());
-      seen = now.withoutDescent();
-      enter(state == State.EXPECTED ? state : State.LANDED, nowUs);
+    if (!state.mayBeFlying() && isClimbingWithGroundFlag(next, airfields)) {
+      groundFlag.refute();
+      takeOff(nowUs);
+    } else if (isOnGround(next, now, airfields)) {
+      stand(now, next.hasHeight() && !isClimbing(next.climbFpm()), nowUs);
     } else if (state == State.NOT_SEEN) {
       boolean isLocated = next.place() != null && next.state() == Track.State.LIVE;
       if (isFlying(next)
@@ -161,9 +165,28 @@ final class OpenStrip {
         enter(State.AIRBORNE, nowUs);
       }
     } else if (state != State.AIRBORNE && isFlying(next)) {
-
       takeOff(nowUs);
     }
+  }
+
+  /** Returns whether a track has changed only because its values or sources have expired. */
+  private static boolean hasNoNewReport(Track next, LastSeen before, long nowUs) {
+    return before.track().equals(next.id())
+        && before.heardUs() == next.lastUs()
+        && nowUs - next.lastUs() > SAME_REPORT_US;
+  }
+
+  /**
+   * Returns whether a late feed has taken over the track with a report from before the present
+   * state, such as one from the apron after the take-off. That report says nothing about now.
+   */
+  boolean hasOutdatedTrack() {
+    long delayUs = track == null ? 0 : track.assessment().delayUs();
+    return track != null
+        && seen != null
+        && delayUs > 0
+        && !track.source().equals(seen.feed())
+        && track.lastUs() - delayUs < Math.min(sinceUs, seen.heardUs());
   }
 
   private void takeOff(long nowUs) {
@@ -173,9 +196,21 @@ final class OpenStrip {
   }
 
   /**
+   * Notes that the aircraft is on the ground, and where.
+   *
+   * @param hasElevation false if its last height was reported in flight or in a climb
+   */
+  private void stand(LastSeen now, boolean hasElevation, long nowUs) {
+    PositionFix fix = now.fix();
+    Integer knownFt = ground != null && isNear(fix, ground) ? ground.heightFt() : null;
+    ground = fix == null || hasElevation ? fix : fix.withHeight(knownFt);
+    seen = now.withoutDescent();
+    enter(state == State.EXPECTED ? state : State.LANDED, nowUs);
+  }
+
+  /**
    * Returns whether the aircraft stands or taxis. An aircraft that is first seen on an airfield
-   * needs no ground flag. A flag that appears in a high hover counts only after a descent, and once
-   * no feed reports a height.
+   * needs no ground flag.
    */
   private boolean isOnGround(Track next, LastSeen now, Airfields airfields) {
     PositionFix fix = now.fix();
@@ -186,11 +221,21 @@ final class OpenStrip {
           && ExpectedLosses.isTaxiing(fix, null, airfields);
     }
     return state != State.AIRBORNE
-        || !wasFlaggedInHover
-        || fix == null
-        || !now.isTrusted()
-        || ExpectedLosses.isLow(fix, ground, airfields)
-        || (!next.hasHeight() && now.hasDescendedWithin(FINAL_DESCENT_US));
+        || groundFlag.showsLanding(now, next.hasHeight(), ground, airfields);
+  }
+
+  /** Returns whether a feed shows the aircraft climbing away from its stand despite its flag. */
+  private boolean isClimbingWithGroundFlag(Track next, Airfields airfields) {
+    PositionFix fix = next.hasLanded() && isClimbing(next.climbFpm()) ? PositionFix.of(next) : null;
+    return fix != null
+        && ground != null
+        && ground.heightFt() != null
+        && isNear(fix, ground)
+        && !ExpectedLosses.isAtGroundLevel(fix, ground, airfields);
+  }
+
+  private static boolean isClimbing(@Nullable Integer climbFpm) {
+    return climbFpm != null && climbFpm >= LIFT_OFF_CLIMB_FPM;
   }
 
   private boolean wasLastSeenTakingOff() {
@@ -228,23 +273,17 @@ final class OpenStrip {
     return one != null && one.distanceNm(other) <= LIFT_OFF_DISTANCE_NM;
   }
 
-  private void noteChangeOfFlag(@Nullable PositionFix before, Track next) {
-    PositionFix fix = PositionFix.of(next);
-    if (before == null || fix == null || fix.atUs() - before.atUs() > Tracks.HELD_US) {
-      wasFlaggedInHover = false;
-      return;
-    }
-    wasFlaggedInHover = next.onGround() && before.knots() != null && before.knots() < FLYING_KNOTS;
-
-    if (!next.onGround() && !state.mayBeFlying() && ground != null && isNear(fix, ground)) {
+  /** Notes the time at which the aircraft is seen to drop its ground flag near its stand. */
+  private void noteLiftOff(LastSeen before, Track next) {
+    PositionFix last = before.fix();
+    PositionFix fix = before.onGround() && !next.onGround() ? PositionFix.of(next) : null;
+    if (last != null
+        && fix != null
+        && fix.atUs() - last.atUs() <= Tracks.HELD_US
+        && !state.mayBeFlying()
+        && isNear(ground, fix)) {
       liftOffUs = fix.atUs();
     }
-  }
-
-  /** Notes where the aircraft stands. A height that was reported in flight is not its elevation. */
-  private void noteGround(@Nullable PositionFix fix, boolean hasHeight) {
-    Integer knownFt = ground != null && isNear(fix, ground) ? ground.heightFt() : null;
-    ground = fix == null || hasHeight ? fix : fix.withHeight(knownFt);
   }
 
   private boolean isFlying(Track next) {
@@ -260,7 +299,7 @@ final class OpenStrip {
       return next.hasHeight() || (fix != null && !isNear(fix, parked));
     }
     return hasFlyingSpeed(fix, parked)
-        || Objects.requireNonNullElse(fix.climbFpm(), 0) >= LIFT_OFF_CLIMB_FPM
+        || isClimbing(fix.climbFpm())
         || !isNear(fix, parked)
         || (fix.heightFt() != null
             && parked.heightFt() != null
@@ -387,6 +426,10 @@ final class OpenStrip {
 
   boolean isExpectedLoss() {
     return expectedLoss != null;
+  }
+
+  boolean isUnconfirmed() {
+    return isUnconfirmed;
   }
 
   boolean isReleased() {

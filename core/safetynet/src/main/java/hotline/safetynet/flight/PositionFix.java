@@ -31,6 +31,11 @@ public record PositionFix(
             track.climbFpm());
   }
 
+  /** Returns whether the speed is known, and is below a limit. */
+  boolean isSlowerThan(int limitKnots) {
+    return knots != null && knots < limitKnots;
+  }
+
   double distanceNm(PositionFix other) {
     return position.distanceMm(other.position) / 1_852e3;
   }

@@ -63,7 +63,12 @@ public final class StripBoard {
       FeedOutages outages,
       Map<String, SilenceLimits> limitsByFeed,
       Airfields airfields,
-      Predicate<Strip> isEndangered) {}
+      Predicate<Strip> isEndangered) {
+    /** Returns how long a feed may take to report an aircraft. */
+    private long lostUs(String feed) {
+      return limitsByFeed.getOrDefault(feed, SilenceLimits.DEFAULT).lostUs();
+    }
+  }
 
   /**
    * The end of the watch over an aircraft that has not been seen to land.
@@ -88,6 +93,7 @@ public final class StripBoard {
   private final Map<Long, OpenStrip> strips = new TreeMap<>();
   private final Set<String> spentNumbers = new HashSet<>();
   private final Deque<Release> unsavedReleases = new ArrayDeque<>();
+  private final Map<String, Long> lastFailedUsByFeed = new HashMap<>();
   private final TrackOrigins origins = new TrackOrigins();
   private AircraftRoles roles = AircraftRoles.NONE;
   private Airfields airfields = Airfields.NONE;
@@ -102,6 +108,10 @@ public final class StripBoard {
     lastNumber = Math.max(lastNumber, stored.lastNumber());
     spentNumbers.addAll(stored.spentNumbers());
     restoredUs = nowUs;
+    stored.strips().stream()
+        .filter(Strip::isMissing)
+        .flatMap(each -> Stream.ofNullable(each.seen()))
+        .forEach(each -> lastFailedUsByFeed.put(each.feed(), nowUs));
   }
 
   public synchronized Stored stored() {
@@ -126,6 +136,7 @@ public final class StripBoard {
     TrackIndex index = indexOf(input.tracks());
     Map<String, OpenStrip> byTrack = followTracks(index, input.nowUs());
     noteLosses(input);
+    noteFailedFeeds(input);
     noteSpentNumbers(index, input.nowUs());
 
     Map<AircraftRole, OpenStrip> holders = new HashMap<>();
@@ -212,7 +223,7 @@ public final class StripBoard {
     long expected = strips.values().stream().filter(OpenStrip::isExpectedLoss).count();
     for (OpenStrip strip : strips.values()) {
       LastSeen seen = strip.seen();
-      if (seen != null && strip.state() == State.AIRBORNE && isLost(strip.track(), seen, input)) {
+      if (seen != null && strip.state() == State.AIRBORNE && isLost(strip, seen, input)) {
         Strip last = strip.toStrip();
         boolean mayBeExpected =
             expected < EXPECTED_LOSSES_MAX
@@ -226,13 +237,24 @@ public final class StripBoard {
     }
   }
 
-  /** A track that its radar has ended is given time for its successor to appear. */
-  private boolean isLost(@Nullable Track track, LastSeen seen, Input input) {
+  private void noteFailedFeeds(Input input) {
+    long nowUs = input.nowUs();
+    input.outages().failedSinceUs().keySet().forEach(each -> lastFailedUsByFeed.put(each, nowUs));
+    lastFailedUsByFeed
+        .entrySet()
+        .removeIf(each -> nowUs - each.getValue() > input.lostUs(each.getKey()));
+  }
+
+  /**
+   * Returns whether an airborne aircraft is no longer seen. A track that its radar has ended is
+   * given time for its successor to appear.
+   */
+  private boolean isLost(OpenStrip strip, LastSeen seen, Input input) {
+    Track track = strip.track();
     long nowUs = input.nowUs();
     long silentUs = nowUs - Math.max(seen.heardUs(), restoredUs);
-    if (track == null) {
-      return silentUs
-          > input.limitsByFeed().getOrDefault(seen.feed(), SilenceLimits.DEFAULT).lostUs();
+    if (track == null || strip.hasOutdatedTrack()) {
+      return silentUs > input.lostUs(seen.feed());
     }
     return TrackSuccession.isInContact(track, nowUs)
         ? !TrackSuccession.isCurrent(track, nowUs)
@@ -240,7 +262,7 @@ public final class StripBoard {
         : silentUs > Tracks.HELD_US;
   }
 
-  /** A radar may give the number of a lost track to another aircraft. */
+  /** Notes the named track numbers that have ended, because a radar may use them again. */
   private void noteSpentNumbers(TrackIndex index, long nowUs) {
     Set<String> named = new HashSet<>();
     roles.all().forEach(each -> named.add(each.identifiers().track()));
@@ -298,7 +320,7 @@ public final class StripBoard {
     return seen == null || !isKnown || !seen.conflictsWith(track);
   }
 
-  /** If several aircraft send one address, the call sign decides between them. */
+  /** Returns those of the tracks that send the role's call sign, or all of them if none does. */
   private static List<Track> preferCallsign(List<Track> tracks, AircraftRole role) {
     String callsign = role.identifiers().callsign();
     List<Track> named =
@@ -465,7 +487,12 @@ public final class StripBoard {
               ids.isEmpty() ? Set.of() : index.withAliases(ids)));
     });
     return new Strips(
-        clockOffsetUs, List.copyOf(followed.values()), index.withAliases(ownIds), claims, closed);
+        clockOffsetUs,
+        List.copyOf(followed.values()),
+        index.withAliases(ownIds),
+        claims,
+        closed,
+        Set.copyOf(lastFailedUsByFeed.keySet()));
   }
 
   /**

@@ -20,14 +20,18 @@ import org.jspecify.annotations.Nullable;
  * @param trackIds the tracks of our aircraft, and every other track that cannot be told from one
  * @param claims what each role has found
  * @param closed why each strip that an update has just closed is over
+ * @param interruptedFeeds the feeds that have failed, or have not worked for long enough since a
+ *     failure or a restart to show all their aircraft again
  */
 public record Strips(
     long clockOffsetUs,
     List<Followed> all,
     Set<String> trackIds,
     Map<AircraftRole, Claim> claims,
-    Map<Long, Evidence> closed) {
-  public static final Strips NONE = new Strips(0, List.of(), Set.of(), Map.of(), Map.of());
+    Map<Long, Evidence> closed,
+    Set<String> interruptedFeeds) {
+  public static final Strips NONE =
+      new Strips(0, List.of(), Set.of(), Map.of(), Map.of(), Set.of());
 
   /**
    * A strip with its track, which may be lost, and is null if it has expired or never existed.

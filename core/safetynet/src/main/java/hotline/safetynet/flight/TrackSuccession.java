@@ -106,7 +106,8 @@ final class TrackSuccession {
 
   /**
    * Returns whether a track with the strip's latest ID is still its aircraft. A track that jumps
-   * while it is followed remains so, because its doubt is reported separately.
+   * while it is followed remains so, because its doubt is reported separately. If it also takes an
+   * unknown squawk, however, the radar has given its number to another aircraft.
    */
   private boolean continues(OpenStrip strip, LastSeen seen, Track track) {
     if (track.lastUs() <= seen.heardUs()) {
@@ -116,7 +117,8 @@ final class TrackSuccession {
       return false;
     }
     boolean isUnbroken = strip.isInContact();
-    return (isUnbroken && (track.address() != null || track.isDoubtful()))
+    return (isUnbroken
+            && (track.address() != null || (track.isDoubtful() && !strip.isUnconfirmed())))
         || ((isUnbroken || track.lastUs() - seen.heardUs() <= Tracks.LOST_US)
             && isReachable(seen, track));
   }

@@ -200,7 +200,7 @@ class StripBoardTest extends StripFixture {
   void landedAircraftThatFliesAgainIsOursForAShift() {
     launch(callsign("ONE"));
     after(1, named("00000a", "ONE"));
-    after(1, named("00000a", "ONE").parked());
+    after(30, named("00000a", "ONE").parked());
     flights.clear();
     after(3_600);
     assertThat(summary()).containsExactly("LANDED 00000a");
@@ -210,7 +210,7 @@ class StripBoardTest extends StripFixture {
         .containsExactly("LANDED 00000a");
     after(1, named("00000a", "OTHER").flying(140, 700, 2_000));
     assertThat(summary()).containsExactly("AIRBORNE 00000a");
-    after(1, named("00000a", "OTHER").parked());
+    after(30, named("00000a", "OTHER").parked());
     after((int) (StripBoard.LANDED_RETENTION_US / SECOND_US) + 1);
     assertThat(summary()).isEmpty();
   }

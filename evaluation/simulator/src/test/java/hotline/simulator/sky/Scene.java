@@ -72,6 +72,7 @@ final class Scene implements AutoCloseable {
   private final Map<String, Object> settings = new HashMap<>();
   private final List<AgreedLine> lines = new ArrayList<>();
   private final Set<SceneFeed> feeds = EnumSet.noneOf(SceneFeed.class);
+  private final Set<SceneFeed> failedFeeds = EnumSet.noneOf(SceneFeed.class);
   private final List<Item> sounds = new ArrayList<>();
   private @Nullable SimulatedSky sky;
   private Instant zero = Instant.EPOCH;
@@ -132,11 +133,20 @@ final class Scene implements AutoCloseable {
     }
   }
 
+  /** Plays on while a feed delivers nothing at all. It works again afterwards. */
+  void playWithout(SceneFeed feed, int endS) {
+    failedFeeds.add(feed);
+    playUntil(endS);
+    failedFeeds.remove(feed);
+  }
+
   void playOneSecond() {
     boolean _ =
         Simulator.withLoggingDisabled(() -> {
           connectFeeds();
-          feeds.stream().filter(each -> each.sendsAt(second)).forEach(this::send);
+          feeds.stream()
+              .filter(each -> each.sendsAt(second) && !failedFeeds.contains(each))
+              .forEach(this::send);
           sky().pause(Duration.ofSeconds(1));
           second++;
           workTheList();

@@ -58,9 +58,28 @@ final class SceneOfficer {
 
   /** Declares a flight without activating it. */
   void declares(SceneArea block, SceneAircraft leader, SceneAircraft... members) {
-    submits(
-        declaration(null, block, leader)
-            .withMembers(Stream.of(members).map(each -> each.callsign).toList()));
+    declares(declaration(null, block, leader), leader, members);
+  }
+
+  /** Declares and activates a route at FL150, which leads north from the origin at 300 kt. */
+  void launchesOnRoute(int endS, SceneAircraft leader, SceneAircraft... members) {
+    var route =
+        new NoticeRequest.Route(
+            List.of(
+                SceneArea.place(0, 0).typedPlace(), SceneArea.place(0, endS / 12.0).typedPlace()),
+            "FL150",
+            null,
+            null,
+            scene.zero().toString(),
+            scene.zero().plusSeconds(endS).toString(),
+            null);
+    declares(NoticeRequest.Declare.of("transit", leader.callsign, route), leader, members);
+    changesState(leader, NoticeStatus.ACTIVATED);
+  }
+
+  private void declares(
+      NoticeRequest.Declare request, SceneAircraft leader, SceneAircraft... members) {
+    submits(request.withMembers(Stream.of(members).map(each -> each.callsign).toList()));
     flightIds.put(
         leader,
         api().notices().notices(false).stream()

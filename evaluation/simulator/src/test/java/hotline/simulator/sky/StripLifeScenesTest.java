@@ -14,27 +14,16 @@ import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Scenes that take a strip through its life: take-off, landing, loss, restart and release. */
 @GateTest
-class StripLifeScenesTest {
-  @AutoClose private final Scene scene = new Scene();
-
-  private SceneAircraft cruising(String callsign, double x) {
-    return scene.aircraft(callsign, x, 0).flies(0, 300, 15_000);
-  }
-
+class StripLifeScenesTest extends OwnAircraftScenes {
   /** Adds a helicopter that lifts off, flies a circuit, and sinks below coverage at 130 s. */
   private SceneAircraft approachBelowCoverage(String callsign, double x) {
     var aircraft = scene.aircraft(callsign, x, 0).isParked();
     aircraft.at(10).onGround(false).speedTo(90).heightTo(2_000, 2_000).turns(3);
     return aircraft.at(70).heightTo(500, 800).at(130).vanishes();
-  }
-
-  private List<AircraftStrip> strips() {
-    return scene.north.api().ownAircraft().strips();
   }
 
   private List<Long> numbers() {
