@@ -1,4 +1,4 @@
-package hotline.console.todo;
+package hotline.alarms;
 
 import hotline.api.Reply;
 import hotline.api.alarm.CheckName;
@@ -11,7 +11,6 @@ import hotline.api.view.SequencerState;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.FeedState;
 import hotline.api.view.traffic.TrafficViews;
-import hotline.console.Samples;
 import hotline.text.Sentence;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
@@ -26,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,12 +34,18 @@ import org.jspecify.annotations.Nullable;
  * returns an empty result, so that the rules find nothing else that sounds.
  */
 final class ScriptedApi {
+  static final Instant NOW = Instant.parse("2026-11-22T14:02:31Z");
+
   private static final Map<Class<?>, Object> SAMPLES = new ConcurrentHashMap<>();
   private static final Views.Line WORKING_LINE = line();
   private static final List<TrafficViews.Feed> RUNNING_FEEDS =
       List.of(sample(TrafficViews.Feed.class, "state", FeedState.RUNNING));
 
-  final Map<String, Object> answers = new HashMap<>();
+  /**
+   * The results by the names of their queries. An exception is thrown, and a supplier is called.
+   */
+  final Map<String, Object> answers = new ConcurrentHashMap<>();
+
   final List<Request> requests = new ArrayList<>();
 
   /** If this is not null, every query throws it. */
@@ -72,6 +78,9 @@ final class ScriptedApi {
     Object answer = answers.get(method.getName());
     if (answer instanceof RuntimeException thrown) {
       throw thrown;
+    }
+    if (answer instanceof Supplier<?> supplier) {
+      return supplier.get();
     }
     return answer != null
         ? answer
@@ -186,7 +195,7 @@ final class ScriptedApi {
             Set.class, Set.of(),
             Map.class, Map.of(),
             Optional.class, Optional.empty(),
-            Instant.class, Samples.NOW,
+            Instant.class, NOW,
             Sentence.class, Sentence.verbatim("a"));
     if (simple.containsKey(type)) {
       return simple.get(type);

@@ -1,11 +1,10 @@
-package hotline.console.todo;
+package hotline.alarms;
 
-import static hotline.console.todo.ScriptedApi.sample;
-import static hotline.console.todo.ScriptedApi.with;
+import static hotline.alarms.ScriptedApi.NOW;
+import static hotline.alarms.ScriptedApi.sample;
+import static hotline.alarms.ScriptedApi.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.alarms.AcknowledgedItems;
-import hotline.alarms.TodoService;
 import hotline.api.RecordUnavailableException;
 import hotline.api.Reply;
 import hotline.api.alarm.Severity;
@@ -24,7 +23,6 @@ import hotline.api.view.traffic.DangerOccurrence;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews;
-import hotline.console.Samples;
 import hotline.testkit.GateTest;
 import hotline.text.Sentence;
 import java.time.Instant;
@@ -58,7 +56,7 @@ class OccurrenceTest {
         node.api(),
         new AcknowledgedItems(stored, entries -> stored = entries),
         Runnable::run,
-        () -> Samples.NOW,
+        () -> NOW,
         () -> nowNs,
         wait -> wait);
   }
@@ -221,7 +219,7 @@ class OccurrenceTest {
     WarningId feed = WarningKind.FEED_FAULT.about("mast");
     List<Integer> sounded = new ArrayList<>();
     for (int round = 0; round < 8; round++) {
-      var warning = new Views.Trouble(Samples.NOW.plusSeconds(round), feed, "Silent.", true);
+      var warning = new Views.Trouble(NOW.plusSeconds(round), feed, "Silent.", true);
       node.answers.put("line", ScriptedApi.line("troubles", List.of(warning)));
       for (TodoItem item : sounding()) {
         sounded.add(round);
@@ -238,7 +236,7 @@ class OccurrenceTest {
     for (int round = 0; round < 3; round++) {
       node.answers.clear();
       var _ = readAfter(5);
-      var warning = new Views.Trouble(Samples.NOW.plusSeconds(round), id, "Again.", true);
+      var warning = new Views.Trouble(NOW.plusSeconds(round), id, "Again.", true);
       node.answers.put("line", ScriptedApi.line("troubles", List.of(warning)));
       if (round < 2) {
         var _ = acknowledge(sounding().getFirst().key());
@@ -302,7 +300,7 @@ class OccurrenceTest {
   /** The id is the one that release 0.4.0 computes for the key "offer:a". */
   @Test
   void acknowledgementOfRelease040StillCounts() {
-    var by = new TodoApi.Acknowledgement("Ann", Samples.NOW);
+    var by = new TodoApi.Acknowledgement("Ann", NOW);
     stored =
         List.of(
             new AcknowledgedItems.Entry(
@@ -382,7 +380,7 @@ class OccurrenceTest {
     var ours = sample(TrafficViews.Aircraft.class, "own", true);
 
     var alert = sample(TrafficViews.Alert.class);
-    Instant now = Samples.NOW;
+    Instant now = NOW;
     show(
         ItemScenarios.reported(
             sample(PositionViews.ReportedAlert.class, "aircraft", ours, "closestApproach", now)));

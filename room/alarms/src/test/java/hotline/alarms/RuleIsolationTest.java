@@ -1,64 +1,54 @@
-package hotline.console.todo;
+package hotline.alarms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.alarms.AcknowledgedItems;
-import hotline.alarms.TodoService;
 import hotline.api.alarm.PagingTopic;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoApi.Listing;
 import hotline.api.query.TodoApi.Patience;
 import hotline.api.query.TodoItem;
-import hotline.api.view.MessagingViews;
 import hotline.api.view.Views;
-import hotline.console.FakeLine;
-import hotline.console.SampleMessages;
-import hotline.console.Samples;
 import hotline.testkit.Await;
 import hotline.testkit.GateTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a rule of the to-do list that never returns hides no other alarm. */
 class RuleIsolationTest {
   private final CompletableFuture<Boolean> unblocked = new CompletableFuture<>();
   private final AtomicInteger blockedQueries = new AtomicInteger();
-  private final List<MessagingViews.Message> arrived = new CopyOnWriteArrayList<>();
   private final AtomicLong nanoTime = new AtomicLong();
   private final ExecutorService threads = Executors.newCachedThreadPool();
 
-  private final FakeLine line =
-      new FakeLine() {
-        @Override
-        @SuppressWarnings("UnsynchronizedOverridesSynchronized") // It must not block other queries.
-        public Views.Line line() {
-          blockedQueries.incrementAndGet();
-          unblocked.join();
-          return super.line();
-        }
-
-        @Override
-        public List<MessagingViews.Message> openMessages() {
-          return List.copyOf(arrived);
-        }
-      };
-
+  private final ScriptedApi node = new ScriptedApi();
   private final TodoService todo =
       new TodoService(
-          line,
+          node.api(),
           new AcknowledgedItems(List.of(), _ -> {}),
           threads,
-          () -> Samples.NOW,
+          () -> ScriptedApi.NOW,
           nanoTime::get,
           wait -> wait);
+
+  @BeforeEach
+  void blockTheSummaryOfTheLine() {
+    Supplier<Views.Line> blocked =
+        () -> {
+          blockedQueries.incrementAndGet();
+          unblocked.join();
+          return ScriptedApi.line();
+        };
+    node.answers.put("line", blocked);
+  }
 
   @AfterEach
   void stopThreads() {
@@ -69,7 +59,7 @@ class RuleIsolationTest {
   @Test
   void stopSoundsWhileTheSummaryOfTheLineIsBlocked() {
     assertThat(todo.readList(Patience.BRIEF).items()).noneMatch(TodoItem::isIncoming);
-    arrived.add(SampleMessages.incomingStop());
+    node.answers.putAll(ItemScenarios.of(ItemKind.STOP).raised());
 
     Listing list = todo.readList(Patience.BRIEF);
     assertThat(list.items().getFirst().kind()).isEqualTo(ItemKind.STOP);

@@ -1,10 +1,11 @@
-package hotline.console.todo;
+package hotline.alarms;
 
-import static hotline.console.todo.ScriptedApi.checks;
-import static hotline.console.todo.ScriptedApi.line;
-import static hotline.console.todo.ScriptedApi.party;
-import static hotline.console.todo.ScriptedApi.sample;
-import static hotline.console.todo.ScriptedApi.with;
+import static hotline.alarms.ScriptedApi.NOW;
+import static hotline.alarms.ScriptedApi.checks;
+import static hotline.alarms.ScriptedApi.line;
+import static hotline.alarms.ScriptedApi.party;
+import static hotline.alarms.ScriptedApi.sample;
+import static hotline.alarms.ScriptedApi.with;
 
 import hotline.api.alarm.CheckName;
 import hotline.api.alarm.WarningId;
@@ -18,7 +19,9 @@ import hotline.api.view.CallViews;
 import hotline.api.view.FlightViews;
 import hotline.api.view.KeepOutViews;
 import hotline.api.view.MessageAlarm;
+import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
+import hotline.api.view.NoticeStatus;
 import hotline.api.view.OfferState;
 import hotline.api.view.OpenItems;
 import hotline.api.view.PartyState;
@@ -26,17 +29,16 @@ import hotline.api.view.PlanViews;
 import hotline.api.view.SequencerState;
 import hotline.api.view.StripViews;
 import hotline.api.view.TermsViews;
+import hotline.api.view.Understood;
 import hotline.api.view.UnrecordedState;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
+import hotline.api.view.traffic.TrackEmergency;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.api.view.traffic.UnreliableTraffic;
-import hotline.console.SampleStrips;
-import hotline.console.Samples;
 import hotline.text.Sentence;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +65,6 @@ final class ItemScenarios {
   /** Marks a kind that never sounds and cannot be acknowledged. */
   static final Scenario ALWAYS_QUIET = new Scenario(Map.of(), Map.of());
 
-  private static final Instant NOW = Samples.NOW;
   static final TrafficViews.ContactLoss LOSS =
       new TrafficViews.ContactLoss(List.of("SOUTH1"), "mast", NOW);
 
@@ -71,22 +72,24 @@ final class ItemScenarios {
 
   static Scenario of(ItemKind kind) {
     return switch (kind) {
-      case STOP -> alarmMessage("STOP");
-      case DISTRESS -> alarmMessage("DISTRESS");
-      case WARNING -> alarmMessage("WARNING");
+      case STOP -> alarmMessage(MessageKind.STOP);
+      case DISTRESS -> alarmMessage(MessageKind.DISTRESS);
+      case WARNING -> alarmMessage(MessageKind.WARNING);
       case QUESTION ->
-          messages(with(message("QUERY", "south", 4), "replyBy", NOW, "alarm", MessageAlarm.NONE));
-      case TEXT -> messages(message("TEXT", "south", 4));
+          messages(
+              with(
+                  message(MessageKind.QUERY, "south"), "replyBy", NOW, "alarm", MessageAlarm.NONE));
+      case TEXT -> messages(message(MessageKind.TEXT, "south"));
       case OWN_MESSAGE ->
           messages(
               with(
-                  message("STOP", "north", 4),
+                  message(MessageKind.STOP, "north"),
                   "answers",
                   List.of(new MessagingViews.PartyAnswer("south", AnswerWord.UNABLE, "", NOW))));
       case ANSWER ->
           messages(
               with(
-                  message("QUERY", "north", 4),
+                  message(MessageKind.QUERY, "north"),
                   "delivery",
                   sample(MessagingViews.Delivery.class, "answered", NOW)));
       case KEEP_OUT_OVER ->
@@ -99,7 +102,7 @@ final class ItemScenarios {
                   "period",
                   KeepOutViews.KeepOutPeriod.OVER,
                   "message",
-                  message("STOP", "north", 4)));
+                  message(MessageKind.STOP, "north")));
       case INCOMING_CALL ->
           listing(
               "currentCalls",
@@ -239,17 +242,41 @@ final class ItemScenarios {
         "sharedTraffic", sample(PositionViews.SharedTraffic.class, "alerts", List.of(alerts)));
   }
 
-  private static MessagingViews.Message message(String kind, String from, int completedSteps) {
-    return Samples.message(1, kind, from, NOW, completedSteps, "A text.");
+  /** Returns a message that has been delivered, but not acknowledged. */
+  private static MessagingViews.Message message(MessageKind kind, String from) {
+    boolean own = from.equals("north");
+    return sample(
+        MessagingViews.Message.class,
+        "id",
+        "01".repeat(32),
+        "kind",
+        kind,
+        "urgent",
+        kind != MessageKind.TEXT && kind != MessageKind.QUERY,
+        "from",
+        from,
+        "own",
+        own,
+        "delivery",
+        sample(MessagingViews.Delivery.class, "recorded", NOW, "delivered", NOW),
+        "alarm",
+        own || kind == MessageKind.TEXT ? MessageAlarm.NONE : MessageAlarm.UNACCEPTED,
+        "index",
+        1L,
+        "understood",
+        Understood.NONE);
   }
 
   private static Scenario messages(MessagingViews.Message message) {
     return answering("openItems", new OpenItems(List.of(message), List.of()));
   }
 
-  private static Scenario alarmMessage(String kind) {
-    return messages(message(kind, "south", 4))
-        .silencedBySource(messages(message(kind, "south", 6)));
+  private static Scenario alarmMessage(MessageKind kind) {
+    MessagingViews.Message message = message(kind, "south");
+    var acknowledged = with(message.delivery(), "accepted", NOW, "acceptedBy", "Ann");
+    return messages(message)
+        .silencedBySource(
+            messages(with(message, "alarm", MessageAlarm.ACCEPTED, "delivery", acknowledged)));
   }
 
   private static Scenario alert(Object... components) {
@@ -258,7 +285,22 @@ final class ItemScenarios {
   }
 
   private static Scenario aircraftDanger(StripViews.Concern concern) {
-    return answering("stripsNeedingAttention", SampleStrips.attentionFor(concern));
+    var danger =
+        sample(
+            StripViews.AircraftDanger.class,
+            "concern",
+            concern,
+            "key",
+            "aircraft-" + concern + ":1.1",
+            "emergency",
+            TrackEmergency.GENERAL,
+            "flight",
+            "a",
+            "proposal",
+            NoticeStatus.NONCONFORMING);
+    return answering(
+        "stripsNeedingAttention",
+        new StripViews.Attention("north", List.of(danger), List.of(), List.of(), List.of()));
   }
 
   private static Scenario proximity(Object... components) {
