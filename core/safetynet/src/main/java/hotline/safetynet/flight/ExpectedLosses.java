@@ -20,13 +20,13 @@ final class ExpectedLosses {
   private static final int APPROACH_DESCENT_MAX_FPM = 1_500;
   private static final int GO_AROUND_CLIMB_FPM = 300;
 
-  /** An aircraft that has not descended for this long is passing the airfield. */
+  /** The longest time without a descent in an approach. Otherwise, the aircraft is passing. */
   private static final long DESCENT_AGE_MAX_US = 60_000_000;
 
   /** The same limit for an aircraft that is flagged as on the ground, and is still rolling out. */
   private static final long ROLL_OUT_MAX_US = 150_000_000;
 
-  /** An approaching aircraft is within {@link #INBOUND_RANGE_NM} once it has flown this far. */
+  /** How far a track is extended, to test whether it leads within {@link #INBOUND_RANGE_NM}. */
   private static final double LOOK_AHEAD_NM = 1.5;
 
   private static final double INBOUND_RANGE_NM = 4;
@@ -41,7 +41,7 @@ final class ExpectedLosses {
   /** How far a pressure altitude exceeds the elevation in a deep depression. */
   private static final int PRESSURE_ERROR_MAX_FT = 1_000;
 
-  /** An aircraft that descends faster than this at the end of its route may be out of control. */
+  /** The fastest normal descent at the end of a route. A faster one may be out of control. */
   private static final int ROUTE_END_DESCENT_MAX_FPM = 5_000;
 
   private static final double ROUTE_END_RANGE_NM = 5;

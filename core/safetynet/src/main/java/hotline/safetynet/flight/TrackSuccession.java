@@ -20,7 +20,7 @@ final class TrackSuccession {
   /** How far apart two feeds may show one aircraft. */
   private static final double FEED_DISAGREEMENT_NM = 2;
 
-  /** The aircraft may have been faster than it was ever seen to be. */
+  /** The allowance for an aircraft that has been faster than it was ever seen to be. */
   private static final double SPEED_FACTOR = 1.5;
 
   private static final int SPEED_MARGIN_KNOTS = 100;
@@ -29,9 +29,10 @@ final class TrackSuccession {
   /** How long a track that already has a strip may be taken for a copy of one that fell silent. */
   private static final long COPY_GAP_MAX_US = 20_000_000;
 
-  /** Squawks are given to other aircraft within minutes, and call signs on the next day. */
+  /** How long a squawk identifies an unseen aircraft. Squawks are reused within minutes. */
   private static final long SQUAWK_GAP_MAX_US = 600_000_000;
 
+  /** How long a call sign identifies an unseen aircraft. Call signs are reused the next day. */
   private static final long CALLSIGN_GAP_MAX_US = 43_200_000_000L;
 
   /** The longest gap after which a new track with an emergency code is taken for the aircraft. */
