@@ -15,7 +15,7 @@
 @param String pin
 !{TodoItem item = entry.item();}
 !{boolean overdue = item.isAlarm() && new MessageText(page, item.incomingMessage()).isOverdue();}
-!{String priority = AlarmShapes.priorityOf(item.severity());}
+!{String priority = AlarmShapes.priorityOf(entry.severity());}
 !{var pass = hotline.console.traffic.PredictedPass.of(item).orElse(null);}
 !{String selection = ItemCard.selectionKey(item);}
 !{boolean several = item.kind() == ItemKind.CONFLICT_BATCH || (item.flood() != null && !item.flood().own());}

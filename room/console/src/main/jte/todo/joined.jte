@@ -7,7 +7,7 @@
 !{var warned = TrafficText.warningTime(card.alerts());}
 !{var warnings = card.warnings(page);}
 @for(var area : card.joined().stream().filter(each -> each.kind() == ItemKind.PROXIMITY).toList())
-  <p class="${area.sounds() && !card.item().sounds() ? "in-row" : "secondary"}" data-key="${area.key()}"><a href="/traffic#tp">${page.localise(area.title())}</a></p>
+  <p class="${card.mustShow(area) ? "in-row" : "secondary"}" data-key="${area.key()}"><a href="/traffic#tp">${page.localise(area.title())}</a></p>
 @endfor
 @if(warned != null && warnings.isEmpty())
   <dl class="facts whole">@template.part.fact(page.text("field.warned"), page.time(warned))</dl>

@@ -55,7 +55,8 @@
         <tr class="${alert.state() == AlertState.PAST ? "past" : null}">
           <th scope="row">${page.localise(PositionItems.title(alert))}</th>
           <td>${Format.timeToTheSecond(alert.begins(), page.now())}</td>
-          <td class="full wrap-ok">${page.localise(alert.advice())} ${page.localise(alert.details())}</td>
+          !{boolean passed = alert.call() != null && hotline.console.traffic.AfterThePass.areMovingApart(page, alert);}
+          <td class="full wrap-ok">${passed ? page.text("traffic.advice.passed") : page.localise(alert.advice())} ${page.localise(alert.details())}</td>
         </tr>
       @endfor
     `)

@@ -1,5 +1,6 @@
 package hotline.console;
 
+import hotline.api.view.StripViews;
 import hotline.api.view.traffic.AlertAlarm;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.DangerOccurrence;
@@ -7,6 +8,7 @@ import hotline.api.view.traffic.PredictedMiss;
 import hotline.api.view.traffic.PredictedMiss.MissThreat;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrackDoubt;
+import hotline.api.view.traffic.TrafficViews;
 import hotline.api.view.traffic.TrafficViews.Alert;
 import hotline.api.view.traffic.TrafficViews.Track;
 import java.lang.reflect.RecordComponent;
@@ -74,6 +76,39 @@ abstract class EncounterFixture {
     return with(
         SampleProximity.warning(number, true, AlertState.CURRENT, AlertAlarm.UNACCEPTED),
         Map.of("aircraftCount", aircraftCount));
+  }
+
+  static Alert between(Alert alert, String other, String ours, String formation) {
+    return with(
+        alert,
+        Map.of(
+            "first",
+            new TrafficViews.Aircraft(other, other, 38_000, false),
+            "second",
+            new TrafficViews.Aircraft(
+                ours, ours, 38_000, true, null, formation.isEmpty() ? null : formation)));
+  }
+
+  static Alert widePass() {
+    return with(
+        SampleTraffic.alert(7, "PREDICTED", "UNACCEPTED"),
+        Map.of("closestApproach", Samples.todayAt("08:02:00")));
+  }
+
+  static String text(String html) {
+    return html.replaceAll("<[^>]*>", " ")
+        .replaceAll("[\\u2066-\\u2069]", "")
+        .replaceAll("\\s+", " ");
+  }
+
+  String strips() {
+    line.strips =
+        List.of(
+            SampleStrips.strip(1, StripViews.StripState.AIRBORNE, null),
+            SampleStrips.strip(5, StripViews.StripState.AIRBORNE, null));
+    String page = screen.fetchHtml("/");
+    int start = page.indexOf("<ol id=\"strip-rows\"");
+    return text(page.substring(start, page.indexOf("</ol>", start)));
   }
 
   String list() {

@@ -18,17 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which danger and which phrase the list and the strips show when several compete. */
 class WorstDangerInViewTest extends EncounterFixture {
-  private static Alert between(Alert alert, String other, String ours, String formation) {
-    return with(
-        alert,
-        Map.of(
-            "first",
-            new TrafficViews.Aircraft(other, other, 38_000, false),
-            "second",
-            new TrafficViews.Aircraft(
-                ours, ours, 38_000, true, null, formation.isEmpty() ? null : formation)));
-  }
-
   private static Alert passingAt(Alert alert, String state, String time) {
     var occurrence = requireNonNull(alert.occurrence());
     var miss = with(requireNonNull(occurrence.miss()), Map.of("at", Samples.todayAt(time)));
@@ -41,28 +30,6 @@ class WorstDangerInViewTest extends EncounterFixture {
             miss.at(),
             "occurrence",
             with(occurrence, Map.of("miss", miss))));
-  }
-
-  private static Alert widePass() {
-    return with(
-        SampleTraffic.alert(7, "PREDICTED", "UNACCEPTED"),
-        Map.of("closestApproach", Samples.todayAt("08:02:00")));
-  }
-
-  private static String text(String html) {
-    return html.replaceAll("<[^>]*>", " ")
-        .replaceAll("[\\u2066-\\u2069]", "")
-        .replaceAll("\\s+", " ");
-  }
-
-  private String strips() {
-    line.strips =
-        List.of(
-            SampleStrips.strip(1, StripViews.StripState.AIRBORNE, null),
-            SampleStrips.strip(5, StripViews.StripState.AIRBORNE, null));
-    String page = screen.fetchHtml("/");
-    int start = page.indexOf("<ol id=\"strip-rows\"");
-    return text(page.substring(start, page.indexOf("</ol>", start)));
   }
 
   @Test

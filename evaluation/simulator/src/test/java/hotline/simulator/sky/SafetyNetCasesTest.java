@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
+import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.AlertViews;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.simulator.sky.Plot.Sensor;
@@ -97,6 +98,19 @@ class SafetyNetCasesTest {
       AlertViews.Coordinated next = adviceAt(32, sky);
       assertThat(reported).doesNotContain(wordsOf(next)).contains(next.withdrawn());
       assertThat(next.reason().toString()).contains("another source");
+    }
+  }
+
+  @Test
+  void reportedAlertGivesNoClosestDistanceWhileTheAircraftConverge() {
+    foe.addSource(SkyFeed.SOUTH, Sensor.ADS_B);
+    foe.dropoutS = 0;
+    foe.dropoutEndS = 600;
+    try (var sky = sky(List.of(ours, foe), Map.of(), flight("north", ours), flight("south", foe))) {
+      sky.playUntil(85);
+      var alert = sky.north().positions().sharedTraffic().alerts().getFirst();
+      assertThat(alert.state()).isEqualTo(AlertState.CURRENT);
+      assertThat(alert.details()).isNull();
     }
   }
 

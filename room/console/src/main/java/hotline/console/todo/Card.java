@@ -1,5 +1,6 @@
 package hotline.console.todo;
 
+import hotline.api.alarm.Severity;
 import hotline.api.alarm.TodoSection;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
@@ -72,6 +73,7 @@ public record Card(TodoItem item, List<TodoItem> joined) {
           area.own()
               && !area.keepOut()
               && area.line() == null
+              && item.subject() instanceof Alert
               && concernsOurAircraft()
               && area.aircraftCount() == area.aircraft().size()
               && area.aircraft().stream()
@@ -88,10 +90,26 @@ public record Card(TodoItem item, List<TodoItem> joined) {
         : List.of();
   }
 
-  private Stream<Aircraft> aircraft() {
-    return item.subject() instanceof ReportedAlert alert
-        ? Stream.ofNullable(alert.aircraft())
-        : alerts().stream().flatMap(each -> Stream.of(each.first(), each.second()));
+  /** Returns the aircraft of the card's alerts that this node's feeds show. */
+  Stream<Aircraft> aircraft() {
+    return item.parts().stream()
+        .flatMap(part ->
+            switch (part.subject()) {
+              case Alert alert -> Stream.of(alert.first(), alert.second());
+              case ReportedAlert alert -> Stream.ofNullable(alert.aircraft());
+              case null, default -> Stream.<Aircraft>empty();
+            });
+  }
+
+  /**
+   * Returns whether a joined area warning must remain visible when the card is short of room. It
+   * must if it sounds alone, or if it may concern another of this party's flights.
+   */
+  public boolean mustShow(TodoItem area) {
+    String flight = area.subjectAs(Warning.class).label();
+    return (area.sounds() && !item.sounds())
+        || aircraft()
+            .noneMatch(each -> each.own() && flight != null && flight.equals(each.callsign()));
   }
 
   /** Returns whether the card is about two aircraft whose alert has not ended. */
@@ -113,8 +131,7 @@ public record Card(TodoItem item, List<TodoItem> joined) {
   }
 
   boolean isSilentAlertOfStrangers() {
-    return item.subject() instanceof Alert
-        && isOpenAlert()
+    return isOpenAlert()
         && item.state() == TodoItem.State.QUIET
         && !concernsOurAircraft()
         && joined.isEmpty();
@@ -123,6 +140,14 @@ public record Card(TodoItem item, List<TodoItem> joined) {
   /** Returns the state of the item, or that of a joined item which sounds. */
   public TodoItem.State state() {
     return joined.stream().anyMatch(TodoItem::sounds) ? TodoItem.State.UNACCEPTED : item.state();
+  }
+
+  /** Returns the highest severity of the card's items. */
+  public Severity severity() {
+    return Stream.concat(Stream.of(item), joined.stream())
+        .map(TodoItem::severity)
+        .min(Comparator.naturalOrder())
+        .orElseThrow();
   }
 
   public boolean sounds() {

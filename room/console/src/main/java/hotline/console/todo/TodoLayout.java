@@ -8,7 +8,6 @@ import hotline.console.page.PageContext;
 import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +30,10 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
   public enum Pin {
     /** The worst danger. */
     DANGER,
-    /** The first STOP and the first DISTRESS from another party, and the first of our own. */
+    /**
+     * The first STOP and the first DISTRESS from another party, and the first of our own. A
+     * keep-out that awaits its answer is pinned in addition.
+     */
     STOP,
     /** Any further alarm that may have a phrase for one of this party's pilots. */
     ADVICE
@@ -114,25 +116,27 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
         cards.stream()
             .filter(card ->
                 DangerOrder.isOpenDanger(card.item())
+                    || DangerOrder.isAdvisoryWithoutAlert(card.item(), cards)
                     || card.joined().stream().anyMatch(DangerOrder::isOpenDanger))
             .map(Card::item)
             .sorted(DangerOrder.WORST_FIRST)
             .toList();
     SequencedMap<String, Pin> pins = new LinkedHashMap<>();
     dangers.stream().findFirst().ifPresent(worst -> pins.put(worst.key(), Pin.DANGER));
-    Set<ItemKind> unpinned = EnumSet.of(ItemKind.STOP, ItemKind.DISTRESS);
-    for (Card card : cards) {
-      if (unpinned.remove(card.item().kind())) {
-        pins.put(card.item().key(), Pin.STOP);
-      }
-    }
+    Set<List<?>> pinnedKinds = new HashSet<>();
     cards.stream()
         .map(Card::item)
         .filter(item ->
-            item.kind() == ItemKind.OWN_MESSAGE
-                && item.subjectAs(MessagingViews.Message.class).kind().isInEffectUntilLifted())
-        .findFirst()
-        .ifPresent(item -> pins.put(item.key(), Pin.STOP));
+            item.kind() == ItemKind.STOP
+                || item.kind() == ItemKind.DISTRESS
+                || (item.kind() == ItemKind.OWN_MESSAGE
+                    && item.subjectAs(MessagingViews.Message.class).kind().isInEffectUntilLifted()))
+        .sorted(Comparator.comparing(item -> !item.isIncoming()))
+        .forEachOrdered(item -> {
+          if (pinnedKinds.add(List.of(item.kind(), item.isKeepOut()))) {
+            pins.put(item.key(), Pin.STOP);
+          }
+        });
     dangers.stream()
         .filter(item -> Card.of(item).advisesOurAircraft())
         .limit(OWN_ALERTS_MAX)

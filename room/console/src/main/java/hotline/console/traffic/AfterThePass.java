@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -97,7 +98,10 @@ public final class AfterThePass {
         && track.delayMs() == null;
   }
 
-  /** Returns the names of this party's aircraft whose last alert has just been seen to end. */
+  /**
+   * Returns the names of this party's aircraft whose last alert has just been seen to end. A
+   * formation manoeuvres together, so none of its members is clear before the others.
+   */
   public static List<String> clearAircraft(PageContext page) {
     var sky = page.api().traffic().trafficSummary();
     if (sky.at() == null || !sky.whole() || page.isReplay()) {
@@ -120,24 +124,37 @@ public final class AfterThePass {
 
     Map<String, Track> tracks = TrafficText.tracksById(page);
     Set<String> excluded = new HashSet<>();
+    Set<String> excludedFormations = new HashSet<>();
+    Consumer<Aircraft> exclude =
+        each -> {
+          excluded.add(each.id());
+          excludedFormations.add(each.formationOrId());
+        };
     tracks.values().stream().filter(Track::onGround).forEach(each -> excluded.add(each.id()));
     alerts.stream()
         .filter(alert ->
             !hasEnded(alert)
                 || !aircraftOf(alert).allMatch(each -> isTrusted(tracks.get(each.id()))))
         .flatMap(AfterThePass::aircraftOf)
-        .forEach(each -> excluded.add(each.id()));
+        .forEach(exclude);
     page.sharedTraffic().stream()
         .flatMap(shared -> shared.alerts().stream())
         .filter(each -> each.state() != AlertState.PAST || each.contactLost() != null)
         .flatMap(each -> Stream.ofNullable(each.aircraft()))
-        .forEach(each -> excluded.add(each.id()));
-    page.api().ownAircraft().stripsNeedingAttention().dangers().stream()
-        .filter(each -> each.concern() == StripViews.Concern.ADVISORY)
-        .flatMap(each -> Stream.ofNullable(each.aircraft().track()))
-        .forEach(excluded::add);
+        .forEach(exclude);
+    List<String> followingAdvisories =
+        page.api().ownAircraft().stripsNeedingAttention().dangers().stream()
+            .filter(each -> each.concern() == StripViews.Concern.ADVISORY)
+            .flatMap(each -> Stream.ofNullable(each.aircraft().track()))
+            .toList();
+    excluded.addAll(followingAdvisories);
     return candidates.stream()
         .filter(each -> !excluded.contains(each.id()))
+        // A strip does not name its formation, so any advisory may be that of a member.
+        .filter(each ->
+            each.formation() == null
+                || (followingAdvisories.isEmpty()
+                    && !excludedFormations.contains(each.formation())))
         .map(TrafficText::displayName)
         .distinct()
         .limit(CLEAR_CALLS_MAX)

@@ -97,12 +97,17 @@ public final class AlertAdvice {
         .toList();
   }
 
-  /** Returns the reported alert of a card that has a manoeuvre, or else its first one. */
+  /**
+   * Returns the reported alert whose advice a card shows, by the rules of {@link #advisedAlertOf}.
+   */
   public static ReportedAlert advisedReportOf(List<ReportedAlert> alerts) {
     return alerts.stream()
         .filter(each ->
             each.advice() != null && each.aircraft() != null && each.aircraft().doubt() == null)
-        .findFirst()
+        .min(
+            Comparator.comparing((ReportedAlert each) -> each.closestApproach() == null)
+                .thenComparing(
+                    each -> PredictedPass.of(each).filter(PredictedPass::isCollision).isEmpty()))
         .orElse(alerts.getFirst());
   }
 

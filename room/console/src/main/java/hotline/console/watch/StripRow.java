@@ -6,8 +6,11 @@ import hotline.api.view.StripViews;
 import hotline.api.view.StripViews.AircraftStrip;
 import hotline.api.view.StripViews.StripState;
 import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.DangerOccurrence;
+import hotline.api.view.traffic.ProximityViews.Warning;
 import hotline.api.view.traffic.TrafficViews.Aircraft;
 import hotline.api.view.traffic.TrafficViews.Alert;
+import hotline.api.view.traffic.TrafficViews.ContactLoss;
 import hotline.api.view.traffic.TrafficViews.Track;
 import hotline.console.page.PageContext;
 import hotline.console.traffic.PredictedPass;
@@ -78,7 +81,11 @@ public record StripRow(
       return List.of();
     }
     Map<String, Track> tracks = TrafficText.tracksById(page);
-    Map<String, Set<Concern>> concerns = concernsByTrack(page);
+    List<Warning> areas =
+        page.api().proximity().proximityWarnings(false).stream()
+            .filter(each -> each.state() != AlertState.PAST && !each.quiet())
+            .toList();
+    Map<String, Set<Concern>> concerns = concernsByTrack(page, areas);
     List<StripViews.AircraftDanger> dangers =
         page.api().ownAircraft().stripsNeedingAttention().dangers();
     Map<String, FlightViews.Notice> notices = new HashMap<>();
@@ -105,6 +112,11 @@ public record StripRow(
           && (flight.state() == NoticeStatus.NONCONFORMING
               || flight.state() == NoticeStatus.CONTINGENT)) {
         all.add(Concern.DEVIATION);
+      }
+      if (flight != null
+          && strip.state() == StripState.AIRBORNE
+          && areas.stream().anyMatch(each -> each.entity().equals(flight.entity()))) {
+        all.add(Concern.AIRSPACE);
       }
       if (flight != null
           && strip.state() == StripState.EXPECTED
@@ -142,46 +154,51 @@ public record StripRow(
     };
   }
 
-  private static Map<String, Set<Concern>> concernsByTrack(PageContext page) {
+  private static Map<String, Set<Concern>> concernsByTrack(PageContext page, List<Warning> areas) {
     Map<String, Set<Concern>> concerns = new HashMap<>();
     for (Alert alert : page.api().alerts().alerts(false)) {
-      if (TrafficText.isSilent(alert)) {
-        if (alert.state() != AlertState.PAST) {
-          add(concerns, alert.first(), Concern.NEARBY);
-          add(concerns, alert.second(), Concern.NEARBY);
-        }
-      } else if (alert.state() != AlertState.PAST || alert.contactLost() != null) {
-        Concern concern = concernIn(alert.state(), PredictedPass.of(alert));
-        add(concerns, alert.first(), concern);
-        add(concerns, alert.second(), concern);
-      }
+      Concern concern =
+          concernIn(
+              alert.state(), alert.occurrence(), alert.contactLost(), PredictedPass.of(alert));
+      add(concerns, alert.first(), concern);
+      add(concerns, alert.second(), concern);
     }
     page.sharedTraffic().stream()
         .flatMap(shared -> shared.alerts().stream())
-        .filter(each -> each.state() != AlertState.PAST)
         .forEach(each ->
-            add(concerns, each.aircraft(), concernIn(each.state(), PredictedPass.of(each))));
-    page.api().proximity().proximityWarnings(false).stream()
-        .filter(each -> each.state() != AlertState.PAST && !each.quiet())
+            add(
+                concerns,
+                each.aircraft(),
+                concernIn(
+                    each.state(), each.occurrence(), each.contactLost(), PredictedPass.of(each))));
+    areas.stream()
         .flatMap(each -> each.aircraft().stream())
         .forEach(each -> add(concerns, each.aircraft(), Concern.AIRSPACE));
     return concerns;
   }
 
-  private static Concern concernIn(AlertState state, Optional<PredictedPass> pass) {
+  /** Returns what an alert means for its aircraft, or null if it no longer concerns them. */
+  private static @Nullable Concern concernIn(
+      AlertState state,
+      @Nullable DangerOccurrence occurrence,
+      @Nullable ContactLoss loss,
+      Optional<PredictedPass> pass) {
+    if (occurrence != null && !occurrence.sounds()) {
+      return state == AlertState.PAST ? null : Concern.NEARBY;
+    }
     if (pass.filter(PredictedPass::isCollision).isPresent()) {
       return Concern.COLLISION;
     }
     return switch (state) {
       case PREDICTED -> Concern.TRAFFIC;
       case CURRENT -> Concern.TOO_CLOSE;
-      case PAST -> Concern.CONTACT_LOST;
+      case PAST -> loss == null ? null : Concern.CONTACT_LOST;
     };
   }
 
   private static void add(
-      Map<String, Set<Concern>> concerns, @Nullable Aircraft aircraft, Concern concern) {
-    if (aircraft != null) {
+      Map<String, Set<Concern>> concerns, @Nullable Aircraft aircraft, @Nullable Concern concern) {
+    if (aircraft != null && concern != null) {
       concerns.computeIfAbsent(aircraft.id(), _ -> EnumSet.noneOf(Concern.class)).add(concern);
     }
   }

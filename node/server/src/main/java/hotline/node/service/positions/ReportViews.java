@@ -113,8 +113,10 @@ final class ReportViews {
     DangerFacts.Involved seen = alert.aircraft(ReportWatch.seenIdOf(situation));
     Formations formations = check.pairWatch().formations();
     var aircraft = DangerViews.toView(seen, seenById.get(seen.id()), formations.idOf(seen.id()));
+    // While the aircraft converge, the least distance so far would be read as the predicted miss.
     Sentence details =
         situation.state() == Situation.State.PREDICTED
+                || (alert.isOpen() && situation.closestApproachUs() != null)
             ? null
             : Sentence.of(
                 "todo.traffic.nearest",

@@ -78,12 +78,13 @@ public final class TrafficService implements TrafficApi {
   @Override
   public List<TrafficViews.Track> tracks(int limit) {
     TrafficPicture snapshot = traffic.picture();
-    Set<String> alerted = new HashSet<>();
-    snapshot.situations().forEach(each -> alerted.addAll(List.of(each.first(), each.second())));
+    Set<String> preferred = new HashSet<>(snapshot.flights().trackIds());
+    snapshot.situations().forEach(each -> preferred.addAll(List.of(each.first(), each.second())));
     Comparator<Track> order = Comparator.comparing(Track::state).thenComparing(Track::id);
     return snapshot.tracks().stream()
         .sorted(
-            Comparator.comparing((Track each) -> !alerted.contains(each.id())).thenComparing(order))
+            Comparator.comparing((Track each) -> !preferred.contains(each.id()))
+                .thenComparing(order))
         .limit(limit)
         .sorted(order)
         .map(each -> toTrackView(each, snapshot.nowUs()))
