@@ -160,8 +160,9 @@ public final class Tracks {
   }
 
   /**
-   * Removes the aircraft that have been lost, and have sent nothing, for ten minutes. This method
-   * may be called in every update, because it searches only every ten seconds.
+   * Removes the aircraft that have been lost, and have sent nothing, for ten minutes, and their
+   * track numbers. Restored evidence is removed once it is too old to be restored. This method may
+   * be called in every update, because it searches only every ten seconds.
    *
    * @param retainedIds the tracks that the caller still needs, however old they are
    */
@@ -172,6 +173,16 @@ public final class Tracks {
           .filter(each -> each.root().hasExpired(nowUs, retainedIds))
           .toList()
           .forEach(each -> remove(each.key));
+      assignments
+          .entrySet()
+          .removeIf(each ->
+              hasLapsed(each.getKey(), each.getValue(), nowUs)
+                  && !targetsByKey.containsKey(each.getValue().key()));
+      restored
+          .values()
+          .forEach(
+              all -> all.removeIf(each -> nowUs - each.seenUs() >= Contacts.LOST_RETENTION_US));
+      restored.values().removeIf(List::isEmpty);
     }
   }
 
@@ -301,11 +312,14 @@ public final class Tracks {
         + trackNumber.number();
   }
 
+  private boolean hasLapsed(TrackNumberKey number, TrackNumberAssignment assignment, long nowUs) {
+    return nowUs - assignment.timeUs > limitsOf(number.feed()).lostUs();
+  }
+
   /** Returns the assignment of a track number, after updating it from a report. */
   private TrackNumberAssignment assign(TrackNumberKey trackNumber, TargetReport report) {
     TrackNumberAssignment assignment = assignments.get(trackNumber);
-    if (assignment == null
-        || report.timeUs() - assignment.timeUs > limitsOf(trackNumber.feed()).lostUs()) {
+    if (assignment == null || hasLapsed(trackNumber, assignment, report.timeUs())) {
       // Trackers reuse their numbers, so remove the aircraft that had this one before.
       assignment = new TrackNumberAssignment(idWithoutAddress(trackNumber));
       remove(assignment.numberedId);

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.testkit.Chance;
 import hotline.testkit.GateTest;
 import hotline.traffic.report.Place;
+import hotline.traffic.report.Sensor;
 import hotline.traffic.report.TargetReport;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class TracksTest {
@@ -73,6 +75,29 @@ class TracksTest {
     tracks.hear("r", numberedReportAt(7, 2).place(positionAt(2)).build());
     assertThat(trackIdsAt(2)).containsExactly("4b1805");
     assertThat(firstTrackAt(2).place()).isEqualTo(positionAt(2));
+  }
+
+  @Test
+  void numbersOfExpiredTracksDoNotDisplaceNumberInUse() {
+    tracks.hear("r", numberedReportAt(0, 0).aircraft(0x4b1805).place(positionAt(0)).build());
+    for (int number = 1; number <= 150; number++) {
+      int second = 30 * number;
+      tracks.hear("r", numberedReportAt(number, second).callsign("PASSING").build());
+      tracks.hear("r", numberedReportAt(0, second).place(positionAt(second)).build());
+      tracks.expire(START_US + second * SECOND_US, Set.of());
+    }
+    assertThat(trackIdsAt(4_500)).contains("4b1805").doesNotContain("r/0");
+  }
+
+  /** Otherwise an aircraft that returned months after a restart would still be doubted. */
+  @Test
+  void restoredEvidenceExpiresIfItsAircraftStaysAway() {
+    tracks.restore(
+        new DoubtEvidence("4b1805", "a", Sensor.ADS_B, START_US, START_US, true, true, null, 0));
+    tracks.expire(START_US + Contacts.LOST_RETENTION_US - 60 * SECOND_US, Set.of());
+    assertThat(tracks.evidenceAgainst(Set.of(), 0)).hasSize(1);
+    tracks.expire(START_US + Contacts.LOST_RETENTION_US, Set.of());
+    assertThat(tracks.evidenceAgainst(Set.of(), 0)).isEmpty();
   }
 
   @Test
