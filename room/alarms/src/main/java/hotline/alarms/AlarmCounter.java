@@ -32,7 +32,8 @@ final class AlarmCounter {
             .map(item -> item.parts().getFirst().key())
             .collect(Collectors.toSet());
     soundingKeys.stream().filter(key -> !earlier.contains(key)).forEach(_ -> alarmTimes.add(now));
-    while (alarmTimes.size() > ALARMS_MAX) {
+    while (alarmTimes.size() > ALARMS_MAX
+        || (!alarmTimes.isEmpty() && alarmTimes.getFirst().isBefore(now.minus(PERIOD)))) {
       alarmTimes.removeFirst();
     }
   }
