@@ -6,9 +6,7 @@ import hotline.safetynet.flight.AircraftIdentifiers;
 import hotline.safetynet.flight.MemberNames;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -31,30 +29,25 @@ public final class AircraftIdentifierStore {
    * The aircraft identifiers of each notice. The fields from here on are guarded by this object's
    * lock.
    */
-  private final Map<EntityId, AircraftIdentifiers> identifiersByNotice = new HashMap<>();
+  private final FlightRowCache<AircraftIdentifiers> identifiersByNotice;
 
-  private final Map<EntityId, List<String>> membersByNotice = new HashMap<>();
+  private final FlightRowCache<List<String>> membersByNotice;
   private long identifierUpdateCount;
 
   AircraftIdentifierStore(NodeDatabase database) throws IOException {
     this.database = database;
-    record Row(EntityId entity, AircraftIdentifiers flownBy) {}
-    for (Row each :
-        database.read(
-            "SELECT entity, callsign, address, squawk, track FROM flown_by",
+    identifiersByNotice =
+        new FlightRowCache<>(
+            database,
+            "SELECT entity, callsign, address, squawk, track FROM flown_by WHERE TRUE",
             row ->
-                new Row(
-                    new EntityId(row.getBytes(1)),
-                    new AircraftIdentifiers(
-                        row.getString(2), row.getString(3), row.getString(4), row.getString(5))))) {
-      identifiersByNotice.put(each.entity(), each.flownBy());
-    }
-    database
-        .read(
+                new AircraftIdentifiers(
+                    row.getString(2), row.getString(3), row.getString(4), row.getString(5)));
+    membersByNotice =
+        new FlightRowCache<>(
+            database,
             "SELECT entity, names FROM flight_members WHERE names != ''",
-            row ->
-                Map.entry(new EntityId(row.getBytes(1)), List.of(row.getString(2).split(",", -1))))
-        .forEach(each -> membersByNotice.put(each.getKey(), each.getValue()));
+            row -> List.of(row.getString(2).split(",", -1)));
   }
 
   /** Replaces the members of a flight with names that {@link MemberNames#parse} has returned. */
@@ -79,7 +72,7 @@ public final class AircraftIdentifierStore {
 
   /** Returns the names of a flight's aircraft besides its leader. */
   public synchronized List<String> membersOf(EntityId noticeId) {
-    return membersByNotice.getOrDefault(noticeId, List.of());
+    return membersByNotice.find(noticeId).orElse(List.of());
   }
 
   /** Replaces the aircraft identifiers of one of this party's notices. */
@@ -99,7 +92,7 @@ public final class AircraftIdentifierStore {
 
   /** Returns the aircraft identifiers that an officer entered for a notice, if any. */
   public synchronized Optional<AircraftIdentifiers> findIdentifiers(EntityId noticeId) {
-    return Optional.ofNullable(identifiersByNotice.get(noticeId));
+    return identifiersByNotice.find(noticeId);
   }
 
   /** Returns how many times aircraft identifiers have been stored since the node started. */

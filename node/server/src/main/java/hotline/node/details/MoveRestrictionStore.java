@@ -5,8 +5,6 @@ import hotline.line.base.NoticeRef;
 import hotline.node.store.NodeDatabase;
 import hotline.planner.Displacement;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.core.JacksonException;
@@ -32,23 +30,20 @@ public final class MoveRestrictionStore {
   private final NodeDatabase database;
 
   /** The level and time locks of each flight. Guarded by this object's lock. */
-  private final Map<EntityId, FlightLocks> locksByNotice = new HashMap<>();
+  private final FlightRowCache<FlightLocks> locksByNotice;
 
   MoveRestrictionStore(NodeDatabase database) throws IOException {
     this.database = database;
-    database
-        .read(
-            "SELECT entity, level, time FROM flight_lock WHERE level OR time",
-            row ->
-                Map.entry(
-                    new EntityId(row.getBytes(1)),
-                    new FlightLocks(row.getBoolean(2), row.getBoolean(3))))
-        .forEach(each -> locksByNotice.put(each.getKey(), each.getValue()));
+    locksByNotice =
+        new FlightRowCache<>(
+            database,
+            "SELECT entity, level, time FROM flight_lock WHERE (level OR time)",
+            row -> new FlightLocks(row.getBoolean(2), row.getBoolean(3)));
   }
 
   /** Returns whether a flight's level and time are locked. */
   public synchronized FlightLocks locksOf(EntityId entity) {
-    return locksByNotice.getOrDefault(entity, FlightLocks.NONE);
+    return locksByNotice.find(entity).orElse(FlightLocks.NONE);
   }
 
   /**

@@ -82,7 +82,7 @@ public final class PrivateStore implements Closeable {
 
   private volatile long disclosureCount;
 
-  private final Map<EntityId, String> labelsByNotice = new HashMap<>();
+  private final FlightRowCache<String> labelsByNotice;
 
   private final AircraftIdentifierStore aircraftIdentifiers;
   private final AnsweredExtents answeredExtents;
@@ -99,13 +99,11 @@ public final class PrivateStore implements Closeable {
     enteredFlights = new EnteredFlightStore(database);
     handoverNotes = new HandoverNoteStore(database);
     pilotInstructions = new PilotInstructionStore(database);
-    record Label(EntityId entity, String text) {}
-    for (Label each :
-        database.read(
-            "SELECT entity, label FROM own_notice WHERE label IS NOT NULL ORDER BY version",
-            row -> new Label(new EntityId(row.getBytes(1)), row.getString(2)))) {
-      labelsByNotice.put(each.entity(), each.text());
-    }
+    labelsByNotice =
+        new FlightRowCache<>(
+            database,
+            "SELECT entity, label FROM own_notice WHERE label IS NOT NULL",
+            row -> row.getString(2));
   }
 
   /** Opens the database, creating it if necessary. */
@@ -234,7 +232,7 @@ public final class PrivateStore implements Closeable {
 
   /** Returns the private label of one of this party's notices. */
   public synchronized Optional<String> label(EntityId entity) {
-    return Optional.ofNullable(labelsByNotice.get(entity)).filter(label -> !label.isEmpty());
+    return labelsByNotice.find(entity).filter(label -> !label.isEmpty());
   }
 
   /**

@@ -15,6 +15,7 @@ import hotline.line.notice.NoticeEffect;
 import hotline.line.rule.Effect;
 import hotline.line.status.StatusEffect;
 import hotline.line.terms.Terms;
+import hotline.node.base.BoundedMap;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.EntryCounts;
 import hotline.node.base.Loop;
@@ -37,8 +38,8 @@ import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -93,8 +94,12 @@ public final class NoticeFollowUp implements Closeable {
   /** Whether any DELIVERED receipt has been deferred. Accessed only by the loop's thread. */
   private boolean hasDeferredReceipts;
 
-  /** The messages for which DELIVERED has been sent. Accessed only by the loop's thread. */
-  private final Set<StatementId> messageIdsWithReceiptSent = new HashSet<>();
+  /**
+   * The latest messages for which DELIVERED has been sent. The receipts for earlier ones have left
+   * the outbox. Accessed only by the loop's thread.
+   */
+  private final Set<StatementId> messageIdsWithReceiptSent =
+      Collections.newSetFromMap(BoundedMap.evictingOldest(2 * OUTBOX_SIZE_MAX_FOR_RECEIPTS));
 
   /** Creates the component. It does no work until {@link #start} is called. */
   public NoticeFollowUp(
