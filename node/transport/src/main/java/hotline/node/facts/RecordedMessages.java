@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ public final class RecordedMessages {
   private final Map<StatementId, Entry> changed;
   private final int changeCount;
   private final Map<StatementId, Long> evictedLiftTimesUs;
+  private final Map<Class<?>, Object> derivedByType = new ConcurrentHashMap<>();
 
   private RecordedMessages(
       Map<StatementId, Entry> fullCopy,
@@ -117,6 +119,11 @@ public final class RecordedMessages {
             fullCopy.values().stream().map(each -> changed.getOrDefault(each.message().id(), each)),
             changed.values().stream().filter(each -> !fullCopy.containsKey(each.message().id())))
         .map(Entry::message);
+  }
+
+  /** Returns a value that depends only on these messages, and computes it only once. */
+  public <T> T derive(Class<T> type, Function<RecordedMessages, T> computation) {
+    return type.cast(derivedByType.computeIfAbsent(type, _ -> computation.apply(this)));
   }
 
   public List<LineMessage> translationsOf(StatementId id) {

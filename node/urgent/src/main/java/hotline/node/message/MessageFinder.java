@@ -18,6 +18,8 @@ import hotline.record.statement.Lane;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -136,7 +138,54 @@ public final class MessageFinder {
    * The signing time and addressees of the first message that lifted a STOP or DISTRESS. The list
    * of addressees is empty if that message is no longer in memory.
    */
-  private record Lifting(long signedUs, List<String> addressed) {}
+  private record Lifting(long signedUs, List<String> addressed) {
+    static Lifting of(MessageStatus message) {
+      return new Lifting(message.signedAtUs(), message.addressed());
+    }
+
+    Lifting orEarlier(Lifting other) {
+      return other.signedUs < signedUs ? other : this;
+    }
+  }
+
+  /**
+   * The recorded messages that claim to lift another. They are judged once for each state of the
+   * record, because a long-lived line retains many, and every read of the to-do list needs them.
+   *
+   * @param byStop the first valid lifting of each recorded STOP or DISTRESS
+   * @param unproved the claims that the recorded messages alone do not prove
+   */
+  private record RecordedLiftings(Map<StatementId, Lifting> byStop, List<LineMessage> unproved) {
+    static RecordedLiftings of(RecordedMessages recorded) {
+      return recorded.derive(RecordedLiftings.class, RecordedLiftings::judge);
+    }
+
+    private static RecordedLiftings judge(RecordedMessages recorded) {
+      var result = new RecordedLiftings(new HashMap<>(), new ArrayList<>());
+      for (LineMessage each : recorded.stream().filter(it -> it.kind() == Kind.WARNING).toList()) {
+        each.meaning()
+            .liftedMessageId()
+            .ifPresent(stopId -> {
+              MessageStatus lifting = MessageStatus.ofRecorded(each, List.of());
+              if (recorded
+                  .find(stopId)
+                  .filter(stop -> mayLift(lifting, MessageStatus.ofRecorded(stop, List.of())))
+                  .isPresent()) {
+                result.byStop.merge(stopId, Lifting.of(lifting), Lifting::orEarlier);
+              } else {
+                result.unproved.add(each);
+              }
+            });
+      }
+      return result;
+    }
+  }
+
+  /** Returns the messages that the record alone shows to be lifted. Others may be lifted too. */
+  Set<StatementId> liftedInRecord() {
+    return Collections.unmodifiableSet(
+        RecordedLiftings.of(sources.facts().messages()).byStop().keySet());
+  }
 
   /** Returns the time at which each STOP or DISTRESS was first lifted. */
   Map<StatementId, Instant> liftTimesByStop() {
@@ -161,7 +210,10 @@ public final class MessageFinder {
   private Map<StatementId, Lifting> findFirstLiftingsByStop(Predicate<StatementId> isWanted) {
     List<MessageStatus> liftings =
         mergeRecordedAndUrgentMessages(
-                matching(each -> each.meaning().liftedMessageId().filter(isWanted).isPresent()),
+                recorded ->
+                    RecordedLiftings.of(recorded).unproved().stream()
+                        .filter(
+                            each -> each.meaning().liftedMessageId().filter(isWanted).isPresent()),
                 each -> claimedLiftedMessageId(each).filter(isWanted).isPresent(),
                 this::statusFromRecord)
             .toList();
@@ -176,11 +228,13 @@ public final class MessageFinder {
         .filter(each -> each.index() == null)
         .flatMap(each -> findMessageOfSameSenderNamedBy(each).stream())
         .forEach(stop -> liftingsByStop.remove(stop.id()));
+    Map<StatementId, Lifting> judged =
+        new HashMap<>(RecordedLiftings.of(sources.facts().messages()).byStop());
     for (MessageStatus each : liftings) {
       findMessageLiftedBy(each)
-          .ifPresent(
-              stop -> liftingsByStop.put(stop, new Lifting(each.signedAtUs(), each.addressed())));
+          .ifPresent(stop -> judged.merge(stop, Lifting.of(each), Lifting::orEarlier));
     }
+    liftingsByStop.putAll(judged);
     // These are read last, so that a lifting that is evicted during this method is not missed.
     sources
         .facts()
@@ -206,9 +260,7 @@ public final class MessageFinder {
    */
   public Optional<StatementId> findMessageLiftedBy(MessageStatus liftingMessage) {
     return findMessageOfSameSenderNamedBy(liftingMessage)
-        .filter(stop -> LiftText.staysInEffectUntilLifted(stop.body().kind()))
-        .filter(stop ->
-            reachesAllAddressees(liftingMessage, stop) && isSignatureVerified(liftingMessage))
+        .filter(stop -> mayLift(liftingMessage, stop) && isSignatureVerified(liftingMessage))
         .map(MessageStatus::id);
   }
 
@@ -216,7 +268,17 @@ public final class MessageFinder {
     return MessageMeaning.of(lifting.body())
         .liftedMessageId()
         .flatMap(stop -> find(stop, this::statusFromRecord))
-        .filter(stop -> stop.party().equals(lifting.party()) && stop.mode() == lifting.mode());
+        .filter(stop -> hasSameSender(lifting, stop));
+  }
+
+  private static boolean mayLift(MessageStatus lifting, MessageStatus stop) {
+    return hasSameSender(lifting, stop)
+        && LiftText.staysInEffectUntilLifted(stop.body().kind())
+        && reachesAllAddressees(lifting, stop);
+  }
+
+  static boolean hasSameSender(MessageStatus one, MessageStatus other) {
+    return one.party().equals(other.party()) && one.mode() == other.mode();
   }
 
   /**

@@ -1,5 +1,7 @@
 package hotline.node.message;
 
+import static hotline.node.message.MessageFinder.hasSameSender;
+
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.line.message.KeepOutText;
@@ -15,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -77,10 +80,6 @@ public final class StandingStops {
         && finder.isSignatureVerified(next);
   }
 
-  private static boolean hasSameSender(MessageStatus one, MessageStatus other) {
-    return one.party().equals(other.party()) && one.mode() == other.mode();
-  }
-
   private static boolean mayBeKeepOut(MessageBody.Message body) {
     return body.kind() == Kind.STOP
         && body.text().filter(text -> text.startsWith(KeepOutText.PREFIX)).isPresent();
@@ -92,9 +91,10 @@ public final class StandingStops {
 
   private Map<StatementId, MessageStatus> findUnlifted(Predicate<MessageBody.Message> filter) {
     Map<StatementId, MessageStatus> found = new LinkedHashMap<>();
+    Set<StatementId> lifted = finder.liftedInRecord();
     finder
         .findMessages(
-            each -> filter.test(each.body()),
+            each -> !lifted.contains(each.id()) && filter.test(each.body()),
             each ->
                 Kind.ofCode(each.header().kind())
                         .filter(LiftText::staysInEffectUntilLifted)
