@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class DirectSequencer implements Sequencer {
   private final Path folder;
   private final OrderedMachine machine;
+  private final boolean hasOwnThread;
 
   /**
    * The open log and the thread that writes it, or null while the sequencer is stopped. Guarded by
@@ -41,8 +43,18 @@ public final class DirectSequencer implements Sequencer {
   private long nextEntryIndex;
 
   DirectSequencer(Path folder, OrderedMachine machine) {
+    this(folder, machine, true);
+  }
+
+  private DirectSequencer(Path folder, OrderedMachine machine, boolean hasOwnThread) {
     this.folder = folder;
     this.machine = machine;
+    this.hasOwnThread = hasOwnThread;
+  }
+
+  /** Creates a sequencer that applies each entry on the thread that submits it. */
+  public static Sequencer onCallingThread(Path folder, OrderedMachine machine) {
+    return new DirectSequencer(folder, machine, false);
   }
 
   /**
@@ -89,7 +101,8 @@ public final class DirectSequencer implements Sequencer {
       return CompletableFuture.failedFuture(stoppedError());
     }
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
-    current.thread().execute(() -> appendAndApply(current.log(), entry, hint, answer));
+    Executor executor = hasOwnThread ? current.thread() : Runnable::run;
+    executor.execute(() -> appendAndApply(current.log(), entry, hint, answer));
     return answer;
   }
 
