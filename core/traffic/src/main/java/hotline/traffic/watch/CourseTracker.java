@@ -24,14 +24,14 @@ final class CourseTracker {
   private static final double URGENT_S = 40;
 
   /**
-   * How long a near miss of the limits keeps a threat, so that it does not come and go at a
-   * threshold.
+   * How long a threat stays {@link Stage#NEAR} after the course has moved just outside its limits.
+   * This hysteresis keeps it from sounding repeatedly at a threshold.
    */
   private static final long NEAR_HOLD_US = 30_000_000;
 
   /**
-   * The error of a predicted miss as a share of the present distance. It matters only for the
-   * smallest limits.
+   * The error of a predicted miss distance, as a fraction of the present distance. It is applied
+   * only between members of a formation, whose limits are the smallest.
    */
   private static final double AIM_ERROR_SHARE = 0.05;
 

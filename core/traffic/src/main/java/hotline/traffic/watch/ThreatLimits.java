@@ -8,7 +8,8 @@ import hotline.traffic.separation.RelativeMotion;
  *
  * @param clearM the horizontal miss from which the threat is clearly absent
  * @param clearFt the vertical miss from which it is clearly absent
- * @param closureMps the least horizontal closure, unless the vertical one suffices; 0 for none
+ * @param closureMps the horizontal closure rate that the threat requires; 0 if it requires none
+ * @param closureFps the vertical closure rate that is sufficient instead
  */
 record ThreatLimits(
     double metres,
@@ -39,10 +40,14 @@ record ThreatLimits(
     };
   }
 
-  /** Returns whether two aircraft close at the given share of the least closure. */
-  boolean isClosing(RelativeMotion motion, double share) {
+  /**
+   * Returns whether two aircraft close fast enough for this threat, horizontally or vertically.
+   *
+   * @param factor multiplies both required rates; a value below 1 provides hysteresis
+   */
+  boolean isClosing(RelativeMotion motion, double factor) {
     return closureMps == 0
-        || motion.horizontalM(0) - motion.horizontalM(1) > share * closureMps
-        || motion.vertical(0) - motion.vertical(1) > share * closureFps;
+        || motion.horizontalM(0) - motion.horizontalM(1) > factor * closureMps
+        || motion.vertical(0) - motion.vertical(1) > factor * closureFps;
   }
 }

@@ -7,6 +7,8 @@ import java.util.List;
 
 /**
  * The alerting thresholds of other systems, applied to the states that Hotline's tracker yields.
+ * The values equal those of NASA's DAIDALUS, in its class {@code TCASTable} and in the alerter
+ * {@code DWC_Phase_I} of its configuration {@code DO_365B_no_SUM.conf}.
  */
 enum PublishedThresholds {
   /**
