@@ -93,24 +93,37 @@ class ServiceChecksTest {
 
   @Test
   void pagerPassesOnlyIfTheRunningNodeReportsItAsWorking() {
-    var config = config("connectors.phones.kind = 'ntfy'");
+    var config = config("connectors.phones = {kind = 'webhook', heartbeat = '60s'}");
     Function<ConnectorState, List<ConnectorStatus>> reporting =
         state ->
             List.of(
-                new ConnectorStatus("phones", "ntfy", "", state, null, null, null, 0, 0, 0, null));
+                new ConnectorStatus(
+                    "phones", "webhook", "", state, null, null, null, 0, 0, 0, null));
     assertThat(ServiceChecks.checkPager(config, reporting.apply(ConnectorState.WORKING)).result())
         .isEqualTo(FINE);
     assertThat(ServiceChecks.checkPager(config, reporting.apply(ConnectorState.FAILING)).result())
         .isEqualTo(FAIL);
     assertThat(ServiceChecks.checkPager(config, List.of()).result()).isEqualTo(FAIL);
+    var withoutHeartbeat = config("connectors.phones.kind = 'webhook'");
+    for (ConnectorState each : ConnectorState.values()) {
+      assertThat(ServiceChecks.checkPager(withoutHeartbeat, reporting.apply(each)).result())
+          .isEqualTo(FAIL);
+    }
+  }
+
+  @Test
+  void alarmsAndAHeartbeatMustBothBeSent() {
+    String phones = "connectors.phones.kind = 'ntfy';";
+    String watchdog = "connectors.dog = {kind = 'webhook', heartbeat = '60s', alarms = []};";
+    assertThat(ServiceChecks.checkPager(config(phones)).result()).isEqualTo(FAIL);
+    assertThat(ServiceChecks.checkPager(config(watchdog)).result()).isEqualTo(FAIL);
+    assertThat(ServiceChecks.checkPager(config(phones + watchdog)).result()).isEqualTo(FINE);
   }
 
   @Test
   void mapIsNoPagerAndExerciseIsNoService() {
     assertThat(ServiceChecks.checkPager(config("connectors.map.kind = 'tak'")).result())
         .isEqualTo(FAIL);
-    assertThat(ServiceChecks.checkPager(config("connectors.phones.kind = 'ntfy'")).result())
-        .isEqualTo(FINE);
     assertThat(ServiceChecks.checkMode(config("mode = 'exercise'")).result()).isEqualTo(FAIL);
   }
 }

@@ -5,6 +5,7 @@ import hotline.api.query.ConnectorApi.ConnectorState;
 import hotline.api.query.ConnectorApi.ConnectorStatus;
 import hotline.node.account.Account;
 import hotline.node.account.Accounts;
+import hotline.node.config.ConnectorsConfig;
 import hotline.node.config.NodeConfig;
 import hotline.node.keys.KeyFiles;
 import hotline.node.store.LastBackup;
@@ -91,13 +92,20 @@ final class ServiceChecks {
   }
 
   static HealthFinding checkPager(NodeConfig config) {
-    List<String> pagers = config.connectors().pagerNames();
-    return pagers.isEmpty()
-        ? HealthFinding.fail(
+    ConnectorsConfig connectors = config.connectors();
+    if (!connectors.pagesAlarms()) {
+      return HealthFinding.fail(
+          "pager",
+          "An alarm that nobody acknowledges is reported to nobody.",
+          "Configure a pager: docs/operations/paging.md.");
+    }
+    return connectors.sendsHeartbeat()
+        ? HealthFinding.passed(
+            "pager", "Pagers: " + String.join(", ", connectors.pagerNames()) + ".")
+        : HealthFinding.fail(
             "pager",
-            "An alarm that nobody acknowledges is reported to nobody.",
-            "Configure a pager: docs/operations/paging.md.")
-        : HealthFinding.passed("pager", "Pagers: " + String.join(", ", pagers) + ".");
+            "No pager sends a heartbeat, so nobody is paged if the node dies.",
+            "Configure one: docs/operations/paging.md#heartbeat.");
   }
 
   /** Checks the configured pagers against the state that the running node reports for them. */
@@ -117,7 +125,8 @@ final class ServiceChecks {
             "The pager " + name + " is failing: " + status.problem(),
             "Correct this, and run: " + test);
       }
-      if (status.state() != ConnectorState.WORKING) {
+      if (status.state() != ConnectorState.WORKING
+          && result.result() != HealthFinding.Result.FAIL) {
         result =
             HealthFinding.warn(
                 "pager",

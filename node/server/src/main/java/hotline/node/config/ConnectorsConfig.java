@@ -41,12 +41,23 @@ public record ConnectorsConfig(Map<String, Map<String, Object>> tables) {
     var _ = load(dataFolder);
   }
 
-  /** Returns the names of the connectors that page people. */
+  /** Returns the names of the connectors that send pages or heartbeats. */
   public List<String> pagerNames() {
     return tables.entrySet().stream()
         .filter(table -> !TakSettings.KIND.equals(table.getValue().get("kind")))
         .map(Map.Entry::getKey)
         .toList();
+  }
+
+  /** Returns whether a connector pages alarms, as opposed to sending only heartbeats. */
+  public boolean pagesAlarms() {
+    return pagerNames().stream()
+        .map(tables::get)
+        .anyMatch(table -> !List.of().equals(table.get("alarms")));
+  }
+
+  public boolean sendsHeartbeat() {
+    return tables.values().stream().anyMatch(table -> table.containsKey("heartbeat"));
   }
 
   /** Returns only the connectors' names, because the values can be secrets. */
