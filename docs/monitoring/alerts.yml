@@ -92,6 +92,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "At the current rate, the disk of the data folder will be full within two weeks. Enlarge it."
+      - alert: HotlineBackupStale
+        expr: time() - hotline_last_backup_timestamp_seconds > 36 * 3600
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "No complete backup has been made for 36 hours. See docs/operations/backup.md."
       - alert: HotlineFilesUnreadable
         expr: hotline_files_readable == 0
         for: 5m

@@ -11,6 +11,7 @@ import hotline.api.view.traffic.FeedState;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.node.base.EntryCounts;
 import hotline.node.config.NodeConfig;
+import hotline.node.store.LastBackup;
 import hotline.node.store.StoredFiles;
 import hotline.node.tls.CertificateExpiry;
 import java.io.IOException;
@@ -82,6 +83,11 @@ final class NodeMetrics {
       writeFeedMetrics(out, IfRecordOpen.queryOrEmptyList(() -> wiring.api().traffic().feeds()));
     }
     writeDiskAndCertificateMetrics(out);
+    out.beginMetric(
+            "hotline_last_backup_timestamp_seconds",
+            "When the last complete backup was made; 0 if none is known.")
+        .addSample(
+            LastBackup.read(config.data()).map(last -> last.time().getEpochSecond()).orElse(0L));
     writeProcessMetrics(out);
     return out.toString();
   }
