@@ -45,6 +45,7 @@ final class WarningTitles {
       case KEYS_NOT_WRITTEN, KEYS_NOT_SAVED -> Sentence.of("todo.warning.keys-not-saved");
       case ALERTS_NOT_STORED -> Sentence.of("todo.warning.alerts-not-saved");
       case TRAFFIC_NOT_RECORDED -> Sentence.of("todo.warning.traffic-history");
+      case DATABASE_DAMAGED -> Sentence.of("todo.warning.database-damaged");
       case DISK_LOW -> Sentence.of("todo.warning.disk-low");
       case DISK_FULL -> Sentence.of("todo.warning.disk-full");
       case SSO_UNAVAILABLE -> Sentence.of("todo.warning.sso-unavailable");

@@ -37,6 +37,7 @@ import hotline.node.service.keepout.KeepOutService;
 import hotline.node.service.message.LedgerWriter;
 import hotline.node.service.message.PeerClocks;
 import hotline.node.store.DataLock;
+import hotline.node.store.DatabaseDamage;
 import hotline.node.store.DiskReserve;
 import hotline.node.succession.CarryOverService;
 import hotline.node.succession.SignedState;
@@ -355,11 +356,10 @@ final class NodeWiring implements Closeable {
     recordOpenLoop.start();
     // Without ports, the folder is only being read, and nothing may be sent on its behalf.
     if (baseWiring.environment().opensPorts()) {
-      CarryOverService.startIfNeeded(
-              baseWiring.config().data(),
-              api,
-              baseWiring.warnings(),
-              baseWiring.environment().threads())
+      Path data = baseWiring.config().data();
+      var threads = baseWiring.environment().threads();
+      backgroundTasks.register(DatabaseDamage.watch(data, baseWiring.warnings(), threads));
+      CarryOverService.startIfNeeded(data, api, baseWiring.warnings(), threads)
           .map(backgroundTasks::register)
           .ifPresent(service -> service.attachTo(baseWiring.keepOuts()));
     }

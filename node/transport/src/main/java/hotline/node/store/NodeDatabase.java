@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
@@ -17,30 +16,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteException;
+import org.sqlite.SQLiteOpenMode;
 
 /**
- * The node's private database, a single SQLite file. Every write is durable when it returns. This
- * class is thread-safe and runs one operation at a time.
+ * One of the node's private databases, a single SQLite file. Every write is durable when it
+ * returns. Any operation that finds damage records it as {@link DatabaseDamage}. This class is
+ * thread-safe and runs one operation at a time.
  */
 public final class NodeDatabase implements AutoCloseable {
   private static final Set<PosixFilePermission> OWNER_ONLY_PERMISSIONS =
       PosixFilePermissions.fromString("rw-------");
-
-  /** Thrown when a file is not an intact database, as opposed to a failure that may pass. */
-  private static final class DamagedException extends IOException {
-    private static final long serialVersionUID = 1L;
-
-    DamagedException(Path file, @Nullable SQLException cause) {
-      super(
-          file
-              + " is damaged. Move it away and keep it, replace it with a backup if you have one,"
-              + " and start the node again.",
-          cause);
-    }
-  }
 
   /** The primary result code with which SQLite reports that access was denied. */
   private static final int SQLITE_PERM = 3;
@@ -53,26 +40,62 @@ public final class NodeDatabase implements AutoCloseable {
   private static final int SQLITE_FULL = 13;
   private static final int SQLITE_NOTADB = 26;
 
-  /**
-   * The connection to the database. This object's monitor guards it and {@link #statementCache}.
-   */
-  private final Connection connection;
-
-  private final StatementCache statementCache;
   private final Path file;
+  private final Opener opener;
+  private final List<String> tableDefinitions;
 
-  private NodeDatabase(Path file, Connection connection) {
-    this.file = file;
-    this.connection = connection;
-    this.statementCache = new StatementCache(connection);
+  // This object's monitor guards the remaining fields.
+  private Connection connection;
+  private StatementCache statementCache;
+  private State state = State.OPEN;
+
+  private enum State {
+    OPEN,
+    DAMAGED,
+    /** The damaged file has been set aside, but an empty one could not be created yet. */
+    SET_ASIDE,
+    CLOSED
   }
 
-  /** Opens or creates the database, runs the given table definitions and checks its integrity. */
+  private NodeDatabase(Path file, Opener opener, List<String> tableDefinitions) throws IOException {
+    this.file = file;
+    this.opener = opener;
+    this.tableDefinitions = tableDefinitions;
+    connection = connect(file, opener, tableDefinitions);
+    statementCache = new StatementCache(connection);
+  }
+
+  /** Opens or creates the database, checks its integrity and runs the given table definitions. */
   public static NodeDatabase open(Path file, Opener opener, List<String> tableDefinitions)
+      throws IOException {
+    try {
+      return new NodeDatabase(file, opener, tableDefinitions);
+    } catch (DamagedDatabaseException e) {
+      DatabaseDamage.mark(file);
+      throw e;
+    }
+  }
+
+  /**
+   * Works like {@link #open}, but sets a damaged file aside and creates an empty database. Use it
+   * only for data whose loss is less serious than a closed record.
+   */
+  public static NodeDatabase openOrSetAside(Path file, Opener opener, List<String> tableDefinitions)
+      throws IOException {
+    try {
+      return open(file, opener, tableDefinitions);
+    } catch (DamagedDatabaseException _) {
+      DatabaseDamage.setAside(file);
+      return open(file, opener, tableDefinitions);
+    }
+  }
+
+  private static Connection connect(Path file, Opener opener, List<String> tableDefinitions)
       throws IOException {
     try {
       Connection connection = opener.open(file);
       try (var statement = connection.createStatement()) {
+        requireIntact(file, connection, DatabaseDamage.isMarked(file));
         statement.execute("PRAGMA journal_mode=WAL");
         statement.execute("PRAGMA synchronous=FULL");
         // On macOS a plain sync stops at the drive's cache. Other systems ignore this setting.
@@ -81,8 +104,7 @@ public final class NodeDatabase implements AutoCloseable {
         for (String table : tableDefinitions) {
           statement.execute(table);
         }
-        requireIntegrityOk(file, statement.executeQuery("PRAGMA quick_check(1)"));
-        return new NodeDatabase(file, connection);
+        return connection;
       } catch (SQLException | IOException failure) {
         connection.close();
         throw failure;
@@ -93,49 +115,135 @@ public final class NodeDatabase implements AutoCloseable {
   }
 
   /**
-   * Works like {@link #open}, but gives a damaged file the suffix {@code .damaged} and creates an
-   * empty database. Use it only for data whose loss is less serious than a closed record.
+   * Sets the file aside and continues with an empty database, if this or another process has found
+   * it damaged. Returns whether it did, in which case the caller stores again what it still knows.
    */
-  public static NodeDatabase openOrSetAside(Path file, Opener opener, List<String> tableDefinitions)
-      throws IOException {
+  public synchronized boolean replaceIfDamaged() throws IOException {
+    if (state == State.DAMAGED || (state == State.OPEN && DatabaseDamage.isMarked(file))) {
+      closeConnection();
+      DatabaseDamage.setAside(file);
+      state = State.SET_ASIDE;
+    }
+    if (state != State.SET_ASIDE) {
+      return false;
+    }
+    connection = connect(file, opener, tableDefinitions);
+    statementCache = new StatementCache(connection);
+    state = State.OPEN;
+    return true;
+  }
+
+  /** Checks the integrity of a database, even while a node writes to it. */
+  public static void check(Path file) throws IOException {
+    SqliteLibrary.load(file.toAbsolutePath().resolveSibling(""));
+    check(file, DatabaseDamage.isMarked(file));
+  }
+
+  private static void check(Path file, boolean isSuspect) throws IOException {
     try {
-      return open(file, opener, tableDefinitions);
-    } catch (DamagedException e) {
-      for (String suffix : List.of("-shm", "-wal", "")) {
-        Path part = file.resolveSibling(file.getFileName() + suffix);
-        if (StoredFiles.exists(part)) {
-          Files.move(
-              part,
-              file.resolveSibling(file.getFileName() + ".damaged" + suffix),
-              StandardCopyOption.REPLACE_EXISTING);
-        }
+      try (Connection connection = connectToExisting(file)) {
+        requireIntact(file, connection, isSuspect);
+      } catch (SQLException failure) {
+        throw toIoException(file, failure);
       }
-      LoggerFactory.getLogger(NodeDatabase.class)
-          .error("{} was damaged; it is now {}.damaged, and an empty one is used", file, file);
-      return open(file, opener, tableDefinitions);
+    } catch (DamagedDatabaseException e) {
+      DatabaseDamage.mark(file);
+      throw e;
     }
   }
 
-  /** Makes a consistent copy of a database, even while a node writes to it, and checks the copy. */
+  /**
+   * Makes a consistent copy of a database, even while a node writes to it, and checks the copy.
+   *
+   * @throws DamagedDatabaseException only if the original is damaged
+   */
   public static void copy(Path file, Path destination) throws IOException {
     SqliteLibrary.load(destination.toAbsolutePath().resolveSibling(""));
-    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
-        PreparedStatement copy = connection.prepareStatement("VACUUM INTO ?")) {
-      copy.setString(1, destination.toAbsolutePath().toString());
-      copy.execute();
-    } catch (SQLException failure) {
-      throw toIoException(file, failure);
+    if (DatabaseDamage.isMarked(file)) {
+      check(file, true);
     }
-    open(destination, Opener.FILE_OPENER, List.of()).close();
+    try {
+      try (Connection connection = connectToExisting(file);
+          PreparedStatement copy = connection.prepareStatement("VACUUM INTO ?")) {
+        copy.setString(1, destination.toAbsolutePath().toString());
+        copy.execute();
+      } catch (SQLException failure) {
+        throw toIoException(file, failure);
+      }
+      new NodeDatabase(destination, Opener.FILE_OPENER, List.of()).close();
+    } catch (IOException failure) {
+      // The error does not show which of the two files has caused it.
+      check(file, true);
+      throw failure instanceof DamagedDatabaseException
+          ? new IOException(
+              "The copy of " + file + " is damaged. Check the disk to which it is written.",
+              failure)
+          : failure;
+    }
   }
 
-  private static void requireIntegrityOk(Path file, ResultSet result)
+  private static Connection connectToExisting(Path file) throws SQLException, IOException {
+    // SQLite would take a file that has lost all its contents for a new database.
+    if (Files.size(file) == 0) {
+      throw new DamagedDatabaseException(file, null);
+    }
+    SQLiteConfig config = new SQLiteConfig();
+    config.resetOpenMode(SQLiteOpenMode.CREATE);
+    // Disable generated keys, or the driver would run an additional query after every INSERT.
+    config.setGetGeneratedKeys(false);
+    return DriverManager.getConnection("jdbc:sqlite:" + file, config.toProperties());
+  }
+
+  /** Creates a database that only its owner can access. A crash never leaves an empty file. */
+  private static void create(Path file) throws SQLException, IOException {
+    Path draft = file.resolveSibling("." + file.getFileName() + ".new");
+    Files.deleteIfExists(draft);
+    restrictToOwner(Files.createFile(draft));
+    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + draft);
+        var statement = connection.createStatement()) {
+      statement.execute("PRAGMA journal_mode=WAL");
+    }
+    // SQLite would apply the write-ahead log of a file that has been moved away to the new one.
+    Path orphan = file.resolveSibling(file.getFileName() + "-wal");
+    if (StoredFiles.exists(orphan) && Files.size(orphan) > 0) {
+      DatabaseDamage.setAside(file);
+    }
+    Files.move(draft, file);
+  }
+
+  private static void restrictToOwner(Path file) throws IOException {
+    if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      Files.setPosixFilePermissions(file, OWNER_ONLY_PERMISSIONS);
+    }
+  }
+
+  /**
+   * Checks the structure of a database. A suspect one is also compared with its indexes, which is
+   * slower, and is no longer marked as damaged if it passes.
+   */
+  private static void requireIntact(Path file, Connection connection, boolean isSuspect)
       throws SQLException, IOException {
-    try (result) {
+    try (var statement = connection.createStatement();
+        ResultSet result =
+            statement.executeQuery(
+                isSuspect ? "PRAGMA integrity_check(1)" : "PRAGMA quick_check(1)")) {
       if (!result.next() || !"ok".equals(result.getString(1))) {
-        throw new DamagedException(file, null);
+        throw new DamagedDatabaseException(file, null);
       }
     }
+    if (isSuspect) {
+      DatabaseDamage.unmark(file);
+    }
+  }
+
+  /** Converts the failure of an operation, and records any damage that it shows. */
+  private IOException onFailure(SQLException failure) {
+    IOException converted = toIoException(file, failure);
+    if (converted instanceof DamagedDatabaseException && state == State.OPEN) {
+      state = State.DAMAGED;
+      DatabaseDamage.mark(file);
+    }
+    return converted;
   }
 
   private static IOException toIoException(Path file, SQLException failure) {
@@ -146,7 +254,7 @@ public final class NodeDatabase implements AutoCloseable {
           file + " cannot be written: the disk is full. Free space.", failure);
     }
     if (code == SQLITE_CORRUPT || code == SQLITE_NOTADB) {
-      return new DamagedException(file, failure);
+      return new DamagedDatabaseException(file, failure);
     }
     return new IOException(
         switch (code) {
@@ -172,7 +280,7 @@ public final class NodeDatabase implements AutoCloseable {
     try {
       return statementCache.run(sql, parameters, PreparedStatement::executeUpdate);
     } catch (SQLException failure) {
-      throw toIoException(file, failure);
+      throw onFailure(failure);
     }
   }
 
@@ -189,7 +297,7 @@ public final class NodeDatabase implements AutoCloseable {
       }
       connection.setAutoCommit(true);
     } catch (SQLException failure) {
-      throw toIoException(file, failure);
+      throw onFailure(failure);
     }
   }
 
@@ -217,7 +325,7 @@ public final class NodeDatabase implements AutoCloseable {
     try {
       return statementCache.run(sql, parameters, statement -> readRows(statement, rowMapper));
     } catch (SQLException failure) {
-      throw toIoException(file, failure);
+      throw onFailure(failure);
     }
   }
 
@@ -240,7 +348,12 @@ public final class NodeDatabase implements AutoCloseable {
 
   @Override
   public synchronized void close() throws IOException {
-    try (connection) {
+    state = State.CLOSED;
+    closeConnection();
+  }
+
+  private void closeConnection() throws IOException {
+    try (Connection _ = connection) {
       statementCache.close();
     } catch (SQLException failure) {
       throw toIoException(file, failure);
@@ -256,17 +369,12 @@ public final class NodeDatabase implements AutoCloseable {
      */
     Opener FILE_OPENER =
         file -> {
-          if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            if (!Files.exists(file)) {
-              Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNER_ONLY_PERMISSIONS));
-            }
-            Files.setPosixFilePermissions(file, OWNER_ONLY_PERMISSIONS);
-          }
           SqliteLibrary.load(file.toAbsolutePath().resolveSibling(""));
-          SQLiteConfig config = new SQLiteConfig();
-          // Disable generated keys, or the driver would run an additional query after every INSERT.
-          config.setGetGeneratedKeys(false);
-          return DriverManager.getConnection("jdbc:sqlite:" + file, config.toProperties());
+          if (!StoredFiles.exists(file)) {
+            create(file);
+          }
+          restrictToOwner(file);
+          return connectToExisting(file);
         };
 
     /** Returns a connection to the database, which is created if it does not exist. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hotline.testkit.GateTest;
+import hotline.testkit.SqliteDamage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -119,5 +120,50 @@ class NodeDatabaseTest {
         file, "no database, and long enough for its header to be looked at".repeat(9));
     assertThatThrownBy(() -> openDatabase(file))
         .hasMessageStartingWith(file + " is damaged. Move it away");
+  }
+
+  @Test
+  void noFileThatHasBeenSetAsideIsOverwritten() throws Exception {
+    Path file = folder.resolve("alerts.db");
+    for (String damage : List.of("no database".repeat(99), "")) {
+      Files.writeString(file, damage);
+      NodeDatabase.openOrSetAside(file, NodeDatabase.Opener.FILE_OPENER, SCHEMA_STATEMENTS).close();
+    }
+    assertThat(folder.resolve("alerts.db.damaged")).content().startsWith("no database");
+    assertThat(folder.resolve("alerts.db.damaged-2")).isEmptyFile();
+    assertThat(DatabaseDamage.listIn(folder))
+        .containsExactly(new DatabaseDamage("alerts.db", true));
+  }
+
+  @Test
+  void damageThatAQueryFindsIsKnownUntilTheFileIsIntact() throws Exception {
+    Path file = folder.resolve("private.db");
+    openDatabase(file).close();
+    byte[] intact = Files.readAllBytes(file);
+    try (NodeDatabase database = openDatabase(file)) {
+      int _ = database.executeUpdate("INSERT INTO a VALUES ('c')");
+      SqliteDamage.zeroPages(file);
+      assertThatThrownBy(() -> database.read("SELECT b FROM a", row -> row.getString(1)))
+          .isInstanceOf(DamagedDatabaseException.class);
+    }
+    assertThat(DatabaseDamage.listIn(folder))
+        .containsExactly(new DatabaseDamage("private.db", false));
+    Files.write(file, intact);
+    openDatabase(file).close();
+    assertThat(DatabaseDamage.listIn(folder)).isEmpty();
+  }
+
+  @Test
+  void damageThatAnotherProcessFindsReplacesTheFileOnce() throws Exception {
+    Path file = folder.resolve("tracks.db");
+    try (NodeDatabase database = openDatabase(file)) {
+      assertThat(database.replaceIfDamaged()).isFalse();
+      SqliteDamage.zeroPages(file);
+      assertThatThrownBy(() -> NodeDatabase.copy(file, folder.resolve("copy")))
+          .isInstanceOf(DamagedDatabaseException.class);
+      assertThat(database.replaceIfDamaged()).isTrue();
+      assertThat(database.replaceIfDamaged()).isFalse();
+      assertThat(database.executeUpdate("INSERT INTO a VALUES ('c')")).isOne();
+    }
   }
 }

@@ -93,7 +93,16 @@ public final class LedgerTables implements Closeable {
   private final NodeDatabase database;
 
   LedgerTables(Path file, NodeDatabase.Opener opener) throws IOException {
-    database = NodeDatabase.open(file, opener, SCHEMA_STATEMENTS);
+    this(NodeDatabase.open(file, opener, SCHEMA_STATEMENTS));
+  }
+
+  private LedgerTables(NodeDatabase database) {
+    this.database = database;
+  }
+
+  /** Opens the tables, or empty ones if their file is damaged. */
+  static LedgerTables openOrSetAside(Path file, NodeDatabase.Opener opener) throws IOException {
+    return new LedgerTables(NodeDatabase.openOrSetAside(file, opener, SCHEMA_STATEMENTS));
   }
 
   public ReadPosition readPosition() throws IOException {

@@ -90,6 +90,7 @@ public final class MessageLedger implements Closeable {
   private volatile Summary summary = Summary.EMPTY;
   private volatile Runnable backlogListener = () -> {};
 
+  private volatile boolean hasBeenOpened;
   private volatile long updatedNs;
 
   public MessageLedger(Path file, NodeDatabase.Opener opener, LongSupplier nanoTime) {
@@ -156,7 +157,13 @@ public final class MessageLedger implements Closeable {
   public LedgerTables openTables() throws IOException {
     LedgerTables open = tables;
     if (open == null) {
-      open = new LedgerTables(file, opener);
+      // Empty tables must not displace open messages that are listed, because the record from which
+      // they are rebuilt may be closed.
+      open =
+          hasBeenOpened
+              ? new LedgerTables(file, opener)
+              : LedgerTables.openOrSetAside(file, opener);
+      hasBeenOpened = true;
       tables = open;
     }
     return open;

@@ -91,6 +91,7 @@ public enum WarningKind implements WarningId {
   KEYS_NOT_SAVED("keys-not-saved", NONE, STOP_AT_RISK, CAUSE_GONE),
   ALERTS_NOT_STORED("alerts-not-kept", NONE, ALERTS_AT_RISK, CAUSE_GONE),
   TRAFFIC_NOT_RECORDED("traffic-history", NONE, MAINTENANCE, CAUSE_GONE),
+  DATABASE_DAMAGED("database-damaged", NONE, MAINTENANCE, CAUSE_GONE),
   DISK_LOW("disk-low", NONE, CHECK_AT_RISK, CAUSE_GONE),
   DISK_FULL("disk-full", NONE, CHECK_LOST, CAUSE_GONE),
   SSO_UNAVAILABLE("sso-unavailable", NONE, MAINTENANCE, CAUSE_GONE),

@@ -7,6 +7,7 @@ import hotline.line.disclosure.Document;
 import hotline.line.terms.Retention;
 import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
+import hotline.node.store.DamagedDatabaseException;
 import hotline.node.store.NodeDatabase;
 import hotline.node.watch.WatchContext;
 import java.io.ByteArrayInputStream;
@@ -106,40 +107,49 @@ final class PositionHistory implements Closeable {
   Duration write(SharedTraffic picture) {
     List<Queued> reports = new ArrayList<>();
     queuesByParty.values().forEach(queue -> queue.drainTo(reports));
+    try {
+      try {
+        store(reports, picture);
+      } catch (DamagedDatabaseException _) {
+        // The second attempt begins by replacing the file.
+        store(reports, picture);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return WRITE_INTERVAL;
+  }
+
+  private void store(List<Queued> reports, SharedTraffic picture) throws IOException {
     List<ReportedAlert> open =
         picture.alerts().stream()
             .filter(each -> each.state() != AlertState.PAST)
             .map(PositionHistory::withoutTexts)
             .toList();
     boolean hasPicture = !picture.tracks().isEmpty() || !open.isEmpty();
-    try {
-      // Expired items must also be deleted while the disk is too full for new ones.
-      if (exists()) {
-        deleteOldItems(open());
-      }
-      if (!reports.isEmpty() || hasPicture) {
-        if (Files.getFileStore(dataFolder).getUsableSpace() < freeDiskBytesMin) {
-          throw new IOException("the disk is too full to store shared positions");
-        }
-        NodeDatabase opened = open();
-        opened.inTransaction(() -> {
-          for (Queued each : reports) {
-            insert(opened, each.document().header().from(), each.at(), each.document().bytes());
-          }
-          if (hasPicture) {
-            insert(
-                opened,
-                PICTURES,
-                picture.at(),
-                encode(
-                    new SharedTraffic(picture.at(), List.of(), picture.tracks(), open, null, 0)));
-          }
-        });
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    // Expired items must also be deleted while the disk is too full for new ones.
+    if (exists()) {
+      boolean _ = open().replaceIfDamaged();
+      deleteOldItems(open());
     }
-    return WRITE_INTERVAL;
+    if (!reports.isEmpty() || hasPicture) {
+      if (Files.getFileStore(dataFolder).getUsableSpace() < freeDiskBytesMin) {
+        throw new IOException("the disk is too full to store shared positions");
+      }
+      NodeDatabase opened = open();
+      opened.inTransaction(() -> {
+        for (Queued each : reports) {
+          insert(opened, each.document().header().from(), each.at(), each.document().bytes());
+        }
+        if (hasPicture) {
+          insert(
+              opened,
+              PICTURES,
+              picture.at(),
+              encode(new SharedTraffic(picture.at(), List.of(), picture.tracks(), open, null, 0)));
+        }
+      });
+    }
   }
 
   /** Removes the sentences, which exist only in the language of the screen that shows them. */
@@ -237,7 +247,7 @@ final class PositionHistory implements Closeable {
       throw new IOException("the history of shared positions is closed");
     }
     if (database == null) {
-      database = NodeDatabase.open(file, opener, SCHEMA);
+      database = NodeDatabase.openOrSetAside(file, opener, SCHEMA);
     }
     return database;
   }

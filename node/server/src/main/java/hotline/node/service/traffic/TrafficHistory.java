@@ -74,8 +74,13 @@ final class TrafficHistory implements Closeable {
 
   TrafficHistory(Path file, NodeDatabase.Opener databaseOpener, long targetFileBytes)
       throws IOException {
-    this.database = NodeDatabase.open(file, databaseOpener, SCHEMA_STATEMENTS);
+    this.database = NodeDatabase.openOrSetAside(file, databaseOpener, SCHEMA_STATEMENTS);
     this.targetFileBytes = targetFileBytes;
+  }
+
+  /** Continues with an empty file if the present one has been found damaged. */
+  void replaceIfDamaged() throws IOException {
+    boolean _ = database.replaceIfDamaged();
   }
 
   /** Writes a snapshot of the alerts and a snapshot of all tracks, each only if it is due. */

@@ -10,6 +10,7 @@ import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
 import hotline.node.service.common.ViewContext;
+import hotline.node.store.DamagedDatabaseException;
 import hotline.node.store.NodeDatabase;
 import hotline.text.Sentence;
 import java.io.Closeable;
@@ -77,6 +78,7 @@ public final class TrafficRecorder implements Closeable {
             new TrafficHistory(databaseFile, databaseOpener, TrafficHistory.TARGET_FILE_BYTES);
         trafficHistory = currentHistory;
       }
+      currentHistory.replaceIfDamaged();
 
       long freeBytes = Files.getFileStore(context.config().data()).getUsableSpace();
       if (freeBytes < FREE_DISK_BYTES_MIN) {
@@ -95,6 +97,9 @@ public final class TrafficRecorder implements Closeable {
       } else {
         warnings.raise(WarningKind.TRAFFIC_NOT_RECORDED, Sentence.of("replay.kept-shorter"));
       }
+      return Duration.ofSeconds(1);
+    } catch (DamagedDatabaseException e) {
+      reportFailure(e);
       return Duration.ofSeconds(1);
     } catch (IOException e) {
       reportFailure(e);

@@ -62,9 +62,11 @@ public final class DangerRecorder implements Closeable {
   private boolean isRestored;
   private final AtomicBoolean isStarted = new AtomicBoolean();
 
-  // These three fields are accessed only by the writing thread.
+  // These fields are accessed only by the writing thread.
   private List<?> savedSummary = List.of();
   private long round;
+  private boolean isFileNew = true;
+  private boolean mustStoreAll;
   private long lastPictureUs;
 
   public DangerRecorder(
@@ -134,14 +136,27 @@ public final class DangerRecorder implements Closeable {
     net.dangers().all().forEach(items::recordAcknowledgements);
     try {
       DangerStore opened = store();
+      if (opened.replaceIfDamaged()) {
+        isFileNew = true;
+        mustStoreAll = true;
+        savedSummary = List.of();
+      }
+      if (isFileNew) {
+        opened.noteGapAfterDamage(nowUs);
+        isFileNew = false;
+      }
       opened.strips().save(net.stripBoard());
       for (Dangers each : net.dangers().all()) {
-        List<Danger> changed = each.unsaved();
+        List<Danger> changed =
+            mustStoreAll
+                ? Stream.concat(each.unsaved().stream(), each.list().stream()).toList()
+                : each.unsaved();
         if (!changed.isEmpty()) {
           opened.save(changed, each::awaitsSound, nowUs, feeds::toNodeTime);
           each.onSaved(changed);
         }
       }
+      mustStoreAll = false;
       opened.save(net.crossings(), nowUs, feeds::toNodeTime);
       TrafficPicture picture = net.picture();
       if (picture.nowUs() != lastPictureUs && feeds.isAnyWorking(picture.outages())) {

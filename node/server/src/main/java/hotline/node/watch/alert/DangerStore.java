@@ -2,6 +2,7 @@ package hotline.node.watch.alert;
 
 import hotline.api.view.traffic.AlertViews;
 import hotline.node.base.Micros;
+import hotline.node.store.DatabaseDamage;
 import hotline.node.store.NodeDatabase;
 import hotline.node.watch.encounter.EncounterStore;
 import hotline.safetynet.SafetyNet;
@@ -56,11 +57,13 @@ final class DangerStore implements Closeable {
 
   private record LastNumber(DangerKind kind, String party, long number) {}
 
+  private final Path file;
   private final NodeDatabase database;
   private final EncounterStore encounters;
   private final StripStore strips;
 
   DangerStore(Path file, NodeDatabase.Opener opener) throws IOException {
+    this.file = file;
     database =
         NodeDatabase.openOrSetAside(
             file,
@@ -70,6 +73,26 @@ final class DangerStore implements Closeable {
                 .toList());
     encounters = new EncounterStore(database);
     strips = new StripStore(database);
+  }
+
+  /**
+   * Continues with an empty file if the present one has been found damaged, and returns whether it
+   * did. The caller must then store the listed dangers and the doubts again.
+   */
+  boolean replaceIfDamaged() throws IOException {
+    boolean isReplaced = database.replaceIfDamaged();
+    if (isReplaced) {
+      strips.forgetSaved();
+    }
+    return isReplaced;
+  }
+
+  /** Notes a gap in the log of encounters, if the log begins now because its file was damaged. */
+  void noteGapAfterDamage(long nowUs) throws IOException {
+    if (DatabaseDamage.listIn(file.resolveSibling(""))
+        .contains(new DatabaseDamage(String.valueOf(file.getFileName()), true))) {
+      encounters.noteGapIfNew(nowUs);
+    }
   }
 
   StripStore strips() {
@@ -223,21 +246,29 @@ final class DangerStore implements Closeable {
   }
 
   /**
-   * Deletes the settled dangers that have expired. A full file loses the oldest of its most
-   * frequent kind and party, so that a flood displaces nothing else.
+   * Deletes what has expired. An open danger is stored every few seconds, so it never does. The
+   * statistics outlive their alerts, but without the tracks. A full file loses the oldest of its
+   * most frequent kind and party, so that a flood displaces nothing else.
    */
   void deleteBefore(long expiryUs) throws IOException {
     database.executeUpdate(
         "DELETE FROM alert WHERE id <= (SELECT MAX(id) FROM alert) - ?", STORED_MAX);
-    database.executeUpdate("DELETE FROM danger WHERE unsettled = 0 AND at_us < ?", expiryUs);
     database.executeUpdate(
-        "DELETE FROM aircraft_danger WHERE unsettled = 0 AND at_us < ?", expiryUs);
+        "UPDATE alert SET first = '', second = '' WHERE at_us < ? AND first != ''", expiryUs);
+    // Both values of the first column are named so that SQLite uses the index.
+    database.executeUpdate("DELETE FROM danger WHERE unsettled IN (0, 1) AND at_us < ?", expiryUs);
+    database.executeUpdate("DELETE FROM aircraft_danger WHERE at_us < ?", expiryUs);
     database.executeUpdate(
         "DELETE FROM crossing WHERE at_us < ? OR number <= (SELECT MAX(number) FROM crossing) - ?",
         expiryUs,
         CrossingLog.CROSSINGS_MAX);
     strips.deleteBefore(expiryUs);
     encounters.prune(expiryUs, ENCOUNTERS_MAX);
+    // The checks expire the doubts and the strips, but they run only while there is a feed.
+    if (!encounters.hasWatched()) {
+      database.executeUpdate("DELETE FROM carried");
+      strips.deleteLanded();
+    }
     if (database.usedBytes() > FILE_BYTES_MAX) {
       database.executeUpdate(
           """

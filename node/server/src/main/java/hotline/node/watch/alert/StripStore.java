@@ -103,6 +103,12 @@ final class StripStore {
     board.onSaved(releases);
   }
 
+  /** Makes the next {@link #save} store everything, because the database has been replaced. */
+  void forgetSaved() {
+    saved = Map.of();
+    savedBoard = List.of();
+  }
+
   private static boolean isWorthStoring(Strip strip, Strip before) {
     LastSeen seen = strip.seen();
     LastSeen earlier = before.seen();
@@ -130,6 +136,12 @@ final class StripStore {
     return database.read(
         "SELECT json FROM strip_release ORDER BY id DESC LIMIT " + RELEASES_LISTED_MAX,
         row -> JsonMapper.shared().readValue(row.getString(1), StripBoard.Release.class));
+  }
+
+  /** Deletes the strips of landed aircraft. Any other strip remains until it is released. */
+  void deleteLanded() throws IOException {
+    database.executeUpdate(
+        "DELETE FROM strip WHERE json ->> 'state' = ?", Strip.State.LANDED.name());
   }
 
   void deleteBefore(long expiryUs) throws IOException {

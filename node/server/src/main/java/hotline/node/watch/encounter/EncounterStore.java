@@ -147,6 +147,22 @@ public final class EncounterStore {
     }
   }
 
+  /** Returns whether a feed has worked at any stored time. */
+  public boolean hasWatched() throws IOException {
+    return database.readFirst("SELECT 1 FROM watched LIMIT 1", _ -> true).isPresent();
+  }
+
+  /** Notes that the encounters up to now have been lost, unless the log has a history. */
+  public void noteGapIfNew(long nowUs) throws IOException {
+    if (!hasWatched()) {
+      database.executeUpdate(
+          "INSERT INTO encounter_gap SELECT ? WHERE NOT EXISTS (SELECT 1 FROM encounter_gap)",
+          nowUs);
+      // Hours whose alarms are lost would make the rate of alarms seem lower.
+      watched = new WatchedPeriod(0, 0, 0);
+    }
+  }
+
   /**
    * Deletes what has expired. Above {@code rowsMax}, it also deletes the oldest rows of the most
    * frequent kind and party, so that a flood displaces nothing else.

@@ -8,7 +8,9 @@ import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.PositionViews.SharedTraffic;
 import hotline.line.terms.TermsDefaults;
 import hotline.node.store.NodeDatabase;
+import hotline.testkit.SqliteDamage;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -67,5 +69,18 @@ class PositionHistoryTest {
       assertThat(history.pictureAt(START)).isEmpty();
       assertThat(history.pictureAt(later)).isEmpty();
     }
+  }
+
+  /** An exception would sound as a failing task, although no alarm depends on this file. */
+  @Test
+  void damagedFileIsReplacedWithoutFailingAWrite() throws IOException {
+    Files.writeString(folder.resolve("positions.db"), "no database".repeat(99));
+    try (PositionHistory history = openAt(START, 0)) {
+      var _ = history.write(pictureAt(START));
+      SqliteDamage.zeroPages(folder.resolve("positions.db"));
+      var _ = history.write(pictureAt(START));
+      assertThat(history.pictureAt(START)).isPresent();
+    }
+    assertThat(folder.resolve("positions.db.damaged-2")).exists();
   }
 }

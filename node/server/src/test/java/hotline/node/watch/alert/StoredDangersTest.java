@@ -18,9 +18,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Opens a dump of a running node's {@code alerts.db}, so that renaming a stored field cannot go
@@ -29,14 +31,43 @@ import org.junit.jupiter.api.io.TempDir;
 class StoredDangersTest {
   private static final long STORED_US = 1_798_739_800_000_000L;
 
-  @Test
-  void dangersDoubtsAndCrossingsAreRestored(@TempDir Path folder) throws IOException {
+  private static Path loadDump(Path folder) throws IOException {
     Path file = folder.resolve("alerts.db");
     List<String> dump =
         Files.readAllLines(
             ProjectRoot.resolve(
                 "node/server/src/test/resources/hotline/node/watch/alert/alerts-0.6.0.sql"));
     NodeDatabase.open(file, NodeDatabase.Opener.FILE_OPENER, dump).close();
+    return file;
+  }
+
+  @Test
+  void expiryLeavesNoTrackInTheFileButKeepsTheStatistics(@TempDir Path folder) throws IOException {
+    Path file = loadDump(folder);
+    String[] tracks = {"a10002", "a10003", "a10007", "CROSS", "LOST1", "AEA1516", "LANDED1"};
+    try (var database =
+        NodeDatabase.open(file, NodeDatabase.Opener.FILE_OPENER, StripStore.SCHEMA)) {
+      database.executeUpdate(
+          "INSERT INTO strip VALUES (1, ?), (2, ?)",
+          JsonMapper.shared().writeValueAsString(Map.of("state", "LANDED", "flight", "LANDED1")),
+          JsonMapper.shared().writeValueAsString(Map.of("state", "AIRBORNE", "flight", "FLYING1")));
+    }
+    assertThat(file).content(StandardCharsets.ISO_8859_1).contains(tracks);
+
+    try (var store = new DangerStore(file, NodeDatabase.Opener.FILE_OPENER)) {
+      store.deleteBefore(STORED_US + 86_400_000_000L);
+      assertThat(store.count(Micros.toInstant(STORED_US), 0).raised()).isEqualTo(2);
+    }
+
+    assertThat(file)
+        .content(StandardCharsets.ISO_8859_1)
+        .doesNotContain(tracks)
+        .contains("FLYING1");
+  }
+
+  @Test
+  void dangersDoubtsAndCrossingsAreRestored(@TempDir Path folder) throws IOException {
+    Path file = loadDump(folder);
     SafetyNet net = new SafetyNet(() -> {});
     try (var store = new DangerStore(file, NodeDatabase.Opener.FILE_OPENER)) {
       store.restore(net, STORED_US);

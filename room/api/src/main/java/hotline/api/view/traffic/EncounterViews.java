@@ -162,8 +162,8 @@ public final class EncounterViews {
    * One page of the selected encounters, with the totals and the largest clusters of all of them.
    *
    * @param periods the watched time in equal periods; null from a node of release 0.6.0
-   * @param incompleteUntil until when encounters of the period were deleted for lack of room; null
-   *     if none was
+   * @param incompleteUntil until when encounters of the period were lost, to a full log or a
+   *     damaged file; null if none was
    * @param tracksSince the time of the oldest tracks that can be replayed; null if there are none
    */
   public record EncounterLog(

@@ -1,0 +1,42 @@
+package hotline.testkit;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+
+/** Damages SQLite databases as a failing disk does. */
+public final class SqliteDamage {
+  private static final int PAGE_BYTES = 4_096;
+  private static final int ATTEMPTS_MAX = 100;
+
+  private SqliteDamage() {}
+
+  /**
+   * Overwrites every page but the first with zeros, even while a node uses the database. The
+   * write-ahead log is emptied first, because its pages would hide the damage.
+   */
+  public static void zeroPages(Path file) throws IOException {
+    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
+        var statement = connection.createStatement()) {
+      for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+        statement.executeQuery("PRAGMA wal_checkpoint(TRUNCATE)").close();
+        statement.execute("BEGIN IMMEDIATE");
+        if (Files.size(Path.of(file + "-wal")) == 0) {
+          try (var out = new RandomAccessFile(file.toFile(), "rw")) {
+            out.seek(PAGE_BYTES);
+            out.write(new byte[Math.toIntExact(out.length() - PAGE_BYTES)]);
+          }
+          return;
+        }
+        statement.execute("ROLLBACK");
+      }
+    } catch (SQLException e) {
+      throw new IOException(e);
+    }
+    throw new IOException(file + " is written too often");
+  }
+}
