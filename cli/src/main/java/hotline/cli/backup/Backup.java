@@ -1,6 +1,8 @@
 package hotline.cli.backup;
 
 import hotline.cli.check.PublicCopy;
+import hotline.node.store.DamagedDatabaseException;
+import hotline.node.store.DatabaseDamage;
 import hotline.node.store.DiskReserve;
 import hotline.node.store.LastBackup;
 import hotline.node.store.NodeDatabase;
@@ -8,7 +10,6 @@ import hotline.node.store.StoredFiles;
 import hotline.node.succession.CarryOverFolder;
 import hotline.node.succession.LineSwitch;
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -26,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * Backs up a data folder, even while its node is running. The record's checkpoint is copied first
  * and defines the point in time of the backup. A node writes everything that an entry needs before
  * it records the entry, so the files that are copied later are consistent with that checkpoint.
+ *
+ * <p>A damaged database does not prevent the backup of the keys and the record. A note takes its
+ * place, under the name of a database that has been set aside. A node that is restored from such a
+ * backup therefore reports the loss as the original node does.
  */
 final class Backup {
   /**
@@ -66,6 +71,7 @@ final class Backup {
    * Describes a backup file that has been written. It is also the JSON output of the command.
    *
    * @param recipients the fingerprints of the OpenPGP keys to which the file is encrypted
+   * @param missing the damaged databases that the backup lacks; empty if it is complete
    */
   record BackupSummary(
       String file,
@@ -75,7 +81,8 @@ final class Backup {
       long bytes,
       boolean hasRootKey,
       boolean encrypted,
-      List<String> recipients) {}
+      List<String> recipients,
+      List<String> missing) {}
 
   private Backup() {}
 
@@ -89,31 +96,25 @@ final class Backup {
         || TEMPORARY_FILE_PATTERN.matcher(name).matches();
   }
 
+  /** Returns whether a new backup omits a file. Older ones can contain damaged databases. */
+  private static boolean isOmitted(Path name) {
+    return isExcluded(name.toString()) || DatabaseDamage.isSetAsideFile(name.toString());
+  }
+
   /**
-   * Writes a backup to the new file {@code out}, or to a new file in {@code out} if that is a
-   * folder.
+   * Writes a backup to the {@link Destination} that {@code out} specifies.
    *
    * <p>An encrypted backup is assembled inside the data folder, so that no plaintext ever reaches
    * the destination.
    */
-  static BackupSummary create(Path data, Path out, @Nullable OpenPgpEncryption encryption)
+  static BackupSummary create(Path data, String out, @Nullable OpenPgpEncryption encryption)
       throws IOException {
     FolderContents contents = FolderContents.read(data);
     String party = contents.config().party();
     Instant time = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    String archiveName = party + "-" + FILE_NAME_TIME_FORMAT.format(time) + ".zip";
-    Path file =
-        Files.isDirectory(out)
-            ? out.resolve(archiveName + (encryption == null ? "" : ".gpg"))
-            : out;
-    Path parent = file.toAbsolutePath().resolveSibling("").toRealPath();
-    if (parent.startsWith(data.toRealPath())) {
-      throw new IOException(
-          file + " is inside the data folder. Choose another location with --out.");
-    }
-    if (StoredFiles.exists(file)) {
-      throw new FileAlreadyExistsException(file.toString());
-    }
+    String stamp = FILE_NAME_TIME_FORMAT.format(time);
+    Destination target = Destination.of(out, data, party, encryption == null ? ".zip" : ".zip.gpg");
+    Path parent = target.folder().toRealPath();
     WorkFolder.deleteAbandoned(data);
     if (encryption != null) {
       requireSpaceForTwoCopies(data);
@@ -122,14 +123,17 @@ final class Backup {
         WorkFolder work = WorkFolder.createIn(encryption == null ? destination.path() : data)) {
       Path copy = work.path().resolve("copy");
       long entries = copyAndVerify(contents, copy);
+      List<String> missing =
+          DatabaseDamage.listIn(copy).stream().map(DatabaseDamage::database).toList();
       // A temporary file is readable only by its owner.
       Path draft = Files.createTempFile(work.path(), "backup", null);
       BackupFile.write(copy, draft);
       if (encryption != null) {
         Path archive = draft;
         draft = Files.createTempFile(destination.path(), "backup", null);
-        encryption.encrypt(archive, archiveName, draft);
+        encryption.encrypt(archive, party + "-" + stamp + ".zip", draft);
       }
+      Path file = target.chooseFile(stamp, missing.isEmpty());
       Files.move(draft, file);
       WorkFolder.sync(parent);
       return new BackupSummary(
@@ -140,7 +144,8 @@ final class Backup {
           Files.size(file),
           StoredFiles.exists(copy.resolve("keys/root.key")),
           encryption != null,
-          encryption == null ? List.of() : encryption.fingerprints());
+          encryption == null ? List.of() : encryption.fingerprints(),
+          missing);
     }
   }
 
@@ -157,7 +162,7 @@ final class Backup {
   /** Returns the number of bytes that a backup copies from a file or folder in the data folder. */
   private static long sizeOf(Path data, Path name) throws IOException {
     Path path = data.resolve(name);
-    if (isExcluded(name.toString()) || name.getNameCount() > FOLDER_DEPTH_MAX) {
+    if (isOmitted(name) || name.getNameCount() > FOLDER_DEPTH_MAX) {
       return 0;
     }
     try {
@@ -199,12 +204,32 @@ final class Backup {
         copy(data, data.relativize(each), target);
       }
     }
+    for (DatabaseDamage each : DatabaseDamage.listIn(data)) {
+      if (each.isSetAside()) {
+        noteMissing(target.resolve(each.database()));
+      }
+    }
+  }
+
+  private static void noteMissing(Path database) throws IOException {
+    Files.writeString(
+        database.resolveSibling(database.getFileName() + DatabaseDamage.SUFFIX),
+        "This database was damaged, so the backup does not contain it.\n");
+  }
+
+  private static void copyDatabase(Path from, Path to) throws IOException {
+    try {
+      NodeDatabase.copy(from, to);
+    } catch (DamagedDatabaseException _) {
+      Files.deleteIfExists(to);
+      noteMissing(to);
+    }
   }
 
   private static void copy(Path data, Path name, Path copy) throws IOException {
     Path from = data.resolve(name);
     Path to = copy.resolve(name);
-    if (isExcluded(name.toString()) || Files.exists(to)) {
+    if (isOmitted(name) || Files.exists(to)) {
       return;
     }
     if (name.getNameCount() > FOLDER_DEPTH_MAX) {
@@ -217,7 +242,7 @@ final class Backup {
           copy(data, data.relativize(each), copy);
         }
       } else if (name.getNameCount() == 1 && name.toString().endsWith(".db")) {
-        NodeDatabase.copy(from, to);
+        copyDatabase(from, to);
       } else if (Files.isRegularFile(from)) {
         Files.copy(from, to);
       }

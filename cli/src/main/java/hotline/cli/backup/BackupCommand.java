@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 /** The {@code hotline backup} command, which writes a data folder to a single verified file. */
 @Command(
     name = "backup",
-    footer = "hotline backup --data north --out /var/backups/hotline",
+    footer = "hotline backup --data north --out /var/backups/hotline/",
     description = {
       "Writes a verified backup of a node. The node may continue to run.",
       "The file contains the party's secret keys. Encrypt it with --encrypt-to or --passphrase-file."
@@ -35,8 +35,8 @@ public final class BackupCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description =
           "The file to create, or a folder in which to create a file named after the party and the"
-              + " time.")
-  private Path outputPath = Path.of("");
+              + " time. A folder that ends with a slash is created if necessary.")
+  private String outputPath = "";
 
   @Option(
       names = "--encrypt-to",
@@ -60,6 +60,13 @@ public final class BackupCommand implements Callable<Integer> {
               : OpenPgpEncryption.of(publicKeyFiles, passphraseFile);
       Backup.BackupSummary summary = Backup.create(data, outputPath, encryption);
       node.print(summary, BackupCommand::printSummary);
+      if (!summary.missing().isEmpty()) {
+        return node.printRefusal(
+            RefusalCodes.BACKUP,
+            "The backup is incomplete, because a database is damaged: %s. Everything else is in %s."
+                    .formatted(String.join(", ", summary.missing()), summary.file())
+                + " See docs/operations/backup.md#a-damaged-database.");
+      }
       saveAsLastBackup(data, summary);
       return ExitCode.SUCCESS;
     } catch (IOException e) {

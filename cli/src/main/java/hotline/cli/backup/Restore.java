@@ -6,6 +6,7 @@ import hotline.node.config.NodeConfigFile;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.SecretFiles;
 import hotline.node.store.DataLock;
+import hotline.node.store.DatabaseDamage;
 import hotline.node.store.StoredFiles;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -28,8 +29,18 @@ final class Restore {
     HOST_OF_SEVERAL_MACHINES
   }
 
-  /** Describes a data folder that has been restored. It is also the JSON output of the command. */
-  record RestoreSummary(String party, String line, String lineId, long entries, NodeRole role) {}
+  /**
+   * Describes a data folder that has been restored. It is also the JSON output of the command.
+   *
+   * @param missing the databases that were damaged when the backup was made
+   */
+  record RestoreSummary(
+      String party,
+      String line,
+      String lineId,
+      long entries,
+      NodeRole role,
+      List<String> missing) {}
 
   private Restore() {}
 
@@ -85,7 +96,8 @@ final class Restore {
             genesis.name(),
             genesis.lineId().toString(),
             entries,
-            nodeRole);
+            nodeRole,
+            DatabaseDamage.listIn(data).stream().map(DatabaseDamage::database).toList());
       }
     }
   }

@@ -7,6 +7,7 @@ import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
 import hotline.cli.print.QuantityText;
 import hotline.cli.setup.ServiceCommands;
+import hotline.node.store.DatabaseDamage;
 import hotline.node.store.StoredFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,6 +88,12 @@ public final class RestoreCommand implements Callable<Integer> {
                 restored.party(),
                 restored.line(),
                 QuantityText.formatCount(restored.entries(), "entries", "entry")));
+    for (String each : restored.missing()) {
+      output.printLine(
+          "The backup is incomplete: it lacks the damaged %s. %s"
+              .formatted(each, new DatabaseDamage(each, true).describeContents()),
+          Tone.BAD);
+    }
     output.printLine(adviceForRole(restored.role()), Tone.CARE);
     output.printLine(
         "Repeat any changes made to accounts, settings and party files since the backup.");

@@ -1,5 +1,6 @@
 package hotline.cli.health;
 
+import hotline.api.alarm.WarningKind;
 import hotline.api.query.LineApi;
 import hotline.api.view.TermsViews;
 import hotline.api.view.Views;
@@ -87,6 +88,10 @@ public final class CheckRunner {
         () ->
             FolderChecks.checkTokens(ScopedTokens.inDataFolder(data).listAll(), Instant.now())
                 .ifPresent(findings::add));
+    runCheck(
+        "databases",
+        "Run this as the node's user, and check the disk.",
+        () -> findings.addAll(DatabaseChecks.run(data, isRunning)));
     HealthFinding clock = Probes.checkClock();
     findings.add(forService ? ServiceChecks.requireSynchronised(clock) : clock);
     runCheck(
@@ -193,7 +198,10 @@ public final class CheckRunner {
     Views.Line line = client.line();
     isCurrentParty = party -> line.parties().stream().anyMatch(each -> each.party().equals(party));
     findings.add(HealthFinding.passed("node", "The node answers."));
-    line.troubles().forEach(each -> findings.add(NodeChecks.findingForWarning(each)));
+    // The check of the databases reports their damage in more detail.
+    line.troubles().stream()
+        .filter(each -> each.id().kind() != WarningKind.DATABASE_DAMAGED)
+        .forEach(each -> findings.add(NodeChecks.findingForWarning(each)));
     findings.add(NodeChecks.checkRecord(line));
     if (line.urgentProfile() != null) {
       findings.add(HealthFinding.passed("profile", line.urgentProfile().sentence().toString()));
