@@ -25,6 +25,7 @@ import hotline.safetynet.picture.WatchSettings;
 import hotline.traffic.track.Contacts;
 import hotline.traffic.track.DoubtEvidence;
 import hotline.traffic.track.FeedOutages;
+import hotline.traffic.track.IndexedTracks;
 import hotline.traffic.track.Track;
 import hotline.traffic.track.Tracks;
 import hotline.traffic.watch.LiveWatch;
@@ -148,14 +149,14 @@ public final class SafetyNet {
       onFailure.accept(e);
     }
     flights = flights.withStrips(strips);
-    List<Track> all = strips.withSuccessions(reported);
+    var all = IndexedTracks.of(strips.withSuccessions(reported));
     Set<String> ownIds = flights.trackIds();
     pairWatch.setClockOffsetUs(clockOffsetUs);
     pairWatch.declarations(flights.declarations());
     pairWatch.setOutages(outages);
     pairWatch.setOwnFlights(flights.formationTrackIds());
     pairWatch.update(nowUs, all, track -> ownIds.contains(track.id()));
-    adviceMemory.followMergers(all);
+    adviceMemory.followMergers(all.assessed());
     foreign.update(all, nowUs);
     var totals =
         new TrafficPicture.Totals(

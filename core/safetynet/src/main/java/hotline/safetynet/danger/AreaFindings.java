@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Answers for the warnings of areas after an update of their watch. It is not thread-safe. */
@@ -111,10 +110,7 @@ public final class AreaFindings implements Check {
         .filter(each -> areas.find(each.area()) != null)
         .forEach(each -> warnings.put(each.number(), each));
     List<Danger> open = known.stream().filter(each -> !each.hasEnded()).toList();
-    traffic.index(
-        Stream.concat(
-            warnings.values().stream().flatMap(each -> idsOf(each).stream()),
-            open.stream().flatMap(Danger::trackIds)));
+
     sightings.follow(
         open.stream().filter(each -> !warnings.containsKey(each.warning().number())).toList(),
         traffic);

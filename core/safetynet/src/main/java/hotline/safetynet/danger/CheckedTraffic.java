@@ -4,17 +4,14 @@ import hotline.positions.ReportedTracks;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Doubt;
 import hotline.traffic.track.FeedOutages;
+import hotline.traffic.track.IndexedTracks;
 import hotline.traffic.track.LostContact;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.Scene;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,14 +25,13 @@ public final class CheckedTraffic {
 
   static final String SPOOFING = "spoofing";
 
-  final List<Track> tracks;
+  final IndexedTracks tracks;
   final Scene scene;
   final long nowUs;
   final FeedOutages outages;
   final boolean isComplete;
   private final Set<String> ownIds;
-  private final Map<String, Track> tracksById = new HashMap<>();
-  private int displacedCount;
+  private final long displacedCount;
 
   /**
    * Creates the traffic of an update.
@@ -54,8 +50,12 @@ public final class CheckedTraffic {
     this.isComplete = isComplete;
     this.nowUs = nowUs;
     this.scene = scene;
-    this.tracks = tracks;
+    this.tracks = IndexedTracks.of(tracks);
     this.ownIds = ownIds;
+    displacedCount =
+        this.tracks.assessed().stream()
+            .filter(each -> each.state() != Track.State.LOST && isDisplacedStranger(each))
+            .count();
   }
 
   long utcUs() {
@@ -64,17 +64,6 @@ public final class CheckedTraffic {
 
   boolean isOwn(String id) {
     return ownIds.contains(id);
-  }
-
-  /** Looks up the aircraft that the other methods will be asked about. */
-  void index(Stream<String> ids) {
-    Set<String> wanted = ids.collect(Collectors.toSet());
-    for (Track each : wanted.isEmpty() ? List.<Track>of() : tracks) {
-      if (wanted.contains(each.id())) {
-        tracksById.put(each.id(), each);
-      }
-      displacedCount += each.state() != Track.State.LOST && isDisplacedStranger(each) ? 1 : 0;
-    }
   }
 
   private boolean isDisplacedStranger(@Nullable Track track) {
@@ -87,14 +76,21 @@ public final class CheckedTraffic {
         || track.doubt() == Doubt.IMPOSSIBLE_MOTION;
   }
 
-  /** Returns those of the indexed tracks that still exist. */
+  /** Returns those of the given tracks that still exist. */
   List<Track> tracksOf(List<String> ids) {
-    return ids.stream().flatMap(id -> Stream.ofNullable(tracksById.get(id))).toList();
+    List<Track> found = new ArrayList<>(ids.size());
+    for (String id : ids) {
+      Track track = tracks.find(id);
+      if (track != null) {
+        found.add(track);
+      }
+    }
+    return found;
   }
 
   /** Returns the ration for an aircraft of a danger in which so many strangers are displaced. */
   String rationOf(String id, long displaced) {
-    Track track = tracksById.get(id);
+    Track track = tracks.find(id);
     if (track == null || !isDisplacedStranger(track)) {
       return "";
     }
@@ -105,14 +101,14 @@ public final class CheckedTraffic {
   }
 
   long countDisplaced(List<String> ids) {
-    return ids.stream().filter(id -> isDisplacedStranger(tracksById.get(id))).count();
+    return ids.stream().filter(id -> isDisplacedStranger(tracks.find(id))).count();
   }
 
   /** Returns the answer for a danger whose aircraft have all been seen or accounted for. */
   Answer clear(DangerFacts facts) {
     Evidence evidence =
         facts.aircraft().stream()
-            .map(each -> evidenceOf(tracksById.get(each.id())))
+            .map(each -> evidenceOf(tracks.find(each.id())))
             .max(Comparator.naturalOrder())
             .orElse(Evidence.SEEN_CLEAR);
     return new Answer.Clear(facts, evidence);
@@ -147,7 +143,7 @@ public final class CheckedTraffic {
   List<DangerFacts.Involved> involved(List<String> ids, Set<String> lost) {
     List<DangerFacts.Involved> aircraft = new ArrayList<>();
     for (String id : ids) {
-      Track track = tracksById.get(id);
+      Track track = tracks.find(id);
       String callsign = track == null ? null : track.callsign();
       aircraft.add(new DangerFacts.Involved(id, callsign, ownIds.contains(id), lost.contains(id)));
     }

@@ -76,13 +76,7 @@ public final class PairFindings implements Check {
         all.stream()
             .filter(each -> each.state() != Situation.State.PAST && !isMistaken.test(each))
             .collect(Collectors.groupingBy(this::formationsOf));
-    traffic.index(
-        Stream.concat(
-            all.stream()
-                .filter(each ->
-                    each.state() != Situation.State.PAST || earlier.containsKey(each.number()))
-                .flatMap(each -> Stream.of(each.first(), each.second())),
-            open.stream().flatMap(Danger::trackIds)));
+
     sightings.follow(
         open.stream().filter(each -> !situations.containsKey(each.situation().number())).toList(),
         traffic);

@@ -7,6 +7,7 @@ import hotline.safetynet.flight.Strip;
 import hotline.safetynet.flight.Strips;
 import hotline.traffic.report.AircraftStatus.Emergency;
 import hotline.traffic.track.FeedOutages;
+import hotline.traffic.track.IndexedTracks;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.AircraftState;
 import hotline.traffic.watch.Formations;
@@ -15,6 +16,7 @@ import hotline.traffic.watch.Situation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -71,13 +73,9 @@ public record TrafficPicture(
 
   /** Returns those of the given tracks that exist, by ID. */
   public Map<String, Track> find(Stream<String> ids) {
-    Set<String> wanted = ids.collect(Collectors.toSet());
+    var indexed = IndexedTracks.of(tracks);
     Map<String, Track> found = new HashMap<>();
-    for (Track each : wanted.isEmpty() ? List.<Track>of() : tracks) {
-      if (wanted.contains(each.id())) {
-        found.put(each.id(), each);
-      }
-    }
+    ids.map(indexed::find).filter(Objects::nonNull).forEach(each -> found.put(each.id(), each));
     return found;
   }
 
@@ -95,7 +93,7 @@ public record TrafficPicture(
    * Returns this party's aircraft that report an emergency, or did so when they were last heard.
    */
   public List<Track> ownEmergencies() {
-    return tracks.stream()
+    return IndexedTracks.of(tracks).assessed().stream()
         .filter(each -> each.assessment().emergency() != Emergency.NONE && isOwn(each.id()))
         .toList();
   }

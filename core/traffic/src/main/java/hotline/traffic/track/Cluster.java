@@ -277,9 +277,9 @@ final class Cluster {
 
   /** Returns the primary if it has the value, and otherwise another timely member that has. */
   private SourceTrack supplier(SourceTrack primary, Function<ReportedValues, TimedValue> field) {
-    if (members.size() > 1 && primary.current(field.apply(primary.values), nowUs) == null) {
+    if (members.size() > 1 && !primary.hasCurrent(field.apply(primary.values), nowUs)) {
       for (SourceTrack each : members) {
-        if (!lags(each, primary) && each.current(field.apply(each.values), nowUs) != null) {
+        if (!lags(each, primary) && each.hasCurrent(field.apply(each.values), nowUs)) {
           return each;
         }
       }

@@ -76,14 +76,14 @@ public final class Contacts {
     checked.clear();
     doubtful.clear();
     if (!followedIds.isEmpty()) {
-      for (Track each : tracks) {
-        if (followedIds.contains(each.id())) {
-          present.put(each.id(), each);
-        }
-        for (String mergedId : each.assessment().mergedIds()) {
-          succeeded.add(mergedId);
+      var indexed = IndexedTracks.of(tracks);
+      for (String id : followedIds) {
+        Track track = indexed.find(id);
+        if (track != null) {
+          present.put(id, track);
         }
       }
+      indexed.assessed().forEach(each -> succeeded.addAll(each.assessment().mergedIds()));
       checkedIds.stream().filter(followedIds::contains).forEach(checked::add);
       present.values().stream()
           .filter(Contacts::isOnlyDoubtful)

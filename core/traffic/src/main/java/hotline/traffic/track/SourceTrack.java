@@ -89,8 +89,9 @@ final class SourceTrack {
   private @Nullable Trail trail;
   private @Nullable Kinematics state;
 
-  /** The last state that had a height, until the aircraft lands. */
-  private @Nullable Kinematics lastWithHeight;
+  // The heights of the last state that had one, until the aircraft lands; otherwise NaN.
+  private double lastPressureFt = Double.NaN;
+  private double lastGeometricFt = Double.NaN;
 
   private @Nullable Integer trackNumber;
   private Rank rank = Rank.ORDINARY;
@@ -227,8 +228,13 @@ final class SourceTrack {
 
   private void appear(long timeUs) {
     appearedUs = timeUs;
-    lastWithHeight = null;
+    rememberHeights(Double.NaN, Double.NaN);
     links.restartAll();
+  }
+
+  private void rememberHeights(double pressureFt, double geometricFt) {
+    lastPressureFt = pressureFt;
+    lastGeometricFt = geometricFt;
   }
 
   /** Continues this track at the place of a successor, whose latest report is given. */
@@ -292,9 +298,9 @@ final class SourceTrack {
     links.noteManoeuvre(state, now);
     state = now;
     if (isOnGround(timeUs) && knotsIfFlagged(timeUs) < GroundStatus.TAXI_MAX_KNOTS) {
-      lastWithHeight = null;
+      rememberHeights(Double.NaN, Double.NaN);
     } else if (!Double.isNaN(now.anyHeightFt())) {
-      lastWithHeight = now;
+      rememberHeights(now.pressureFt(), now.geometricFt());
     }
     // A radar may repeat the aircraft's false speed beside its own true position.
     boolean isVelocityFalse = velocityCheck.isImpossible() && rank.weight < Rank.TRACKER.weight;
@@ -378,9 +384,10 @@ final class SourceTrack {
 
   /** Returns the state at the last known height if the height has ceased, and otherwise null. */
   @Nullable Kinematics motionAtLastHeight(long nowUs) {
-    return lastWithHeight == null || !Double.isNaN(lastState().anyHeightFt())
+    return (Double.isNaN(lastPressureFt) && Double.isNaN(lastGeometricFt))
+            || !Double.isNaN(lastState().anyHeightFt())
         ? null
-        : motionAt(nowUs).withHeights(lastWithHeight.pressureFt(), lastWithHeight.geometricFt());
+        : motionAt(nowUs).withHeights(lastPressureFt, lastGeometricFt);
   }
 
   /** Returns whether the track has no other state that could come to differ from its own. */
@@ -424,9 +431,16 @@ final class SourceTrack {
    * of the position remains valid until the feed's limit for coasting.
    */
   @Nullable Integer current(TimedValue timed, long nowUs) {
-    return timed.timeUs() >= nowUs - limits.coastingUs()
-        ? timed.valueIfFresh(Math.min(nowUs, lastSeenUs()))
-        : timed.valueIfFresh(nowUs);
+    return timed.valueIfFresh(judgedAtUs(timed, nowUs));
+  }
+
+  /** Returns whether {@link #current} has a result. */
+  boolean hasCurrent(TimedValue timed, long nowUs) {
+    return timed.isFresh(judgedAtUs(timed, nowUs));
+  }
+
+  private long judgedAtUs(TimedValue timed, long nowUs) {
+    return timed.timeUs() >= nowUs - limits.coastingUs() ? Math.min(nowUs, lastSeenUs()) : nowUs;
   }
 
   boolean isOnGround(long nowUs) {

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param geometricOffsetFt the geometric height minus {@code heightFt}; NaN if it reports none. If
  *     {@code geometricOnly} is set too, the height is an altitude corrected for QNH. It is infinite
  *     if the aircraft reports no height at all, in which case {@code heightFt} has no meaning
+ * @param eastMps the eastward part of the ground speed, which is stored because it is costly to
+ *     compute
+ * @param northMps the northward part
  */
 record AircraftSnapshot(
     double latDegrees,
@@ -36,7 +39,9 @@ record AircraftSnapshot(
     LevelHistory levelHistory,
     @Nullable DeclaredPathSamples declaredPath,
     boolean geometricOnly,
-    double geometricOffsetFt) {
+    double geometricOffsetFt,
+    double eastMps,
+    double northMps) {
   /**
    * Information derived from earlier reports.
    *
@@ -56,6 +61,39 @@ record AircraftSnapshot(
    * jitter by 100 ft.
    */
   static final double LEVEL_TOLERANCE_FT = 200;
+
+  /** Creates a snapshot, and computes the parts of its ground speed. */
+  AircraftSnapshot(
+      double latDegrees,
+      double lngDegrees,
+      double heightFt,
+      double speedMps,
+      double trackRadians,
+      double climbFps,
+      double filteredClimbFps,
+      double turnRadiansPerS,
+      double clearedFt,
+      LevelHistory levelHistory,
+      @Nullable DeclaredPathSamples declaredPath,
+      boolean geometricOnly,
+      double geometricOffsetFt) {
+    this(
+        latDegrees,
+        lngDegrees,
+        heightFt,
+        speedMps,
+        trackRadians,
+        climbFps,
+        filteredClimbFps,
+        turnRadiansPerS,
+        clearedFt,
+        levelHistory,
+        declaredPath,
+        geometricOnly,
+        geometricOffsetFt,
+        speedMps * Math.sin(trackRadians),
+        speedMps * Math.cos(trackRadians));
+  }
 
   /** Creates a snapshot without a declared path, trend or geometric height. */
   AircraftSnapshot(
@@ -102,7 +140,9 @@ record AircraftSnapshot(
         levelHistory,
         by,
         geometricOnly,
-        geometricOffsetFt);
+        geometricOffsetFt,
+        eastMps,
+        northMps);
   }
 
   /** Returns a copy with another height and height reference. */
@@ -120,7 +160,9 @@ record AircraftSnapshot(
         levelHistory,
         declaredPath,
         onlyGeometric,
-        offsetFt);
+        offsetFt,
+        eastMps,
+        northMps);
   }
 
   AircraftSnapshot withoutHeight() {
@@ -217,9 +259,15 @@ record AircraftSnapshot(
    * path.
    */
   AircraftSnapshot extrapolatedBy(double seconds) {
+    return extrapolatedBy(
+        seconds, Ellipsoid.northPerDegree(latDegrees), Ellipsoid.eastPerDegree(latDegrees));
+  }
+
+  /** Returns the same, given the lengths of a degree at this state's latitude. */
+  AircraftSnapshot extrapolatedBy(double seconds, double northPerDegreeM, double eastPerDegreeM) {
     return new AircraftSnapshot(
-        latDegrees + seconds * northMps() / Ellipsoid.northPerDegree(latDegrees),
-        lngDegrees + seconds * eastMps() / Ellipsoid.eastPerDegree(latDegrees),
+        latDegrees + seconds * northMps / northPerDegreeM,
+        lngDegrees + seconds * eastMps / eastPerDegreeM,
         heightFt + seconds * filteredClimbFps,
         speedMps,
         trackRadians,
@@ -230,7 +278,9 @@ record AircraftSnapshot(
         levelHistory,
         null,
         geometricOnly,
-        geometricOffsetFt);
+        geometricOffsetFt,
+        eastMps,
+        northMps);
   }
 
   /**
@@ -254,14 +304,6 @@ record AircraftSnapshot(
   double maxHeightChangeFt(double seconds) {
     double climbs = Math.abs(intendedClimbFps()) * seconds;
     return declaredPath == null ? climbs : Math.max(climbs, declaredPath.maxDeviationFt(heightFt));
-  }
-
-  double eastMps() {
-    return speedMps * Math.sin(trackRadians);
-  }
-
-  double northMps() {
-    return speedMps * Math.cos(trackRadians);
   }
 
   /**

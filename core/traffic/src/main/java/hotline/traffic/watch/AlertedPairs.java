@@ -27,7 +27,7 @@ final class AlertedPairs {
    */
   static CandidatePairFinder.CandidatePairs addTo(
       CandidatePairFinder.CandidatePairs candidates,
-      List<Reading> readings,
+      Readings readings,
       Map<TrackIdPair, OpenSituation> situations) {
     List<TrackIdPair> alerted = new ArrayList<>();
     Map<String, List<Integer>> indexesById = new HashMap<>();
@@ -40,7 +40,7 @@ final class AlertedPairs {
     if (alerted.isEmpty()) {
       return candidates;
     }
-    for (int i = 0; i < readings.size(); i++) {
+    for (int i : readings.indexesIncluding(indexesById.keySet()).toArray()) {
       List<Integer> indexes = indexesById.get(readings.get(i).track().mainId());
       if (indexes != null) {
         indexes.add(i);

@@ -25,6 +25,8 @@ final class DerivedMotion {
    */
   private Tracker.@Nullable Observation nextReferenceObservation;
 
+  private long nextReferenceUs;
+
   /**
    * Returns the observation with its missing values filled in, where they can be derived.
    *
@@ -32,9 +34,10 @@ final class DerivedMotion {
    */
   Tracker.Observation withDerivedValues(Tracker.Observation observation, boolean isSlow) {
     if (nextReferenceObservation == null
-        || observation.timeUs() - nextReferenceObservation.timeUs() >= COMPARISON_AGE_MIN_US) {
+        || observation.timeUs() - nextReferenceUs >= COMPARISON_AGE_MIN_US) {
       referenceObservation = nextReferenceObservation;
       nextReferenceObservation = observation;
+      nextReferenceUs = observation.timeUs();
     }
     double knots = observation.speedKnots();
     double degrees = observation.trackDegrees();

@@ -1,11 +1,9 @@
 package hotline.traffic.watch;
 
 import hotline.traffic.separation.RelativeMotion;
-import hotline.traffic.track.Track;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -28,22 +26,20 @@ final class HeightlessPairs {
 
   private HeightlessPairs() {}
 
-  /** Adds the pairs to those of the readings with a height, which precede {@code firstIndex}. */
+  /** Adds the pairs to those of the readings with a height. */
   static CandidatePairFinder.CandidatePairs addTo(
-      CandidatePairFinder.CandidatePairs others,
-      List<Reading> readings,
-      int firstIndex,
-      Predicate<Track> own) {
+      CandidatePairFinder.CandidatePairs others, Readings readings) {
+    int firstIndex = readings.statesWithHeight.size();
     if (firstIndex == readings.size()) {
       return others;
     }
     int[] all = IntStream.range(0, readings.size()).toArray();
-    int[] ours = IntStream.of(all).filter(i -> own.test(readings.get(i).track())).toArray();
+    int[] ours = IntStream.of(all).filter(readings::isOwn).toArray();
     List<int[]> pairs = new ArrayList<>(others.indexPairs());
     int limit = pairs.size() + PAIRS_MAX;
     for (int i = firstIndex; i < readings.size() && pairs.size() < limit; i++) {
       AircraftSnapshot one = readings.get(i).state();
-      for (int j : own.test(readings.get(i).track()) ? all : ours) {
+      for (int j : readings.isOwn(i) ? all : ours) {
         AircraftSnapshot other = readings.get(j).state();
         double reachM = APART_M + LOOK_AHEAD_MAX_S * (one.speedMps() + other.speedMps());
         if (one.speedMps() >= MOVING_MPS

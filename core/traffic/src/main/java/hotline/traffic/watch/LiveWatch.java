@@ -6,6 +6,7 @@ import hotline.airspace.Position;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Contacts;
 import hotline.traffic.track.FeedOutages;
+import hotline.traffic.track.IndexedTracks;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.Predictor.Prediction;
 import java.util.ArrayDeque;
@@ -251,50 +252,26 @@ public final class LiveWatch {
    *     tracks from each other
    */
   public void update(long nowUs, List<Track> tracks, Predicate<Track> own) {
-    List<Reading> readings = new ArrayList<>(tracks.size());
-    List<Reading> otherReadings = new ArrayList<>();
-    List<String> ids = new ArrayList<>(tracks.size());
-    Set<String> silent = new HashSet<>();
-    for (Track track : tracks) {
-      boolean isOld = track.isTooOldToPredict(nowUs);
-      AircraftSnapshot shown = null;
-      if (track.state() == Track.State.LIVE
-          && (!isOld || track.assessment().isSlow())
-          && !track.onGround()
-          && track.place() != null) {
-        shown = snapshotOf(track, track.place(), nowUs);
-        if (shown != null && !shown.hasNoHeight()) {
-          Reading.Kind kind = isOld ? Reading.Kind.EXTRAPOLATED : Reading.Kind.SHOWN;
-          (isOld ? otherReadings : readings).add(new Reading(track, kind, shown, shown));
-        }
-        Reading.addOthers(track, shown, otherReadings);
-      }
-      if (shown != null) {
-        ids.add(track.id());
-      } else if (isOld) {
-        silent.add(track.id());
-      }
-    }
+    var indexed = IndexedTracks.of(tracks);
+    var readings =
+        new Readings(indexed, own, (track, place) -> snapshotOf(track, place, nowUs), nowUs);
     watchedTracks.endUpdate(nowUs);
-    watchedTrackCount = readings.size();
-    otherReadings.stream().filter(each -> !each.state().hasNoHeight()).forEach(readings::add);
-    List<AircraftSnapshot> withHeight = readings.stream().map(Reading::state).toList();
-    otherReadings.stream().filter(each -> each.state().hasNoHeight()).forEach(readings::add);
+    watchedTrackCount = readings.shownIds.size();
     lastUpdateComplete = true;
-    AlertedPairs.followMergedTracks(tracks, openSituations);
-    reviewSituations(tracks, ids, silent, nowUs);
+    AlertedPairs.followMergedTracks(indexed.assessed(), openSituations);
+    reviewSituations(indexed, readings, nowUs);
     expireSituations(nowUs);
     var pairs =
         candidateFinder.findPairs(
-            withHeight,
+            readings.statesWithHeight,
             datumMarginFt,
-            i -> readings.get(i).largestUncertainty(),
-            i -> checksCourses && own.test(readings.get(i).track()));
-    pairs = HeightlessPairs.addTo(pairs, readings, withHeight.size(), own);
+            readings::largestUncertainty,
+            i -> checksCourses && readings.isOwn(i));
+    pairs = HeightlessPairs.addTo(pairs, readings);
     pairs = AlertedPairs.addTo(pairs, readings, openSituations);
     lastUpdateComplete &= pairs.isComplete();
-    Formations formations = findFormations(readings, pairs, own, nowUs);
-    checkPairs(readings, pairs, own, nowUs);
+    Formations formations = findFormations(readings, pairs, nowUs);
+    checkPairs(readings, pairs, nowUs);
     expireSituations(nowUs);
     List<TrackIdPair> alerted = AlertedPairs.activeIn(openSituations);
     rememberedFormations = formationTracker.rememberedFormations().separatedBy(alerted);
@@ -321,20 +298,21 @@ public final class LiveWatch {
             declarations.bestMatchingPath(track.id(), known, nowUs + clockOffsetUs));
   }
 
-  private void reviewSituations(
-      List<Track> tracks, List<String> checkedIds, Set<String> silent, long nowUs) {
+  private void reviewSituations(List<Track> tracks, Readings readings, long nowUs) {
     Set<String> followed = new HashSet<>();
     openSituations.keySet().forEach(pair -> followed.addAll(pair.ids()));
-    contacts.update(nowUs, followed, tracks, checkedIds);
+    contacts.update(
+        nowUs, followed, tracks, followed.stream().filter(readings::isChecked).toList());
     openSituations.forEach((pair, each) ->
-        each.review(pair.ids(), contacts, pair.ids().stream().anyMatch(silent::contains), nowUs));
+        each.review(
+            pair.ids(),
+            contacts,
+            pair.ids().stream().anyMatch(id -> readings.isSilent(id, nowUs)),
+            nowUs));
   }
 
   private Formations findFormations(
-      List<Reading> readings,
-      CandidatePairFinder.CandidatePairs pairs,
-      Predicate<Track> own,
-      long nowUs) {
+      Readings readings, CandidatePairFinder.CandidatePairs pairs, long nowUs) {
     Predicate<TrackIdPair> isFirstSight =
         pair ->
             !openSituations.containsKey(pair)
@@ -344,7 +322,7 @@ public final class LiveWatch {
       Reading one = readings.get(pair[0]);
       Reading other = readings.get(pair[1]);
       if (one.isMain() && other.isMain() && one.isComparableWith(other)) {
-        boolean involvesOwn = own.test(one.track()) || own.test(other.track());
+        boolean involvesOwn = readings.isOwn(pair[0]) || readings.isOwn(pair[1]);
         formationTracker.observe(one, other, involvesOwn, isFirstSight, datumMarginFt, nowUs);
       }
     }
@@ -352,11 +330,7 @@ public final class LiveWatch {
   }
 
   /** Checks the main readings first. The others count only for pairs that are not in conflict. */
-  private void checkPairs(
-      List<Reading> readings,
-      CandidatePairFinder.CandidatePairs pairs,
-      Predicate<Track> own,
-      long nowUs) {
+  private void checkPairs(Readings readings, CandidatePairFinder.CandidatePairs pairs, long nowUs) {
     for (boolean isMainPass : new boolean[] {true, false}) {
       for (int[] pair : pairs.indexPairs()) {
         Reading one = readings.get(pair[0]);
@@ -367,8 +341,8 @@ public final class LiveWatch {
                 || pairFilter.test(
                     one.shown().toAircraftState(one.track().id()),
                     other.shown().toAircraftState(other.track().id())))) {
-          boolean isOneOwn = own.test(one.track());
-          boolean isOtherOwn = own.test(other.track());
+          boolean isOneOwn = readings.isOwn(pair[0]);
+          boolean isOtherOwn = readings.isOwn(pair[1]);
           if (formationTracker.isSilent(one, other, isOneOwn || isOtherOwn, datumMarginFt)) {
             closeIfPast(TrackIdPair.of(one.track().mainId(), other.track().mainId()));
           } else if (!one.isSamePointAs(other, isOneOwn || isOtherOwn)) {

@@ -23,7 +23,7 @@ final class RecentMotion {
 
   /**
    * The maximum capacity: a power of two that holds all samples within {@link
-   * #CLIMB_WINDOW_MAX_US}.
+   * #CLIMB_WINDOW_MIN_US}, and the one before them.
    */
   private static final int CAPACITY_MAX = 128;
 
@@ -57,12 +57,9 @@ final class RecentMotion {
   /** Advances to the given time, which must not be earlier than the previous one. */
   void advanceTo(long timeUs) {
     nowUs = timeUs;
-    while (oldestSampleNumber < nextSampleNumber
-        && timeUs - samples[bufferIndex(oldestSampleNumber) + TIME_US] > CLIMB_WINDOW_MAX_US) {
-      oldestSampleNumber++;
-    }
-    turnCursor = skipOlderThan(Math.max(turnCursor, oldestSampleNumber), TURN_WINDOW_MIN_US);
-    climbCursor = skipOlderThan(Math.max(climbCursor, oldestSampleNumber), CLIMB_WINDOW_MIN_US);
+    turnCursor = skipOlderThan(turnCursor, TURN_WINDOW_MIN_US);
+    climbCursor = skipOlderThan(climbCursor, CLIMB_WINDOW_MIN_US);
+    oldestSampleNumber = Math.max(oldestSampleNumber, climbCursor - 1);
   }
 
   private long skipOlderThan(long from, long minAgeUs) {
@@ -100,8 +97,10 @@ final class RecentMotion {
       return Double.NaN;
     }
     int bufferIndex = bufferIndex(climbCursor - 1);
-    return (heightFt - Double.longBitsToDouble(samples[bufferIndex + HEIGHT_FT]))
-        / ((nowUs - samples[bufferIndex + TIME_US]) / 60e6);
+    long agoUs = nowUs - samples[bufferIndex + TIME_US];
+    return agoUs > CLIMB_WINDOW_MAX_US
+        ? Double.NaN
+        : (heightFt - Double.longBitsToDouble(samples[bufferIndex + HEIGHT_FT])) / (agoUs / 60e6);
   }
 
   /** Stores a sample for the present time. */

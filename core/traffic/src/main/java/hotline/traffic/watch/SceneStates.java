@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,23 +34,22 @@ final class SceneStates {
   /** When the position of each slow track was measured, by ID. */
   final Map<String, Long> slowPlaceUs = new HashMap<>();
 
-  /** The index of each track ID. It is built lazily, because most scenes are never queried. */
-  private final Map<String, Integer> indexById = new HashMap<>();
+  /** Returns the index of a track ID, or −1 if the track shows no state. */
+  private final ToIntFunction<String> indexOf;
 
   /** Creates the states of aircraft that are all trusted. */
   SceneStates(List<String> trackIds, List<AircraftSnapshot> shown) {
     this.trackIds = trackIds;
     this.shown = shown;
+    indexOf = trackIds::indexOf;
   }
 
-  SceneStates(List<Reading> readings) {
-    this(new ArrayList<>(readings.size()), new ArrayList<>(readings.size()));
-    for (Reading each : readings) {
+  SceneStates(Readings readings) {
+    trackIds = readings.shownIds;
+    shown = readings.statesWithHeight.subList(0, trackIds.size());
+    indexOf = readings::shownIndexOf;
+    for (Reading each : readings.unusual()) {
       Track track = each.track();
-      if (each.kind() == Reading.Kind.SHOWN) {
-        trackIds.add(track.id());
-        shown.add(each.state());
-      }
       if (!each.isMain()) {
         others.computeIfAbsent(track.mainId(), _ -> new ArrayList<>()).add(each.state());
       }
@@ -82,14 +82,9 @@ final class SceneStates {
         assessments.getOrDefault(id, TrackAssessment.TRUSTED).aliasOf(), id);
   }
 
-  synchronized @Nullable AircraftSnapshot findShown(String id) {
-    if (indexById.isEmpty()) {
-      for (int i = 0; i < trackIds.size(); i++) {
-        indexById.put(trackIds.get(i), i);
-      }
-    }
-    Integer at = indexById.get(id);
-    return at == null ? heightless.get(id) : shown.get(at);
+  @Nullable AircraftSnapshot findShown(String id) {
+    int at = indexOf.applyAsInt(id);
+    return at < 0 ? heightless.get(id) : shown.get(at);
   }
 
   /** Returns all states of the aircraft that a track shows. */

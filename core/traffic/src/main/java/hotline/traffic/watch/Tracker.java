@@ -33,6 +33,9 @@ final class Tracker {
 
   static final double MAX_VERTICAL_RATE_FPS = 300;
 
+  /** Exceeds the length of every degree of latitude or longitude. */
+  private static final double DEGREE_MAX_M = 112_000;
+
   private static final double POSITION_TOLERANCE_M = 500;
   private static final double HEIGHT_TOLERANCE_FT = 300;
   private static final int JUMPS_UNTIL_ACCEPTED = 3;
@@ -129,11 +132,13 @@ final class Tracker {
       return null;
     }
     double radians = Math.toRadians(degrees);
-    double sinceS = fresh ? 0 : (timeUs - positionTimeUs) / 1e6;
-    double lat =
-        latDegrees + sinceS * speed * Math.cos(radians) / Ellipsoid.northPerDegree(latDegrees);
-    double lng =
-        lngDegrees + sinceS * speed * Math.sin(radians) / Ellipsoid.eastPerDegree(latDegrees);
+    double lat = latDegrees;
+    double lng = lngDegrees;
+    if (!fresh) {
+      double sinceS = (timeUs - positionTimeUs) / 1e6;
+      lat += sinceS * speed * Math.cos(radians) / Ellipsoid.northPerDegree(latDegrees);
+      lng += sinceS * speed * Math.sin(radians) / Ellipsoid.eastPerDegree(latDegrees);
+    }
     recentMotion.advanceTo(timeUs);
     double turned = recentMotion.turnRateDegreesPerS(degrees);
     double steadyFpm = filteredClimbFpm(recentMotion.meanClimbRateFpm(heightFt), rate);
@@ -188,11 +193,15 @@ final class Tracker {
    * Updates the position and returns true, unless the new one is rejected as an implausible jump.
    */
   private boolean updatePosition(double lat, double lng, long timeUs) {
-    double north = (lat - latDegrees) * Ellipsoid.northPerDegree(lat);
-    double east = AircraftSnapshot.wrapLongitude(lng - lngDegrees) * Ellipsoid.eastPerDegree(lat);
+    double north = lat - latDegrees;
+    double east = AircraftSnapshot.wrapLongitude(lng - lngDegrees);
     double reach =
         POSITION_TOLERANCE_M + AircraftLimits.FASTEST_MPS * (timeUs - positionTimeUs) / 1e6;
-    boolean isJump = north * north + east * east > reach * reach;
+    // The first test needs no trigonometry, and decides for almost every position.
+    boolean isJump =
+        exceeds(north * DEGREE_MAX_M, east * DEGREE_MAX_M, reach)
+            && exceeds(
+                north * Ellipsoid.northPerDegree(lat), east * Ellipsoid.eastPerDegree(lat), reach);
     if (isJump && ++rejectedJumpCount < JUMPS_UNTIL_ACCEPTED) {
       return false;
     }
@@ -201,6 +210,10 @@ final class Tracker {
     lngDegrees = lng;
     positionTimeUs = timeUs;
     return true;
+  }
+
+  private static boolean exceeds(double northM, double eastM, double distanceM) {
+    return northM * northM + eastM * eastM > distanceM * distanceM;
   }
 
   /**

@@ -53,6 +53,11 @@ final class WatchedTrack {
   private long lastSeenUs;
 
   private @Nullable AircraftSnapshot latestSnapshot;
+
+  // The lengths of a degree at the latest snapshot, from which each update extrapolates.
+  private double northPerDegreeM;
+  private double eastPerDegreeM;
+
   private String source = "";
   private @Nullable Doubt doubt;
 
@@ -87,17 +92,24 @@ final class WatchedTrack {
       rateCheck = new VerticalRateCheck();
       positionTimeUs = Long.MIN_VALUE;
     }
-    source = track.source();
-    doubt = track.doubt();
+    if (hasChanged) {
+      source = track.source();
+      doubt = track.doubt();
+    }
     if (track.placeUs() > positionTimeUs) {
       positionTimeUs = track.placeUs();
       latestSnapshot = updateTrackers(track, place);
+      if (latestSnapshot != null) {
+        northPerDegreeM = Ellipsoid.northPerDegree(latestSnapshot.latDegrees());
+        eastPerDegreeM = Ellipsoid.eastPerDegree(latestSnapshot.latDegrees());
+      }
     }
     return latestSnapshot == null
             || (nowUs - positionTimeUs > Tracker.EXTRAPOLATION_MAX_US
                 && !track.assessment().isSlow())
         ? null
-        : latestSnapshot.extrapolatedBy((nowUs - positionTimeUs) / 1e6);
+        : latestSnapshot.extrapolatedBy(
+            (nowUs - positionTimeUs) / 1e6, northPerDegreeM, eastPerDegreeM);
   }
 
   /** Returns whether a track is far from where its previous state has led. */
