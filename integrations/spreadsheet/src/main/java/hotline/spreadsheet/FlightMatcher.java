@@ -76,8 +76,7 @@ final class FlightMatcher {
   }
 
   List<RowDecision> decide(List<RowReader> rows) {
-    Function<RowReader, String> byContent =
-        row -> row.flight == null ? "" : "content " + row.flight.content();
+    Function<RowReader, String> byContent = row -> "content " + row.content;
     Function<RowReader, String> byRef = row -> "ref " + row.date + row.ref;
     pairRows(rows, byContent, row -> flight -> !flight.hasEnded() && flight.ref().equals(row.ref));
     pairRows(rows, byContent, _ -> flight -> !flight.hasEnded());
@@ -145,7 +144,7 @@ final class FlightMatcher {
             Sentence.join(
                 ": ", List.of(row.address("ref"), Sentence.of("spreadsheet.missing", "ref"))));
       }
-      String content = row.flight == null ? "row " + row.row.number() : row.flight.content();
+      String content = row.flight == null ? "row " + row.row.number() : row.content;
       RowReader first = seen.putIfAbsent(row.ref.isEmpty() ? content : row.date + row.ref, row);
       if (first != null && row.date != null) {
         Sentence fault =

@@ -32,6 +32,7 @@ public final class RowDecision {
   RowChange outcome = RowChange.NEW;
 
   private final @Nullable FlightRow row;
+  private final String content;
 
   RowDecision(RowReader source, @Nullable DeclaredFlight flight) {
     line = source.row.number();
@@ -39,6 +40,7 @@ public final class RowDecision {
     ref = source.ref;
     label = source.label;
     row = source.flight;
+    content = source.content;
     this.flight = flight;
     faults.addAll(source.faults);
     doubts = source.cells.doubts;
@@ -54,6 +56,7 @@ public final class RowDecision {
     ref = missing.ref();
     label = missing.label();
     row = missing.imported();
+    content = row == null ? "" : row.content();
     flight = missing;
     outcome = RowChange.MISSING;
     warnings.add(Sentence.of("spreadsheet.row-missing"));
@@ -82,7 +85,7 @@ public final class RowDecision {
    */
   public String key() {
     String target = flight == null ? "" : flight.entity() + flight.version();
-    return digest(cell + ref + label + (row == null ? "" : row.content())) + "." + digest(target);
+    return digest(cell + ref + label + content) + "." + digest(target);
   }
 
   private static String digest(String text) {

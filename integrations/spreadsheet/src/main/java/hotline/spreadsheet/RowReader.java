@@ -42,6 +42,9 @@ final class RowReader {
   @Nullable LocalDate date;
   @Nullable FlightRow flight;
 
+  /** The {@linkplain FlightRow#content content} of the flight, or empty if there is no flight. */
+  String content = "";
+
   RowReader(TableContext table, Grid.Row row) {
     this.row = row;
     cells = new RowCells(table, row);
@@ -152,6 +155,7 @@ final class RowReader {
               band.orElseThrow().ceiling(),
               start.orElseThrow(),
               end.orElseThrow());
+      content = flight.content();
     }
   }
 
