@@ -11,15 +11,15 @@ import java.util.stream.IntStream;
  * any level, so only a close pass with one of this party's aircraft counts.
  */
 final class HeightlessPairs {
-  /** A slower target is a vehicle or clutter. This is 30 kt. */
+  /** The least speed of an aircraft, about 30 kt. A slower target is a vehicle or clutter. */
   private static final double MOVING_MPS = 15;
 
   private static final int LOOK_AHEAD_MAX_S = 90;
 
-  /** An alert that has been raised lasts until the aircraft are predicted to miss by this much. */
+  /** The predicted miss at which an alert that has been raised can end. */
   private static final double CLEAR_M = 1.5 * 1852;
 
-  /** It also lasts while they are this close, because they may be at one level. */
+  /** The distance within which an alert lasts, because the aircraft may be at one level. */
   private static final double APART_M = 5 * 1852;
 
   private static final int PAIRS_MAX = 10_000;
