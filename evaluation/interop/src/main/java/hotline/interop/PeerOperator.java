@@ -11,7 +11,7 @@ interface PeerOperator extends AutoCloseable {
   /**
    * Performs an action at the peer, and returns whether the peer accepted it.
    *
-   * @param command the action for a script, as docs/operations/urgent-party.md defines it
+   * @param command the action for a script, as spec/test-script.md defines it
    * @param instruction the same action for a person
    */
   boolean perform(String command, String instruction) throws IOException;
