@@ -7,6 +7,7 @@
 @param hotline.console.page.PageContext page
 @param String file
 @param List<CaseViews.Due> dues
+@param boolean closed
 @template.part.pane("du", page.text("due.heading"), body = @`
   @for(var due : dues)
     <article class="motion">
@@ -16,7 +17,7 @@
       @if(due.overdue())${AlarmShapes.renderLabelledShape("p2", page.text("file.overdue"))}@endif
       @if(due.done() != null)
         @template.incident.remark(page, page.text("due.done"), due.doneWords(), due.done())
-      @elseif(due.party().equals(page.line().party()))
+      @elseif(!closed && due.party().equals(page.line().party()))
         !{var done = page.form(FileRequest.Done.class, due.by().id());}
         @template.part.fold(done, page.text("due.report"), body = @`
           @template.part.field(done, "words", page.text("file.note"))

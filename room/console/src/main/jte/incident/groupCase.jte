@@ -18,7 +18,7 @@
     `)
     <div class="page two">
       @template.incident.motions(page, "ca", page.text("group.agreed"), file.agreed(), seats = true)
-      @template.incident.motions(page, "cd", page.text("group.differing"), file.differing(), seats = true)
+      @template.incident.motions(page, "cd", page.text("group.differing"), file.differing(), seats = true, closed = file.closings().closed())
     </div>
     @template.part.pane("cg", page.text("group.agenda"), body = @`
       @for(var item : file.agenda())
@@ -43,7 +43,7 @@
     `)
   </div>
   <div class="stack gap1 casework" id="case-minutes" data-live>
-    @template.incident.motions(page, "cm", page.text("motion.sort.minutes"), file.minutes(), seats = true)
+    @template.incident.motions(page, "cm", page.text("motion.sort.minutes"), file.minutes(), seats = true, closed = file.closings().closed())
     @template.incident.handedOff(page, file.handedOff())
   </div>
   <div class="stack gap1 casework" id="case-actions" data-live>
@@ -68,7 +68,7 @@
         @template.incident.wording(page, page.form(FileRequest.Fact.class, reference), page.text("motion.fact"))
       `)
     @endif
-    @template.incident.dues(page, reference, file.dues())
+    @template.incident.dues(page, reference, file.dues(), file.closings().closed())
     @template.incident.closing(page, reference, file.closings(), seats = true)
   </div>
 `)

@@ -69,7 +69,7 @@
   </div>
   <div class="stack gap1 casework" id="incident-actions" data-live>
     @if(!page.isReadOnly())@template.incident.add(page, incident)@endif
-    @template.incident.dues(page, reference, incident.dues())
+    @template.incident.dues(page, reference, incident.dues(), incident.closings().closed())
     @template.incident.closing(page, reference, incident.closings())
   </div>
 </main>

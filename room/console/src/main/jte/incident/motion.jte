@@ -8,6 +8,8 @@
 @param hotline.console.page.PageContext page
 @param CaseViews.Motion motion
 @param boolean seats = false
+@param boolean closed = false
+!{boolean maySign = motion.maySign() && !closed;}
 !{var item = motion.by().id();}
 !{boolean finding = motion.sort() == MotionSort.FINDING;}
 <article class="motion stack tight ${motion.state() == MotionState.VETOED ? "p2" : ""}" id="m-${item}">
@@ -36,7 +38,7 @@
     <blockquote>${Format.userText(veto.reason())}</blockquote>
   @endfor
   @if(motion.next() != null)<p>${page.text("group.next")}: ${page.time(motion.next())}</p>@endif
-  @if(motion.maySign())
+  @if(maySign)
     !{var agree = page.form(FileRequest.Agree.class, item);}
     @template.part.fold(agree, page.text("motion.sign"), body = @`
       @if(finding)@template.part.area(agree, "dissent", page.text("motion.dissent"))@endif
@@ -45,7 +47,7 @@
       <button class="btn big">${page.text("file.send")}</button>
     `)
   @endif
-  @if(motion.maySign() && !finding)
+  @if(maySign && !finding)
     !{var refuse = page.form(FileRequest.Veto.class, item);}
     @template.part.fold(refuse, page.text("motion.veto"), body = @`
       @template.part.field(refuse, "scope", page.text("motion.scope"), required = true)
@@ -55,5 +57,5 @@
       <button class="btn big">${page.text("motion.veto")}</button>
     `)
   @endif
-  @if(motion.by().own() && motion.state() == MotionState.OPEN)@template.incident.retract(page, item)@endif
+  @if(motion.by().own() && motion.state() == MotionState.OPEN && !closed)@template.incident.retract(page, item)@endif
 </article>

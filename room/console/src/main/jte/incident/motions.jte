@@ -7,9 +7,10 @@
 @param Content heading
 @param List<CaseViews.Motion> motions
 @param boolean seats = false
+@param boolean closed = false
 @template.part.pane(id, heading, body = @`
   @for(var motion : motions)
-    @template.incident.motion(page, motion, seats)
+    @template.incident.motion(page, motion, seats, closed)
   @else
     <p class="soft">${page.text("page.empty")}</p>
   @endfor

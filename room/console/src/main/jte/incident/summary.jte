@@ -49,7 +49,7 @@
       @endif
     </div>
     @if(summary.needsAccount())@template.incident.account(page, incident.reference(), true)@endif
-    @for(var motion : summary.motions(MotionState.OPEN))@template.incident.motion(page, motion)@endfor
+    @for(var motion : summary.motions(MotionState.OPEN))@template.incident.motion(page, motion, closed = incident.closings().closed())@endfor
     @if(!incident.closings().closed())
       @template.incident.wording(page, page.form(FileRequest.Fact.class, incident.reference()), page.text("motion.fact"))
       @template.incident.wording(page, page.form(IncidentRequest.Finding.class, incident.reference()), page.text("motion.finding"))

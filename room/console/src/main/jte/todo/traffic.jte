@@ -22,7 +22,8 @@
 </div>
 <dl class="facts whole secondary">
   @if(live)@template.part.fact(page.text("field.level"), TrafficText.levelsOf(alert))@endif
-  @if(nearest != null && alerts.stream().noneMatch(each -> live && each.closestApproach() != null))
+  <%-- Aircraft that still converge, or are no longer seen, may come closer than they have so far. --%>
+  @if(nearest != null && alerts.stream().noneMatch(each -> each.contactLost() != null || (live && each.closestApproach() != null)))
     @template.part.fact(page.text("field.closest.past"), TrafficText.formatSeparation(nearest, nearest.closestMm(), nearest.closestFt()))
   @endif
 </dl>

@@ -27,8 +27,9 @@ final class CaseworkItems {
   private static TodoItem toItem(WaitingItem item) {
     boolean isOffer = item.kind() == WaitingKind.OFFER_ACCEPTED;
     boolean isOutcome = item.step().isOutcome();
-    // Each kind has its own group, so that many items of one kind cannot hide the others.
-    String group = isOutcome && !isOffer ? "outcome" : item.kind().name().toLowerCase(Locale.ROOT);
+    // Each kind and each outcome has its own group, so that many of one cannot hide the others.
+    String group =
+        (isOutcome && !isOffer ? item.step().name() : item.kind().name()).toLowerCase(Locale.ROOT);
     TodoItem waiting =
         TodoItem.of(ItemKind.CASEWORK, "casework-" + group + ":" + item.id(), item, titleOf(item))
             .withParty(item.party());

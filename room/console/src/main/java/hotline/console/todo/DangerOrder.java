@@ -63,7 +63,9 @@ final class DangerOrder {
         case PROXIMITY -> gravityOf(item.subjectAs(ProximityViews.Warning.class));
         case OWN_AIRCRAFT_ADVISORY -> Gravity.OUR_RESOLUTION_ADVISORY;
         case OWN_AIRCRAFT_EMERGENCY -> Gravity.OUR_EMERGENCY;
-        case OWN_AIRCRAFT_LOST, CONTACT_LOST, REPORTED_CONTACT_LOST -> Gravity.LOST_FROM_SIGHT;
+        case OWN_AIRCRAFT_LOST -> Gravity.LOST_FROM_SIGHT;
+        case CONTACT_LOST, REPORTED_CONTACT_LOST ->
+            card.concernsOurAircraft() ? Gravity.LOST_FROM_SIGHT : Gravity.OTHER;
         default -> Gravity.OTHER;
       };
     }

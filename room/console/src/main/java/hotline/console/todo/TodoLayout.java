@@ -1,9 +1,11 @@
 package hotline.console.todo;
 
+import hotline.api.alarm.Severity;
 import hotline.api.alarm.TodoSection;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.view.MessagingViews;
+import hotline.api.view.Views;
 import hotline.console.page.PageContext;
 import hotline.text.Sentence;
 import java.util.ArrayList;
@@ -31,8 +33,8 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
     /** The worst danger. */
     DANGER,
     /**
-     * The first STOP and the first DISTRESS from another party, and the first of our own. A
-     * keep-out that awaits its answer is pinned in addition.
+     * The first STOP and the first DISTRESS of each party, including this one. A keep-out that
+     * awaits its answer, and an alarm that cannot be read, are pinned in addition.
      */
     STOP,
     /** Any further alarm that may have a phrase for one of this party's pilots. */
@@ -123,17 +125,12 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
             .toList();
     SequencedMap<String, Pin> pins = new LinkedHashMap<>();
     dangers.stream().findFirst().ifPresent(worst -> pins.put(worst.key(), Pin.DANGER));
-    Set<List<?>> pinnedKinds = new HashSet<>();
+    Set<Object> pinnedGroups = new HashSet<>();
     cards.stream()
         .map(Card::item)
-        .filter(item ->
-            item.kind() == ItemKind.STOP
-                || item.kind() == ItemKind.DISTRESS
-                || (item.kind() == ItemKind.OWN_MESSAGE
-                    && item.subjectAs(MessagingViews.Message.class).kind().isInEffectUntilLifted()))
         .sorted(Comparator.comparing(item -> !item.isIncoming()))
         .forEachOrdered(item -> {
-          if (pinnedKinds.add(List.of(item.kind(), item.isKeepOut()))) {
+          if (stopGroupOf(item).filter(pinnedGroups::add).isPresent()) {
             pins.put(item.key(), Pin.STOP);
           }
         });
@@ -142,6 +139,17 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
         .limit(OWN_ALERTS_MAX)
         .forEach(item -> pins.putIfAbsent(item.key(), Pin.ADVICE));
     return pins;
+  }
+
+  /** Returns a value that is equal for the STOPs that share one pin; empty for any other item. */
+  private static Optional<Object> stopGroupOf(TodoItem item) {
+    return switch (item.subject()) {
+      case MessagingViews.Message message when message.kind().isInEffectUntilLifted() ->
+          Optional.of(List.of(message.from(), message.kind(), item.isKeepOut()));
+      case Views.Trouble warning when item.severity() == Severity.CRITICAL ->
+          Optional.of(warning.id());
+      case null, default -> Optional.empty();
+    };
   }
 
   /** Returns the value of a card's attribute {@code data-pin}, or an empty string. */

@@ -7,6 +7,8 @@ import hotline.api.view.StripViews.AircraftStrip;
 import hotline.api.view.StripViews.StripState;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.DangerOccurrence;
+import hotline.api.view.traffic.PositionViews.ReportedAlert;
+import hotline.api.view.traffic.PositionViews.SharedTraffic;
 import hotline.api.view.traffic.ProximityViews.Warning;
 import hotline.api.view.traffic.TrafficViews.Aircraft;
 import hotline.api.view.traffic.TrafficViews.Alert;
@@ -83,9 +85,11 @@ public record StripRow(
     Map<String, Track> tracks = TrafficText.tracksById(page);
     List<Warning> areas =
         page.api().proximity().proximityWarnings(false).stream()
-            .filter(each -> each.state() != AlertState.PAST && !each.quiet())
+            .filter(each -> !each.quiet())
             .toList();
-    Map<String, Set<Concern>> concerns = concernsByTrack(page, areas);
+    List<ReportedAlert> reported =
+        page.sharedTraffic().map(SharedTraffic::alerts).orElse(List.of());
+    Map<String, Set<Concern>> concerns = concernsByTrack(page, areas, reported);
     List<StripViews.AircraftDanger> dangers =
         page.api().ownAircraft().stripsNeedingAttention().dangers();
     Map<String, FlightViews.Notice> notices = new HashMap<>();
@@ -101,22 +105,16 @@ public record StripRow(
       dangers.stream()
           .filter(each -> each.aircraft().number() == strip.number())
           .forEach(each -> all.add(concernOf(each)));
-      if (track != null
-          && strip.state() == StripState.AIRBORNE
-          && (track.doubt() != null || track.tooOldToPredict())) {
-        all.add(track.doubt() != null ? Concern.DOUBTFUL : Concern.OLD_POSITION);
-      }
       StripViews.StripFlight flight = strip.flight();
-      if (flight != null
-          && strip.state() == StripState.AIRBORNE
-          && (flight.state() == NoticeStatus.NONCONFORMING
-              || flight.state() == NoticeStatus.CONTINGENT)) {
-        all.add(Concern.DEVIATION);
-      }
-      if (flight != null
-          && strip.state() == StripState.AIRBORNE
-          && areas.stream().anyMatch(each -> each.entity().equals(flight.entity()))) {
-        all.add(Concern.AIRSPACE);
+      if (strip.state() == StripState.AIRBORNE) {
+        if (track != null && track.doubt() != null) {
+          all.add(Concern.DOUBTFUL);
+        } else if (track == null || track.tooOldToPredict()) {
+          all.add(Concern.OLD_POSITION);
+        }
+        if (flight != null) {
+          all.addAll(concernsOf(flight, areas, reported));
+        }
       }
       if (flight != null
           && strip.state() == StripState.EXPECTED
@@ -154,7 +152,31 @@ public record StripRow(
     };
   }
 
-  private static Map<String, Set<Concern>> concernsByTrack(PageContext page, List<Warning> areas) {
+  /** Returns what concerns every airborne aircraft of a flight. */
+  private static List<Concern> concernsOf(
+      StripViews.StripFlight flight, List<Warning> areas, List<ReportedAlert> reported) {
+    List<Concern> all = new ArrayList<>();
+    if (flight.state() == NoticeStatus.NONCONFORMING || flight.state() == NoticeStatus.CONTINGENT) {
+      all.add(Concern.DEVIATION);
+    }
+    areas.stream()
+        .filter(each -> each.entity().equals(flight.entity()))
+        .forEach(each -> concernInAirspace(each.state(), each.contactLost()).ifPresent(all::add));
+    reported.stream()
+        .filter(each -> flight.name().equals(each.airspace()))
+        .filter(each -> each.occurrence() == null || each.occurrence().sounds())
+        .forEach(each -> concernInAirspace(each.state(), each.contactLost()).ifPresent(all::add));
+    return all;
+  }
+
+  private static Optional<Concern> concernInAirspace(AlertState state, @Nullable ContactLoss loss) {
+    return state == AlertState.PAST
+        ? Optional.ofNullable(loss).map(_ -> Concern.CONTACT_LOST)
+        : Optional.of(Concern.AIRSPACE);
+  }
+
+  private static Map<String, Set<Concern>> concernsByTrack(
+      PageContext page, List<Warning> areas, List<ReportedAlert> reported) {
     Map<String, Set<Concern>> concerns = new HashMap<>();
     for (Alert alert : page.api().alerts().alerts(false)) {
       Concern concern =
@@ -163,15 +185,14 @@ public record StripRow(
       add(concerns, alert.first(), concern);
       add(concerns, alert.second(), concern);
     }
-    page.sharedTraffic().stream()
-        .flatMap(shared -> shared.alerts().stream())
-        .forEach(each ->
-            add(
-                concerns,
-                each.aircraft(),
-                concernIn(
-                    each.state(), each.occurrence(), each.contactLost(), PredictedPass.of(each))));
+    reported.forEach(each ->
+        add(
+            concerns,
+            each.aircraft(),
+            concernIn(
+                each.state(), each.occurrence(), each.contactLost(), PredictedPass.of(each))));
     areas.stream()
+        .filter(each -> each.state() != AlertState.PAST)
         .flatMap(each -> each.aircraft().stream())
         .forEach(each -> add(concerns, each.aircraft(), Concern.AIRSPACE));
     return concerns;

@@ -106,7 +106,9 @@ function stackPinned(cards) {
   let topPx = 0;
   for (const [i, card] of scrolls ? pinned.entries() : []) {
     const stopsBelow = pinned.slice(i + 1).filter((each) => each.dataset.pin === "stop").length;
-    const leftPx = Math.max(STOP_ROW_PX, roomPx - topPx - stopsBelow * STOP_ROW_PX);
+    // However many parties have sent a STOP, the danger may use half of the room.
+    const leastPx = card.dataset.pin === "danger" ? roomPx / 2 : 0;
+    const leftPx = Math.max(STOP_ROW_PX, leastPx, roomPx - topPx - stopsBelow * STOP_ROW_PX);
     if (card.dataset.pin === "advice" && card.offsetHeight > leftPx) break;
     Object.assign(card.style, { position: "sticky", top: `${topPx}px`, maxHeight: `${leftPx}px` });
     topPx += heightOf([card]);
