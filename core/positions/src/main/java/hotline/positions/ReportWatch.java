@@ -151,7 +151,9 @@ public final class ReportWatch {
   private List<Situation> collectAlerts(OwnPicture own) {
     Map<Set<String>, Long> ownAlertEndsUs = new HashMap<>();
     for (Situation each : own.alerts()) {
-      ownAlertEndsUs.merge(Set.of(each.first(), each.second()), each.lastUs(), Math::max);
+      // The feeds are checked at other instants, so an open alert may have last applied earlier.
+      long endUs = each.state() == Situation.State.PAST ? each.lastUs() : Long.MAX_VALUE;
+      ownAlertEndsUs.merge(Set.of(each.first(), each.second()), endUs, Math::max);
     }
     List<Situation> listed = new ArrayList<>();
     for (Situation each : watch.situations()) {
