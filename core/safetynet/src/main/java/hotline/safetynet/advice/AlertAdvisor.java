@@ -5,6 +5,7 @@ import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerEvent;
 import hotline.safetynet.danger.DangerFacts;
 import hotline.safetynet.danger.Dangers;
+import hotline.safetynet.danger.Outlook;
 import hotline.traffic.watch.AircraftAdvice;
 import hotline.traffic.watch.AvoidingAction;
 import hotline.traffic.watch.PairAdvisor;
@@ -93,7 +94,7 @@ public final class AlertAdvisor {
             .filter(DangerFacts.Involved::own)
             .map(DangerFacts.Involved::id)
             .toList();
-    if (wasShown && advice.withdrawn() != null && (own.isEmpty() || own.contains(id))) {
+    if (wasShown && mustBePassedOn(advice, alert) && (own.isEmpty() || own.contains(id))) {
       alerts.soundForAdvice(alert.number(), id, advice.sinceUs());
     }
     AvoidingAction action = advice.action();
@@ -101,6 +102,20 @@ public final class AlertAdvisor {
     var event =
         new DangerEvent(DangerEvent.Type.ADVISED, advice.sinceUs(), alert.revision(), id, detail);
     alerts.record(Map.of(alert.number(), event));
+  }
+
+  /**
+   * Returns whether the pilot must be told that advice has changed. There is nothing to tell if the
+   * aircraft has flown beyond the earlier action, and the pair has passed and poses no threat.
+   */
+  private static boolean mustBePassedOn(AircraftAdvice advice, Danger alert) {
+    Outlook outlook = alert.facts().outlook();
+    boolean hasPassed =
+        alert.situation().closestApproachUs() == null
+            && outlook != null
+            && outlook.threat() == null;
+    return advice.withdrawn() != null
+        && !(hasPassed && advice.change() == AircraftAdvice.Change.NOT_FLOWN);
   }
 
   /** Returns when an alert's advice was reviewed, or 0 if it has none or that has been replaced. */
