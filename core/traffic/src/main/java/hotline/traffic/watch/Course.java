@@ -9,16 +9,11 @@ import org.jspecify.annotations.Nullable;
  * @param stages how far each threat has developed; a threat that is clearly absent has no entry
  * @param miss the closest point on the path that leads to the worst threat; null if there is no
  *     threat, or if that point has passed
- * @param infringes whether a loss of the agreed separation is predicted or current
  * @param areMembers whether both aircraft belong to one of this party's flights
  * @param areParting whether the distance increases in every state that the aircraft may have
  */
 public record Course(
-    Map<Threat, Stage> stages,
-    @Nullable Approach miss,
-    boolean infringes,
-    boolean areMembers,
-    boolean areParting) {
+    Map<Threat, Stage> stages, @Nullable Approach miss, boolean areMembers, boolean areParting) {
   /** A way in which a course can be dangerous. {@code ThreatLimits} has the distances and times. */
   public enum Threat {
     CLOSE_PASS,

@@ -142,13 +142,12 @@ final class CourseTracker {
     return updateUs == nowUs;
   }
 
-  Course toCourse(boolean infringes, boolean areMembers, long clockOffsetUs) {
+  Course toCourse(boolean areMembers, long clockOffsetUs) {
     return new Course(
         stages,
         miss == null
             ? null
             : new Approach(miss.atUs() + clockOffsetUs, miss.horizontalMm(), miss.verticalFt()),
-        infringes,
         areMembers,
         areParting);
   }

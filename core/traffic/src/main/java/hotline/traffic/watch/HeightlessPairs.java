@@ -8,10 +8,10 @@ import java.util.stream.IntStream;
 
 /**
  * Finds and predicts the conflicts of aircraft that report no height. Such an aircraft may be at
- * any level, so only a close pass with one of this party's aircraft counts.
+ * any level, so only a threat to one of this party's aircraft counts.
  */
 final class HeightlessPairs {
-  /** The least speed of an aircraft, about 30 kt. A slower target is a vehicle or clutter. */
+  /** The least speed of a stranger, about 30 kt. A slower target is a vehicle or clutter. */
   private static final double MOVING_MPS = 15;
 
   private static final int LOOK_AHEAD_MAX_S = 90;
@@ -38,19 +38,41 @@ final class HeightlessPairs {
     List<int[]> pairs = new ArrayList<>(others.indexPairs());
     int limit = pairs.size() + PAIRS_MAX;
     for (int i = firstIndex; i < readings.size() && pairs.size() < limit; i++) {
-      AircraftSnapshot one = readings.get(i).state();
-      for (int j : readings.isOwn(i) ? all : ours) {
-        AircraftSnapshot other = readings.get(j).state();
-        double reachM = APART_M + LOOK_AHEAD_MAX_S * (one.speedMps() + other.speedMps());
-        if (one.speedMps() >= MOVING_MPS
-            && Math.abs(one.latDegrees() - other.latDegrees()) * 110_500 <= reachM
-            && predict(one.relativeTo(other), LOOK_AHEAD_MAX_S, true).isPresent()) {
+      Reading one = readings.get(i);
+      boolean isOwn = readings.isOwn(i);
+      if (!isAircraft(one, isOwn)) {
+        continue;
+      }
+      for (int j : isOwn ? all : ours) {
+        Reading other = readings.get(j);
+        if (isAircraft(other, readings.isOwn(j)) && mayBeThreat(one, other)) {
           pairs.add(new int[] {i, j});
         }
       }
     }
     return new CandidatePairFinder.CandidatePairs(
         pairs, others.isComplete() && pairs.size() < limit);
+  }
+
+  private static boolean isAircraft(Reading reading, boolean isOwn) {
+    return isOwn || !reading.state().hasNoHeight() || reading.state().speedMps() >= MOVING_MPS;
+  }
+
+  /** Returns whether a pair is near enough to keep its alert, or any path may lead to a threat. */
+  private static boolean mayBeThreat(Reading one, Reading other) {
+    double nearM =
+        CLEAR_M + one.largestUncertainty().metres() + other.largestUncertainty().metres();
+    double reachM =
+        Math.max(nearM, APART_M)
+            + ThreatLimits.OWN_HORIZON_S * (one.state().speedMps() + other.state().speedMps());
+    if (Math.abs(one.state().latDegrees() - other.state().latDegrees()) * 110_500 > reachM) {
+      return false;
+    }
+    double distanceM = one.state().relativeTo(other.state()).horizontalM(0);
+    return distanceM < APART_M
+        || (distanceM <= reachM
+            && ComparedPair.of(one, other).paths(false, false).stream()
+                .anyMatch(each -> each.entryS(nearM, 1) <= ThreatLimits.OWN_HORIZON_S));
   }
 
   static Optional<Predictor.Prediction> predict(

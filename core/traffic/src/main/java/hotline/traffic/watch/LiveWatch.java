@@ -486,10 +486,7 @@ public final class LiveWatch {
       if (each.alertState.isRaised() && each.course.wasObservedAt(lastUpdateUs)) {
         courses.put(
             each.alertNumber,
-            each.course.toCourse(
-                each.hasInfringedAt(lastUpdateUs),
-                formationTracker.areMembers(pair),
-                clockOffsetUs));
+            each.course.toCourse(formationTracker.areMembers(pair), clockOffsetUs));
       }
     });
     return courses;

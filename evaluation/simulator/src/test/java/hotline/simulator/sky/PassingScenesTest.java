@@ -51,6 +51,16 @@ class PassingScenesTest extends OwnAircraftScenes {
   }
 
   @Test
+  void jetTowardsOurHoverWithoutAHeightSounds() {
+    mustWarn(
+        ours(0, 1_500).sendsHeight(false),
+        scene.aircraft("OTHER", 0, 6).flies(180, 300, 1_500),
+        1,
+        40,
+        72);
+  }
+
+  @Test
   void jetTowardsOursThatHasLostItsHeightAndSlowedSounds() {
     var ours = ours(60, 1_500).at(5).sendsHeight(false).speedTo(20);
     var other = scene.aircraft("OTHER", 0, 14).flies(180, 300, 1_500).vanishes();
@@ -65,8 +75,28 @@ class PassingScenesTest extends OwnAircraftScenes {
   }
 
   @Test
+  void primaryTrackThatTurnsOntoOursSoundsDuringTheTurn() {
+    var other = scene.aircraft("OTHER", 2.546, 8).flies(0, 240, 5_000).seenBy(RADAR);
+    other.squawks("").sendsHeight(false).at(30).turnsTo(180, -3);
+    mustWarn(ours(240, 5_000), other, 30, 75, 120);
+  }
+
+  @Test
   void twoAircraftWithoutAHeightSound() {
     mustWarn(ours(300, 3_000).sendsHeight(false), opposite(0, 3_000).sendsHeight(false), 1, 15, 60);
+  }
+
+  @Test
+  void collisionCourseWithoutAHeightSoundsTwoMinutesAhead() {
+    var other = scene.aircraft("OTHER", 0, 22).flies(180, 300, 3_000).sendsHeight(false);
+    mustWarn(ours(300, 3_000), other, 1, 15, 132);
+  }
+
+  @Test
+  void ourTrackerWithoutAHeightThatTurnsBetweenReportsSounds() {
+    var ours = ours(120, 3_000).sendsHeight(false).reportsBySatellite(0, 120, 2);
+    ours.at(125).turnsTo(30, 3);
+    mustWarn(ours, scene.aircraft("OTHER", 1.8, 15.3).flies(180, 120, 3_000), 1, 205, 238);
   }
 
   @Test
