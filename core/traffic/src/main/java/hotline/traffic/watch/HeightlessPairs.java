@@ -76,9 +76,9 @@ final class HeightlessPairs {
   }
 
   static Optional<Predictor.Prediction> predict(
-      RelativeMotion motion, int lookAheadS, boolean wasRaised) {
+      RelativeMotion motion, Uncertainty uncertainty, int lookAheadS, boolean wasRaised) {
     double closestS = motion.nearest(0, Math.min(lookAheadS, LOOK_AHEAD_MAX_S));
-    return motion.horizontalM(closestS) < (wasRaised ? CLEAR_M : 1852)
+    return motion.horizontalM(closestS) < (wasRaised ? CLEAR_M : 1852) + uncertainty.metres()
             || (wasRaised && motion.horizontalM(0) < APART_M)
         ? Optional.of(new Predictor.Prediction(closestS, Cause.STRAIGHT))
         : Optional.empty();

@@ -32,8 +32,9 @@ final class MinimaCheck {
   Optional<Prediction> predict(
       ComparedPair pair, boolean sameParty, boolean wasPredicted, long nowUs) {
     RelativeMotion motion = pair.motion();
+    Uncertainty uncertainty = Uncertainty.ofPair(pair.first(), pair.second(), wasPredicted, nowUs);
     if (pair.basis() == HeightBasis.UNKNOWN) {
-      return HeightlessPairs.predict(motion, lookAheadS, wasPredicted);
+      return HeightlessPairs.predict(motion, uncertainty, lookAheadS, wasPredicted);
     }
     double inS = motion.nearest(0, lookAheadS);
     Minima minima =
@@ -44,9 +45,7 @@ final class MinimaCheck {
     return predictorFor(minima)
         .predict(pair.one(), pair.other(), sameParty, wasPredicted)
         .or(() -> predictLossAtOtherLevels(pair.one(), pair.other(), motion, pair.basis()))
-        .or(() ->
-            Uncertainty.ofPair(pair.first(), pair.second(), wasPredicted, nowUs)
-                .predict(motion, minima, lookAheadS));
+        .or(() -> uncertainty.predict(motion, minima, lookAheadS));
   }
 
   /** Returns when straight flight leads within the present minima, or infinity if it never does. */

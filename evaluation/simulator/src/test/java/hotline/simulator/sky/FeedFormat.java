@@ -85,7 +85,7 @@ enum FeedFormat {
         time,
         time,
         Objects.requireNonNullElse(plot.callsign(), ""),
-        String.valueOf(roundedFeet(plot)),
+        Double.isNaN(fix.feet()) && !plot.onGround() ? "" : String.valueOf(roundedFeet(plot)),
         plot.hasVelocity() ? Math.round(fix.knots()) + "," + Math.round(fix.track()) % 360 : ",",
         plot.hasPosition() ? degrees(fix.lat()) + "," + degrees(fix.lng()) : ",",
         plot.hasVelocity() ? String.valueOf(Math.round(fix.climbFpm())) : "",
