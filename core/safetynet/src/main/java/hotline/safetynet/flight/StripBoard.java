@@ -85,11 +85,6 @@ public final class StripBoard {
    */
   public record Stored(List<Strip> strips, long lastNumber, Set<String> spentNumbers) {}
 
-  /** The tracks that a role fits by its strongest identifier that fits any. */
-  private record Candidates(IdentifierKind kind, List<Track> best, List<Track> all) {
-    static final Candidates NONE = new Candidates(IdentifierKind.SQUAWK, List.of(), List.of());
-  }
-
   private final Map<Long, OpenStrip> strips = new TreeMap<>();
   private final Set<String> spentNumbers = new HashSet<>();
   private final Deque<Release> unsavedReleases = new ArrayDeque<>();
@@ -149,7 +144,13 @@ public final class StripBoard {
     for (AircraftRole role : roles.all()) {
       OpenStrip holder = holders.computeIfAbsent(role, _ -> open(role, input.nowUs()));
       holder.roles.add(role);
-      Candidates candidates = candidatesOf(role, holder, index, input.nowUs());
+      Candidates candidates =
+          Candidates.find(
+              role,
+              index,
+              spentNumbers,
+              each -> squawkCounts(role, holder, each, input.nowUs()),
+              input.nowUs());
       found.put(role, candidates);
       holders.put(role, bind(role, holder, candidates, byTrack, input.nowUs()));
     }
@@ -281,34 +282,9 @@ public final class StripBoard {
   }
 
   /**
-   * Finds the tracks that a role fits. Squawks are reused, so one counts only if nothing stronger
-   * fits, the flight may be under way, and the aircraft is not known to be another track.
+   * Returns whether a squawk identifies a track. Squawks are reused, so one counts only if the
+   * flight may be under way, and the aircraft is not known to be another track.
    */
-  private Candidates candidatesOf(
-      AircraftRole role, OpenStrip holder, TrackIndex index, long nowUs) {
-    Candidates found = Candidates.NONE;
-    for (IdentifierKind kind : IdentifierKind.values()) {
-      List<Track> fitting = index.find(kind, role.identifiers());
-      if (fitting.isEmpty()
-          || (kind == IdentifierKind.HAND && spentNumbers.contains(role.identifiers().track()))) {
-        continue;
-      }
-      List<Track> tracks =
-          fitting.stream()
-              .filter(each -> TrackSuccession.isCurrent(each, nowUs))
-              .filter(
-                  each -> kind != IdentifierKind.SQUAWK || squawkCounts(role, holder, each, nowUs))
-              .toList();
-      if (found.best().isEmpty()) {
-        found = new Candidates(kind, preferCallsign(tracks, role), tracks);
-      } else if (kind != IdentifierKind.SQUAWK) {
-        List<Track> all = Stream.concat(found.all().stream(), tracks.stream()).distinct().toList();
-        found = new Candidates(found.kind(), found.best(), all);
-      }
-    }
-    return found;
-  }
-
   private boolean squawkCounts(AircraftRole role, OpenStrip holder, Track track, long nowUs) {
     OwnNotice flight = roles.flightOf(role);
     if (flight != null && !flight.isFlyingOrImminent(nowUs + clockOffsetUs)) {
@@ -318,18 +294,6 @@ public final class StripBoard {
     boolean isKnown =
         holder.state().mayBeFlying() || (flight != null && holder.hasFlown(flight.id()));
     return seen == null || !isKnown || !seen.conflictsWith(track);
-  }
-
-  /** Returns those of the tracks that send the role's call sign, or all of them if none does. */
-  private static List<Track> preferCallsign(List<Track> tracks, AircraftRole role) {
-    String callsign = role.identifiers().callsign();
-    List<Track> named =
-        tracks.stream()
-            .filter(each ->
-                callsign != null
-                    && callsign.equals(TrackIndex.identifierOf(each, IdentifierKind.CALLSIGN)))
-            .toList();
-    return named.isEmpty() ? tracks : named;
   }
 
   /**
