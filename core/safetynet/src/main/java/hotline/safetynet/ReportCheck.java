@@ -102,6 +102,7 @@ public final class ReportCheck {
     long utcUs = own.nowUs() + clockOffsetUs;
     FeedOutages outages = withSilence(ofFeeds, reported, utcUs);
     pairWatch.setOutages(outages);
+    pairWatch.setInheritedAlerts(alerts.inherited());
     areaWatch.setOutages(outages);
     pairWatch.setClockOffsetUs(clockOffsetUs);
     areaWatch.setClockOffsetUs(clockOffsetUs);

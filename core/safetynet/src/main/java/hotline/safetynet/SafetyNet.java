@@ -154,6 +154,7 @@ public final class SafetyNet {
     pairWatch.setClockOffsetUs(clockOffsetUs);
     pairWatch.declarations(flights.declarations());
     pairWatch.setOutages(outages);
+    pairWatch.setInheritedAlerts(alerts().inherited());
     pairWatch.setOwnFlights(flights.formationTrackIds());
     pairWatch.update(nowUs, all, track -> ownIds.contains(track.id()));
     adviceMemory.followMergers(all.assessed());

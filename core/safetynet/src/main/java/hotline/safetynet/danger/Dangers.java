@@ -2,6 +2,7 @@ package hotline.safetynet.danger;
 
 import hotline.traffic.track.Contacts;
 import hotline.traffic.watch.LiveWatch;
+import hotline.traffic.watch.Situation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -58,6 +59,14 @@ public final class Dangers {
 
   public Optional<Danger> find(long number) {
     return listed.stream().filter(each -> each.number() == number).findFirst();
+  }
+
+  /** Returns the restored alerts that their check has neither found again nor ended. */
+  public List<Situation> inherited() {
+    return listed.stream()
+        .filter(each -> !each.hasEnded() && each.facts().checkNumber() < 0)
+        .map(Danger::situation)
+        .toList();
   }
 
   /** Makes new dangers continue after a number that has been used. */

@@ -79,6 +79,7 @@ public final class LiveWatch {
   private final WatchedTracks watchedTracks = new WatchedTracks();
   private final Map<TrackIdPair, OpenSituation> openSituations = new TreeMap<>();
   private final Deque<Situation> endedSituations = new ArrayDeque<>();
+  private Set<TrackIdPair> inheritedPairs = Set.of();
   private final Contacts contacts = new Contacts();
   private long lastUpdateUs = Long.MIN_VALUE / 2;
   private long raisedAlertCount;
@@ -240,6 +241,18 @@ public final class LiveWatch {
     pairFilter = filter;
   }
 
+  /**
+   * Sets the alerts that an earlier watch has left open, for the next updates. An alert lasts under
+   * wider limits than those that raise it, so these pairs are judged as if this watch had raised
+   * them.
+   */
+  public void setInheritedAlerts(Collection<Situation> alerts) {
+    inheritedPairs =
+        alerts.stream()
+            .map(each -> TrackIdPair.of(each.first(), each.second()))
+            .collect(Collectors.toSet());
+  }
+
   /** Sets the feeds that have stopped, which decides how the alerts of their aircraft end. */
   public void setOutages(FeedOutages outages) {
     contacts.setOutages(outages);
@@ -383,12 +396,11 @@ public final class LiveWatch {
     if (known != null && known.hasInfringedAt(nowUs)) {
       return;
     }
+    boolean wasPredicted =
+        (known != null && wasRaised && known.hasEverInfringed())
+            || inheritedPairs.contains(aircraft);
     Optional<Prediction> predicted =
-        minimaCheck.predict(
-            pair,
-            isFirstOwn && isSecondOwn,
-            known != null && wasRaised && known.hasEverInfringed(),
-            nowUs);
+        minimaCheck.predict(pair, isFirstOwn && isSecondOwn, wasPredicted, nowUs);
     boolean lost = minimaCheck.isLost(pair);
     boolean wasLost = known != null && known.state == Situation.State.CURRENT;
     if (!lost && known != null && wasLost && known.awaitsReportOf(first, second)) {

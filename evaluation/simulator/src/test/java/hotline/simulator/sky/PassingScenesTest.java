@@ -8,10 +8,13 @@ import static hotline.simulator.sky.SceneFeed.SLOW_RADAR;
 import static hotline.simulator.sky.SceneFeed.SOUTH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.view.traffic.AlertState;
 import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Scenes in which a pass must sound in time although something obscures it, and must then sound
@@ -97,6 +100,23 @@ class PassingScenesTest extends OwnAircraftScenes {
     var ours = ours(120, 3_000).sendsHeight(false).reportsBySatellite(0, 120, 2);
     ours.at(125).turnsTo(30, 3);
     mustWarn(ours, scene.aircraft("OTHER", 1.8, 15.3).flies(180, 120, 3_000), 1, 205, 238);
+  }
+
+  /** The pair is a close pass until 68 s, and 5 NM apart after 90 s. */
+  @ParameterizedTest
+  @ValueSource(ints = {50, 66, 74})
+  void restartDoesNotShortenAnAlertWithoutAHeight(int restartS) {
+    ours(300, 3_000);
+    opposite(0.5, 3_000).sendsHeight(false);
+    scene.playUntil(restartS);
+    scene.restartNorth();
+    scene.playUntil(86);
+    assertThat(scene.north.api().alerts().alerts(false))
+        .singleElement()
+        .matches(each -> each.state() != AlertState.PAST, "is open");
+    scene.playUntil(110);
+    assertThat(scene.north.api().alerts().alerts(true))
+        .allMatch(each -> each.state() == AlertState.PAST && each.contactLost() == null);
   }
 
   @Test
