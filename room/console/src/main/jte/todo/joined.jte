@@ -6,8 +6,8 @@
 @param hotline.console.todo.Card card
 !{var warned = TrafficText.warningTime(card.alerts());}
 !{var warnings = card.warnings(page);}
-@for(var area : card.joined().stream().filter(each -> each.kind() == ItemKind.PROXIMITY).toList())
-  <p class="${card.mustShow(area) ? "in-row" : "secondary"}" data-key="${area.key()}"><a href="/traffic#tp">${page.localise(area.title())}</a></p>
+@for(var area : card.areaWarnings())
+  <p class="${card.mustShow(area) ? "in-row" : "secondary"}" data-key="${area.key()}"><a href="/traffic#${area.kind() == ItemKind.PROXIMITY ? "tp" : "ps"}">${page.localise(area.title())}</a></p>
 @endfor
 @if(warned != null && warnings.isEmpty())
   <dl class="facts whole">@template.part.fact(page.text("field.warned"), page.time(warned))</dl>

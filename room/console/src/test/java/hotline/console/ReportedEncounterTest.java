@@ -69,6 +69,51 @@ class ReportedEncounterTest extends EncounterFixture {
     assertThat(strips()).containsSubsequence("HAWK5", "Collision course", "HAWK1");
   }
 
+  /** Returns a warning that the aircraft of a flight is inside the leader's airspace. */
+  private static ReportedAlert intrusion(int flight) {
+    String id = "area-" + flight + ".1";
+    return new ReportedAlert(
+        id,
+        AlertState.CURRENT,
+        "south",
+        Samples.entityId(flight),
+        "S-0" + flight,
+        null,
+        "HAWK1",
+        Samples.todayAt("07:59:30"),
+        Samples.todayAt("07:59:50"),
+        null,
+        null,
+        null,
+        null,
+        null,
+        new DangerOccurrence("reported-south:" + id, null, null, null, false, null),
+        null);
+  }
+
+  @Test
+  void areaWarningSharesTheCardOnlyIfItConcernsTheSameAircraft() {
+    receive(report(LEADER, MissThreat.COLLISION_COURSE, false), intrusion(287), intrusion(288));
+    assertThat(worstCard())
+        .contains("name=\"joined\" value=\"reported-south:area-287.1\"")
+        .doesNotContain("area-288");
+
+    var _ =
+        screen.postForm(
+            "/act/todo/accept", "item=reported-south:HAWK1.1&joined=reported-south:area-287.1");
+    assertThat(worstCard()).contains("\"accepted\"", "data-key=\"reported-south:area-287.1\"");
+    assertThat(list()).containsPattern("\"unaccepted\"\\s+data-key=\"reported-south:area-288");
+  }
+
+  @Test
+  void areaWarningOfSeveralAircraftKeepsItsCard() {
+    receive(
+        report(LEADER, MissThreat.COLLISION_COURSE, false),
+        with(intrusion(287), Map.of("details", Sentence.of("positions.alert.several", 2))));
+    assertThat(worstCard()).doesNotContain("area-287");
+    assertThat(list()).contains("data-key=\"reported-south:area-287.1\"");
+  }
+
   @Test
   void leaderThatHasPassedDoesNotHideThePhraseOfItsWingman() {
     receive(report(LEADER, null, false), report(WINGMAN, MissThreat.COLLISION_COURSE, false));

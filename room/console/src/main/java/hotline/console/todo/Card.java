@@ -46,7 +46,7 @@ public record Card(TodoItem item, List<TodoItem> joined) {
     List<TodoItem> separate = new ArrayList<>();
     for (TodoItem item : items) {
       boolean isJoinable =
-          item.kind() == ItemKind.PROXIMITY
+          isAreaWarning(item)
               || (item.subject() instanceof Message message
                   && message.own()
                   && item.flood() == null);
@@ -64,6 +64,13 @@ public record Card(TodoItem item, List<TodoItem> joined) {
         .toList();
   }
 
+  private static boolean isAreaWarning(TodoItem item) {
+    return item.kind() == ItemKind.PROXIMITY
+        || (item.kind() == ItemKind.REPORTED_ALERT
+            && item.subject() instanceof ReportedAlert report
+            && report.aircraft() == null);
+  }
+
   /** An area warning that also names a third aircraft keeps its own card. */
   private boolean covers(TodoItem other) {
     return switch (other.subject()) {
@@ -79,8 +86,21 @@ public record Card(TodoItem item, List<TodoItem> joined) {
               && area.aircraft().stream()
                   .allMatch(intruder ->
                       aircraft().anyMatch(each -> each.id().equals(intruder.aircraft().id())));
+      // The details of a reported area warning are the number of its aircraft, if it has several.
+      case ReportedAlert area ->
+          area.details() == null && concernsOurAircraft() && isReportOf(area.entity());
       case null, default -> false;
     };
+  }
+
+  private boolean isReportOf(String flight) {
+    return item.parts().stream()
+        .anyMatch(
+            each -> each.subject() instanceof ReportedAlert alert && alert.entity().equals(flight));
+  }
+
+  public List<TodoItem> areaWarnings() {
+    return joined.stream().filter(Card::isAreaWarning).toList();
   }
 
   /** Returns the alerts from this node's feeds, of which a formation's card has several. */
@@ -106,7 +126,10 @@ public record Card(TodoItem item, List<TodoItem> joined) {
    * must if it sounds alone, or if it may concern another of this party's flights.
    */
   public boolean mustShow(TodoItem area) {
-    String flight = area.subjectAs(Warning.class).label();
+    String flight =
+        area.subject() instanceof ReportedAlert report
+            ? report.airspace()
+            : area.subjectAs(Warning.class).label();
     return (area.sounds() && !item.sounds())
         || aircraft()
             .noneMatch(each -> each.own() && flight != null && flight.equals(each.callsign()));
@@ -195,7 +218,7 @@ public record Card(TodoItem item, List<TodoItem> joined) {
 
   /** Renders what the joined items add to the card. */
   public Html renderJoined(PageContext page) {
-    return alerts().isEmpty()
+    return alerts().isEmpty() && joined.isEmpty()
         ? Html.empty()
         : ItemCard.withErrorFallback(page, Template.of("todo/joined", page, "card", this));
   }
