@@ -196,7 +196,7 @@ public final class AircraftChecks {
   }
 
   private static boolean isOutageOf(String feed, String cause) {
-    return cause.startsWith("outage-" + feed + "-");
+    return cause.substring(0, cause.lastIndexOf('-') + 1).equals("outage-" + feed + "-");
   }
 
   private Stream<Finding> findDeviation(Followed aircraft, Map<String, Danger> open) {

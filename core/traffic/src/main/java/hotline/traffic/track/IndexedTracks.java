@@ -69,7 +69,7 @@ public final class IndexedTracks extends AbstractList<Track> implements RandomAc
 
   /**
    * Returns the tracks whose assessment is not {@link TrackAssessment#TRUSTED}, in the order of the
-   * list. Only these can be doubtful, slow, an alias or the result of a merger.
+   * list. They are few, and include every doubtful, slow or merged track and every alias.
    */
   public List<Track> assessed() {
     return Collections.unmodifiableList(assessed);

@@ -35,7 +35,7 @@ final class SoakedDay {
   private static final int DAY_S = 86_400;
   private static final int STEP_S = 4;
 
-  /** How often the officers read their lists, which costs more than anything else in a step. */
+  /** The interval at which the officers read their lists. Reading dominates the running time. */
   private static final int READING_INTERVAL_S = 12;
 
   /** A flight in a block of 4,000 ft, whose label is its leader's call sign. */
