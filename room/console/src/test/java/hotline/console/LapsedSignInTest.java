@@ -233,8 +233,10 @@ class LapsedSignInTest {
     assertThat(fetch("/todo", visitor(ON_WATCH, Role.OFFICER, SignIn.State.ACTIVE)))
         .contains("its sound is off")
         .doesNotContain("who has the watch there");
-    assertThat(fetch("/todo", visitor("Anna", Role.VIEWER, SignIn.State.ACTIVE)))
-        .contains("who has the watch there");
+    for (Role role : List.of(Role.VIEWER, Role.OFFICER)) {
+      assertThat(fetch("/todo", visitor("Anna", role, SignIn.State.ACTIVE)))
+          .contains("who has the watch there");
+    }
   }
 
   private String listOf(Visitor visitor) {

@@ -368,6 +368,12 @@ public record PageContext(
         .or(() -> own.stream().findFirst());
   }
 
+  /** Returns whether a post's watch was taken in this session, or is that of the visitor. */
+  public boolean holdsWatch(MessagingViews.Watch post) {
+    return post.post().equals(request.kept().get("post"))
+        || (post.officer() != null && post.officer().equals(visitor().officer()));
+  }
+
   /**
    * Renders a party's badge (colour, shape and letter), with its name if {@code withName} is true.
    */
