@@ -309,9 +309,12 @@ class OwnTrafficTest {
           () -> firstFlightConformance(line).proposal() == NoticeStatus.NONCONFORMING,
           "the state change is proposed");
       assertThat(line.findNotice(line.south(), entity).state()).isEqualTo(NoticeStatus.ACTIVATED);
-      assertThat(line.north().line().troubles())
-          .extracting(Views.Trouble::code)
-          .contains("conformance");
+      line.waitUntil(
+          () ->
+              line.north().line().troubles().stream()
+                  .map(Views.Trouble::code)
+                  .anyMatch("conformance"::equals),
+          "the warning is raised");
       line.waitUntil(
           () ->
               line.north().todo().todoItems().stream()
