@@ -89,6 +89,11 @@ public record DangerFacts(
     return pair != null ? pair.number() : area != null ? area.number() : 0;
   }
 
+  /** Returns whether these facts were stored before a restart, and have not been renewed since. */
+  boolean isRestored() {
+    return checkNumber() < 0;
+  }
+
   /** Returns what identifies the danger among those of its check. */
   Object key() {
     return condition == null ? Long.valueOf(checkNumber()) : condition.subject();

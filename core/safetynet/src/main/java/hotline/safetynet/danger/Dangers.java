@@ -61,10 +61,10 @@ public final class Dangers {
     return listed.stream().filter(each -> each.number() == number).findFirst();
   }
 
-  /** Returns the restored alerts that their check has neither found again nor ended. */
+  /** Returns the alerts from before a restart that have been neither detected again nor ended. */
   public List<Situation> inherited() {
     return listed.stream()
-        .filter(each -> !each.hasEnded() && each.facts().checkNumber() < 0)
+        .filter(each -> !each.hasEnded() && each.facts().isRestored())
         .map(Danger::situation)
         .toList();
   }

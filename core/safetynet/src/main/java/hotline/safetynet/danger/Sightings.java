@@ -58,7 +58,7 @@ public final class Sightings {
 
   /** After a restart, a radar's track number may belong to another aircraft. */
   private static boolean isRecognisable(String id, Danger danger) {
-    return danger.facts().checkNumber() >= 0 || !id.contains("/") || ReportedTracks.isReported(id);
+    return !danger.facts().isRestored() || !id.contains("/") || ReportedTracks.isReported(id);
   }
 
   /** Answers for a forgotten danger, given the aircraft that another danger has taken over. */

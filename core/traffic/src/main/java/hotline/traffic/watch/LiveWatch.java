@@ -242,9 +242,9 @@ public final class LiveWatch {
   }
 
   /**
-   * Sets the alerts that an earlier watch has left open, for the next updates. An alert lasts under
-   * wider limits than those that raise it, so these pairs are judged as if this watch had raised
-   * them.
+   * Sets the alerts that were open before a restart, for the next updates. Alerts have hysteresis:
+   * a pair must be further apart to end one than to raise one. These pairs are checked against the
+   * limits for ending an alert, so that a restart does not end it early.
    */
   public void setInheritedAlerts(Collection<Situation> alerts) {
     inheritedPairs =

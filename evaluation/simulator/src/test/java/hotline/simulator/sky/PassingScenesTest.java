@@ -102,7 +102,7 @@ class PassingScenesTest extends OwnAircraftScenes {
     mustWarn(ours, scene.aircraft("OTHER", 1.8, 15.3).flies(180, 120, 3_000), 1, 205, 238);
   }
 
-  /** The pair is a close pass until 68 s, and 5 NM apart after 90 s. */
+  /** The aircraft pass at 60 s. They are 1.5 NM apart at 68 s, and 5 NM apart at 90 s. */
   @ParameterizedTest
   @ValueSource(ints = {50, 66, 74})
   void restartDoesNotShortenAnAlertWithoutAHeight(int restartS) {

@@ -368,7 +368,7 @@ public record PageContext(
         .or(() -> own.stream().findFirst());
   }
 
-  /** Returns whether a post's watch was taken in this session, or is that of the visitor. */
+  /** Returns whether the user took a post's watch in this session, or is its signed-in officer. */
   public boolean holdsWatch(MessagingViews.Watch post) {
     return post.post().equals(request.kept().get("post"))
         || (post.officer() != null && post.officer().equals(visitor().officer()));

@@ -86,7 +86,7 @@ public record Card(TodoItem item, List<TodoItem> joined) {
               && area.aircraft().stream()
                   .allMatch(intruder ->
                       aircraft().anyMatch(each -> each.id().equals(intruder.aircraft().id())));
-      // The details of a reported area warning are the number of its aircraft, if it has several.
+      // An area warning from a party's reports has details only if it concerns several aircraft.
       case ReportedAlert area ->
           area.details() == null && concernsOurAircraft() && isReportOf(area.entity());
       case null, default -> false;
