@@ -6,6 +6,7 @@ import hotline.api.Reply;
 import hotline.api.query.Features;
 import hotline.api.query.LineApi;
 import hotline.api.query.Query;
+import hotline.api.view.Content;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -112,7 +113,7 @@ final class LaterNode implements AutoCloseable {
       return true;
     } else if (raw.isPrimitive() || Number.class.isAssignableFrom(raw)) {
       return 1;
-    } else if (raw == byte[].class) {
+    } else if (raw == byte[].class || raw == Content.class) {
       return new byte[3];
     } else if (!raw.isRecord()) {
       throw new AssertionError("the command line could not read a new subtype of " + raw);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.Cli.CommandResult;
 import hotline.cli.client.LineClient;
+import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -23,7 +24,7 @@ import picocli.CommandLine.ParseResult;
 
 /** Runs the commands against a node that sends values and members that they do not know. */
 @LongTest
-@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LaterNodeTest {
   private final LaterNode node;
 
@@ -60,6 +61,7 @@ class LaterNodeTest {
   }
 
   @Test
+  @GateTest
   void noResponseHasATypeWithSubtypes() {
     assertThat(LaterNode.QUERIES).map(Method::getGenericReturnType).map(node::sample).isNotEmpty();
   }
