@@ -209,17 +209,27 @@ class HangingDiskTest {
     var record =
         (LocalRecord)
             field(field(field(field(receiver, "wiring"), "recordState"), "record"), "record");
+    var recordLocked = new CompletableFuture<Boolean>();
+    var monitorHeld = new CompletableFuture<Boolean>();
+    Runnable awaitMonitor =
+        () -> {
+          recordLocked.complete(true);
+          monitorHeld.join();
+        };
     var rollback =
         new FutureTask<>(() -> {
           Await.atMost(Duration.ofMinutes(1))
-              .until(() -> rollBackIfIdle(record), "no entry is being added");
+              .until(() -> rollBackIfIdle(record, awaitMonitor), "no entry is being added");
           return true;
         });
+    Thread thread = Thread.ofPlatform().daemon().start(rollback);
+    awaitCondition(recordLocked::isDone, "the rollback has locked the record");
     String id;
-    // This monitor is held while the file of receive times is read, and a rollback needs it.
+    // This monitor is held while the file of receive times is read, and a rollback needs it. So
+    // does a new entry, which would hang in place of the rollback if the record were not locked.
     Object receiveTimes = field(record, "receiveTimes");
     synchronized (receiveTimes) {
-      Thread thread = Thread.ofPlatform().daemon().start(rollback);
+      monitorHeld.complete(true);
       awaitCondition(() -> thread.getState() == Thread.State.BLOCKED, "the rollback hangs");
 
       id = witness.sendAndAcknowledgeStop(sender);
@@ -232,7 +242,7 @@ class HangingDiskTest {
   }
 
   /** A node rolls back only on the thread that adds entries, and so never in the middle of one. */
-  private static boolean rollBackIfIdle(LocalRecord record) throws Exception {
+  private static boolean rollBackIfIdle(LocalRecord record, Runnable onceLocked) throws Exception {
     Lock lock = ((ReadWriteLock) field(record, "lock")).writeLock();
     lock.lock();
     try {
@@ -240,6 +250,7 @@ class HangingDiskTest {
       if (record.entries().publishedSize() != size || record.entries().size() != size) {
         return false;
       }
+      onceLocked.run();
       record.rollBack(size);
       return true;
     } finally {
