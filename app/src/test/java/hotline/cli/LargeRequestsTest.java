@@ -10,6 +10,7 @@ import hotline.record.merkle.Merkle;
 import hotline.testkit.Await;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.Suite;
 import hotline.voice.stream.StreamContents;
 import java.io.BufferedWriter;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(900)
 @LongTest
+@RealTime // A request that has waited 40 s for the other two is refused.
 class LargeRequestsTest {
   private static final int SCALE = Suite.isLong() ? 1 : 8;
   private static final int FILE_BYTES = (64 << 20) / SCALE;
