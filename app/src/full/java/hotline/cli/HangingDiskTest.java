@@ -225,8 +225,9 @@ class HangingDiskTest {
     Thread thread = Thread.ofPlatform().daemon().start(rollback);
     awaitCondition(recordLocked::isDone, "the rollback has locked the record");
     String id;
-    // This monitor is held while the file of receive times is read, and a rollback needs it. So
-    // does a new entry, which would hang in place of the rollback if the record were not locked.
+    // This monitor guards the file of receive times, so holding it blocks the rollback as a hanging
+    // disk would. The rollback takes the record's write lock first. Otherwise, a new entry could
+    // take that lock and block on the monitor, and the rollback would never begin.
     Object receiveTimes = field(record, "receiveTimes");
     synchronized (receiveTimes) {
       monitorHeld.complete(true);
