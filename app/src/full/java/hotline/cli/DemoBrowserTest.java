@@ -72,6 +72,9 @@ class DemoBrowserTest {
           .zipSatisfy(STORY, (claim, expected) -> assertThat(claim).contains(expected));
       assertThat(visitor.readOutputUntil("checks passed"))
           .noneMatch(each -> each.contains("FAILED"));
+      assertThat(north.locator("#todo").textContent())
+          .as("a routine flight that was airborne from the start has been activated")
+          .doesNotContain("RYR2497");
 
       assertThat(page.locator("#tasks li").count()).isEqualTo(4);
       assertThat(page.locator("#tasks [data-done]").count()).isZero();

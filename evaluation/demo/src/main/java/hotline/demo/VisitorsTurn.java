@@ -2,6 +2,7 @@ package hotline.demo;
 
 import hotline.api.RefusedException;
 import hotline.cli.client.UnreachableException;
+import hotline.demo.chapter.Housekeeping;
 import hotline.demo.stage.DemoContext;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.function.BooleanSupplier;
 /** Attends to the visitor after the story: ticks off the tasks, and plays the chosen chapters. */
 final class VisitorsTurn {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final int POLLS_PER_ROUTINE_UPDATE = 20;
 
   private final DemoContext demo;
   private final DemoStory story;
@@ -30,7 +32,7 @@ final class VisitorsTurn {
   void runUntil(BooleanSupplier isClosing) {
     chapters.forEach(chapter -> demo.playback().offerChapter(chapter.displayName()));
     boolean isHandedOver = false;
-    while (!isClosing.getAsBoolean()) {
+    for (long poll = 1; !isClosing.getAsBoolean(); poll++) {
       try {
         OptionalInt chosen = demo.playback().awaitChoice(POLL_INTERVAL);
         if (chosen.isPresent()) {
@@ -46,6 +48,9 @@ final class VisitorsTurn {
           isHandedOver = true;
         }
         tasks.update();
+        if (poll % POLLS_PER_ROUTINE_UPDATE == 0) {
+          Housekeeping.updateRoutineFlights(demo);
+        }
       } catch (UnreachableException | RefusedException _) {
         // A node is busy or is shutting down. The next round tries again.
       } catch (InterruptedException e) {

@@ -9,11 +9,13 @@ import hotline.api.request.ProximityRequest;
 import hotline.api.request.RecordRequest;
 import hotline.api.request.StatusRequest;
 import hotline.api.request.TrafficRequest;
+import hotline.api.view.FlightViews;
 import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PartyState;
 import hotline.api.view.SequencerState;
+import hotline.api.view.StripViews;
 import hotline.api.view.traffic.FeedState;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews;
@@ -23,6 +25,8 @@ import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.DemoSky;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Returns the line to its normal state between the parts of the story. Both the story and the
@@ -60,6 +64,34 @@ public final class Housekeeping {
       if (side.client().traffic().feeds().stream()
           .anyMatch(feed -> feed.state() == FeedState.STOPPED)) {
         side.submitOrFail("start its feed", new TrafficRequest.RunFeed(DemoSky.FEED_NAME, true));
+      }
+    }
+  }
+
+  /**
+   * Activates each routine flight whose aircraft is airborne, and ends each whose aircraft has been
+   * released. This is called only between chapters, because some of them copy the record's files.
+   */
+  public static void updateRoutineFlights(DemoContext demo) {
+    for (DemoParty side : demo.parties()) {
+      Set<String> routine =
+          side.client().notices().notices(false).stream()
+              .filter(each -> each.own() && each.category().equals(DemoNames.AIRLIFT_CATEGORY))
+              .map(FlightViews.Notice::entity)
+              .collect(Collectors.toSet());
+      for (StripViews.AircraftStrip strip : side.client().ownAircraft().strips()) {
+        StripViews.StripFlight flight = strip.flight();
+        if (flight == null || !routine.contains(flight.entity())) {
+          continue;
+        }
+        if (strip.offer() == NoticeStatus.ACTIVATED) {
+          // The request is refused while the visitor keeps the line suspended.
+          Reply _ =
+              side.client()
+                  .submit(new NoticeRequest.ChangeState(flight.entity(), NoticeStatus.ACTIVATED));
+        } else if (strip.released() && flight.state() == NoticeStatus.ACTIVATED) {
+          endFlight(side, flight.entity());
+        }
       }
     }
   }

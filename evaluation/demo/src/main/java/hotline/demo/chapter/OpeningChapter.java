@@ -49,6 +49,7 @@ public final class OpeningChapter implements Chapter {
           side.displayName() + " sees the live traffic, with its own aircraft among it",
           () -> seesTraffic(side));
     }
+    Housekeeping.updateRoutineFlights(demo);
     Caption caption =
         Caption.of(
                 "Hotline keeps aircraft apart when their operators do not trust each other.",
