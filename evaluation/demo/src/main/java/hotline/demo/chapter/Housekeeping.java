@@ -70,7 +70,8 @@ public final class Housekeeping {
 
   /**
    * Activates each routine flight whose aircraft is airborne, and ends each whose aircraft has been
-   * released. This is called only between chapters, because some of them copy the record's files.
+   * released. This adds entries to the record, so it must run on the story's thread. On another
+   * thread, it could change the record's files while a chapter is copying them.
    */
   public static void updateRoutineFlights(DemoContext demo) {
     for (DemoParty side : demo.parties()) {
@@ -85,7 +86,7 @@ public final class Housekeeping {
           continue;
         }
         if (strip.offer() == NoticeStatus.ACTIVATED) {
-          // The request is refused while the visitor keeps the line suspended.
+          // A refusal, such as that on a suspended line, is ignored. The next call tries again.
           Reply _ =
               side.client()
                   .submit(new NoticeRequest.ChangeState(flight.entity(), NoticeStatus.ACTIVATED));
