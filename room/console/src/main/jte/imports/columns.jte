@@ -10,7 +10,7 @@
   ${ImportPage.renderMap(page, review)}
   @template.part.fold(form, page.text("import.mapping"), body = @`
     @template.imports.place(page, form, review)
-    @for(var setting : review.mapping())
+    @for(var setting : ImportPage.mappingSettings(review))
       !{var name = "map-" + setting.name();}
       @if(SpreadsheetViews.COLUMN_SETTING_NAMES.contains(setting.name()))
         @template.part.select(form.withFields(name), name, page.localise(setting.name()),

@@ -11,7 +11,7 @@
 @template.part.pane("ia", page.text("import.mapping"), body = @`
   @template.part.form(form, body = @`
     @template.imports.place(page, form, review)
-    @for(var setting : review.mapping())
+    @for(var setting : ImportPage.mappingSettings(review))
       !{var name = "map-" + setting.name();}
       !{var field = page.word("import.field", setting.name().replace(ImportApi.DEFAULT_SETTING_SUFFIX, ""));}
       !{var label = name.endsWith(ImportApi.DEFAULT_SETTING_SUFFIX) ? page.text("import.default", field) : field;}

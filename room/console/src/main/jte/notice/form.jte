@@ -1,5 +1,6 @@
 <%-- Declares, amends or repeats a flight. "typed" has the values to show. "kept" is the flight whose
      parts are kept while "where" is empty. --%>
+@import hotline.console.notice.BroadText
 @import hotline.console.present.FlightText
 @import gg.jte.Content
 @import hotline.console.notice.NoticeForm
@@ -90,6 +91,17 @@
         @template.part.note("category", form.note("category"))
       </label>
     </div>
+    <fieldset class="disclosure">
+      <legend>${BroadText.whatOthersLearn(page)}</legend>
+      <div class="choice fit">
+        @for(String disclosure : List.of(BroadText.EXACT, BroadText.BROAD))
+          <label>
+            <input type="radio" name="disclosure" value="${disclosure}" checked="${disclosure.equals(typed.formField("disclosure"))}">
+            <b>${page.word("broad.choice", disclosure)}</b> <span>${page.word("broad.choice.why", disclosure)}</span>
+          </label>
+        @endfor
+      </div>
+    </fieldset>
     !{var members = notes.notesByField().get("members");}
     <label>
       ${page.text("formation.members")}

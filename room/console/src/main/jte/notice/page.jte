@@ -60,12 +60,14 @@
         @endfor
       </dl>
       !{var open = conflicts.stream().filter(each -> each.state() != ConflictState.CLEARED).toList();}
+      @if(notice.broad() != null)@template.notice.broad(page, notice.broad(), flight.summary())@endif
       ${MapDrawing.createSmall(page, List.of(notice), open).pane()}
       @if(!notice.own() && !notice.volumes().isEmpty())<p class="soft">${page.text("notice.partly-known")}</p>@endif
       @template.part.details(page, body = @`
         <dl class="kv">
           @template.part.fact(page.text("notice.progress"), page.text("notice.version", flight.state(), notice.version()))
           @template.part.fact(page.text("flight.position"), page.localise(LocationText.describeLocation(page, notice)))
+          @if(notice.broad() != null)@template.part.fact(page.text("broad.squares"), Format.isolateWrappableValue(String.join(" ", notice.broad().squares())))@endif
           <dt>${page.text("flight.recorded")}</dt>
           <dd>${hotline.console.present.LevelText.of(notice.band())} · ${Format.periodHtml(notice.start(), notice.end(), page.now())}</dd>
           @if(notice.release().isEmpty())@template.part.fact(page.text("notice.released"), page.text("notice.nobody"))@endif

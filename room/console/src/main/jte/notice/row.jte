@@ -16,7 +16,7 @@
 <tr id="flight-${notice.entity()}" class="${over ? "past" : alarming ? "p2" : null}" aria-current="${row.isSelected() ? "true" : null}">
   <th scope="row">
     ${page.partyBadge(notice.party(), false)} ${flight.link()}
-    <p class="note">${notice.category()} @template.notice.mode(page, notice.mode())</p>
+    <p class="note">${notice.category()}@if(notice.broad() != null) · ${page.word("broad.choice", "broad")}@endif @template.notice.mode(page, notice.mode())</p>
   </th>
   <td class="nw">
     ${flight.times()}

@@ -61,12 +61,16 @@
       <p>${page.text("notice.condition-of", Format.party(covered.party()))}: ${page.localise(hotline.api.input.FamiliarNotation.of(covered.why()))}</p>
     @endfor
     <div class="stack tight" id="seen">
-      !{var times = Format.periodHtml(seen.start(), seen.end(), page.now());}
-      @if(!page.hasUrgentProfile())
-        <p>${page.text("notice.check.seen", seen.category(), FlightText.of(page, seen).where(), LevelText.of(seen.band()), times)}</p>
+      @if(checked.broad() != null)
+        @template.notice.blocks(page, checked.broad())
+      @else
+        !{var times = Format.periodHtml(seen.start(), seen.end(), page.now());}
+        @if(!page.hasUrgentProfile())
+          <p>${page.text("notice.check.seen", seen.category(), FlightText.of(page, seen).where(), LevelText.of(seen.band()), times)}</p>
+        @endif
+        @for(var opens : checked.opens())<p>${page.text("notice.check.opens", Format.party(opens.party()))}</p>@endfor
+        ${MapDrawing.ofArea(page, seen).pane()}
       @endif
-      @for(var opens : checked.opens())<p>${page.text("notice.check.opens", Format.party(opens.party()))}</p>@endfor
-      ${MapDrawing.ofArea(page, seen).pane()}
     </div>
     @if(checked.route() != null && isRoute)
       @template.part.details(page, body = @`<p id="corridor">${page.localise(checked.route())}</p>`)

@@ -13,7 +13,12 @@
         ${FlightText.link(page, conflict.ownEntity(), conflict.ownReference())} × ${FlightText.link(page, conflict.otherReference(), conflict.otherReference())}
         ${page.partyBadge(conflict.otherParty(), true)}
       </td>
-      <td class="full wrap-ok">${page.localise(conflict.why())}</td>
+      <td class="full wrap-ok">
+        ${page.localise(conflict.why())}
+        @if(page.findNotice(conflict.ownEntity()).filter(each -> hotline.console.notice.BroadText.canMakeExact(page, each)).isPresent())
+          <a href="${hotline.console.notice.BroadText.exactUrl(conflict.ownEntity())}">${page.text("broad.exact.link")}</a>
+        @endif
+      </td>
     </tr>
   @endfor
 `)

@@ -48,6 +48,8 @@
           .filter(each -> each.id().equals(conflict.otherEntity())).toList();}
       @if(!blocks.isEmpty())<li data-key="obstacle">@template.notice.obstacles(page, blocks, entity = conflict.ownEntity())</li>@endif
     @endif
+    !{var exact = hotline.console.notice.BroadText.exactPreview(page, profile.own());}
+    @if(exact != null)<li data-key="exact">@template.notice.exactOffer(page, conflict.ownEntity(), exact)</li>@endif
     <li data-key="${"other:" + conflict.reference() + ":" + conflict.state()}">
       @if(conflict.toBeAnsweredHere() && page.offers(Right.SPEAK))
         <p><b>${page.text("side.ask", other)}</b> <small>${page.text("side.ask.why")}</small></p>

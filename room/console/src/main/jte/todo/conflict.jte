@@ -36,5 +36,8 @@
     <div data-key="${"move:" + move.feet() + ":" + move.seconds()}">@template.sideview.apply(page, profile, move, "btn", profile.describe(move))</div>
   @endif
 @endif
+@if(profile != null && hotline.console.notice.BroadText.canMakeExact(page, profile.own()))
+  <a href="${hotline.console.notice.BroadText.exactUrl(conflict.ownEntity())}">${page.text("broad.exact.link")}</a>
+@endif
 @if(calls)@template.message.call(page, conflict.otherParty(), main = callLeads)@endif
 <a href="${page.noticeUrl(conflict.ownEntity())}">${page.text("todo.details")}</a>

@@ -121,6 +121,11 @@ final class SetupQuestions {
               name -> NodeConfigFile.forParty(name).toNodeConfig(data).party());
       settings = host.equals(party) ? settings : settings.withSetting("host", host);
     }
+    // Scripts that answer the questions of earlier releases do not expect this one.
+    if (dialog.isOnTerminal()
+        && (!settings.values().has("disclosure") || earlier.values().has("party"))) {
+      askForDisclosure();
+    }
     String host = settings.values().path("host").asString(party);
     if (!host.equals(party)) {
       askIfMissing(
@@ -132,6 +137,26 @@ final class SetupQuestions {
               SetupChecks.checkNameResolves(SetupChecks.hostUrls(config).getFirst().getHost()));
     }
     return settings;
+  }
+
+  /**
+   * Asks for the default of new flights. The usual answer adds no setting, which 0.7.0 would
+   * refuse.
+   */
+  private void askForDisclosure() throws IOException {
+    String choice =
+        dialog.ask(
+            "May other parties learn the routes of your flights (exact), or only blocks of about 30 NM (broad)?",
+            settings.values().path("disclosure").asString("exact"),
+            answer -> {
+              if (!List.of("exact", "broad").contains(answer)) {
+                throw new IllegalArgumentException("Answer exact or broad.");
+              }
+              return answer;
+            });
+    if (choice.equals("broad") || settings.values().has("disclosure")) {
+      settings = settings.withSetting("disclosure", choice);
+    }
   }
 
   private String earlierPageInterface() {

@@ -9,6 +9,7 @@ import hotline.node.account.Account;
 import hotline.node.account.Accounts;
 import hotline.node.config.AlertConfig;
 import hotline.node.config.ConnectorsConfig;
+import hotline.node.config.Disclosure;
 import hotline.node.config.FeedConfig;
 import hotline.node.config.NodeConfig;
 import hotline.node.keys.KeyFiles;
@@ -212,6 +213,15 @@ final class ServiceChecks {
         "aircraft",
         "An aircraft is yours only if a flight or [aircraft] ours names it. That list has %d."
             .formatted(config.traffic().conformance().ours().size()));
+  }
+
+  static HealthFinding describeDisclosure(NodeConfig config) {
+    return HealthFinding.passed(
+        "disclosure",
+        config.disclosure() == Disclosure.BROAD
+            ? "New flights are broad: other parties learn only blocks around them."
+            : "New flights are exact, so other parties can ask for their routes. To declare only"
+                + " blocks, set disclosure = \"broad\".");
   }
 
   static HealthFinding describeSound(NodeConfig config) {

@@ -1,13 +1,18 @@
 package hotline.cli.notice;
 
+import hotline.api.RefusalCodes;
+import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
 import hotline.cli.command.IdLookup;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Table;
+import hotline.text.Sentence;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code hotline notice} commands that show what a flight must avoid, or its pilot be told. */
@@ -56,5 +61,43 @@ abstract class GuidanceCommands extends UndeclaredFlightCommands {
                         id,
                         "instruction")
                     .id())));
+  }
+
+  @Command(
+      footer = "hotline notice exact --data north N-GR7SJ",
+      description = {
+        "Shows whether making a broad flight exact would clear its conflicts.",
+        "With --confirm, it declares the route, which cannot be undone."
+      })
+  int exact(
+      @Mixin NodeOptions node,
+      @Mixin VersionOption version,
+      @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
+          String reference,
+      @Option(names = "--confirm", description = "Make the flight exact.") boolean confirm,
+      @Option(
+              names = "--answers",
+              paramLabel = "MESSAGE",
+              description = "The CONFLICT message that this answers.")
+          @Nullable String answers) {
+    if (confirm) {
+      return node.submit(line ->
+          new NoticeRequest.MakeExact(
+              NoticeCommand.findNotice(line, reference).entity(),
+              answers,
+              version.expectedVersion));
+    }
+    return node.queryAndPrint(
+        line ->
+            line.noticePreviews()
+                .previewExact(NoticeCommand.findNotice(line, reference).entity())
+                .orElseThrow(() ->
+                    new RefusedException(
+                        RefusalCodes.VOLUMES_MISSING, Sentence.of("broad.exact.no-route"))),
+        (output, preview) -> {
+          output.printLine(preview.outcome().toString());
+          output.printLine(preview.disclosure().toString());
+          output.printLine("Nothing has changed. To make the flight exact, add --confirm.");
+        });
   }
 }

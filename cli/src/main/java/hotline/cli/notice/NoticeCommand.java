@@ -77,6 +77,9 @@ public final class NoticeCommand extends GuidanceCommands {
     if (notice.label() != null && !notice.label().isEmpty()) {
       notes.add(notice.label());
     }
+    if (notice.broad() != null) {
+      notes.add(notice.broad().privateVolumes().isEmpty() ? "broad, route lost" : "broad");
+    }
     notice.covered().stream()
         .filter(each -> !each.covered())
         .forEach(each -> notes.add(each.why().toString()));
@@ -105,9 +108,24 @@ public final class NoticeCommand extends GuidanceCommands {
       output.printLine("release to " + QuantityText.formatList(notice.release()));
     }
     Instant now = Instant.now();
-    for (FlightViews.Volume volume : notice.volumes()) {
+    printVolumes(output, "volume  ", notice.volumes(), now);
+    if (notice.broad() != null) {
+      output.printLine("broad   " + notice.broad().words());
+      output.printLine("squares " + String.join(" ", notice.broad().squares()));
+      printVolumes(output, "private ", notice.broad().privateVolumes(), now);
+    }
+    notice.crossings().forEach(each -> output.printLine("crosses " + each.words()));
+    for (FlightViews.Dispute dispute : notice.disputes()) {
       output.printLine(
-          "volume  "
+          "dispute " + dispute.party() + ", " + dispute.ground() + ": " + dispute.reason());
+    }
+  }
+
+  private static void printVolumes(
+      Output output, String label, List<FlightViews.Volume> volumes, Instant now) {
+    for (FlightViews.Volume volume : volumes) {
+      output.printLine(
+          label
               + (volume.radiusMm() == null
                   ? "outline of " + volume.outlineLatLngNanodegrees().size() / 2 + " corners"
                   : "circle of " + QuantityText.formatNauticalMiles(volume.radiusMm()))
@@ -117,11 +135,6 @@ public final class NoticeCommand extends GuidanceCommands {
               + QuantityText.formatTime(volume.start(), now)
               + " to "
               + QuantityText.formatTime(volume.end(), now));
-    }
-    notice.crossings().forEach(each -> output.printLine("crosses " + each.words()));
-    for (FlightViews.Dispute dispute : notice.disputes()) {
-      output.printLine(
-          "dispute " + dispute.party() + ", " + dispute.ground() + ": " + dispute.reason());
     }
   }
 

@@ -125,7 +125,7 @@ abstract class NoticeTransferCommands {
     }
     Optional<FlightViews.Notice> existing = findIdenticalNotice(line, saved.notice());
     if (existing.isEmpty()) {
-      Reply reply = line.submit(saved.notice());
+      Reply reply = line.submit(OpenFlight.withChoice(saved.notice()));
       if (!reply.done()) {
         return new LoadResult(saved.reference(), "", reply.code() + ": " + reply.sentence());
       }

@@ -6,7 +6,9 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
 import hotline.api.view.UrgentProfile;
 import hotline.cli.print.Output;
+import hotline.text.Sentence;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the preview and the conflict check of a flight that has not been declared yet. */
@@ -67,6 +69,15 @@ final class PreviewPrinter {
                 publicView.end(),
                 publicView.cellTokens().size(),
                 publicView.late() ? ": late" : ""));
+    if (draft.broad() != null) {
+      output.printLine(Sentence.of("broad.declared", draft.broad().flight().words()).toString());
+      if (draft.broad().conflictsOfBlocks() > 0) {
+        output.printLine(
+            Sentence.of("broad.conflicts", draft.broad().conflictsOfBlocks()).toString());
+      }
+      Stream.concat(draft.broad().brokenRules().stream(), draft.broad().exceptions().stream())
+          .forEach(each -> output.printLine(each.toString()));
+    }
     draft
         .opens()
         .forEach(each ->

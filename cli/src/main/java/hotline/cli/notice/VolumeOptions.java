@@ -103,7 +103,30 @@ final class VolumeOptions {
   @Option(names = "--entered-later", description = "Record a flight that has already ended.")
   private boolean enteredLater;
 
+  @Option(
+      names = "--broad",
+      description = "Declare only blocks around the flight, and keep its route on this node.")
+  private boolean broad;
+
+  @Option(
+      names = "--exact",
+      description =
+          "Declare the flight as it is entered. With neither flag, an amended flight stays as it is,"
+              + " and a new one follows the setting disclosure.")
+  private boolean exact;
+
   NoticeRequest.Declare buildDeclaration(
+      NodeOptions node,
+      @Nullable String entity,
+      @Nullable String answers,
+      @Nullable Integer version) {
+    if (broad && exact) {
+      throw node.usageError("Give either --broad or --exact.");
+    }
+    return buildFlight(node, entity, answers, version).withBroad((broad || exact) ? broad : null);
+  }
+
+  private NoticeRequest.Declare buildFlight(
       NodeOptions node,
       @Nullable String entity,
       @Nullable String answers,
@@ -114,16 +137,16 @@ final class VolumeOptions {
     }
     if (!routePoints.isEmpty()) {
       return new NoticeRequest.Declare(
-          entity,
-          category,
-          label,
-          List.of(),
-          answers,
-          releaseRecipients,
-          version,
-          enteredLater,
-          buildRoute(node),
-          members);
+              entity,
+              category,
+              label,
+              List.of(),
+              answers,
+              releaseRecipients,
+              version,
+              enteredLater,
+              buildRoute(node))
+          .withMembers(members);
     }
     if (level != null || speed != null) {
       throw node.usageError(

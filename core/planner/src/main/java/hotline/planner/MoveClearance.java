@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -25,6 +24,7 @@ final class MoveClearance<K> {
   private final PlanningProblem<K> problem;
   private final Map<K, OwnFlight<K>> ownById = new HashMap<>();
   private final Map<K, FlightGeometry> geometryById = new LinkedHashMap<>();
+  private final Map<K, OwnGeometry> ownGeometryById = new HashMap<>();
 
   MoveClearance(PlanningProblem<K> problem) {
     this.problem = problem;
@@ -44,15 +44,25 @@ final class MoveClearance<K> {
   boolean leavesNoGap(OwnFlight<K> flight, Displacement move) {
     if (move.us() == 0
         || !flight.constraints().usableMovesOnly()
-        || flight.volumes().stream().allMatch(each -> each.path() != null)) {
+        || hasOnlyPaths(flight.declared())) {
       return false;
     }
-    FlightGeometry own = presentGeometryOf(flight);
-    return presentGeometries().entrySet().stream()
-        .filter(other -> !other.getKey().equals(flight.id()))
-        .map(Map.Entry::getValue)
-        .anyMatch(
-            other -> comesWithin(GAP_US, own, move, other) && !comesWithin(0, own, move, other));
+    boolean followsPath = hasOnlyPaths(flight.volumes());
+    for (Map.Entry<K, FlightGeometry> other : presentGeometries().entrySet()) {
+      boolean isOwnParty = ownById.containsKey(other.getKey());
+      FlightGeometry own = ownGeometryOf(flight).towards(isOwnParty);
+      if (!other.getKey().equals(flight.id())
+          && !(isOwnParty && followsPath)
+          && comesWithin(GAP_US, own, move, other.getValue())
+          && !comesWithin(0, own, move, other.getValue())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean hasOnlyPaths(List<FlightVolume> volumes) {
+    return volumes.stream().allMatch(each -> each.path() != null);
   }
 
   private static boolean comesWithin(
@@ -95,22 +105,26 @@ final class MoveClearance<K> {
       if (moves.containsKey(flight.id())) {
         rejections.addAll(findConflictsUnderOtherMinima(flight, moves));
       }
-      List<FlightVolume> blocks =
-          levelChangeOf(flight, moves.getOrDefault(flight.id(), Displacement.NONE));
-      if (blocks.isEmpty()) {
+      Displacement move = moves.getOrDefault(flight.id(), Displacement.NONE);
+      if (levelChangeOf(flight, flight.declared(), move).isEmpty()) {
         continue;
       }
       if (!LevelChange.canBeProtected(flight.volumes())) {
         rejections.add(new Rejection<>(flight.id(), Obstacle.UNDER_WAY, null));
         continue;
       }
-      FlightGeometry change = geometryOf(blocks);
+      // A broad flight may need its new level only after it can have reached it.
+      List<FlightVolume> flown = levelChangeOf(flight, flight.volumes(), move);
+      FlightGeometry declaredChange = geometryOf(levelChangeOf(flight, flight.declared(), move));
+      FlightGeometry flownChange = flown.isEmpty() ? null : geometryOf(flown);
       presentGeometries()
           .forEach((id, present) -> {
+            boolean isOwnParty = ownById.containsKey(id);
+            FlightGeometry change = isOwnParty ? flownChange : declaredChange;
             if (!id.equals(flight.id())
+                && change != null
                 && (change.conflictsWith(present) || meetsMove(change, id, present, moves))) {
-              Obstacle reason =
-                  ownById.containsKey(id) ? Obstacle.OWN_FLIGHTS : Obstacle.OTHER_FLIGHTS;
+              Obstacle reason = isOwnParty ? Obstacle.OWN_FLIGHTS : Obstacle.OTHER_FLIGHTS;
               rejections.add(new Rejection<>(flight.id(), reason, id));
             }
           });
@@ -145,7 +159,12 @@ final class MoveClearance<K> {
   }
 
   private FlightGeometry presentGeometryOf(OwnFlight<K> flight) {
-    return Objects.requireNonNull(presentGeometries().get(flight.id()));
+    return ownGeometryOf(flight).flown();
+  }
+
+  private OwnGeometry ownGeometryOf(OwnFlight<K> flight) {
+    return ownGeometryById.computeIfAbsent(
+        flight.id(), _ -> OwnGeometry.of(flight, problem.minima()));
   }
 
   private boolean meetsMove(
@@ -158,16 +177,16 @@ final class MoveClearance<K> {
       return false;
     }
     List<FlightVolume> moved = new ArrayList<>(MoveValidator.applyMove(other.volumes(), move));
-    moved.addAll(levelChangeOf(other, move));
+    moved.addAll(levelChangeOf(other, other.volumes(), move));
     return change.conflictsWith(geometryOf(moved));
   }
 
-  private List<FlightVolume> levelChangeOf(OwnFlight<K> flight, Displacement move) {
+  private List<FlightVolume> levelChangeOf(
+      OwnFlight<K> flight, List<FlightVolume> volumes, Displacement move) {
     var airborneAtUs = flight.constraints().airborneAtUs();
     return airborneAtUs.isEmpty()
         ? List.of()
-        : LevelChange.blocks(flight.volumes(), move, airborneAtUs.getAsLong(), problem.nowUs())
-            .stream()
+        : LevelChange.blocks(volumes, move, airborneAtUs.getAsLong(), problem.nowUs()).stream()
             .map(block -> new FlightVolume(block, null))
             .toList();
   }
@@ -178,7 +197,7 @@ final class MoveClearance<K> {
       problem.others().stream()
           .filter(flight -> !flight.volumes().isEmpty())
           .forEach(flight -> geometryById.put(flight.id(), geometryOf(flight.volumes())));
-      problem.own().forEach(flight -> geometryById.put(flight.id(), geometryOf(flight.volumes())));
+      problem.own().forEach(flight -> geometryById.put(flight.id(), presentGeometryOf(flight)));
     }
     return geometryById;
   }

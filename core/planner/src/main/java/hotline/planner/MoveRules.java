@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 record MoveRules(
     OwnFlight<?> flight,
-    FlightGeometry geometry,
+    OwnGeometry geometry,
     MoveLimits limits,
     long nowUs,
     Optional<CruisingLevel> cruisingLevel) {
@@ -25,7 +25,7 @@ record MoveRules(
   private static final long US_PER_COST_POINT = 60_000_000;
   private static final long LEVEL_SPACING_FEET = 1_000;
 
-  MoveRules(OwnFlight<?> flight, FlightGeometry geometry, MoveLimits limits, long nowUs) {
+  MoveRules(OwnFlight<?> flight, OwnGeometry geometry, MoveLimits limits, long nowUs) {
     this(
         flight,
         geometry,
@@ -46,7 +46,8 @@ record MoveRules(
     if ((changesLevel && flight.levelLocked()) || (changesTime && flight.timeLocked())) {
       return Optional.of(Obstacle.LOCKED);
     }
-    if (changesTime && (isUnderWay() || geometry.times().startUs() + move.us() < nowUs)) {
+    if (changesTime
+        && (isUnderWay() || geometry.declared().times().startUs() + move.us() < nowUs)) {
       return Optional.of(Obstacle.UNDER_WAY);
     }
     return Optional.empty();
@@ -80,7 +81,7 @@ record MoveRules(
   }
 
   private boolean isUnderWay() {
-    return geometry.times().startUs() <= nowUs;
+    return geometry.declared().times().startUs() <= nowUs;
   }
 
   private boolean isValidLevel(Displacement move) {
@@ -90,7 +91,7 @@ record MoveRules(
         || cruisingLevel.filter(level -> !level.existsAfter(move.feet())).isPresent()) {
       return false;
     }
-    for (FlightVolume each : flight.volumes()) {
+    for (FlightVolume each : flight.declared()) {
       HeightBand band = each.volume().heights();
       long heightChange = move.heightChangeIn(band.datum());
       // The planner does not know the terrain. W84 bands belong to flights near the ground, so they
@@ -105,7 +106,7 @@ record MoveRules(
   }
 
   private boolean isValidTime(Displacement move) {
-    TimeInterval times = geometry.times();
+    TimeInterval times = geometry.declared().times();
     return isTotalOffsetWithinLimit(flight.offset().us(), move.us(), limits.limitUs())
         && times.startUs() + move.us() >= 0
         && times.endUs() + move.us() <= TimeInterval.MAX_US;

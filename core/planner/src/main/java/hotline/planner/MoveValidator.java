@@ -20,8 +20,8 @@ final class MoveValidator {
       boolean isOwnParty,
       List<FlightVolume> volumes,
       Displacement move,
-      FlightGeometry geometryBefore,
-      FlightGeometry geometryAfter) {}
+      OwnGeometry before,
+      OwnGeometry after) {}
 
   static <K> List<Rejection<K>> findRejections(
       PlanningProblem<K> problem, Map<K, Displacement> moves) {
@@ -31,8 +31,8 @@ final class MoveValidator {
     Map<K, Displacement> permittedMoves = new HashMap<>();
     List<MovedFlight<K>> all = new ArrayList<>();
     for (OwnFlight<K> flight : problem.own()) {
-      FlightGeometry before = FlightGeometry.of(flight.volumes(), problem.minima());
-      FlightGeometry after = before;
+      OwnGeometry before = OwnGeometry.of(flight, problem.minima());
+      OwnGeometry after = before;
       Displacement appliedMove = Displacement.NONE;
       Displacement move = moves.getOrDefault(flight.id(), Displacement.NONE);
       if (!move.equals(Displacement.NONE)) {
@@ -49,14 +49,15 @@ final class MoveValidator {
         } else {
           appliedMove = move;
           permittedMoves.put(flight.id(), move);
-          after = FlightGeometry.of(applyMove(flight.volumes(), move), problem.minima());
+          after = OwnGeometry.of(flight, volumes -> applyMove(volumes, move), problem.minima());
         }
       }
       all.add(new MovedFlight<>(flight.id(), true, flight.volumes(), appliedMove, before, after));
     }
     for (OtherFlight<K> flight : problem.others()) {
       if (!flight.volumes().isEmpty()) {
-        FlightGeometry geometry = FlightGeometry.of(flight.volumes(), problem.minima());
+        FlightGeometry known = FlightGeometry.of(flight.volumes(), problem.minima());
+        var geometry = new OwnGeometry(known, known);
         all.add(
             new MovedFlight<>(
                 flight.id(), false, flight.volumes(), Displacement.NONE, geometry, geometry));
@@ -79,13 +80,14 @@ final class MoveValidator {
 
   /** Returns whether the moves create a conflict, or may worsen one between own flights. */
   private static boolean createsOrWorsensConflict(MovedFlight<?> flight, MovedFlight<?> other) {
-    if (!flight.geometryAfter().conflictsWith(other.geometryAfter())) {
+    boolean isOwnParty = other.isOwnParty();
+    if (!flight.after().towards(isOwnParty).conflictsWith(other.after().flown())) {
       return false;
     }
-    if (!flight.geometryBefore().conflictsWith(other.geometryBefore())) {
+    if (!flight.before().towards(isOwnParty).conflictsWith(other.before().flown())) {
       return true;
     }
-    if (!other.isOwnParty() || flight.move().equals(other.move())) {
+    if (!isOwnParty || flight.move().equals(other.move())) {
       return false;
     }
     Displacement relative =
@@ -95,7 +97,7 @@ final class MoveValidator {
         || new PathSpacing(
                 flight.volumes(),
                 other.volumes(),
-                flight.geometryBefore().largestMinimaWith(other.geometryBefore()))
+                flight.before().flown().largestMinimaWith(other.before().flown()))
             .isViolatedBy(relative);
   }
 

@@ -6,7 +6,9 @@ import java.util.List;
  * A flight of the planning party. If both its level and its time are locked, it never moves, but
  * the other flights must avoid it.
  *
- * @param volumes the flight as it is declared now; at least one
+ * @param volumes the flight as it is flown; at least one
+ * @param declared the volumes that must be clear of other parties: the blocks of a broad flight,
+ *     and otherwise the same volumes
  * @param offset how far earlier moves have displaced it since its officer last entered it. An
  *     offset beyond the limits is accepted, but a move on that axis must end within them
  * @param <K> the type that identifies a flight
@@ -14,6 +16,7 @@ import java.util.List;
 public record OwnFlight<K>(
     K id,
     List<FlightVolume> volumes,
+    List<FlightVolume> declared,
     Displacement offset,
     boolean levelLocked,
     boolean timeLocked,
@@ -21,12 +24,24 @@ public record OwnFlight<K>(
   /** Copies the volumes, and rejects a flight without any. */
   public OwnFlight {
     volumes = List.copyOf(volumes);
-    if (volumes.isEmpty()) {
+    declared = List.copyOf(declared);
+    if (volumes.isEmpty() || declared.isEmpty()) {
       throw new IllegalArgumentException("own flight " + id + " needs at least one volume");
     }
   }
 
-  /** Creates a flight without {@link MoveConstraints}. */
+  /** Creates an exact flight. */
+  public OwnFlight(
+      K id,
+      List<FlightVolume> volumes,
+      Displacement offset,
+      boolean levelLocked,
+      boolean timeLocked,
+      MoveConstraints constraints) {
+    this(id, volumes, volumes, offset, levelLocked, timeLocked, constraints);
+  }
+
+  /** Creates an exact flight without {@link MoveConstraints}. */
   public OwnFlight(
       K id,
       List<FlightVolume> volumes,
@@ -52,6 +67,7 @@ public record OwnFlight<K>(
     return new OwnFlight<>(
         id,
         volumes,
+        declared,
         offset,
         levelLocked,
         timeLocked,
@@ -60,5 +76,9 @@ public record OwnFlight<K>(
             feet > 0 ? feet - 1 : constraints.climbMaxFeet(),
             constraints.usableMovesOnly(),
             constraints.airborneAtUs()));
+  }
+
+  boolean isBroad() {
+    return !declared.equals(volumes);
   }
 }

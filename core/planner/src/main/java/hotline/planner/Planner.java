@@ -12,7 +12,8 @@ import java.util.Objects;
  * <p>The planner first minimises the number of remaining conflicts, and then the total cost of the
  * moves. No move creates a conflict between two flights that have none now. Two own flights that
  * are already in conflict are left to their party, but no move makes their aircraft lose a
- * separation that they have. An airborne flight changes its level only if the way there is clear.
+ * separation that they have. An airborne flight changes its level only if the way there is clear. A
+ * broad flight is compared with other parties as its blocks, and with its own party as its route.
  *
  * <p>This class is thread-safe.
  */

@@ -27,7 +27,7 @@ final class SearchSpace<K> {
     this.problem = problem;
     clearance = new MoveClearance<>(problem);
     for (OwnFlight<K> flight : problem.own()) {
-      FlightGeometry geometry = FlightGeometry.of(flight.volumes(), problem.minima());
+      OwnGeometry geometry = OwnGeometry.of(flight, problem.minima());
       rulesByFlight.add(new MoveRules(flight, geometry, problem.limits(), problem.nowUs()));
       gridByFlight.add(MoveGrid.of(problem.limits(), flight.offset()));
       neighboursByFlight.add(new ArrayList<>());
@@ -75,7 +75,7 @@ final class SearchSpace<K> {
   FlightOptions optionsOf(int flight) {
     FlightOptions cachedOptions = optionsByFlight[flight];
     if (cachedOptions == null) {
-      FlightGeometry geometry = rulesByFlight.get(flight).geometry();
+      FlightGeometry geometry = rulesByFlight.get(flight).geometry().declared();
       List<PotentialConflict> encounters = new ArrayList<>();
       for (KnownFlight other : otherPartyFlights) {
         if (geometry.mayConflictWith(other.geometry(), gridOf(flight))) {
@@ -116,8 +116,8 @@ final class SearchSpace<K> {
   }
 
   private void addNeighbourPair(int first, int second) {
-    FlightGeometry a = rulesByFlight.get(first).geometry();
-    FlightGeometry b = rulesByFlight.get(second).geometry();
+    FlightGeometry a = rulesByFlight.get(first).geometry().flown();
+    FlightGeometry b = rulesByFlight.get(second).geometry().flown();
     if (!a.boundingBall().intersects(b.boundingBall())) {
       return;
     }
@@ -148,8 +148,8 @@ final class SearchSpace<K> {
     List<FlightVolume> b = problem.own().get(second).volumes();
     // The conflict table includes an allowance for rounding, so it may also list flights that are
     // only just clear.
-    FlightGeometry one = rulesByFlight.get(first).geometry();
-    FlightGeometry other = rulesByFlight.get(second).geometry();
+    FlightGeometry one = rulesByFlight.get(first).geometry().flown();
+    FlightGeometry other = rulesByFlight.get(second).geometry().flown();
     BitSet cells =
         one.conflictsWith(other) && PathSpacing.bothHavePathsThroughout(a, b)
             ? new PathSpacing(a, b, one.largestMinimaWith(other)).violatingCells(relativeGrid)

@@ -10,6 +10,7 @@ enum DemoPart {
   STOP("STOP"),
   SUSPENSION("Suspension and keep-out"),
   TAMPERING("Tampering"),
+  BROAD("A broad flight"),
   CALL("A call"),
   POSITIONS("No transponder"),
   SPOOFING("Spoofing"),

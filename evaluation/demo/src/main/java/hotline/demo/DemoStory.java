@@ -2,6 +2,7 @@ package hotline.demo;
 
 import hotline.demo.chapter.AccountsChapter;
 import hotline.demo.chapter.AmendmentsChapter;
+import hotline.demo.chapter.BroadChapter;
 import hotline.demo.chapter.BundleChapter;
 import hotline.demo.chapter.CallChapter;
 import hotline.demo.chapter.Chapter;
@@ -65,6 +66,7 @@ final class DemoStory {
     return switch (part) {
       case CONFLICT -> List.of(new FirstConflictChapter(sky));
       case STOP -> List.of(new StopChapter());
+      case BROAD -> List.of(new BroadChapter());
       case CALL -> List.of(new CallChapter());
       case POSITIONS -> List.of(new PositionsChapter(sky));
       case SPOOFING -> List.of(new SpoofingChapter(sky));

@@ -66,7 +66,7 @@ public final class DayExport {
       String ref = usedRefs.add(each.date() + each.ref()) ? each.ref() : each.reference();
       each.current(input)
           .ifPresentOrElse(
-              row -> rows.add(cells(ref, row, each.isEnclosedByItsRow(input))),
+              row -> rows.add(cells(ref, row, each.isBroad(), each.isEnclosedByItsRow(input))),
               () ->
                   others.add(
                       List.of(
@@ -104,7 +104,8 @@ public final class DayExport {
             new Sheet("Other flights", "notice,call sign,period,levels", others)));
   }
 
-  private static List<String> cells(String ref, FlightRow row, boolean isEnclosing) {
+  private static List<String> cells(
+      String ref, FlightRow row, boolean isBroad, boolean isEnclosing) {
     List<String> points = row.points();
     boolean hasLegs = row.route() && points.size() > 1;
     return List.of(
@@ -121,7 +122,7 @@ public final class DayExport {
         row.radius(),
         row.floor(),
         row.ceiling(),
-        "",
+        isBroad ? RowReader.BROAD_ACTION : "",
         isEnclosing ? ENCLOSING_REMARK : "");
   }
 

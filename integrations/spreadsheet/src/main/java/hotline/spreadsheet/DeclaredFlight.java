@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param amendedByHand whether an officer has entered other volumes since the last import
  * @param movedFeet the total change of level since the volumes were last entered or imported
  * @param movedSeconds the total shift in time since the volumes were last entered or imported
+ * @param isBroad whether the latest version, which may have ended, is broad
  */
 public record DeclaredFlight(
     String entity,
@@ -30,7 +31,8 @@ public record DeclaredFlight(
     @Nullable FlightRow imported,
     boolean amendedByHand,
     long movedFeet,
-    long movedSeconds) {
+    long movedSeconds,
+    boolean isBroad) {
   boolean hasEnded() {
     return notice == null && !queued;
   }
@@ -71,7 +73,7 @@ public record DeclaredFlight(
   boolean isEnclosedByItsRow(InputReader input) {
     return notice != null
         && (imported == null || amendedByHand)
-        && EnteredVolumes.describe(notice.volumes(), input)
+        && EnteredVolumes.describe(notice.flownVolumes(), input)
             .filter(EnteredVolumes::isExact)
             .isEmpty();
   }
@@ -81,12 +83,12 @@ public record DeclaredFlight(
    * recorded volumes or they cannot be expressed as one row.
    */
   Optional<FlightRow> current(InputReader input) {
-    if (notice == null || notice.volumes().isEmpty()) {
+    if (notice == null || notice.flownVolumes().isEmpty()) {
       return Optional.empty();
     }
     if (imported == null || amendedByHand) {
       String category = notice.category();
-      return EnteredVolumes.describe(notice.volumes(), input)
+      return EnteredVolumes.describe(notice.flownVolumes(), input)
           .map(each ->
               new FlightRow(
                   ref(),
@@ -101,15 +103,16 @@ public record DeclaredFlight(
                   each.start(),
                   each.end()));
     }
-    FlightViews.Volume first = notice.volumes().getFirst();
+    FlightViews.Volume first = notice.flownVolumes().getFirst();
     Datum datum = first.band().datum();
     String floor =
         FieldReader.formatLevel(
-            datum, notice.volumes().stream().mapToLong(v -> v.band().floor()).min().orElseThrow());
+            datum,
+            notice.flownVolumes().stream().mapToLong(v -> v.band().floor()).min().orElseThrow());
     String ceiling =
         FieldReader.formatLevel(
             datum,
-            notice.volumes().stream().mapToLong(v -> v.band().ceiling()).max().orElseThrow());
+            notice.flownVolumes().stream().mapToLong(v -> v.band().ceiling()).max().orElseThrow());
     if (first.path() != null) {
       long level = input.pathPoint(first.path().getFirst(), input.nowUs()).point().height();
       floor = FieldReader.formatLevel(datum, level);

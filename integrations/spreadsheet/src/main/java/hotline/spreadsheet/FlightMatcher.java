@@ -30,11 +30,14 @@ final class FlightMatcher {
   private final List<DeclaredFlight> flights;
   private final InputReader input;
   private final Instant now;
+  private final @Nullable Boolean newFlightsAreBroad;
   private final Map<String, List<DeclaredFlight>> index = new HashMap<>();
   private final Map<Integer, DeclaredFlight> flightByRow = new HashMap<>();
   private final Set<String> pairedEntities = new HashSet<>();
 
-  FlightMatcher(List<DeclaredFlight> flights, InputReader input) {
+  FlightMatcher(
+      List<DeclaredFlight> flights, InputReader input, @Nullable Boolean newFlightsAreBroad) {
+    this.newFlightsAreBroad = newFlightsAreBroad;
     this.flights = flights.stream().sorted(Comparator.comparing(DeclaredFlight::hasEnded)).toList();
     this.input = input;
     now = Instant.ofEpochMilli(input.nowUs() / 1_000);
@@ -163,9 +166,12 @@ final class FlightMatcher {
   }
 
   private RowDecision decide(RowReader source, @Nullable DeclaredFlight flight) {
-    RowDecision decision = new RowDecision(source, flight);
+    RowDecision decision = new RowDecision(source, flight, newFlightsAreBroad);
     FlightRow row = source.flight;
-    if (flight != null && row != null && isUnchanged(row, flight, decision)) {
+    if (flight != null
+        && row != null
+        && (!source.isBroad || flight.isBroad())
+        && isUnchanged(row, flight, decision)) {
       decision.outcome = RowChange.UNCHANGED;
     } else if (flight != null && flight.queued()) {
       decision.faults.add(Sentence.of("notice.amendment-waits"));

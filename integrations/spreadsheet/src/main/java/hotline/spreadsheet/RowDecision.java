@@ -34,7 +34,16 @@ public final class RowDecision {
   private final @Nullable FlightRow row;
   private final String content;
 
-  RowDecision(RowReader source, @Nullable DeclaredFlight flight) {
+  /** The choice of the request. A sheet never makes a broad flight exact, even after its end. */
+  private final @Nullable Boolean broad;
+
+  RowDecision(
+      RowReader source, @Nullable DeclaredFlight flight, @Nullable Boolean newFlightsAreBroad) {
+    if (source.isBroad || (flight != null && flight.isBroad())) {
+      broad = true;
+    } else {
+      broad = (flight == null || flight.hasEnded()) ? newFlightsAreBroad : null;
+    }
     line = source.row.number();
     cell = source.address("ref");
     ref = source.ref;
@@ -50,6 +59,7 @@ public final class RowDecision {
   }
 
   RowDecision(DeclaredFlight missing) {
+    broad = null;
     line = 0;
     doubts = List.of();
     cell = missing.reference();
@@ -85,7 +95,9 @@ public final class RowDecision {
    */
   public String key() {
     String target = flight == null ? "" : flight.entity() + flight.version();
-    return digest(cell + ref + label + content) + "." + digest(target);
+    return digest(cell + ref + label + content)
+        + "."
+        + digest(broad == null ? target : target + broad);
   }
 
   private static String digest(String text) {
@@ -96,8 +108,10 @@ public final class RowDecision {
   /** Returns the request that carries out the decision, or empty if there is nothing to do. */
   public Optional<NoticeRequest> request(InputReader input) {
     return switch (change()) {
-      case NEW -> Optional.ofNullable(row).map(each -> each.toRequest(input, null));
-      case CHANGED -> Optional.ofNullable(row).map(each -> each.toRequest(input, flight));
+      case NEW ->
+          Optional.ofNullable(row).map(each -> each.toRequest(input, null).withBroad(broad));
+      case CHANGED ->
+          Optional.ofNullable(row).map(each -> each.toRequest(input, flight).withBroad(broad));
       case CANCELLED, MISSING ->
           Optional.ofNullable(flight)
               .map(f -> new NoticeRequest.ChangeState(f.entity(), NoticeStatus.ENDED, f.version()));

@@ -25,6 +25,9 @@ final class RowReader {
           "|new|add|amend(ed)?|changed?|planned|confirmed|approved|ok|новыи|план|запланирован[оа]?"
               + "|подтвержден[оа]?|yeni|planlandi|onaylandi|جديد|مخطط|موكد");
 
+  /** The action of a row whose flight is declared broadly. */
+  static final String BROAD_ACTION = "broad";
+
   /** The fields that a title or a total may happen to fill. */
   private static final Set<String> DESCRIPTIVE_FIELDS =
       Set.of("", "ref", "label", "category", "date");
@@ -37,6 +40,7 @@ final class RowReader {
   String ref = "";
   String label = "";
   boolean cancelled;
+  boolean isBroad;
   boolean usesAnsweredDate;
   boolean usesLocalTime;
   @Nullable LocalDate date;
@@ -162,7 +166,8 @@ final class RowReader {
   private boolean isCancelled() {
     String action = Words.fold(cells.text("action"));
     boolean isCancelled = CANCEL_PATTERN.matcher(action).matches();
-    if (!isCancelled && !PROCEED_PATTERN.matcher(action).matches()) {
+    isBroad = action.equals(BROAD_ACTION);
+    if (!isCancelled && !isBroad && !PROCEED_PATTERN.matcher(action).matches()) {
       cells.doubts.add(cells.at("action", Sentence.of("spreadsheet.unknown-action")));
     }
     return isCancelled;

@@ -52,7 +52,9 @@ public final class SpreadsheetReview {
   public SpreadsheetReview(SheetReading sheet, Environment line) {
     this.sheet = sheet;
     this.line = line;
-    decisions = new FlightMatcher(line.flights(), line.input()).decide(sheet.rows);
+    decisions =
+        new FlightMatcher(line.flights(), line.input(), ImportApi.isBroad(sheet.settings))
+            .decide(sheet.rows);
   }
 
   /** Returns the questions that the settings leave open. */
@@ -167,6 +169,10 @@ public final class SpreadsheetReview {
         preview.crossings().forEach(each -> remarks.add(Sentence.from(each.words())));
         preview.obstacles().forEach(each -> remarks.add(each.describe()));
         Optional.ofNullable(preview.route()).ifPresent(remarks::add);
+        if (preview.broad() != null) {
+          remarks.add(Sentence.of("broad.declared", preview.broad().flight().words()));
+          remarks.addAll(preview.broad().brokenRules());
+        }
         declare = draft;
       } else if (request instanceof NoticeRequest.ChangeState change) {
         end = change;

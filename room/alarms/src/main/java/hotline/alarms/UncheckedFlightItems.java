@@ -1,15 +1,21 @@
 package hotline.alarms;
 
+import hotline.api.alarm.TodoSection;
+import hotline.api.query.FlightAttentionApi;
 import hotline.api.query.FlightAttentionApi.OffPlanFlight;
 import hotline.api.query.FlightAttentionApi.OutOfTimeFlight;
 import hotline.api.query.FlightAttentionApi.UndeclaredFlight;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.query.TodoItem.State;
+import hotline.api.view.BroadViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PlanViews.OwnConflict;
 import hotline.text.Sentence;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Creates one item for each flight that the conflict check does not cover. */
 final class UncheckedFlightItems {
@@ -26,9 +32,19 @@ final class UncheckedFlightItems {
         .toList();
   }
 
+  /**
+   * A broad flight is ended only after its blocks, so it is listed as overdue only if that matters.
+   */
   static List<TodoItem> outOfTimeItems(RuleContext context) {
-    return context.api().flightAttention().outOfTimeFlights().stream()
-        .map(UncheckedFlightItems::toItem)
+    FlightAttentionApi flights = context.api().flightAttention();
+    List<BroadViews.StateDue> due = flights.broadFlightsDue();
+    Set<String> dueFlights =
+        due.stream().map(BroadViews.StateDue::entity).collect(Collectors.toSet());
+    return Stream.concat(
+            flights.outOfTimeFlights().stream()
+                .filter(each -> each.urgent() || !dueFlights.contains(each.entity()))
+                .map(UncheckedFlightItems::toItem),
+            due.stream().map(UncheckedFlightItems::toItem))
         .toList();
   }
 
@@ -76,6 +92,20 @@ final class UncheckedFlightItems {
     TodoItem item =
         TodoItem.of(ItemKind.OUT_OF_TIME_FLIGHT, key, flight, title).withParty(flight.party());
     return flight.urgent() ? item : item.withState(State.QUIET);
+  }
+
+  private static TodoItem toItem(BroadViews.StateDue flight) {
+    var name = new TitleNames.Identifier(flight.name());
+    Sentence title =
+        flight.next() == NoticeStatus.ACTIVATED
+            ? Sentence.of("broad.due.activate", name)
+            : Sentence.of("broad.due.end", name);
+    return TodoItem.of(
+            ItemKind.BROAD_FLIGHT_DUE,
+            "broad-due:" + flight.entity() + "-" + flight.next(),
+            flight,
+            title)
+        .inSection(TodoSection.NEXT);
   }
 
   private static TodoItem toItem(OwnConflict conflict) {

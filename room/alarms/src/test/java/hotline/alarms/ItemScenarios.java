@@ -193,7 +193,8 @@ final class ItemScenarios {
           answering("offPlanFlights", new IllegalStateException("a deliberate bug"));
       case NO_FEED_CONFIGURED -> listing("feeds");
       case KEEP_OUT, KEEP_OUTS_UNCHECKED, ACTIVE_CALL -> ALWAYS_QUIET;
-      case OWN_AIRCRAFT_UNLOCATED, EXPECTED_LOSSES, FLIGHT_STATE_DUE -> ALWAYS_QUIET;
+      case OWN_AIRCRAFT_UNLOCATED, EXPECTED_LOSSES, FLIGHT_STATE_DUE, BROAD_FLIGHT_DUE ->
+          ALWAYS_QUIET;
       case POSITIONS_MISSING ->
           answering(
               "sharedTraffic",

@@ -5,6 +5,7 @@ import hotline.api.RefusedException;
 import hotline.api.query.LineView;
 import hotline.api.request.Right;
 import hotline.api.request.WatchRequest;
+import hotline.api.view.BroadViews;
 import hotline.api.view.FlightViews;
 import hotline.api.view.MessageAlarm;
 import hotline.api.view.MessagingViews;
@@ -22,6 +23,7 @@ import hotline.console.map.MapData;
 import hotline.console.map.TrackData;
 import hotline.console.message.MessageList;
 import hotline.console.message.MessageText;
+import hotline.console.notice.BroadText;
 import hotline.console.notice.NoticeForm;
 import hotline.console.page.Assets;
 import hotline.console.page.FormResult;
@@ -169,6 +171,8 @@ final class Routes {
               .notice(id)
               .filter(FlightViews.Notice::own)
               .map(it -> it.state() == NoticeStatus.ENDED ? noticePage(it) : noticeFormPage(it));
+      case "/notices/*/exact" ->
+          view.notices().notice(id).filter(FlightViews.Notice::own).map(this::exactPage);
       case "/notices/*/repeat" ->
           view.notices().notice(id).filter(FlightViews.Notice::own).map(this::repeatFormPage);
       case KeepOutForm.PATH + "/*" ->
@@ -268,6 +272,18 @@ final class Routes {
         Format.isolateValue(FlightText.nameOf(shownNotice)),
         "",
         Template.of("notice/page", page, "notice", shownNotice));
+  }
+
+  /** Returns the question before a flight is made exact, or its own page if it cannot be. */
+  private Page exactPage(FlightViews.Notice flight) {
+    BroadViews.ExactPreview preview = BroadText.exactPreview(page, flight);
+    return preview == null
+        ? noticePage(flight)
+        : new Page(
+            page.text("broad.exact"),
+            "",
+            new Template(
+                "notice/exact", Map.of("page", page, "notice", flight, "preview", preview)));
   }
 
   private Page noticeFormPage(FlightViews.@Nullable Notice amended) {

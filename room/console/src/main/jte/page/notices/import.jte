@@ -14,6 +14,7 @@
     @template.imports.items(page, form.withId("items"), shown.review())
   @endif
   <div class="stack gap1">
+    @if(shown.review() != null)@template.imports.disclosure(page, form.withId("disclosure"), shown.review())@endif
     @if(shown.review() != null && sheet != null)
       @template.imports.columns(page, form.withId("mapping"), shown.review())
     @elseif(shown.review() != null)

@@ -22,6 +22,7 @@ import hotline.api.request.TermsRequest;
 import hotline.api.request.TodoRequest;
 import hotline.api.request.WatchRequest;
 import hotline.api.view.AnswerWord;
+import hotline.api.view.BroadViews;
 import hotline.api.view.ConflictState;
 import hotline.api.view.Crossing;
 import hotline.api.view.DisclosureViews;
@@ -239,6 +240,16 @@ public class FakeLine extends FakeDisputeFeatures {
     return new FieldReader(
         InputReader.at(Samples.NOW.toEpochMilli() * 1_000).withGazetteer(WorldGazetteer.INSTANCE),
         _ -> {});
+  }
+
+  @Override
+  public Optional<BroadViews.ExactPreview> previewExact(String id) {
+    return Optional.empty();
+  }
+
+  @Override
+  public boolean isBroadUnlessChosen(@Nullable String amended) {
+    return false;
   }
 
   @Override

@@ -18,6 +18,7 @@ import hotline.api.query.LayerApi;
 import hotline.api.query.PermissionApi;
 import hotline.api.query.PositionApi;
 import hotline.api.query.ProgressApi;
+import hotline.api.view.BroadViews;
 import hotline.api.view.CheckState;
 import hotline.api.view.ConformanceViews;
 import hotline.api.view.FlightMoves;
@@ -171,6 +172,11 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
       @Override
       public FlightCoverage flightCoverage() {
         return flightCoverage;
+      }
+
+      @Override
+      public List<BroadViews.StateDue> broadFlightsDue() {
+        return List.of();
       }
 
       @Override

@@ -106,6 +106,7 @@ final class SampleDraft {
         own.mode(),
         List.of(),
         List.of(),
+        null,
         null);
   }
 }

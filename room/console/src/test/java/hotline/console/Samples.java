@@ -209,6 +209,7 @@ public final class Samples {
         LineMode.LIVE,
         List.of(),
         List.of(),
+        null,
         null);
   }
 
@@ -249,6 +250,7 @@ public final class Samples {
         one.mode(),
         one.release(),
         List.of(lateRiverCrossing("crosses the river: 10 min notice required, 4 min given (late)")),
+        null,
         null);
   }
 

@@ -206,7 +206,11 @@ public final class AircraftChecks {
       return Stream.empty();
     }
     String subject = Long.toString(strip.number());
-    int degree = deviation.status().proposal() == NoticeState.CONTINGENT ? 1 : 0;
+    NoticeState report = deviation.status().proposal();
+    // Leaving its blocks is a further step for a broad flight, because only then is a report due.
+    int degree =
+        (report == NoticeState.CONTINGENT ? 1 : 0)
+            + (deviation.status().isBroad() && report != null && report.isDeviating() ? 1 : 0);
     var condition = new AircraftCondition(subject, deviation.cause(), sinceUs(open.get(subject)));
     return Stream.of(
         found(strip, condition, degree).withUnrefuted(new Aspect(DangerEvent.Type.RAISED, "", 0)));

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param proposal the notice state that an officer should send, or null if none
  * @param datumsDiffer whether the aircraft reports only a kind of height that one of the volumes
  *     does not use
+ * @param isBroad whether the state refers to a private route, and the proposal to its blocks
  */
 public record ConformanceStatus(
     Notice notice,
@@ -31,7 +32,8 @@ public record ConformanceStatus(
     Fit.@Nullable Outside fit,
     @Nullable Integer leavesInS,
     @Nullable NoticeState proposal,
-    boolean datumsDiffer) {
+    boolean datumsDiffer,
+    boolean isBroad) {
   /**
    * Returns this result for a member, as the result of the flight that the given aircraft leads.
    */
@@ -47,6 +49,7 @@ public record ConformanceStatus(
         fit,
         leavesInS,
         proposal,
-        datumsDiffer);
+        datumsDiffer,
+        isBroad);
   }
 }

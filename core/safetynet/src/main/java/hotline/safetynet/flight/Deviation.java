@@ -19,7 +19,7 @@ public record Deviation(long strip, Verdict verdict, ConformanceStatus status, S
     SEEMS_OUTSIDE,
     /** The aircraft has left a flight that nobody has activated. */
     OUTSIDE_NOT_ACTIVE,
-    /** The aircraft is outside, and its status proposes a report. */
+    /** The aircraft is outside. Its status proposes a report, unless it is still in its blocks. */
     OUTSIDE;
 
     public boolean isPresent() {

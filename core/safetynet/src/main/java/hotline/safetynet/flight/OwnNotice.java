@@ -4,6 +4,7 @@ import hotline.airspace.Volume;
 import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
+import hotline.line.planning.FlightAirspace;
 import hotline.traffic.watch.DeclaredWay;
 import java.util.Comparator;
 import java.util.List;
@@ -14,11 +15,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param flownBy the aircraft's identifiers as entered by an officer; the call sign defaults to the
  *     one in the notice's label
- * @param volumes the exact volumes, or empty if this node does not have them
+ * @param volumes the volumes in which the aircraft flies, or empty if this node does not have them
  * @param ways the declared flight paths, if the volumes were built around a path
  * @param members the names of the further aircraft of a formation
  * @param routeEnd where and when its last declared path ends, in µs since 1970 UTC; null if it ends
  *     with a block
+ * @param broad the blocks of a broad flight; null for an exact one
  */
 public record OwnNotice(
     Notice notice,
@@ -26,7 +28,8 @@ public record OwnNotice(
     List<Volume> volumes,
     List<DeclaredWay> ways,
     List<String> members,
-    @Nullable PositionFix routeEnd) {
+    @Nullable PositionFix routeEnd,
+    @Nullable BroadPlan broad) {
   /**
    * How long before the start of a notice a surveillance track may be matched to it, in
    * microseconds.
@@ -41,12 +44,17 @@ public record OwnNotice(
   /** Creates a flight of one aircraft. */
   OwnNotice(
       Notice notice, AircraftIdentifiers flownBy, List<Volume> volumes, List<DeclaredWay> ways) {
-    this(notice, flownBy, volumes, ways, List.of(), null);
+    this(notice, flownBy, volumes, ways, List.of(), null, null);
   }
 
-  /** Creates a flight from its exact volumes. */
+  /** Creates a flight from its airspace and the terms' buffer in time. */
   public static OwnNotice of(
-      Notice notice, AircraftIdentifiers flownBy, List<ExactVolume> exact, List<String> members) {
+      Notice notice,
+      AircraftIdentifiers flownBy,
+      FlightAirspace airspace,
+      List<String> members,
+      long timeBufferUs) {
+    List<ExactVolume> exact = airspace.flown();
     PositionFix routeEnd =
         exact.stream()
             .max(Comparator.comparingLong(each -> each.volume().times().endUs()))
@@ -60,7 +68,13 @@ public record OwnNotice(
         exact.stream().map(ExactVolume::volume).toList(),
         DeclaredPaths.fromVolumes(exact, true),
         members,
-        routeEnd);
+        routeEnd,
+        airspace.isBroad() ? BroadPlan.of(airspace, timeBufferUs) : null);
+  }
+
+  /** Returns the exact flight that other parties take a broad one for. */
+  OwnNotice asDeclared(BroadPlan plan) {
+    return new OwnNotice(notice, flownBy, plan.blocks(), List.of(), members, null, null);
   }
 
   /** Orders the active flights first, and then the nearest in time. */
@@ -88,9 +102,12 @@ public record OwnNotice(
 
   /**
    * Returns how many microseconds the given time lies before the start of this notice or after its
-   * end, or 0 if it lies within the notice's time span.
+   * end, or 0 if it lies within the notice's time span. The blocks of consecutive broad flights
+   * overlap, so the times of their routes count instead.
    */
   long timeOutsideSpanUs(long nowUs) {
-    return Math.max(0, Math.max(notice.startUs() - nowUs, nowUs - notice.endUs()));
+    long startUs = broad == null ? notice.startUs() : broad.routeTimes().startUs();
+    long endUs = broad == null ? notice.endUs() : broad.routeTimes().endUs();
+    return Math.max(0, Math.max(startUs - nowUs, nowUs - endUs));
   }
 }

@@ -46,6 +46,9 @@ final class WatchedNotice {
 
   private @Nullable Deviation deviation;
 
+  /** Compares the aircraft of a broad flight with its blocks. It is created on first use. */
+  private @Nullable WatchedNotice inBlocks;
+
   WatchedNotice(long nowUs) {
     stateSinceUs = nowUs;
   }
@@ -85,7 +88,13 @@ final class WatchedNotice {
       lastVerdict = null;
     }
     Observation observation = compareTrackWithVolumes(notice, match, check);
-    boolean active = notice.isFlying();
+    BroadPlan broad = notice.broad();
+    boolean isOffDuty = broad != null && isBeforeOrAfterRoute(notice, broad, observation, check);
+    NoticeState asIfExact =
+        proposeState(notice.notice().state(), observation, match, check.limits(), nowUs);
+    NoticeState proposal =
+        broad == null ? asIfExact : proposeFromBlocks(notice, broad, isOffDuty, match, check);
+    boolean active = notice.isFlying() && !isOffDuty;
     boolean evaluated =
         observation.state == PlanAdherence.INSIDE
             || observation.state == PlanAdherence.LEAVING
@@ -116,14 +125,58 @@ final class WatchedNotice {
             reportedSinceUtcUs,
             observation.fit,
             observation.leavesInS,
-            proposeState(notice.notice().state(), observation, match, check.limits(), nowUs),
+            proposal,
             (evaluated || latestVerdict == PlanAdherence.NO_HEIGHT)
-                && hasHeightDatumMismatch(notice, match.track()));
+                && hasHeightDatumMismatch(notice, match.track()),
+            broad != null);
+    boolean isReportDue =
+        asIfExact == NoticeState.NONCONFORMING || (proposal != null && proposal.isDeviating());
     deviation =
         strip == null
             ? null
-            : new Deviation(strip.number(), judge(notice, observation, status, check), status, "");
+            : new Deviation(
+                strip.number(),
+                isOffDuty
+                    ? Deviation.Verdict.NONE
+                    : judge(notice, observation, status.track(), isReportDue, check),
+                status,
+                "");
     return status;
+  }
+
+  /**
+   * Returns whether the aircraft of a broad flight is outside its route only because that has not
+   * begun, or has been flown. One that lingers in an area after its time has not left it yet.
+   */
+  private boolean isBeforeOrAfterRoute(
+      OwnNotice notice, BroadPlan broad, Observation observation, FlightCheckContext check) {
+    if (observation.state != PlanAdherence.OUTSIDE || observation.sinceUs == null) {
+      return false;
+    }
+    boolean lingers =
+        notice.ways().isEmpty()
+            && observation.fit != null
+            && observation.fit.horizontalMm() == 0
+            && observation.fit.timeUs() > 0;
+    return (!wasInside && check.nowUs() + check.clockOffsetUs() < broad.dueUs())
+        || (observation.sinceUs + check.clockOffsetUs() >= broad.doneUs() && !lingers);
+  }
+
+  /**
+   * Returns the state to propose for a broad flight. Other parties see when each state is reported,
+   * so the activation follows the clock, and a deviation is one from the blocks.
+   */
+  private @Nullable NoticeState proposeFromBlocks(
+      OwnNotice notice, BroadPlan broad, boolean isOffDuty, Match match, FlightCheckContext check) {
+    if (inBlocks == null) {
+      inBlocks = new WatchedNotice(check.nowUs());
+    }
+    NoticeState ofBlocks =
+        inBlocks.updateConformance(notice.asDeclared(broad), match, check).proposal();
+    if (!notice.isFlying()) {
+      return broad.isInPeriod(check.nowUs() + check.clockOffsetUs()) ? NoticeState.ACTIVATED : null;
+    }
+    return isOffDuty ? null : ofBlocks;
   }
 
   /** Returns whether the aircraft has ever been seen inside the volumes. */
@@ -139,9 +192,9 @@ final class WatchedNotice {
   private Deviation.Verdict judge(
       OwnNotice notice,
       Observation observation,
-      ConformanceStatus status,
+      @Nullable Track track,
+      boolean isReportDue,
       FlightCheckContext check) {
-    Track track = status.track();
     wasInside |= isInside(observation.state);
     hasEntered |= wasInside;
     if (observation.state == PlanAdherence.DOUBTFUL && track != null) {
@@ -149,7 +202,7 @@ final class WatchedNotice {
     } else if (isInside(observation.state) || observation.state == PlanAdherence.OUTSIDE) {
       forgetDoubtfulPositions();
     }
-    if (observation.state == PlanAdherence.OUTSIDE && status.proposal() != null) {
+    if (observation.state == PlanAdherence.OUTSIDE && isReportDue) {
       return Deviation.Verdict.OUTSIDE;
     }
     if (isInside(observation.state)

@@ -265,7 +265,8 @@ class StripBoardTest extends StripFixture {
             List.of(),
             List.of(),
             List.of(),
-            end));
+            end,
+            null));
     after(second, named("00000a", "ONE").at(northNm));
     flights.clear();
     after(61);

@@ -164,6 +164,7 @@ abstract class StripFixture {
             List.of(),
             List.of(),
             List.of(members),
+            null,
             null));
     return flights.getLast();
   }

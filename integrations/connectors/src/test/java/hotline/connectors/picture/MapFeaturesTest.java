@@ -48,6 +48,7 @@ class MapFeaturesTest {
         mode,
         List.of(),
         List.of(),
+        null,
         null);
   }
 

@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param posts the desks at which this party's officers take the watch
  * @param officer the name used in an acknowledgement when nobody has the watch
  * @param mode live, exercise or test
+ * @param disclosure the party's default for new flights
  * @param tls the TLS settings
  * @param witnesses the third-party witnesses that the host asks to cosign
  * @param traffic the settings for live traffic
@@ -67,6 +68,7 @@ public record NodeConfig(
     List<String> posts,
     String officer,
     Mode mode,
+    Disclosure disclosure,
     TlsConfig tls,
     List<ExternalWitness> witnesses,
     TrafficConfig traffic,
@@ -166,6 +168,7 @@ public record NodeConfig(
         posts,
         officer,
         mode,
+        Disclosure.EXACT,
         tls,
         witnesses,
         traffic,
@@ -206,6 +209,7 @@ public record NodeConfig(
         posts,
         officer,
         mode,
+        disclosure,
         tls,
         witnesses,
         newTraffic,
@@ -235,6 +239,7 @@ public record NodeConfig(
             posts,
             officer,
             mode,
+            disclosure,
             tls,
             witnesses,
             newConfig.traffic,

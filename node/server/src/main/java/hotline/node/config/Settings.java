@@ -109,6 +109,12 @@ record Settings(
             flag = "--mode MODE")
         String mode,
     @Setting(
+            help =
+                "How new flights are declared unless an officer chooses: exact, or broad (only blocks).",
+            defaultValue = "'exact'",
+            flag = "--disclosure exact|broad")
+        String disclosure,
+    @Setting(
             help = "An MBTiles file of raster tiles, shown beneath the traffic on the map.",
             example = "'charts.mbtiles'")
         @Nullable String baseMap,
@@ -333,6 +339,7 @@ record Settings(
         posts,
         officer,
         SettingValues.parseEnum("mode", mode, Mode.values()),
+        SettingValues.parseEnum("disclosure", disclosure, Disclosure.values()),
         tlsConfig(),
         witnesses.entrySet().stream()
             .map(each -> ExternalWitness.parse(each.getKey(), each.getValue()))

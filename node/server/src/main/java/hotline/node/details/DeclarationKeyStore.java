@@ -58,7 +58,7 @@ public final class DeclarationKeyStore {
   /** Returns the request for which a version of one of this party's notices was last prepared. */
   public Optional<String> findRequestJson(NoticeRef notice) throws IOException {
     return database.readFirst(
-        "SELECT typed FROM own_notice WHERE entity = ? AND version = ?",
+        "SELECT typed FROM " + OwnAirspaceStore.REQUESTS_SQL + " WHERE entity = ? AND version = ?",
         row -> row.getString(1),
         notice.entity().bytes(),
         notice.version());

@@ -438,7 +438,7 @@ public final class DetailExchange implements Closeable {
     @Override
     public Optional<List<ExactVolume>> ownVolumes(NoticeRef notice) {
       try {
-        return store.ownVolumes(notice);
+        return store.declaredVolumes(notice);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

@@ -120,7 +120,9 @@ public final class EnteredFlightStore {
   public Optional<Entry> findEntry(NoticeRef notice) throws IOException {
     Optional<Map.Entry<Long, String>> stored =
         database.readFirst(
-            "SELECT version, typed FROM own_notice WHERE entity = ? AND version <= ?"
+            "SELECT version, typed FROM "
+                + OwnAirspaceStore.REQUESTS_SQL
+                + " WHERE entity = ? AND version <= ?"
                 + " AND CASE WHEN json_valid(typed) THEN json_type(typed, '$.verticalFeet') END IS NULL"
                 + " ORDER BY version DESC LIMIT 1",
             row -> Map.entry(row.getLong(1), row.getString(2)),
@@ -130,7 +132,9 @@ public final class EnteredFlightStore {
       return stored.map(row ->
           new Entry(
               new NoticeRef(notice.entity(), row.getKey()),
-              JsonMapper.shared().readValue(row.getValue(), NoticeRequest.Declare.class)));
+              JsonMapper.shared()
+                  .readValue(row.getValue(), NoticeRequest.Declare.class)
+                  .withoutBlocks()));
     } catch (JacksonException unreadable) {
       return Optional.empty();
     }

@@ -13,10 +13,15 @@ import java.util.List;
  * again. This class is thread-safe.
  */
 public final class ImportedRowStore {
-  static final String CREATE_TABLE_SQL =
-      "CREATE TABLE IF NOT EXISTS imported_row (entity BLOB NOT NULL, version INTEGER NOT NULL,"
-          + " end_s INTEGER NOT NULL, request TEXT NOT NULL, content TEXT NOT NULL,"
-          + " PRIMARY KEY (entity, version)) STRICT";
+  private static final String COLUMNS_SQL =
+      " (entity BLOB NOT NULL, version INTEGER NOT NULL, end_s INTEGER NOT NULL,"
+          + " request TEXT NOT NULL, content TEXT NOT NULL, PRIMARY KEY (entity, version)) STRICT";
+
+  static final String CREATE_TABLE_SQL = "CREATE TABLE IF NOT EXISTS imported_row" + COLUMNS_SQL;
+
+  /** The rows of broad flights, which releases up to 0.7.0 must not see. */
+  static final String CREATE_PRIVATE_TABLE_SQL =
+      "CREATE TABLE IF NOT EXISTS private_row" + COLUMNS_SQL;
 
   /**
    * A saved row.
@@ -32,11 +37,13 @@ public final class ImportedRowStore {
   }
 
   /** Saves a row durably, with the end of its flight in seconds since 1970. */
-  public void save(NoticeRef notice, long endS, String requestJson, String rowJson)
+  public void save(NoticeRef notice, long endS, String requestJson, String rowJson, boolean isBroad)
       throws IOException {
     int _ =
         database.executeUpdate(
-            "INSERT OR REPLACE INTO imported_row VALUES (?, ?, ?, ?, ?)",
+            "INSERT OR REPLACE INTO "
+                + (isBroad ? "private_row" : "imported_row")
+                + " VALUES (?, ?, ?, ?, ?)",
             notice.entity().bytes(),
             notice.version(),
             endS,
@@ -50,8 +57,11 @@ public final class ImportedRowStore {
         "SELECT r.entity, r.version, r.content, (SELECT min(version) FROM own_notice later"
             + " WHERE later.entity = r.entity AND later.version > r.version"
             + " AND json_type(later.typed, '$.volumes') IS NOT NULL)"
-            + " FROM imported_row r JOIN own_notice n USING (entity, version)"
-            + " WHERE r.end_s > ? AND n.typed = r.request ORDER BY r.version, r.rowid",
+            + " FROM (SELECT rowid AS number, * FROM imported_row"
+            + " UNION ALL SELECT rowid, * FROM private_row) r JOIN "
+            + OwnAirspaceStore.REQUESTS_SQL
+            + " n USING (entity, version)"
+            + " WHERE r.end_s > ? AND n.typed = r.request ORDER BY r.version, r.number",
         row ->
             new SavedRow(
                 new NoticeRef(new EntityId(row.getBytes(1)), row.getLong(2)),

@@ -8,6 +8,7 @@ import hotline.line.commitment.VolumeCodec;
 import hotline.line.disclosure.DetailAnswer;
 import hotline.line.disclosure.DetailRequest;
 import hotline.line.disclosure.Document;
+import hotline.line.planning.FlightAirspace;
 import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.base.Threads;
@@ -37,11 +38,10 @@ public final class PrivateStore implements Closeable {
 
   private static final List<String> SCHEMA_SQL =
       List.of(
-          "CREATE TABLE IF NOT EXISTS own_notice (entity BLOB NOT NULL, version INTEGER NOT NULL,"
-              + " label TEXT, typed TEXT NOT NULL, PRIMARY KEY (entity, version)) STRICT",
-          "CREATE TABLE IF NOT EXISTS own_volume (entity BLOB NOT NULL, version INTEGER NOT NULL,"
-              + " item INTEGER NOT NULL, bytes BLOB NOT NULL,"
-              + " PRIMARY KEY (entity, version, item)) STRICT",
+          OwnAirspaceStore.CREATE_NOTICE_TABLE_SQL,
+          OwnAirspaceStore.CREATE_VOLUME_TABLE_SQL,
+          OwnAirspaceStore.CREATE_ROUTE_TABLE_SQL,
+          OwnAirspaceStore.CREATE_PRIVATE_VOLUME_TABLE_SQL,
           "CREATE TABLE IF NOT EXISTS opened (entity BLOB NOT NULL, version INTEGER NOT NULL,"
               + " item INTEGER NOT NULL, bytes BLOB NOT NULL, at_us INTEGER NOT NULL,"
               + " PRIMARY KEY (entity, version, item)) STRICT",
@@ -64,6 +64,7 @@ public final class PrivateStore implements Closeable {
           PilotInstructionStore.CREATE_AMENDMENT_TABLE_SQL,
           PilotInstructionStore.CREATE_KEEP_OUT_TABLE_SQL,
           ImportedRowStore.CREATE_TABLE_SQL,
+          ImportedRowStore.CREATE_PRIVATE_TABLE_SQL,
           GivenVolumeIndex.CREATE_TABLE_SQL,
           GivenVolumeIndex.CREATE_INDEX_SQL,
           ConflictJournal.CREATE_TABLE_SQL,
@@ -73,12 +74,7 @@ public final class PrivateStore implements Closeable {
 
   private final NodeDatabase database;
 
-  /**
-   * A cache of this party's exact volumes, by notice version. This object's lock covers both the
-   * database access and the cache, so that a read cannot put stale volumes over a newer write.
-   */
-  private final Map<NoticeRef, List<ExactVolume>> ownVolumeCache =
-      BoundedMap.evictingLeastRecentlyUsed(CACHED_NOTICES_MAX);
+  private final OwnAirspaceStore ownAirspace;
 
   private final Map<NoticeRef, SortedMap<Integer, ExactVolume>> disclosedVolumeCache =
       BoundedMap.evictingLeastRecentlyUsed(CACHED_NOTICES_MAX);
@@ -96,6 +92,7 @@ public final class PrivateStore implements Closeable {
 
   private PrivateStore(NodeDatabase database) throws IOException {
     this.database = database;
+    ownAirspace = new OwnAirspaceStore(database);
     aircraftIdentifiers = new AircraftIdentifierStore(database);
     answeredExtents = new AnsweredExtents(database);
     moveRestrictions = new MoveRestrictionStore(database);
@@ -118,37 +115,12 @@ public final class PrivateStore implements Closeable {
   /**
    * Stores the volumes of one of this party's notices. Call this before submitting the notice.
    *
-   * @param input the original input, retained for this party's own reference
+   * @param input the request as JSON, retained for this party's own reference
    */
   public synchronized void saveOwnNotice(
-      NoticeRef notice, @Nullable String label, String input, List<ExactVolume> volumes)
+      NoticeRef notice, @Nullable String label, String input, FlightAirspace airspace)
       throws IOException {
-    byte[] entity = notice.entity().bytes();
-    database.inTransaction(() -> {
-      int _ =
-          database.executeUpdate(
-              "INSERT OR REPLACE INTO own_notice VALUES (?, ?, ?, ?)",
-              entity,
-              notice.version(),
-              label,
-              input);
-      for (int item = 0; item < volumes.size(); item++) {
-        int _ =
-            database.executeUpdate(
-                "INSERT OR REPLACE INTO own_volume VALUES (?, ?, ?, ?)",
-                entity,
-                notice.version(),
-                item,
-                VolumeCodec.encode(volumes.get(item)));
-      }
-      int _ =
-          database.executeUpdate(
-              "DELETE FROM own_volume WHERE entity = ? AND version = ? AND item >= ?",
-              entity,
-              notice.version(),
-              volumes.size());
-    });
-    ownVolumeCache.put(notice, List.copyOf(volumes));
+    ownAirspace.save(notice, label, input, airspace);
     if (label != null) {
       labelsByNotice.put(notice.entity(), label);
     }
@@ -196,23 +168,20 @@ public final class PrivateStore implements Closeable {
   }
 
   /**
-   * Returns the volumes of one of this party's notices in order, or empty if they are not stored
-   * here.
+   * Returns the volumes to which one of this party's notices commits, or empty if they are not
+   * stored here. For a broad flight, they are the blocks.
    */
-  public synchronized Optional<List<ExactVolume>> ownVolumes(NoticeRef notice) throws IOException {
-    List<ExactVolume> cached = ownVolumeCache.get(notice);
-    if (cached == null) {
-      cached =
-          List.copyOf(
-              readVolumesOfNotice(
-                      "SELECT item, bytes FROM own_volume WHERE entity = ? AND version = ?", notice)
-                  .values());
-      if (cached.isEmpty()) {
-        return Optional.empty();
-      }
-      ownVolumeCache.put(notice, cached);
-    }
-    return Optional.of(cached);
+  public synchronized Optional<List<ExactVolume>> declaredVolumes(NoticeRef notice)
+      throws IOException {
+    return ownAirspace.find(notice).map(FlightAirspace::declared);
+  }
+
+  /**
+   * Returns the airspace of one of this party's notices, which may be {@link
+   * FlightAirspace#UNKNOWN}.
+   */
+  public synchronized FlightAirspace ownAirspace(NoticeRef notice) throws IOException {
+    return ownAirspace.find(notice).orElse(FlightAirspace.UNKNOWN);
   }
 
   private SortedMap<Integer, ExactVolume> readVolumesOfNotice(String sql, NoticeRef notice)

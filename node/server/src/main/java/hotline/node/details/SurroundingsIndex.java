@@ -99,7 +99,7 @@ public final class SurroundingsIndex {
       }
     }
     try {
-      var volumes = store.ownVolumes(own);
+      var volumes = store.declaredVolumes(own);
       if (volumes.isPresent()) {
         return Extents.enclosingWithMinima(volumes.get(), inputs.minima(), inputs.granularity());
       }

@@ -90,7 +90,8 @@ final class RecordServices {
             context::confirmedCheckpoint,
             referenceResolver,
             sealedFiles);
-    messageViews = new MessageViews(context, urgentMessages, notices::ownVolumes);
+    messageViews =
+        new MessageViews(context, urgentMessages, flight -> notices.ownAirspace(flight).declared());
     conflicts = new ConflictViews(context, conflictTracker, messageViews);
     disclosures = new DisclosureService(detailExchange.store(), notices, context.clock());
     statuses = new StatusService(context);

@@ -371,6 +371,7 @@ public final class RequestService implements Closeable {
       case NoticeRequest.Declare declare -> planning.declare(declare);
       case NoticeRequest.DeclareImported rows -> imports.declare(rows);
       case NoticeRequest.Shift shift -> planner.shift(shift);
+      case NoticeRequest.MakeExact exact -> planning.makeExact(exact);
       case NoticeRequest.ChangeState change -> services.notices.changeState(change);
       case NoticeRequest.ConfirmInstructions told -> guidance.confirm(told);
       case NoticeRequest.Dispute dispute -> services.notices.dispute(dispute);

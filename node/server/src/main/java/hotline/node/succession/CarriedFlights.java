@@ -144,7 +144,7 @@ final class CarriedFlights {
         refusalsByEntity.put(flight.entity(), Sentence.EMPTY);
       } else if (notice == null) {
         submitted.add(flight);
-        requests.add(flight.declaration());
+        requests.add(OpenFlight.withChoice(flight.declaration()));
       } else if (notice.state() == NoticeStatus.ACCEPTED && flight.state() != notice.state()) {
         submitted.add(flight);
         requests.add(new NoticeRequest.ChangeState(notice.entity(), flight.state()));

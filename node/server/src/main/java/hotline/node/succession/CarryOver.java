@@ -89,13 +89,26 @@ public record CarryOver(
 
     /** Returns the request that would declare exactly this notice. */
     public static NoticeRequest.Declare declarationOf(FlightViews.Notice notice) {
-      return new NoticeRequest.Declare(
-          null,
-          notice.category(),
-          notice.label(),
-          notice.volumes().stream().map(FieldReader::toExactRequestVolume).toList(),
-          null,
-          notice.release());
+      var request =
+          new NoticeRequest.Declare(
+              null,
+              notice.category(),
+              notice.label(),
+              toRequests(notice.volumes()),
+              null,
+              notice.release());
+      return notice.broad() == null
+          ? request
+          : request.asBlocksAround(toRequests(notice.broad().privateVolumes()));
+    }
+
+    /** Returns a saved declaration that no default of the party can change. */
+    public static NoticeRequest.Declare withChoice(NoticeRequest.Declare saved) {
+      return saved.withBroad(Boolean.TRUE.equals(saved.broad()));
+    }
+
+    private static List<NoticeRequest.Volume> toRequests(List<FlightViews.Volume> volumes) {
+      return volumes.stream().map(FieldReader::toExactRequestVolume).toList();
     }
   }
 

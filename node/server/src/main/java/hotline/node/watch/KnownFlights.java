@@ -39,7 +39,7 @@ public record KnownFlights(
   static final KnownFlights NONE =
       new KnownFlights(Map.of(), Map.of(), -1, Set.of(), Map.of(), Map.of());
 
-  /** One of this party's flights. It has no volumes if this node does not store them. */
+  /** One of this party's flights, with the volumes in which it flies if this node stores them. */
   public record OwnFlight(OwnNotice plan, List<ExactVolume> volumes) {}
 
   /** The disclosed volumes of another party's flight, and the paths that they contain. */

@@ -84,7 +84,7 @@ public final class PlantedCanaries {
     try (PrivateStore store =
         PrivateStore.open(
             line.dataFolder(NORTH).resolve("private.db"), NodeDatabase.Opener.FILE_OPENER)) {
-      exactVolumes = store.ownVolumes(ref).orElseThrow();
+      exactVolumes = store.declaredVolumes(ref).orElseThrow();
     }
     for (int volumeIndex = 0; volumeIndex < exactVolumes.size(); volumeIndex++) {
       NoticeRequest.Volume typed = declaration.volumes().get(volumeIndex);

@@ -28,6 +28,7 @@ import hotline.node.base.HeadlessNodes;
 import hotline.node.base.Threads;
 import hotline.node.cache.CacheFolder;
 import hotline.node.config.ConnectorsConfig;
+import hotline.node.config.Disclosure;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.TerrainConfig;
 import hotline.node.config.TlsConfig;
@@ -190,6 +191,9 @@ public final class TwoNodes implements AutoCloseable {
 
   public volatile @Nullable SsoConfig northSso;
 
+  /** North's default for new flights, which applies from its next start. */
+  public volatile Disclosure northDisclosure = Disclosure.EXACT;
+
   /** The mode in which the node of South starts. */
   public volatile Mode southMode = Mode.LIVE;
 
@@ -216,6 +220,7 @@ public final class TwoNodes implements AutoCloseable {
         List.of("duty"),
         "duty officer",
         party.equals(SOUTH) ? southMode : Mode.LIVE,
+        party.equals(NORTH) ? northDisclosure : Disclosure.EXACT,
         TlsConfig.NO_TLS,
         party.equals(NORTH) ? externalWitnesses : List.of(),
         Map.of(NORTH, northTrafficConfig, SOUTH, southTrafficConfig)

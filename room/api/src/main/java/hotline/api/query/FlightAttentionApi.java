@@ -1,5 +1,6 @@
 package hotline.api.query;
 
+import hotline.api.view.BroadViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.traffic.FlightCoverage;
 import hotline.text.Sentence;
@@ -22,6 +23,12 @@ public interface FlightAttentionApi {
    */
   @Query(value = "/out-of-time-flights", summary = "Flights that are activated outside their time")
   List<OutOfTimeFlight> outOfTimeFlights();
+
+  /**
+   * Returns this party's broad flights that should be activated or ended. This depends only on the
+   * times of the blocks, because a report of the take-off or the landing would reveal the route's.
+   */
+  List<BroadViews.StateDue> broadFlightsDue();
 
   /** Returns which of the active flights have an aircraft that is checked for separation. */
   @Query(

@@ -2,9 +2,11 @@ package hotline.api.query;
 
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.SpreadsheetViews;
+import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,12 +48,32 @@ public interface ImportApi {
    */
   String HORIZON_SETTING_NAME = "horizon";
 
+  /** The name of the import setting that declares new flights as {@code exact} or {@code broad}. */
+  String DISCLOSURE_SETTING_NAME = "disclosure";
+
   List<String> ALL_SETTING_NAMES =
       Stream.concat(
               NOTICE_FIELD_NAMES.stream()
                   .flatMap(field -> Stream.of(field, field + DEFAULT_SETTING_SUFFIX)),
-              Stream.concat(UNIT_SETTING_NAMES.stream(), Stream.of(HORIZON_SETTING_NAME)))
+              Stream.concat(
+                  UNIT_SETTING_NAMES.stream(),
+                  Stream.of(HORIZON_SETTING_NAME, DISCLOSURE_SETTING_NAME)))
           .toList();
+
+  /**
+   * Returns whether some import settings make new flights broad, or null if they leave that to the
+   * party's setting.
+   *
+   * @throws BadInput if the choice is neither
+   */
+  static @Nullable Boolean isBroad(Map<String, String> settings) {
+    return switch (settings.getOrDefault(DISCLOSURE_SETTING_NAME, "")) {
+      case "" -> null;
+      case "broad" -> true;
+      case "exact" -> false;
+      default -> throw new BadInput("broad.unknown-choice");
+    };
+  }
 
   /**
    * Parses an airspace file and holds it in memory, so that its items can be reviewed before they

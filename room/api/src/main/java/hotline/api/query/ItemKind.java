@@ -26,6 +26,7 @@ import hotline.api.query.GuidanceApi.InstructionGroup;
 import hotline.api.query.HealthApi.HealthCheck;
 import hotline.api.query.UnrecordedStatementApi.Unrecorded;
 import hotline.api.view.BoundaryViews;
+import hotline.api.view.BroadViews;
 import hotline.api.view.CallViews.VoiceCall;
 import hotline.api.view.ConformanceViews.Formation;
 import hotline.api.view.FlightViews.Conflict;
@@ -164,6 +165,9 @@ public enum ItemKind {
   /** This party's flight that should be activated after a take-off, or ended after a landing. */
   FLIGHT_STATE_DUE(
       StripViews.AircraftStrip.class, PagingTopic.OTHER, STANDING, MINOR, QUIET, CAUSE_GONE),
+  /** This party's broad flight that should be activated or ended, as its blocks begin or end. */
+  BROAD_FLIGHT_DUE(BroadViews.StateDue.class, PagingTopic.OTHER, DUE, MINOR, QUIET, CAUSE_GONE),
+
   /** This party's aircraft that reports an emergency. */
   OWN_AIRCRAFT_EMERGENCY(
       StripViews.AircraftDanger.class,

@@ -6,6 +6,7 @@ import hotline.api.Reply;
 import hotline.api.input.FieldReader;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
+import hotline.api.view.BroadViews;
 import hotline.api.view.BundleFile;
 import hotline.api.view.Content;
 import hotline.api.view.DisclosureViews;
@@ -47,6 +48,22 @@ public interface NodeQueries {
      */
     @Query(value = "/notices/draft", summary = "A preview of a notice; nothing is declared")
     NoticePreview preview(NoticeRequest.Declare notice);
+
+    /**
+     * Previews making a broad flight exact. It is empty for other flights, or if the route is lost.
+     */
+    @Query(
+        value = "/notices/{id}/exact",
+        summary = "What would come of making a broad flight exact; nothing is sent")
+    Optional<BroadViews.ExactPreview> previewExact(String id);
+
+    /**
+     * Returns whether a declaration that makes no choice is broad. Only the node's own pages use
+     * this.
+     *
+     * @param amended the id of the flight that it amends, or null
+     */
+    boolean isBroadUnlessChosen(@Nullable String amended);
   }
 
   interface FlightCheckQueries {

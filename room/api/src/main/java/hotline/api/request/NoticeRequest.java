@@ -27,6 +27,10 @@ public sealed interface NoticeRequest extends Request {
    * @param members the further aircraft of a formation, which never leave the node; null keeps
    *     those of an amended flight. Null is not written, so that a request has the same digest as
    *     in earlier releases.
+   * @param broad true to declare only blocks around the flight, or false to declare it exactly. If
+   *     it is null, an amended flight stays as it is, and a new one follows the party's setting.
+   * @param privateVolumes the route of a broad flight that is copied from another line, in which
+   *     case {@code volumes} are its blocks; otherwise null
    */
   @Operation(path = "/notices", summary = "Declare or amend a notice", right = Right.SPEAK)
   record Declare(
@@ -39,7 +43,9 @@ public sealed interface NoticeRequest extends Request {
       @Nullable Integer version,
       @Nullable Boolean enteredLater,
       @Nullable Route route,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> members)
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> members,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean broad,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Volume> privateVolumes)
       implements NoticeRequest {
     /**
      * Replaces a null list of volumes with an empty list, so that a request with a route can omit
@@ -61,12 +67,87 @@ public sealed interface NoticeRequest extends Request {
         @Nullable Integer version,
         @Nullable Boolean enteredLater,
         @Nullable Route route) {
-      this(entity, category, label, volumes, answers, release, version, enteredLater, route, null);
+      this(
+          entity,
+          category,
+          label,
+          volumes,
+          answers,
+          release,
+          version,
+          enteredLater,
+          route,
+          null,
+          null,
+          null);
     }
 
     public Declare withMembers(@Nullable List<String> names) {
       return new Declare(
-          entity, category, label, volumes, answers, release, version, enteredLater, route, names);
+          entity,
+          category,
+          label,
+          volumes,
+          answers,
+          release,
+          version,
+          enteredLater,
+          route,
+          names,
+          broad,
+          privateVolumes);
+    }
+
+    public Declare withBroad(@Nullable Boolean choice) {
+      return new Declare(
+          entity,
+          category,
+          label,
+          volumes,
+          answers,
+          release,
+          version,
+          enteredLater,
+          route,
+          members,
+          choice,
+          privateVolumes);
+    }
+
+    /** Returns the request for a broad flight that has this one's volumes as its blocks. */
+    public Declare asBlocksAround(List<Volume> flown) {
+      return new Declare(
+          entity,
+          category,
+          label,
+          volumes,
+          answers,
+          release,
+          version,
+          enteredLater,
+          route,
+          members,
+          true,
+          flown);
+    }
+
+    /** Returns the request as an officer would have entered it, which is without blocks. */
+    public Declare withoutBlocks() {
+      return privateVolumes == null
+          ? this
+          : new Declare(
+              entity,
+              category,
+              label,
+              privateVolumes,
+              answers,
+              release,
+              version,
+              enteredLater,
+              route,
+              members,
+              broad,
+              null);
     }
 
     /** Returns the request for a new flight along a route. */
@@ -194,6 +275,20 @@ public sealed interface NoticeRequest extends Request {
       this(entity, verticalFeet, seconds, answers, null);
     }
   }
+
+  /**
+   * Amends a broad flight so that it declares its route. This cannot be undone, because other
+   * parties can then ask for the route.
+   *
+   * @param answers the id of the CONFLICT message that this answers with WILCO; null if none
+   * @param version the version of the notice to amend, or null for the newest
+   */
+  @Operation(
+      path = "/notices/{entity}/exact",
+      summary = "Amend a broad flight so that it declares its route",
+      right = Right.SPEAK)
+  record MakeExact(String entity, @Nullable String answers, @Nullable Integer version)
+      implements NoticeRequest {}
 
   /**
    * Changes the state of a notice to {@code ACTIVATED}, {@code NONCONFORMING}, {@code CONTINGENT}

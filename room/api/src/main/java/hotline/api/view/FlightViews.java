@@ -1,5 +1,6 @@
 package hotline.api.view;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.airspace.Datum;
 import hotline.airspace.Position;
 import hotline.airspace.typed.TypedHeight;
@@ -100,6 +101,8 @@ public final class FlightViews {
    *     uses, as far as this node knows
    * @param seen if the aircraft has left its volumes, its position as reported by its party;
    *     otherwise null, and always null for a named token
+   * @param broad the route and the squares, if this is one of this party's broad flights; {@code
+   *     volumes} are then its blocks
    */
   public record Notice(
       String entity,
@@ -124,7 +127,15 @@ public final class FlightViews {
       LineMode mode,
       List<String> release,
       List<Crossing> crossings,
-      ConformanceViews.@Nullable Seen seen) {}
+      ConformanceViews.@Nullable Seen seen,
+      @JsonInclude(JsonInclude.Include.NON_NULL) BroadViews.@Nullable BroadFlight broad) {
+    /**
+     * Returns the known volumes in which the aircraft flies, which for a broad flight are private.
+     */
+    public List<Volume> flownVolumes() {
+      return broad == null || broad.privateVolumes().isEmpty() ? volumes : broad.privateVolumes();
+    }
+  }
 
   /** Whether the condition attached to one party's status allows a flight, with an explanation. */
   public record Covered(String party, boolean covered, Sentence why) {}

@@ -1,5 +1,6 @@
 package hotline.api.view;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.text.Sentence;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param route a description of the route as the node understood it; null for a flight that was
  *     given as volumes
  * @param obstacles the keep-outs and the known blocks that the flight would cross
+ * @param broad the blocks and their consequences; null for an exact flight
  */
 public record NoticePreview(
     List<Crossing> crossings,
@@ -30,7 +32,8 @@ public record NoticePreview(
     List<Opens> opens,
     long leadSeconds,
     @Nullable Sentence route,
-    List<FlightObstacle> obstacles) {
+    List<FlightObstacle> obstacles,
+    @JsonInclude(JsonInclude.Include.NON_NULL) BroadViews.@Nullable BroadPreview broad) {
   /** Treats missing obstacles as none, because nodes of earlier releases omit them. */
   public NoticePreview {
     obstacles = Objects.requireNonNullElse(obstacles, List.of());
@@ -44,7 +47,7 @@ public record NoticePreview(
       FlightViews.Notice seen,
       List<Opens> opens,
       long leadSeconds) {
-    this(crossings, conflicts, more, seen, opens, leadSeconds, null, List.of());
+    this(crossings, conflicts, more, seen, opens, leadSeconds, null, List.of(), null);
   }
 
   /**
@@ -60,12 +63,20 @@ public record NoticePreview(
         opens,
         leadSeconds,
         readBack.isEmpty() ? null : readBack,
-        obstacles);
+        obstacles,
+        broad);
   }
 
   /** Returns a copy of this preview with the given obstacles. */
   public NoticePreview withObstacles(List<FlightObstacle> found) {
-    return new NoticePreview(crossings, conflicts, more, seen, opens, leadSeconds, route, found);
+    return new NoticePreview(
+        crossings, conflicts, more, seen, opens, leadSeconds, route, found, broad);
+  }
+
+  /** Returns a copy of this preview for a broad flight. */
+  public NoticePreview withBlocks(BroadViews.BroadPreview blocks) {
+    return new NoticePreview(
+        crossings, conflicts, more, seen, opens, leadSeconds, route, obstacles, blocks);
   }
 
   /**

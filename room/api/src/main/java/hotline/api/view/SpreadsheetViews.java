@@ -1,5 +1,6 @@
 package hotline.api.view;
 
+import hotline.api.query.ImportApi;
 import hotline.text.Sentence;
 import java.util.List;
 import java.util.stream.Stream;
@@ -72,7 +73,12 @@ public final class SpreadsheetViews {
                   "height-reference",
                   "radius-unit"),
               COLUMN_SETTING_NAMES,
-              List.of(IGNORE_SETTING, "date-default", "encoding", "points"),
+              List.of(
+                  IGNORE_SETTING,
+                  "date-default",
+                  "encoding",
+                  "points",
+                  ImportApi.DISCLOSURE_SETTING_NAME),
               SOURCE_SETTING_NAMES,
               TIMETABLE_SETTING_NAMES)
           .flatMap(List::stream)

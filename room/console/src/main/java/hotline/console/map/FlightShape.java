@@ -101,7 +101,7 @@ record FlightShape(
       PageContext page, FlightViews.Notice flight, MapDetail detail, @Nullable String track) {
     boolean isWhole = detail.isSelected(flight) || detail.includesRouteOf(flight);
     List<VolumeShape> volumes =
-        flight.volumes().stream()
+        flight.flownVolumes().stream()
             .filter(volume -> isWhole || detail.overlaps(volume.start(), volume.end()))
             .map(volume -> toVolumeShape(volume, detail.isSelected(flight)))
             .toList();

@@ -49,10 +49,10 @@ public final class LocationText {
    * the outline is concave and its centre lies outside.
    */
   private static Optional<S2Point> centreOfMiddleVolume(FlightViews.Notice notice) {
-    if (notice.volumes().isEmpty()) {
+    if (notice.flownVolumes().isEmpty()) {
       return Optional.empty();
     }
-    FlightViews.Volume volume = notice.volumes().get(notice.volumes().size() / 2);
+    FlightViews.Volume volume = notice.flownVolumes().get(notice.flownVolumes().size() / 2);
     List<S2Point> corners = toS2Points(volume.outlineLatLngNanodegrees());
     return corners.stream()
         .reduce((one, other) -> one.add(other))
@@ -89,7 +89,8 @@ public final class LocationText {
         .map(line -> Sentence.of("map.from-line", formatDistance(line.getValue()), line.getKey()))
         .ifPresent(all::add);
     Sentence centre = Sentence.join("; ", all);
-    Long radiusMm = notice.volumes().size() == 1 ? notice.volumes().getFirst().radiusMm() : null;
+    Long radiusMm =
+        notice.flownVolumes().size() == 1 ? notice.flownVolumes().getFirst().radiusMm() : null;
     return radiusMm == null
         ? Sentence.of("map.around", centre)
         : Sentence.of("map.circle", Distances.formatSeparation(radiusMm), centre);

@@ -165,6 +165,17 @@ public final class MapDrawing {
     return map.withTermsAndGrid();
   }
 
+  /** Returns a map of a broad flight that has not been declared: its route within its blocks. */
+  public static MapDrawing ofBlocks(
+      PageContext page, List<FlightViews.Volume> blocks, List<FlightViews.Volume> route) {
+    MapDrawing map = new MapDrawing(page, false, Outlines.of(blocks));
+    map.drawFilledOutlines("vec drafted", Outlines.of(route));
+    map.drawFilledOutlines(
+        "area fill-" + page.partyStyleCode(page.line().party()), Outlines.of(blocks));
+    map.figure.addBlocks(blocks, route);
+    return map.withTermsAndGrid();
+  }
+
   /** Returns a map of arbitrary outlines, keyed by their labels. */
   public static MapDrawing ofOutlines(PageContext page, Map<String, List<Long>> outlines) {
     return ofOutlines(page, List.copyOf(outlines.entrySet()));

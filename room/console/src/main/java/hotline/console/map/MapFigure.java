@@ -58,7 +58,7 @@ final class MapFigure {
   void addFlight(FlightViews.Notice flight) {
     List<List<Long>> cells = Outlines.coarseOutlines(flight);
     List<List<Long>> rings = Outlines.exactOutlines(flight);
-    List<List<Long>> lines = flight.volumes().stream().map(MapPath::latLng).toList();
+    List<List<Long>> lines = flight.flownVolumes().stream().map(MapPath::latLng).toList();
     add(flight, true, "cells", true, cells, List.of());
     add(flight, cells.isEmpty(), "selected", false, rings, lines);
   }
@@ -76,6 +76,31 @@ final class MapFigure {
     } else {
       addFlight(flight);
     }
+  }
+
+  /** Adds a draft's blocks and route, in the styles of a declared flight, without a label. */
+  void addBlocks(List<FlightViews.Volume> blocks, List<FlightViews.Volume> route) {
+    String side = page.partyStyleCode(page.line().party());
+    items.add(
+        new Item(
+            "",
+            "",
+            side,
+            true,
+            "cells",
+            true,
+            Outlines.of(blocks).stream().map(MapFigure::toUnits).toList(),
+            List.of()));
+    items.add(
+        new Item(
+            "",
+            "",
+            side,
+            true,
+            "selected",
+            false,
+            Outlines.of(route).stream().map(MapFigure::toUnits).toList(),
+            route.stream().map(MapPath::latLng).map(MapFigure::toUnits).toList()));
   }
 
   /** Adds the coarse cells of a flight without a label. */

@@ -29,7 +29,7 @@ final class MapPath {
 
   /** Returns the path of one of this party's flights, or an empty list if it includes an area. */
   static List<Long> centreLine(FlightViews.Notice notice) {
-    List<List<Waypoint>> pieces = notice.volumes().stream().map(MapPath::waypoints).toList();
+    List<List<Waypoint>> pieces = notice.flownVolumes().stream().map(MapPath::waypoints).toList();
     return !notice.own() || pieces.stream().anyMatch(List::isEmpty)
         ? List.of()
         : toLatLng(pieces.stream().flatMap(List::stream).distinct());

@@ -25,7 +25,7 @@ public final class Outlines {
 
   /** Returns the outlines of the exact volumes that this node knows. */
   static List<List<Long>> exactOutlines(FlightViews.Notice notice) {
-    return notice.volumes().stream()
+    return notice.flownVolumes().stream()
         .map(each -> toPolygon(each.outlineLatLngNanodegrees(), each.radiusMm()))
         .filter(outline -> outline.size() >= 6)
         .toList();
@@ -33,9 +33,13 @@ public final class Outlines {
 
   /**
    * Returns the coarse cells that contain the flight, or an empty list for an own notice with known
-   * volumes. Another party may have disclosed only some volumes, so its cells are always drawn.
+   * volumes. Another party may have disclosed only some volumes, so its cells are always drawn. A
+   * broad flight has its blocks instead.
    */
   static List<List<Long>> coarseOutlines(FlightViews.Notice notice) {
+    if (notice.broad() != null) {
+      return of(notice.volumes());
+    }
     return notice.own() && !notice.volumes().isEmpty()
         ? List.of()
         : coarseCells(notice).stream().map(Outlines::cellCorners).toList();

@@ -40,11 +40,16 @@ final class BaseFlight {
   private final @Nullable EnteredFlight entered;
   private final FieldReader reader;
   private final List<String> members;
+  private final boolean isBroad;
 
   BaseFlight(LineApi api, FlightViews.Notice notice) {
     this.notice = notice;
     this.entered = api.notices().enteredFlight(notice.entity(), notice.version()).orElse(null);
     this.reader = api.fieldReader();
+    this.isBroad =
+        notice.broad() != null
+            || (notice.volumes().isEmpty()
+                && api.noticePreviews().isBroadUnlessChosen(notice.entity()));
     this.members =
         api.ownAircraft()
             .aircraftIdentifiers(notice.entity())
@@ -59,28 +64,32 @@ final class BaseFlight {
         .filter(id -> !id.isBlank())
         .findFirst()
         .flatMap(id -> api.notices().notice(id))
-        .filter(notice -> notice.own() && !notice.volumes().isEmpty())
+        .filter(notice -> notice.own() && !notice.flownVolumes().isEmpty())
         .map(notice -> new BaseFlight(api, notice));
   }
 
   /** Returns whether the flight has volumes, but no text that describes where they are. */
   boolean consistsOfParts() {
-    return !notice.volumes().isEmpty() && (entered == null || entered.where().isEmpty());
+    return !notice.flownVolumes().isEmpty() && (entered == null || entered.where().isEmpty());
   }
 
   FlightViews.Notice notice() {
     return notice;
   }
 
+  boolean isBroad() {
+    return isBroad;
+  }
+
   Instant start() {
     if (entered != null) {
       return entered.start();
     }
-    return notice.volumes().isEmpty() ? notice.start() : parts().start();
+    return notice.flownVolumes().isEmpty() ? notice.start() : parts().start();
   }
 
   private FlightParts parts() {
-    return new FlightParts(notice.volumes());
+    return new FlightParts(notice.flownVolumes());
   }
 
   /** Returns the form's fields for the flight, with its times moved by {@code later}. */
@@ -96,12 +105,13 @@ final class BaseFlight {
                 .collect(Collectors.joining(", "))));
     fields.put("category", List.of(notice.category()));
     fields.put("release", notice.release());
+    fields.put("disclosure", List.of(BroadText.choice(isBroad)));
     AIRSPACE_FIELDS.forEach(name -> fields.put(name, List.of(airspaceField(name, later))));
     return fields;
   }
 
   private String airspaceField(String name, Duration later) {
-    if (notice.volumes().isEmpty()) {
+    if (notice.flownVolumes().isEmpty()) {
       return "";
     }
     return switch (name) {

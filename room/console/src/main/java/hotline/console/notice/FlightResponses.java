@@ -35,6 +35,9 @@ public final class FlightResponses {
                 .map(moved -> FlightText.mapUrl(moved.entity()))
                 .orElse(origin));
       }
+      case NoticeRequest.MakeExact exact ->
+          new FormResponse(
+              named(page, page.findNotice(exact.entity()), reply), "/notices/" + exact.entity());
       case NoticeRequest.ChangeState change -> {
         Optional<FlightViews.Notice> flight = page.findNotice(change.entity());
         yield new FormResponse(

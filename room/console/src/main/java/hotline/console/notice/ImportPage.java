@@ -125,7 +125,9 @@ public record ImportPage(
                       Sentence.of(
                           "import.meets",
                           TitleNames.flightOf(each.otherParty(), each.otherReference()))),
-              preview.crossings().stream().map(each -> each.words()))
+              Stream.concat(
+                  preview.crossings().stream().map(each -> each.words()),
+                  Stream.ofNullable(preview.broad()).flatMap(each -> each.brokenRules().stream())))
           .toList();
     } catch (RefusedException refused) {
       return List.of(refused.reply().sentence());
@@ -185,6 +187,13 @@ public record ImportPage(
         "|",
         SpreadsheetViews.splitHeadings(
             String.join("|", form.form().getOrDefault(name, List.of()))));
+  }
+
+  /** Returns the settings that say how to read the file. The choice of broad has its own form. */
+  public static List<ImportApi.ImportSetting> mappingSettings(ImportReview review) {
+    return review.mapping().stream()
+        .filter(each -> !each.name().equals(ImportApi.DISCLOSURE_SETTING_NAME))
+        .toList();
   }
 
   /** Returns the value of one setting of a review, or the empty string. */

@@ -6,6 +6,7 @@ import hotline.api.input.FieldReader;
 import hotline.api.input.RouteReader;
 import hotline.api.page.Pages;
 import hotline.api.query.FlightCheck;
+import hotline.api.query.IfRecordOpen;
 import hotline.api.query.LineApi;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Right;
@@ -40,7 +41,16 @@ public final class NoticeForm {
    * was-NAME}.
    */
   public static final List<String> EDITABLE_FIELDS =
-      List.of("label", "members", "where", "levels", "when", "speed", "category", "release");
+      List.of(
+          "label",
+          "members",
+          "where",
+          "levels",
+          "when",
+          "speed",
+          "category",
+          "release",
+          "disclosure");
 
   private static final List<String> HIDDEN_FIELDS =
       List.of("entity", "version", "answers", "enteredLater", "repeats");
@@ -131,6 +141,15 @@ public final class NoticeForm {
       fields.putAll(original.fields(delayUntilTomorrow(original.start(), context.now())));
       fields.put("repeats", List.of(repeated.entity()));
     }
+    if (fieldLines(fields, "disclosure").isEmpty()) {
+      boolean isBroad =
+          repeated == null
+              ? IfRecordOpen.queryOrEmpty(
+                      () -> Optional.of(context.api().noticePreviews().isBroadUnlessChosen(null)))
+                  .orElse(false)
+              : repeated.broad() != null;
+      fields.put("disclosure", List.of(BroadText.choice(isBroad)));
+    }
     NoticeForm shown =
         new NoticeForm(context.api(), submitted.forPage(submitted.path(), fields, null));
     FieldFeedback notes = new FieldFeedback();
@@ -206,7 +225,18 @@ public final class NoticeForm {
         FlightShift.readVersion(form),
         isEnteredLater(),
         isRoute ? readRoute() : null,
-        readMembers());
+        readMembers(),
+        readBroad(),
+        null);
+  }
+
+  /** Returns the choice. A page of an older release has none, and must not make a flight exact. */
+  private @Nullable Boolean readBroad() {
+    return switch (form.formField("disclosure")) {
+      case BroadText.BROAD -> true;
+      case BroadText.EXACT -> false;
+      default -> (base != null && base.isBroad()) ? Boolean.TRUE : null;
+    };
   }
 
   /**

@@ -90,7 +90,8 @@ public final class FlightText {
    */
   public static Html levelsAfter(PageContext page, PlanViews.PlannedMove move) {
     return findUnchanged(page, move)
-        .flatMap(notice -> pathLevels(notice.volumes(), move.applied() ? 0 : move.verticalFeet()))
+        .flatMap(
+            notice -> pathLevels(notice.flownVolumes(), move.applied() ? 0 : move.verticalFeet()))
         .map(Format::isolateValue)
         .orElseGet(() -> LevelText.of(move.band()));
   }
@@ -164,7 +165,7 @@ public final class FlightText {
       return FlightPlace.ofRoute(page, entered.routeLatLng());
     }
     return knowsAllVolumes()
-        ? FlightPlace.ofVolumes(page, notice.volumes())
+        ? FlightPlace.ofVolumes(page, ownVolumes())
         : FlightPlace.ofCells(page, notice.cellTokens());
   }
 
@@ -179,7 +180,7 @@ public final class FlightText {
     if (entered != null) {
       return LevelText.range(entered.levels().getFirst(), entered.levels().getLast());
     }
-    return knowsAllVolumes() ? levelsOf(notice.volumes()) : LevelText.flyable(notice.band());
+    return knowsAllVolumes() ? levelsOf(ownVolumes()) : LevelText.flyable(notice.band());
   }
 
   /**
@@ -220,7 +221,7 @@ public final class FlightText {
     if (entered != null) {
       return entered.start();
     }
-    return knowsAllVolumes() ? new FlightParts(notice.volumes()).start() : notice.start();
+    return knowsAllVolumes() ? new FlightParts(ownVolumes()).start() : notice.start();
   }
 
   /** Returns the arrival, or the end of the activity in an area. */
@@ -228,10 +229,13 @@ public final class FlightText {
     if (entered != null) {
       return entered.end();
     }
-    return ownVolumes().stream()
+    return endOf(ownVolumes()).orElse(notice.end());
+  }
+
+  private static Optional<Instant> endOf(List<FlightViews.Volume> volumes) {
+    return volumes.stream()
         .map(each -> each.path() == null ? each.end() : DeclaredPath.of(each).getLast().at())
-        .max(Comparator.naturalOrder())
-        .orElse(notice.end());
+        .max(Comparator.naturalOrder());
   }
 
   /** Renders the period, as in {@code 14:20–14:50Z}. */
@@ -261,11 +265,20 @@ public final class FlightText {
     return Html.concat(where(), separator, levels(), separator, times());
   }
 
+  /** Renders the place and the period of a flight that has not been declared. */
+  public static Html summaryOf(PageContext page, List<FlightViews.Volume> volumes) {
+    return Html.concat(
+        page.localise(FlightPlace.ofVolumes(page, volumes)),
+        Html.text(" · "),
+        Format.periodHtml(
+            new FlightParts(volumes).start(), endOf(volumes).orElseThrow(), page.now()));
+  }
+
   private boolean knowsAllVolumes() {
     return !ownVolumes().isEmpty();
   }
 
   private List<FlightViews.Volume> ownVolumes() {
-    return notice.own() ? notice.volumes() : List.of();
+    return notice.own() ? notice.flownVolumes() : List.of();
   }
 }

@@ -72,7 +72,7 @@ public record ConflictProfile(PageContext page, Conflict conflict, Notice own, N
       return List.of();
     }
     List<Sample> line = new ArrayList<>();
-    for (Volume volume : own.volumes()) {
+    for (Volume volume : own.flownVolumes()) {
       if (volume.end().isBefore(start()) || volume.start().isAfter(end())) {
         continue;
       }
@@ -160,8 +160,8 @@ public record ConflictProfile(PageContext page, Conflict conflict, Notice own, N
       return page.text("side.move", PlanViews.describeMove(move.feet(), move.seconds()));
     }
     List<Double> levels =
-        own.volumes().stream().allMatch(volume -> volume.path() != null)
-            ? own.volumes().stream()
+        own.flownVolumes().stream().allMatch(volume -> volume.path() != null)
+            ? own.flownVolumes().stream()
                 .flatMap(volume -> DeclaredPath.of(volume).stream())
                 .map(DeclaredPath.Point::feet)
                 .distinct()

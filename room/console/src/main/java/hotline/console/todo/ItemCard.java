@@ -194,6 +194,7 @@ public final class ItemCard {
           link(page, page.text("todo.aircraft.unlocated.why"), "/traffic#tsh");
       case EXPECTED_LOSSES -> ofSubject(page, item, "todo/expectedLosses", "losses");
       case FLIGHT_STATE_DUE -> ofSubject(page, item, "todo/flightState", "strip");
+      case BROAD_FLIGHT_DUE -> ofSubject(page, item, "todo/broadDue", "flight");
       case FORMATION_SPLIT -> {
         var formation = item.subjectAs(ConformanceViews.Formation.class);
         yield link(

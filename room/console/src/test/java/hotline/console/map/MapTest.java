@@ -290,6 +290,7 @@ class MapTest {
         flight.mode(),
         List.of(),
         List.of(),
+        null,
         null);
   }
 

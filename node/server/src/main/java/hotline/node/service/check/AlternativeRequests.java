@@ -57,7 +57,9 @@ final class AlternativeRequests {
             original.version(),
             original.enteredLater(),
             route == null ? null : movedRoute(route, first, move.feet(), start, end),
-            original.members());
+            original.members(),
+            original.broad(),
+            null);
     Sentence description =
         Sentence.of(
             "notice.check.move",

@@ -80,7 +80,9 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
     Optional<FlightCheck.FreeAlternative> alternative =
         advice
             .alternative()
-            .map(move -> AlternativeRequests.toFreeAlternative(request, move, flight.terms()));
+            .map(move ->
+                AlternativeRequests.toFreeAlternative(
+                    request.withoutBlocks(), move, flight.terms()));
     Sentence summary =
         conflicts.isEmpty()
             ? Sentence.of("notice.check.free")
@@ -150,7 +152,9 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
       DraftedFlight flight, NoticeRequest.Declare request) {
     try {
       return advisor.checkDraft(
-          request.entity() == null ? null : flight.notice().entity(), request, flight.volumes());
+          request.entity() == null ? null : flight.notice().entity(),
+          request.withoutBlocks(),
+          flight.airspace());
     } catch (RefusedException e) {
       throw incompleteCheckException(e.reply().sentence());
     }

@@ -7,6 +7,7 @@ import hotline.api.input.FlightParts;
 import hotline.api.view.EnteredFlight;
 import hotline.line.commitment.ExactVolume;
 import hotline.node.base.Micros;
+import hotline.node.service.notice.NoticeService;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,7 +86,7 @@ final class AmendmentWording {
             entered.isRoute(),
             entered.isRoute() ? entered.routeLatLng() : footprints);
       }
-      FlightParts parts = new FlightParts(ObstacleFinder.toViews(planned));
+      FlightParts parts = new FlightParts(NoticeService.toVolumeViews(planned));
       long endUs =
           planned.stream().mapToLong(each -> each.volume().times().endUs()).max().orElseThrow();
       return new Version(

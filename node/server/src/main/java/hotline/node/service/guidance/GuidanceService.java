@@ -7,6 +7,7 @@ import hotline.api.Reply;
 import hotline.api.query.GuidanceApi;
 import hotline.api.query.NodeQueries;
 import hotline.api.request.NoticeRequest;
+import hotline.api.view.BroadViews;
 import hotline.api.view.FlightObstacle;
 import hotline.api.view.NoticePreview;
 import hotline.line.base.EntityId;
@@ -91,6 +92,16 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
   public NoticePreview preview(NoticeRequest.Declare request) {
     DraftedFlight flight = planning.parseDraftFlight(request);
     return planning.preview(flight).withObstacles(finder.obstaclesOf(flight, request));
+  }
+
+  @Override
+  public Optional<BroadViews.ExactPreview> previewExact(String id) {
+    return planning.previewExact(id);
+  }
+
+  @Override
+  public boolean isBroadUnlessChosen(@Nullable String amended) {
+    return planning.isBroadUnlessChosen(amended);
   }
 
   /** Previews one of many flights. It omits the blocks, which its conflicts name anyway. */
@@ -186,7 +197,7 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
     if (cached != null) {
       return cached;
     }
-    List<ExactVolume> volumes = notices.ownVolumes(pair.flight());
+    List<ExactVolume> volumes = notices.ownAirspace(pair.flight()).flown();
     long passedAtUs = KeepOutCrossing.of(pair.keepOut(), terms).passedAtUs(volumes);
     if (!volumes.isEmpty()) {
       passedAtUsByPair.put(pair, passedAtUs);
@@ -221,7 +232,8 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
     long oldest = Math.max(amendments.knownVersion(), current.version() - COMPARED_VERSIONS_MAX);
     List<AmendmentWording.Version> versions = new ArrayList<>();
     for (long version = current.version(); version >= oldest; version--) {
-      List<ExactVolume> volumes = notices.ownVolumes(new NoticeRef(current.entity(), version));
+      List<ExactVolume> volumes =
+          notices.ownAirspace(new NoticeRef(current.entity(), version)).flown();
       if (volumes.isEmpty()) {
         return AmendmentWording.Instruction.UNSPECIFIC;
       }

@@ -10,11 +10,13 @@ import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.api.input.FieldReader;
 import hotline.line.commitment.ExactVolume;
+import hotline.line.planning.FlightAirspace;
+import hotline.line.planning.GridBlocks;
 import hotline.node.base.Micros;
+import hotline.node.service.common.MovedVolumes;
 import hotline.planner.Displacement;
 import hotline.text.Sentence;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
@@ -34,16 +36,24 @@ final class ObstacleChoices {
   /** The number of levels that are tried beyond the estimate, which ignores minima and margins. */
   private static final int LEVELS_TRIED_MAX = 12;
 
-  /** A change that clears the obstacle, and the volumes that the flight then has. */
-  record Clearance(Displacement move, Sentence words, List<ExactVolume> volumes) {}
+  /** A change that clears the obstacle. */
+  record Clearance(Displacement move, Sentence words) {}
 
+  /** The flight as its officer entered it, to which the levels of a choice refer. */
   private final List<ExactVolume> flight;
+
+  /** The volumes that must be clear, which for a broad flight are its blocks. */
+  private final List<ExactVolume> declared;
+
+  private final boolean isBroad;
   private final List<ExactVolume> obstacle;
   private final AgreedMinima minima;
   private final List<DeclaredVolume> protectedObstacle;
 
-  ObstacleChoices(List<ExactVolume> flight, List<ExactVolume> obstacle, AgreedMinima minima) {
-    this.flight = flight;
+  ObstacleChoices(FlightAirspace airspace, List<ExactVolume> obstacle, AgreedMinima minima) {
+    flight = airspace.flown();
+    declared = airspace.declared();
+    isBroad = airspace.isBroad();
     this.obstacle = obstacle;
     this.minima = minima;
     protectedObstacle = obstacle.stream().map(each -> each.under(minima)).toList();
@@ -51,7 +61,7 @@ final class ObstacleChoices {
 
   /** Returns whether the flight, as it is, comes closer to the obstacle than the minima. */
   boolean isCrossed() {
-    return flight.stream().anyMatch(this::crosses);
+    return declared.stream().anyMatch(this::crosses);
   }
 
   private boolean crosses(ExactVolume volume) {
@@ -127,7 +137,7 @@ final class ObstacleChoices {
    */
   Optional<Clearance> after(Instant start) {
     long delayUs = 0;
-    for (ExactVolume part : flight) {
+    for (ExactVolume part : declared) {
       TimeInterval times = part.volume().times();
       for (ExactVolume each : obstacle) {
         Volume area = each.volume();
@@ -143,6 +153,12 @@ final class ObstacleChoices {
       return Optional.empty();
     }
     long startUs = Micros.fromInstant(start);
+    // The amendment rounds the blocks afresh, so they must begin at a quarter of an hour.
+    long quarterUs = GridBlocks.PERIOD_STEP_US;
+    long blocksUs = GridBlocks.spanOf(declared).startUs();
+    if (isBroad) {
+      delayUs = Math.ceilDiv(blocksUs + delayUs, quarterUs) * quarterUs - blocksUs;
+    }
     long newStartUs = Math.ceilDiv(startUs + delayUs, MINUTE_US) * MINUTE_US;
     return tryMove(
         new Displacement(0, newStartUs - startUs),
@@ -150,17 +166,9 @@ final class ObstacleChoices {
   }
 
   private Optional<Clearance> tryMove(Displacement move, Sentence words) {
-    List<ExactVolume> moved = new ArrayList<>();
-    for (ExactVolume each : flight) {
-      ExactVolume shifted =
-          each.shifted(move.us(), move.heightChangeIn(each.volume().heights().datum()))
-              .orElse(null);
-      if (shifted == null || crosses(shifted)) {
-        return Optional.empty();
-      }
-      moved.add(shifted);
-    }
-    return Optional.of(new Clearance(move, words, moved));
+    return MovedVolumes.of(declared, move)
+        .filter(moved -> moved.stream().noneMatch(this::crosses))
+        .map(_ -> new Clearance(move, words));
   }
 
   /** Returns the heights at which an aircraft may be, without the buffers around a path. */

@@ -4,15 +4,16 @@ import hotline.alarms.TitleNames;
 import hotline.api.input.FlightParts;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightObstacle;
-import hotline.api.view.FlightViews;
 import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
+import hotline.line.planning.FlightAirspace;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.details.PrivateStore;
 import hotline.node.service.common.KeepOutCrossing;
+import hotline.node.service.common.MovedVolumes;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.notice.DeclaredExtents;
@@ -27,7 +28,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +49,7 @@ public final class ObstacleFinder {
    */
   private record Flight(
       Notice notice,
-      List<ExactVolume> volumes,
+      FlightAirspace airspace,
       NoticeRequest.@Nullable Declare entered,
       Terms terms) {}
 
@@ -60,11 +60,14 @@ public final class ObstacleFinder {
 
   /** Returns the obstacles of a flight that is about to be declared or amended. */
   public List<FlightObstacle> obstaclesOf(DraftedFlight draft, NoticeRequest.Declare request) {
-    return find(new Flight(draft.notice(), draft.volumes(), request, draft.terms()), true);
+    return find(
+        new Flight(draft.notice(), draft.airspace(), request.withoutBlocks(), draft.terms()), true);
   }
 
   List<FlightObstacle> keepOutsOf(DraftedFlight draft, NoticeRequest.Declare request) {
-    return find(new Flight(draft.notice(), draft.volumes(), request, draft.terms()), false);
+    return find(
+        new Flight(draft.notice(), draft.airspace(), request.withoutBlocks(), draft.terms()),
+        false);
   }
 
   /** Returns the obstacles of one of this party's declared flights. */
@@ -72,7 +75,7 @@ public final class ObstacleFinder {
     return find(
         new Flight(
             notice,
-            store.ownVolumes(notice.versionRef()).orElse(List.of()),
+            store.ownAirspace(notice.versionRef()),
             store.enteredFlights().findRequest(notice.versionRef()).orElse(null),
             terms),
         true);
@@ -80,34 +83,39 @@ public final class ObstacleFinder {
 
   private List<FlightObstacle> find(Flight flight, boolean withBlocks) {
     long nowUs = Micros.fromInstant(context.clock().instant());
-    List<ExactVolume> remaining =
-        flight.volumes().stream().filter(each -> each.occupiedTimes().endUs() > nowUs).toList();
+    FlightAirspace ahead =
+        flight
+            .airspace()
+            .map(all -> all.stream().filter(each -> each.occupiedTimes().endUs() > nowUs).toList());
+    List<ExactVolume> remaining = ahead.flown();
     if (remaining.isEmpty()) {
       return List.of();
     }
+    boolean isRouteFlown = ahead.hasLostRoute() && !flight.airspace().hasLostRoute();
     List<FlightObstacle> found = new ArrayList<>();
 
     for (KeepOutCrossing crossing : KeepOutCrossing.all(context, flight.terms())) {
-      if (crossing.isCrossedBy(remaining, nowUs)) {
+      if (!isRouteFlown && crossing.isCrossedBy(remaining, nowUs)) {
         KeepOutObstacle keepOut = crossing.keepOut();
         List<ExactVolume> volumes =
             keepOut.volumes().stream().map(each -> new ExactVolume(each, null)).toList();
-        ObstacleChoices search = new ObstacleChoices(remaining, volumes, flight.terms().minima());
+        ObstacleChoices search =
+            new ObstacleChoices(FlightAirspace.exact(remaining), volumes, flight.terms().minima());
         found.add(
             new FlightObstacle(
                 keepOut.id(),
                 true,
                 context.keepOuts().nameOf(keepOut.id(), keepOut.party()),
-                toViews(volumes),
+                NoticeService.toVolumeViews(volumes),
                 choices(flight, search)));
       }
     }
     int keepOutCount = found.size();
-    for (Notice other : withBlocks ? noticesNear(flight, remaining) : List.<Notice>of()) {
+    for (Notice other : withBlocks ? noticesNear(flight, ahead.declared()) : List.<Notice>of()) {
       List<ExactVolume> volumes = disclosedVolumes(other);
       if (found.size() - keepOutCount < BLOCKS_MAX
           && volumes.stream().allMatch(each -> each.path() == null)) {
-        ObstacleChoices search = new ObstacleChoices(remaining, volumes, flight.terms().minima());
+        ObstacleChoices search = new ObstacleChoices(ahead, volumes, flight.terms().minima());
         if (search.isCrossed()) {
           Sentence name =
               Sentence.of(
@@ -116,7 +124,11 @@ public final class ObstacleFinder {
                   TitleNames.flightCode(NoticeText.shortReference(other.entity())));
           found.add(
               new FlightObstacle(
-                  other.entity().hex(), false, name, toViews(volumes), choices(flight, search)));
+                  other.entity().hex(),
+                  false,
+                  name,
+                  NoticeService.toVolumeViews(volumes),
+                  choices(flight, search)));
         }
       }
     }
@@ -155,7 +167,7 @@ public final class ObstacleFinder {
     TerrainConstraints terrain =
         TerrainConstraints.of(
             flight.entered(),
-            flight.volumes(),
+            flight.airspace().flown(),
             context.bandReader().surface(),
             terms.separation().datumMarginFt());
     boolean isAirborne =
@@ -176,22 +188,22 @@ public final class ObstacleFinder {
                 Math.ceilDiv(each.move().us(), 1_000_000),
                 each.words(),
                 DeclaredExtents.isRefusedBySuspension(
-                    context, flight.notice(), each.volumes(), terms)))
+                    context,
+                    flight.notice(),
+                    MovedVolumes.of(flight.airspace().declared(), each.move())
+                        .orElse(flight.airspace().declared()),
+                    terms)))
         .toList();
   }
 
   /** Returns the start as an officer enters it. A route's volumes begin before its departure. */
   private static Instant startOf(Flight flight) {
-    Instant start = new FlightParts(toViews(flight.volumes())).start();
+    Instant start = new FlightParts(NoticeService.toVolumeViews(flight.airspace().flown())).start();
     NoticeRequest.Declare entered = flight.entered();
-    return entered != null && entered.route() != null && flight.volumes().getFirst().path() == null
+    return entered != null
+            && entered.route() != null
+            && flight.airspace().flown().getFirst().path() == null
         ? start.plus(flight.terms().separation().bufferTimeUs(), ChronoUnit.MICROS)
         : start;
-  }
-
-  static List<FlightViews.Volume> toViews(List<ExactVolume> volumes) {
-    return IntStream.range(0, volumes.size())
-        .mapToObj(i -> NoticeService.toVolumeView(i, volumes.get(i)))
-        .toList();
   }
 }

@@ -308,6 +308,7 @@ public final class ImportService implements ImportApi {
     settings.values().removeIf(String::isBlank);
     CachedFile after = before.withSettings(settings, savedNames);
     if (!after.equals(before)) {
+      var _ = ImportApi.isBroad(settings);
       if (before.file() != null) {
         PropertyMapping.validateSettings(settings, before.file().propertyNames());
       } else {

@@ -167,7 +167,8 @@ final class ItemReview {
     if (errors.isEmpty() && supersededNotice == null) {
       declare =
           new NoticeRequest.Declare(
-              null, category, label.isEmpty() ? null : label, List.copyOf(volumes), null);
+                  null, category, label.isEmpty() ? null : label, List.copyOf(volumes), null)
+              .withBroad(replacesBroadFlight(label) ? Boolean.TRUE : context.mapping().isBroad());
     } else if (errors.isEmpty() && supersededNotice != null && endsSupersededFlight) {
       end =
           new NoticeRequest.ChangeState(
@@ -204,6 +205,15 @@ final class ItemReview {
         null);
   }
 
+  /** Returns whether the item imports a broad flight again, or is a further period of one. */
+  private boolean replacesBroadFlight(String label) {
+    return Stream.concat(
+            supersededNotices(context, item).stream(),
+            context.ownNoticesByLabel().getOrDefault(label, List.of()).stream()
+                .filter(each -> isLikelyDuplicateOf(each, label)))
+        .anyMatch(each -> each.broad() != null);
+  }
+
   private Sentence describeHeights() {
     return Sentence.join(
         "; ",
@@ -219,15 +229,15 @@ final class ItemReview {
    * corner.
    */
   private boolean isLikelyDuplicateOf(FlightViews.Notice notice, String label) {
-    if (itemInterval == null || volumes.isEmpty() || notice.volumes().isEmpty()) {
+    if (itemInterval == null || volumes.isEmpty() || notice.flownVolumes().isEmpty()) {
       return false;
     }
-    List<Long> corners = notice.volumes().getFirst().outlineLatLngNanodegrees();
+    List<Long> corners = notice.flownVolumes().getFirst().outlineLatLngNanodegrees();
     String first = QuantityFormat.formatPosition(new Position(corners.get(0), corners.get(1)));
     return itemInterval.overlaps(
             new TimeInterval(
-                Micros.fromInstant(notice.volumes().getFirst().start()),
-                notice.volumes().stream()
+                Micros.fromInstant(notice.flownVolumes().getFirst().start()),
+                notice.flownVolumes().stream()
                     .mapToLong(volume -> Micros.fromInstant(volume.end()))
                     .max()
                     .orElseThrow()))

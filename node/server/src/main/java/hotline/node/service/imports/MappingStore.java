@@ -1,5 +1,6 @@
 package hotline.node.service.imports;
 
+import hotline.api.query.ImportApi;
 import hotline.api.view.SpreadsheetViews;
 import hotline.node.keys.OwnerOnlyJsonFile;
 import hotline.text.BadInput;
@@ -32,6 +33,9 @@ final class MappingStore {
           "to-latitude",
           "to-longitude");
 
+  /** Extends a key for the choice of exact or broad, which releases up to 0.7.0 would refuse. */
+  private static final String DISCLOSURE_KEY_SUFFIX = " disclosure";
+
   /**
    * The stored mappings, oldest first. The key of each is the hash of a file's format and property
    * names.
@@ -55,6 +59,7 @@ final class MappingStore {
     try {
       Map<String, String> settings = new HashMap<>(readAll(mainFile).getOrDefault(key, Map.of()));
       settings.putAll(readAll(laterFile).getOrDefault(key, Map.of()));
+      settings.putAll(readAll(mainFile).getOrDefault(key + DISCLOSURE_KEY_SUFFIX, Map.of()));
       return settings;
     } catch (IOException e) {
       throw new BadInput("import.store-failed", e.getMessage());
@@ -66,11 +71,18 @@ final class MappingStore {
     main.keySet().removeAll(SINGLE_USE_SETTINGS);
     main.keySet().removeAll(SpreadsheetViews.SOURCE_SETTING_NAMES);
     main.keySet().removeAll(SpreadsheetViews.TIMETABLE_SETTING_NAMES);
+    String disclosure = main.remove(ImportApi.DISCLOSURE_SETTING_NAME);
     Map<String, String> later = new HashMap<>(main);
     later.keySet().retainAll(LATER_SETTINGS);
     main.keySet().removeAll(LATER_SETTINGS);
     try {
       put(mainFile, key, main);
+      if (disclosure != null || readAll(mainFile).containsKey(key + DISCLOSURE_KEY_SUFFIX)) {
+        put(
+            mainFile,
+            key + DISCLOSURE_KEY_SUFFIX,
+            disclosure == null ? Map.of() : Map.of(ImportApi.DISCLOSURE_SETTING_NAME, disclosure));
+      }
       if (!later.isEmpty() || readAll(laterFile).containsKey(key)) {
         put(laterFile, key, later);
       }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Maps the properties of an imported file to the fields of a notice. See {@link
@@ -124,6 +125,11 @@ final class PropertyMapping {
    */
   List<String> defaultProperties(String field) {
     return defaultPropertiesByField.getOrDefault(field, List.of());
+  }
+
+  /** Returns the choice for new flights; see {@link ImportApi#isBroad}. */
+  @Nullable Boolean isBroad() {
+    return ImportApi.isBroad(settings);
   }
 
   String setting(String key) {

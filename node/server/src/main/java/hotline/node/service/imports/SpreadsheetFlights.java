@@ -4,15 +4,16 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.query.LineQueries;
-import hotline.api.query.NodeQueries;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
 import hotline.api.view.FlightViews;
+import hotline.api.view.NoticePreview;
 import hotline.api.view.SpreadsheetViews.RowChange;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.Body;
 import hotline.line.body.NoticeBody;
+import hotline.line.notice.EndedNotice;
 import hotline.line.terms.Terms;
 import hotline.node.details.ImportedRowStore.SavedRow;
 import hotline.node.details.PrivateStore;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -56,7 +58,7 @@ public final class SpreadsheetFlights {
   private final PrivateStore store;
   private final NoticeService notices;
   private final PlanningService planning;
-  private final NodeQueries.NoticePreviewQueries previews;
+  private final Function<NoticeRequest.Declare, NoticePreview> previews;
   private final LineQueries.ConflictQueries conflicts;
 
   public SpreadsheetFlights(
@@ -64,7 +66,7 @@ public final class SpreadsheetFlights {
       PrivateStore store,
       NoticeService notices,
       PlanningService planning,
-      NodeQueries.NoticePreviewQueries previews,
+      Function<NoticeRequest.Declare, NoticePreview> previews,
       LineQueries.ConflictQueries conflicts) {
     this.previews = previews;
     this.context = context;
@@ -90,7 +92,7 @@ public final class SpreadsheetFlights {
           terms.categories(),
           flights(all, queuedVersions),
           conflicts.conflicts(false),
-          previews::preview,
+          previews,
           area::warningIfFarFromArea);
     } catch (IOException e) {
       throw diskFailure(e);
@@ -116,11 +118,10 @@ public final class SpreadsheetFlights {
       FlightViews.Notice notice = live.get(entity);
       long queuedVersion = queued.getOrDefault(entity, 0L);
       long version =
-          notice != null
-              ? notice.version()
-              : context.read(
-                  state -> state.notices().findEnded(entity).map(e -> e.version()).orElse(0L));
-      if (row.notice().version() <= Math.max(version, queuedVersion)) {
+          notice == null
+              ? latestVersion(entity, queuedVersion)
+              : Math.max(notice.version(), queuedVersion);
+      if (row.notice().version() <= version) {
         flights.put(entity, flight(entity, notice, queuedVersion, row));
       }
     }
@@ -146,7 +147,20 @@ public final class SpreadsheetFlights {
         row == null ? null : JsonMapper.shared().readValue(row.json(), FlightRow.class),
         row != null && row.nextEnteredVersion() > 0 && row.nextEnteredVersion() <= version,
         moved.feet(),
-        moved.us() / 1_000_000);
+        moved.us() / 1_000_000,
+        notice == null
+            ? store
+                .ownAirspace(new NoticeRef(entity, latestVersion(entity, queuedVersion)))
+                .isBroad()
+            : notice.broad() != null);
+  }
+
+  /** Returns the last version of a flight that has ended, or is not recorded yet. */
+  private long latestVersion(EntityId entity, long queuedVersion) {
+    return Math.max(
+        queuedVersion,
+        context.read(
+            state -> state.notices().findEnded(entity).map(EndedNotice::version).orElse(0L)));
   }
 
   /**
@@ -204,6 +218,11 @@ public final class SpreadsheetFlights {
   private void saveRow(NoticeRef notice, Request request, RowDecision decision) {
     FlightRow row = Objects.requireNonNull(decision.row());
     JsonMapper json = JsonMapper.shared();
+    var declared = (NoticeRequest.Declare) request;
+    boolean isBroad =
+        declared.broad() == null
+            ? planning.isBroadUnlessChosen(declared.entity())
+            : declared.broad();
     try {
       store
           .importedRows()
@@ -211,7 +230,8 @@ public final class SpreadsheetFlights {
               notice,
               row.end().getEpochSecond(),
               json.writeValueAsString(request),
-              json.writeValueAsString(row));
+              json.writeValueAsString(row),
+              isBroad);
     } catch (IOException e) {
       throw diskFailure(e);
     }

@@ -170,7 +170,8 @@ public final class KeepOutEffects {
 
   private Optional<List<ExactVolume>> readVolumes(OwnFlight flight) {
     try {
-      return store.ownVolumes(flight.notice()).filter(volumes -> !volumes.isEmpty());
+      return Optional.of(store.ownAirspace(flight.notice()).flown())
+          .filter(volumes -> !volumes.isEmpty());
     } catch (IOException _) {
       return Optional.empty();
     }

@@ -225,7 +225,7 @@ final class ConflictMessageSender {
     try {
       Collection<ExactVolume> otherVolumes =
           privateStore.disclosedVolumes(pairState.other()).values();
-      return privateStore.ownVolumes(pairState.own()).orElse(List.of()).stream()
+      return privateStore.declaredVolumes(pairState.own()).orElse(List.of()).stream()
           .map(ExactVolume::volume)
           .anyMatch(
               own -> otherVolumes.stream().anyMatch(each -> own.overlaps(each.volume(), marginFt)));

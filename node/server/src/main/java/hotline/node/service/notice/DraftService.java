@@ -50,13 +50,11 @@ final class DraftService {
     this.conflictViews = conflictViews;
   }
 
-  /**
-   * Returns the preview of a draft notice.
-   *
-   * @param draftNotice the notice as it would be recorded
-   * @param volumes its exact volumes
-   */
-  NoticePreview preview(Notice draftNotice, List<ExactVolume> volumes, Terms terms) {
+  /** Returns the preview of a draft notice. */
+  NoticePreview preview(DraftedFlight flight) {
+    Notice draftNotice = flight.notice();
+    List<ExactVolume> volumes = flight.volumes();
+    Terms terms = flight.terms();
     List<Notice> nearbyNotices =
         findOverlappingNotices(draftNotice, extentsExpandedByMinima(volumes, terms).list(), terms)
             .stream()
@@ -73,12 +71,14 @@ final class DraftService {
     addUntimelyFlights(draftNotice, volumes, terms, found);
     found.sort(ConflictViews.SOONEST_FIRST);
     return new NoticePreview(
-        noticeService.agreedLineCrossings(draftNotice.versionRef(), volumes, terms),
-        found,
-        nearbyNotices.size() - compared.size(),
-        noticeService.viewForOtherParties(draftNotice, found.size(), terms),
-        expectedDisclosuresByParty(nearbyNotices, volumes, terms),
-        terms.times().noticeLeadUs() / MICROS_PER_SECOND);
+            noticeService.agreedLineCrossings(
+                draftNotice.versionRef(), flight.airspace().flown(), terms),
+            found,
+            nearbyNotices.size() - compared.size(),
+            noticeService.viewForOtherParties(draftNotice, found.size(), terms),
+            expectedDisclosuresByParty(nearbyNotices, volumes, terms),
+            terms.times().noticeLeadUs() / MICROS_PER_SECOND)
+        .withRoute(flight.readBack());
   }
 
   /** Adds a possible conflict for each untimely flight whose held airspace a draft enters. */
@@ -128,7 +128,7 @@ final class DraftService {
                 draftPairState(own, other, new ConflictAssessment.Exact(conflict)), own, other)));
     addUntimelyFlights(own, flight.volumes(), flight.terms(), found);
     found.sort(ConflictViews.SOONEST_FIRST);
-    NoticePreview known = preview(own, flight.volumes(), flight.terms());
+    NoticePreview known = preview(flight);
     return new NoticePreview(
             known.crossings(),
             found,

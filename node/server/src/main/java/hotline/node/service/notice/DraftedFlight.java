@@ -2,6 +2,7 @@ package hotline.node.service.notice;
 
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
+import hotline.line.planning.FlightAirspace;
 import hotline.line.terms.Terms;
 import hotline.text.Sentence;
 import java.util.List;
@@ -14,4 +15,9 @@ import java.util.List;
  * @param terms the terms under which it was parsed
  */
 public record DraftedFlight(
-    Notice notice, List<ExactVolume> volumes, Sentence readBack, Terms terms) {}
+    Notice notice, FlightAirspace airspace, Sentence readBack, Terms terms) {
+  /** Returns the volumes that would be declared. */
+  public List<ExactVolume> volumes() {
+    return airspace.declared();
+  }
+}

@@ -17,6 +17,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.EnteredFlight;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
+import hotline.line.planning.FlightAirspace;
 import hotline.line.terms.Terms;
 import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
@@ -85,6 +86,9 @@ final class EnteredFlightViews {
   }
 
   private Optional<EnteredFlight> load(NoticeRef notice, Terms terms) throws IOException {
+    if (store.ownAirspace(notice).hasLostRoute()) {
+      return Optional.empty();
+    }
     NoticeRef version = notice;
     Displacement moved = Displacement.NONE;
     for (int skipped = 0; skipped <= SKIPPED_AMENDMENTS_MAX; skipped++) {
@@ -108,12 +112,16 @@ final class EnteredFlightViews {
 
   /** Returns whether an amendment only restated the volumes, as one of the call sign does. */
   private boolean repeatsPreviousVolumes(EnteredFlightStore.Entry entry) throws IOException {
-    return entry.notice().version() > 1
-        && entry.request().route() == null
-        && volumesOf(previousVersion(entry.notice())).stream()
-            .map(each -> FieldReader.toExactRequestVolume(NoticeService.toVolumeView(0, each)))
-            .toList()
-            .equals(entry.request().volumes());
+    if (entry.notice().version() == 1 || entry.request().route() != null) {
+      return false;
+    }
+    FlightAirspace previous = store.ownAirspace(previousVersion(entry.notice()));
+    return Stream.of(previous.flown(), previous.declared())
+        .map(volumes ->
+            NoticeService.toVolumeViews(volumes).stream()
+                .map(FieldReader::toExactRequestVolume)
+                .toList())
+        .anyMatch(entry.request().volumes()::equals);
   }
 
   private static NoticeRef previousVersion(NoticeRef notice) {
@@ -121,7 +129,7 @@ final class EnteredFlightViews {
   }
 
   private List<ExactVolume> volumesOf(NoticeRef notice) throws IOException {
-    return store.ownVolumes(notice).orElse(List.of());
+    return store.ownAirspace(notice).flown();
   }
 
   private Optional<EnteredFlight> describe(

@@ -1,16 +1,25 @@
 package hotline.node.service.notice;
 
+import hotline.airspace.TimeInterval;
 import hotline.api.query.FlightAttentionApi;
+import hotline.api.view.BroadViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.traffic.FlightCoverage;
 import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
+import hotline.line.planning.FlightAirspace;
+import hotline.line.planning.GridBlocks;
+import hotline.node.base.Micros;
 import hotline.node.details.PrivateStore;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
 import hotline.record.statement.Mode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -54,6 +63,47 @@ public final class FlightAttentionService implements FlightAttentionApi {
   @Override
   public List<OutOfTimeFlight> outOfTimeFlights() {
     return untimelyFlights.list();
+  }
+
+  @Override
+  public List<BroadViews.StateDue> broadFlightsDue() {
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    List<Notice> begun =
+        context.read(state ->
+            state.notices().liveNotices().stream()
+                .filter(each ->
+                    each.party().equals(context.party()) && each.mode() == context.config().mode())
+                .filter(each ->
+                    each.state() == NoticeState.ACTIVATED
+                        || (each.state() == NoticeState.ACCEPTED
+                            && each.startUs() <= nowUs
+                            && nowUs < each.endUs()))
+                .toList());
+    List<BroadViews.StateDue> due = new ArrayList<>();
+    for (Notice each : begun) {
+      boolean isActivated = each.state() == NoticeState.ACTIVATED;
+      if (findBlockPeriod(each)
+          .filter(period -> nowUs >= (isActivated ? period.endUs() : period.startUs()))
+          .isPresent()) {
+        due.add(
+            new BroadViews.StateDue(
+                each.entity().hex(),
+                UndeclaredFlights.displayName(privateStore, each.entity()),
+                Math.toIntExact(each.version()),
+                isActivated ? NoticeStatus.ENDED : NoticeStatus.ACTIVATED));
+      }
+    }
+    return due;
+  }
+
+  private Optional<TimeInterval> findBlockPeriod(Notice flight) {
+    try {
+      return Optional.of(privateStore.ownAirspace(flight.versionRef()))
+          .filter(FlightAirspace::isBroad)
+          .map(airspace -> GridBlocks.spanOf(airspace.declared()));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the volumes of a flight", e);
+    }
   }
 
   @Override

@@ -101,7 +101,7 @@ final class LostVolumes {
             && (notice.state() != NoticeState.ACCEPTED
                 || notice.endUs() > Micros.fromInstant(context.clock().instant()));
     try {
-      return isCurrent && store.ownVolumes(notice.versionRef()).isEmpty();
+      return isCurrent && store.declaredVolumes(notice.versionRef()).isEmpty();
     } catch (IOException _) {
       return true;
     }

@@ -27,6 +27,7 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Coverage;
 import hotline.line.notice.EndedNotice;
 import hotline.line.notice.Notice;
+import hotline.line.planning.FlightAirspace;
 import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
@@ -49,8 +50,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -279,7 +280,8 @@ public final class NoticeService implements LineQueries.NoticeQueries {
       MessagingViews.Delivery delivery,
       Optional<Terms> terms,
       Instant now) {
-    Map<Integer, ExactVolume> volumes = loadVolumes(notice.versionRef(), own);
+    FlightAirspace airspace = own ? ownAirspace(notice.versionRef()) : FlightAirspace.UNKNOWN;
+    Map<Integer, ExactVolume> disclosed = own ? Map.of() : disclosedVolumes(notice.versionRef());
     Instant start = Micros.toInstant(notice.startUs());
 
     return new FlightViews.Notice(
@@ -297,9 +299,11 @@ public final class NoticeService implements LineQueries.NoticeQueries {
         start.getEpochSecond() - now.getEpochSecond(),
         terms.filter(known -> shortNotice.isLate(notice, known)).isPresent(),
         terms.map(known -> coverageByPartyConditions(notice, known, now)).orElse(List.of()),
-        volumes.entrySet().stream()
-            .map(each -> toVolumeView(each.getKey(), each.getValue()))
-            .toList(),
+        own
+            ? toVolumeViews(airspace.declared())
+            : disclosed.entrySet().stream()
+                .map(each -> toVolumeView(each.getKey(), each.getValue()))
+                .toList(),
         CompactViews.cellTokens(
             notice.extents().stream().flatMapToLong(extent -> LongStream.of(extent.cells().ids()))),
         conflictCount,
@@ -315,11 +319,17 @@ public final class NoticeService implements LineQueries.NoticeQueries {
         delivery,
         LineMode.valueOf(notice.mode().name()),
         notice.release(),
-        terms.map(known -> agreedLineCrossings(notice, own, volumes, known)).orElse(List.of()),
+        terms
+            .map(known ->
+                own
+                    ? crossingFinder.crossingsOfOwnNotice(notice, airspace.flown(), known)
+                    : crossingFinder.crossingsOfOtherPartyNotice(notice, disclosed.values(), known))
+            .orElse(List.of()),
         detailExchange
             .lastTelemetry(notice, now)
             .map(each -> AircraftText.toPositionView(each, terms))
-            .orElse(null));
+            .orElse(null),
+        airspace.isBroad() ? BroadFlights.toView(airspace) : null);
   }
 
   /** Returns whether a flight's extents allow a crossing at short notice. This reads no volume. */
@@ -327,13 +337,6 @@ public final class NoticeService implements LineQueries.NoticeQueries {
     return context.terms().stream()
         .flatMap(terms -> crossingFinder.crossingsFromExtents(notice, terms).stream())
         .anyMatch(Crossing::isAtShortNotice);
-  }
-
-  private List<Crossing> agreedLineCrossings(
-      Notice notice, boolean own, Map<Integer, ExactVolume> volumes, Terms terms) {
-    return own
-        ? crossingFinder.crossingsOfOwnNotice(notice, List.copyOf(volumes.values()), terms)
-        : crossingFinder.crossingsOfOtherPartyNotice(notice, volumes.values(), terms);
   }
 
   /**
@@ -431,33 +434,30 @@ public final class NoticeService implements LineQueries.NoticeQueries {
     return coverages;
   }
 
-  /**
-   * Returns the exact volumes of one of this party's notices, or an empty list if this node does
-   * not have them.
-   */
-  public List<ExactVolume> ownVolumes(NoticeRef notice) {
-    return List.copyOf(loadVolumes(notice, true).values());
+  /** Returns the airspace of one of this party's notices, which is unknown if it cannot be read. */
+  public FlightAirspace ownAirspace(NoticeRef notice) {
+    try {
+      return detailExchange.store().ownAirspace(notice);
+    } catch (IOException e) {
+      return FlightAirspace.UNKNOWN;
+    }
   }
 
-  private Map<Integer, ExactVolume> loadVolumes(NoticeRef notice, boolean own) {
+  private Map<Integer, ExactVolume> disclosedVolumes(NoticeRef notice) {
     try {
-      Map<Integer, ExactVolume> volumes = new TreeMap<>();
-      if (own) {
-        List<ExactVolume> stored = detailExchange.store().ownVolumes(notice).orElse(List.of());
-        for (int volumeIndex = 0; volumeIndex < stored.size(); volumeIndex++) {
-          volumes.put(volumeIndex, stored.get(volumeIndex));
-        }
-      } else {
-        Optional<Instant> past = context.view().pastInstant();
-        volumes.putAll(
-            past.isEmpty()
-                ? detailExchange.store().disclosedVolumes(notice)
-                : detailExchange.store().volumesDisclosedAsOf(notice, past.get()));
-      }
-      return volumes;
+      Optional<Instant> past = context.view().pastInstant();
+      return past.isEmpty()
+          ? detailExchange.store().disclosedVolumes(notice)
+          : detailExchange.store().volumesDisclosedAsOf(notice, past.get());
     } catch (IOException e) {
       return Map.of();
     }
+  }
+
+  public static List<FlightViews.Volume> toVolumeViews(List<ExactVolume> volumes) {
+    return IntStream.range(0, volumes.size())
+        .mapToObj(i -> toVolumeView(i, volumes.get(i)))
+        .toList();
   }
 
   public static FlightViews.Volume toVolumeView(int volumeIndex, ExactVolume exactVolume) {

@@ -6,6 +6,7 @@ import hotline.api.Reply;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.AnswerWord;
+import hotline.api.view.BroadViews;
 import hotline.api.view.Crossing;
 import hotline.api.view.NoticePreview;
 import hotline.line.base.EntityId;
@@ -19,9 +20,9 @@ import hotline.line.commitment.CommitmentSubject;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Conflict;
+import hotline.line.planning.FlightAirspace;
 import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
-import hotline.node.base.Micros;
 import hotline.node.base.RuleRefusals;
 import hotline.node.base.RunningTasks;
 import hotline.node.details.AircraftIdentifierStore;
@@ -35,10 +36,10 @@ import hotline.node.service.common.StatementService;
 import hotline.node.service.message.MessageService;
 import hotline.record.cbor.Decoded;
 import hotline.record.statement.StatementId;
-import hotline.safetynet.flight.MemberNames;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Previews, declares and amends this party's notices. */
 public final class PlanningService {
@@ -61,6 +63,9 @@ public final class PlanningService {
   private final RunningTasks runningTasks;
   private final SecureRandom random;
   private final DraftService draftService;
+  private final ConflictViews conflicts;
+  private final FlightReader flightReader;
+  private final BroadFlights broadFlights;
 
   /** The notices for which an amendment is in progress. */
   private final Set<EntityId> noticesBeingAmended = ConcurrentHashMap.newKeySet();
@@ -79,7 +84,10 @@ public final class PlanningService {
     this.messageService = messageService;
     this.runningTasks = runningTasks;
     this.random = random;
+    this.conflicts = conflicts;
     draftService = new DraftService(context, detailExchange, noticeService, conflicts);
+    flightReader = new FlightReader(context, detailExchange.store());
+    broadFlights = new BroadFlights(context, detailExchange, noticeService);
   }
 
   RunningTasks.Reporter newProgressReporter() {
@@ -109,7 +117,7 @@ public final class PlanningService {
   Reply declareNewNotice(NoticeRequest.Declare request, Function<NoticeBody, Reply> submitter) {
     return context
         .terms()
-        .map(terms -> declare(new NoticeRef(newEntityId(), 1), request, terms, submitter))
+        .map(terms -> declare(null, request, terms, submitter))
         .orElseGet(() -> StatementService.refused(Refusals.NO_TERMS));
   }
 
@@ -123,9 +131,7 @@ public final class PlanningService {
       NoticeRequest.Declare request,
       Terms terms,
       Function<NoticeBody, Reply> submitter) {
-    Reply reply =
-        declare(
-            nextVersionRef(current), request, terms, remindingOfPilot(current, false, submitter));
+    Reply reply = declare(current, request, terms, remindingOfPilot(current, false, submitter));
     return request.version() == null && current.version() > 1
         ? withNoteIfSuccessful(reply, Sentence.of("notice.replaced", current.version()))
         : reply;
@@ -203,30 +209,30 @@ public final class PlanningService {
   }
 
   private Reply declare(
-      NoticeRef ref,
+      @Nullable Notice amended,
       NoticeRequest.Declare request,
       Terms terms,
       Function<NoticeBody, Reply> submitter) {
     try {
-      VolumeParser.ParsedFlight flight =
-          VolumeParser.parseFlight(request, context.bandReader(), terms);
-      Optional<Reply> pastFlightRefusal = pastFlightRefusal(flight.volumes(), request);
-      if (pastFlightRefusal.isPresent()) {
-        return pastFlightRefusal.get();
-      }
-      List<String> members = parseMembers(request);
+      FlightReader.Flight flight = flightReader.read(request, amended, terms);
+      NoticeRef ref = refOf(amended);
+      List<String> members = flight.members();
       AircraftIdentifierStore identifiers = detailExchange.store().aircraftIdentifiers();
       detailExchange.store().enteredFlights().saveSource(ref, request);
-      if (members != null && ref.version() == 1) {
+      if (members != null && amended == null) {
         identifiers.putMembers(ref.entity(), members);
       }
+      Sentence blocks =
+          flight.airspace().isBroad()
+              ? broadFlights.describe(toDraft(ref, amended, request, flight, terms))
+              : Sentence.EMPTY;
       Reply reply =
           declare(
               ref,
               request.category(),
               request.label(),
               JSON_MAPPER.writeValueAsString(request),
-              flight.volumes(),
+              flight.airspace(),
               request.answers(),
               normaliseReleaseRecipients(request.release()),
               terms,
@@ -235,9 +241,14 @@ public final class PlanningService {
       if (members != null && reply.done()) {
         identifiers.putMembers(ref.entity(), members);
       }
-      return flight.readBack().isEmpty() ? reply : withNoteIfSuccessful(reply, flight.readBack());
+      reply = flight.readBack().isEmpty() ? reply : withNoteIfSuccessful(reply, flight.readBack());
+      return blocks.isEmpty()
+          ? reply
+          : reply.withState(reply.state(), reply.sentence().followedBy(blocks));
     } catch (IOException e) {
       return Reply.refused(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
+    } catch (RefusedException e) {
+      return e.reply();
     } catch (BadInput input) {
       return Reply.refused(VolumeParser.refusalCodeFor(input), input.sentence());
     } catch (IllegalArgumentException e) {
@@ -245,21 +256,18 @@ public final class PlanningService {
     }
   }
 
-  private static @Nullable List<String> parseMembers(NoticeRequest.Declare request) {
-    List<String> typed = request.members();
-    return typed == null ? null : MemberNames.parse(typed);
+  private NoticeRef refOf(@Nullable Notice amended) {
+    return amended == null ? new NoticeRef(newEntityId(), 1) : nextVersionRef(amended);
   }
 
   /** Previews a flight from what this node already knows. */
   public NoticePreview preview(DraftedFlight flight) {
-    return draftService
-        .preview(flight.notice(), flight.volumes(), flight.terms())
-        .withRoute(flight.readBack());
+    return broadFlights.complete(draftService.preview(flight), flight);
   }
 
   /** Previews a flight whose conflicts are known exactly, from the answers to an enquiry. */
   public NoticePreview preview(DraftedFlight flight, Map<Notice, Conflict> conflicts) {
-    return draftService.previewWithConflicts(flight, conflicts);
+    return broadFlights.complete(draftService.previewWithConflicts(flight, conflicts), flight);
   }
 
   /**
@@ -268,53 +276,101 @@ public final class PlanningService {
    * @throws RefusedException if the declaration would be refused for its input
    */
   public DraftedFlight parseDraftFlight(NoticeRequest.Declare request) {
-    Optional<Terms> terms = context.terms();
+    Terms terms = context.terms().orElseThrow(() -> RuleRefusals.toException(Refusals.NO_TERMS));
     String entity = request.entity();
-    Optional<Notice> amended =
-        entity == null ? Optional.empty() : noticeService.findLiveNotice(entity);
-    if (terms.isEmpty()) {
-      throw RuleRefusals.toException(Refusals.NO_TERMS);
-    }
-    if (entity != null
-        && amended.filter(current -> current.party().equals(context.party())).isEmpty()) {
-      throw RuleRefusals.toException(Refusals.NOTICE_UNKNOWN, entity);
-    }
-    NoticeRef ref =
-        amended
-            .map(PlanningService::nextVersionRef)
-            .orElseGet(() -> new NoticeRef(newEntityId(), 1));
+    Notice amended =
+        entity == null
+            ? null
+            : findOwn(entity)
+                .orElseThrow(() -> RuleRefusals.toException(Refusals.NOTICE_UNKNOWN, entity));
     try {
-      VolumeParser.ParsedFlight flight =
-          VolumeParser.parseFlight(request, context.bandReader(), terms.get());
-      List<ExactVolume> volumes = flight.volumes();
-      var _ = parseMembers(request);
-      Optional<Reply> volumeCountRefusal =
-          volumeCountRefusal(volumes, terms.get()).or(() -> pastFlightRefusal(volumes, request));
-      if (volumeCountRefusal.isPresent()) {
-        throw new RefusedException(volumeCountRefusal.get());
-      }
-      NoticeBody.Declare body =
-          buildDeclarationBody(
-              ref,
-              request.category(),
-              volumes,
-              Optional.empty(),
-              normaliseReleaseRecipients(request.release()),
-              terms.get());
-      Notice notice =
-          Notice.fromDeclaration(
-              body,
-              context.party(),
-              context.config().mode(),
-              draftService.nowUs(),
-              Long.MAX_VALUE,
-              amended.orElse(null));
-      return new DraftedFlight(notice, volumes, flight.readBack(), terms.get());
+      return toDraft(
+          refOf(amended), amended, request, flightReader.read(request, amended, terms), terms);
     } catch (BadInput input) {
       throw new RefusedException(VolumeParser.refusalCodeFor(input), input.sentence());
     } catch (IllegalArgumentException e) {
       throw new RefusedException(RefusalCodes.IMPOSSIBLE_VOLUME, Sentence.from(e));
     }
+  }
+
+  private Optional<Notice> findOwn(String idOrReference) {
+    return noticeService
+        .findLiveNotice(idOrReference)
+        .filter(each -> each.party().equals(context.party()));
+  }
+
+  private DraftedFlight toDraft(
+      NoticeRef ref,
+      @Nullable Notice amended,
+      NoticeRequest.Declare request,
+      FlightReader.Flight flight,
+      Terms terms) {
+    NoticeBody.Declare body =
+        buildDeclarationBody(
+            ref,
+            request.category(),
+            flight.airspace().declared(),
+            Optional.empty(),
+            normaliseReleaseRecipients(request.release()),
+            terms);
+    Notice notice =
+        Notice.fromDeclaration(
+            body,
+            context.party(),
+            context.config().mode(),
+            draftService.nowUs(),
+            Long.MAX_VALUE,
+            amended);
+    return new DraftedFlight(notice, flight.airspace(), flight.readBack(), terms);
+  }
+
+  /**
+   * Returns whether a request without a choice is broad, given the flight that it amends, if any.
+   */
+  public boolean isBroadUnlessChosen(@Nullable String amended) {
+    try {
+      return flightReader.isBroadUnlessChosen(
+          amended == null ? null : findOwn(amended).orElse(null));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the volumes of a flight", e);
+    }
+  }
+
+  /** Previews making a flight exact. The result is empty unless it is broad and has its route. */
+  public Optional<BroadViews.ExactPreview> previewExact(String idOrReference) {
+    return findOwn(idOrReference).flatMap(flight -> broadFlights.previewExact(flight, conflicts));
+  }
+
+  /** Declares the route of a broad flight as its next version. */
+  public Reply makeExact(NoticeRequest.MakeExact request) {
+    Terms terms = context.terms().orElse(null);
+    return terms == null
+        ? StatementService.refused(Refusals.NO_TERMS)
+        : amendNotice(
+            request.entity(),
+            request.version(),
+            current -> {
+              List<ExactVolume> route = noticeService.ownAirspace(current.versionRef()).route();
+              if (route.isEmpty()) {
+                return Reply.refused(
+                    RefusalCodes.VOLUMES_MISSING, Sentence.of("broad.exact.no-route"));
+              }
+              // It is stored as a move by nothing, so that the flight keeps its text and its
+              // earlier moves.
+              ObjectNode stored =
+                  JSON_MAPPER.valueToTree(
+                      new NoticeRequest.Shift(request.entity(), 0L, 0L, request.answers()));
+              return declare(
+                  nextVersionRef(current),
+                  current.category(),
+                  null,
+                  stored.put("broad", false).toString(),
+                  FlightAirspace.exact(route),
+                  request.answers(),
+                  current.release(),
+                  terms,
+                  noticeService::submit);
+            });
   }
 
   private static List<String> normaliseReleaseRecipients(@Nullable List<String> recipients) {
@@ -346,55 +402,35 @@ public final class PlanningService {
       String category,
       @Nullable String label,
       String requestJson,
-      List<ExactVolume> volumes,
+      FlightAirspace airspace,
       @Nullable String answeredMessageId,
       List<String> releaseRecipients,
       Terms terms,
       Function<NoticeBody, Reply> submitter) {
-    Optional<Reply> volumeCountRefusal = volumeCountRefusal(volumes, terms);
-    if (volumeCountRefusal.isPresent()) {
-      return volumeCountRefusal.get();
-    }
     Optional<StatementId> answeredStatementId =
         answeredMessageId == null ? Optional.empty() : StatementText.parseId(answeredMessageId);
     if (answeredMessageId != null && answeredStatementId.isEmpty()) {
       return StatementService.refused(Refusals.MESSAGE_UNKNOWN);
     }
     NoticeBody.Declare body =
-        buildDeclarationBody(ref, category, volumes, answeredStatementId, releaseRecipients, terms);
+        buildDeclarationBody(
+            ref, category, airspace.declared(), answeredStatementId, releaseRecipients, terms);
     try {
       // Committed volumes must be on disk before any party can ask for them.
-      detailExchange.store().saveOwnNotice(ref, label, requestJson, volumes);
+      detailExchange.store().saveOwnNotice(ref, label, requestJson, airspace);
     } catch (IOException e) {
       return Reply.refused(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
     }
     Reply reply = submitter.apply(body);
-    for (Crossing each : noticeService.agreedLineCrossings(ref, volumes, terms)) {
+    for (Crossing each : noticeService.agreedLineCrossings(ref, airspace.flown(), terms)) {
       reply = withNoteIfSuccessful(reply, Sentence.of("notice.crossing", each.words()));
     }
-    for (Sentence warning : keepOutWarnings(volumes, terms)) {
+    for (Sentence warning : keepOutWarnings(airspace.flown(), terms)) {
       reply = withNoteIfSuccessful(reply, warning);
     }
     return reply.done() && answeredMessageId != null
         ? answerWilco(reply, answeredMessageId, ref)
         : reply;
-  }
-
-  /**
-   * Returns a refusal if the flight has already ended, unless the officer has marked it as entered
-   * after the event. A flight in the past usually results from a wrong date, and declaring it
-   * protects nobody.
-   */
-  private Optional<Reply> pastFlightRefusal(
-      List<ExactVolume> volumes, NoticeRequest.Declare request) {
-    return volumes.stream()
-        .map(each -> each.volume().times().endUs())
-        .max(Long::compare)
-        .filter(
-            endUs -> endUs <= draftService.nowUs() && !Boolean.TRUE.equals(request.enteredLater()))
-        .map(endUs ->
-            Reply.refused(
-                RefusalCodes.FLIGHT_OVER, Sentence.of("notice.over", Micros.toInstant(endUs))));
   }
 
   private List<Sentence> keepOutWarnings(List<ExactVolume> volumes, Terms terms) {
@@ -407,15 +443,6 @@ public final class PlanningService {
                 context.keepOuts().nameOf(each.keepOut().id(), each.keepOut().party())))
         .distinct()
         .toList();
-  }
-
-  private static Optional<Reply> volumeCountRefusal(List<ExactVolume> volumes, Terms terms) {
-    int maxVolumes = terms.limits().volumesPerNotice();
-    return volumes.isEmpty() || volumes.size() > maxVolumes
-        ? Optional.of(
-            Reply.refused(
-                Refusals.TOO_MANY_VOLUMES.code(), Sentence.of("notice.volume-count", maxVolumes)))
-        : Optional.empty();
   }
 
   /**
@@ -474,16 +501,17 @@ public final class PlanningService {
   public Reply declareMovedNotice(
       Notice current,
       NoticeRequest.Shift request,
-      List<ExactVolume> movedVolumes,
+      FlightAirspace moved,
       Terms terms,
       boolean planned,
       Function<NoticeBody, Reply> submitter) {
+    FlightReader.requireAllowedCount(moved, terms);
     return declare(
         nextVersionRef(current),
         current.category(),
         null,
         JSON_MAPPER.writeValueAsString(request),
-        movedVolumes,
+        moved,
         request.answers(),
         current.release(),
         terms,

@@ -125,7 +125,7 @@ final class UntimelyFlightViews {
     try {
       Collection<ExactVolume> volumes =
           isOwn(notice)
-              ? store.ownVolumes(notice.versionRef()).orElse(List.of())
+              ? store.ownAirspace(notice.versionRef()).flown()
               : store.disclosedVolumes(notice.versionRef()).values();
       return !volumes.isEmpty() && volumes.stream().allMatch(each -> each.path() != null);
     } catch (IOException unreadable) {

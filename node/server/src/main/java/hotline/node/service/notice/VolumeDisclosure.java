@@ -75,7 +75,7 @@ public final class VolumeDisclosure {
       throw new RefusedException(
           RefusalCodes.NOT_YOURS, Sentence.of("notice.open.not-yours", notice.party()));
     }
-    List<ExactVolume> volumes = detailExchange.store().ownVolumes(noticeRef).orElse(List.of());
+    List<ExactVolume> volumes = detailExchange.store().declaredVolumes(noticeRef).orElse(List.of());
     if (volumeIndex < 0 || volumeIndex >= volumes.size()) {
       throw new RefusedException(
           RefusalCodes.ITEM_UNKNOWN,

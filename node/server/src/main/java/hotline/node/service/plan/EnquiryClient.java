@@ -19,6 +19,7 @@ import hotline.node.base.Micros;
 import hotline.node.base.Threads;
 import hotline.node.details.DetailExchange;
 import hotline.node.details.RateLimitedException;
+import hotline.node.service.common.MovedVolumes;
 import hotline.node.service.common.ViewContext;
 import hotline.planner.Displacement;
 import hotline.planner.MoveLimits;
@@ -42,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The volumes of a notice's version never change, so each stored answer is reused until that
  * notice is amended. An enquiry is centred on the flight as its officer entered it. Moving the
- * flight therefore needs no new enquiry, and discloses no further airspace.
+ * flight therefore needs no new enquiry, and discloses no further airspace. For a broad flight, it
+ * depends only on the blocks.
  *
  * <p>This class is thread-safe.
  */
@@ -97,8 +99,8 @@ final class EnquiryClient {
     boolean canChangeLevel = !flight.locks().level();
     boolean canChangeTime = !flight.locks().time() && !flight.isActivated();
     List<ExactVolume> centre =
-        flight
-            .volumesAfterMove(
+        MovedVolumes.of(
+                flight.airspace().declared(),
                 new Displacement(
                     canChangeLevel ? -offset.feet() : 0, canChangeTime ? -offset.us() : 0))
             .orElseThrow(MovableFlight::volumesMissingException);

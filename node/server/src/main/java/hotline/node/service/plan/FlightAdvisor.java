@@ -9,6 +9,7 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Conflict;
+import hotline.line.planning.FlightAirspace;
 import hotline.line.planning.KnownVolumes;
 import hotline.line.planning.NoticeVolumes;
 import hotline.node.details.EnteredFlightStore;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,8 +53,8 @@ public final class FlightAdvisor {
   public record FoundConflict(Notice other, Conflict conflict) {}
 
   /**
-   * A change of level and time that avoids a flight's conflicts, and the volumes that the flight
-   * would then have.
+   * A change of level and time that avoids a flight's conflicts, and the volumes that an officer
+   * would then enter.
    */
   public record Alternative(long feet, long seconds, List<ExactVolume> volumes) {}
 
@@ -66,8 +68,8 @@ public final class FlightAdvisor {
   }
 
   /**
-   * Checks the volumes of an undeclared flight for conflicts and, if there are any, searches for a
-   * conflict-free alternative.
+   * Checks an undeclared flight for conflicts and, if there are any, searches for a conflict-free
+   * alternative.
    *
    * @param amendedNoticeId this party's notice that the volumes would replace, or null for a new
    *     flight
@@ -75,9 +77,7 @@ public final class FlightAdvisor {
    * @throws RefusedException if the other parties' volumes cannot be obtained
    */
   public Advice checkDraft(
-      @Nullable EntityId amendedNoticeId,
-      NoticeRequest.Declare entered,
-      List<ExactVolume> volumes) {
+      @Nullable EntityId amendedNoticeId, NoticeRequest.Declare entered, FlightAirspace airspace) {
     Notice replaced =
         amendedNoticeId == null
             ? null
@@ -93,7 +93,7 @@ public final class FlightAdvisor {
         new MovableFlight(
             DRAFT_NOTICE_REF,
             replaced,
-            volumes,
+            airspace,
             Displacement.NONE,
             locks,
             entered,
@@ -102,7 +102,7 @@ public final class FlightAdvisor {
     survey.addFlightRetryingOnRateLimit(flight);
     List<FoundConflict> conflicts =
         KnownVolumes.of(survey.otherPartyVolumes(), survey.terms())
-            .conflictsOf(new NoticeVolumes(DRAFT_NOTICE_REF, volumes))
+            .conflictsOf(new NoticeVolumes(DRAFT_NOTICE_REF, airspace.declared()))
             .stream()
             .map(each -> new FoundConflict(survey.otherPartyNotice(each.other()), each))
             .toList();
@@ -116,13 +116,29 @@ public final class FlightAdvisor {
         conflicts,
         moveThatResolvesAllConflicts(
                 Planner.resolveOne(
-                    survey.toPlanningProblemForSearch(ownExtentsByNotice), DRAFT_NOTICE_REF))
+                    forbidding(
+                        survey.toPlanningProblemForSearch(ownExtentsByNotice),
+                        move -> !canBeEntered(flight, move)),
+                    DRAFT_NOTICE_REF))
             .flatMap(displacement ->
                 flight
-                    .volumesAfterMove(displacement)
+                    .after(displacement)
                     .map(moved ->
                         new Alternative(
-                            displacement.feet(), timeShiftSeconds(displacement), moved))));
+                            displacement.feet(), timeShiftSeconds(displacement), moved.flown()))));
+  }
+
+  /**
+   * Returns whether entering a draft's moved route declares the blocks that the move was checked
+   * with. That requires a move by whole steps of their rounding, and a flight that is on those
+   * steps.
+   */
+  private static boolean canBeEntered(MovableFlight draft, Displacement move) {
+    return !draft.airspace().isBroad()
+        || draft
+            .after(move)
+            .filter(moved -> draft.airspace().amendedBroadly(moved.flown()).equals(moved))
+            .isPresent();
   }
 
   private boolean awaitsPermission(@Nullable Notice replaced, NoticeRequest.Declare draft) {
@@ -205,6 +221,15 @@ public final class FlightAdvisor {
    */
   private static PlanningProblem<NoticeRef> restrictToNewDirections(
       PlanningProblem<NoticeRef> problem, List<Displacement> found) {
+    return forbidding(
+        problem,
+        move ->
+            (move.feet() != 0 && move.us() != 0)
+                || found.stream().anyMatch(each -> hasSameDirection(each, move)));
+  }
+
+  private static PlanningProblem<NoticeRef> forbidding(
+      PlanningProblem<NoticeRef> problem, Predicate<Displacement> isForbidden) {
     return new PlanningProblem<>(
         problem.own(),
         problem.others(),
@@ -212,8 +237,7 @@ public final class FlightAdvisor {
         problem.limits(),
         problem.nowUs(),
         (flight, move) ->
-            (move.feet() != 0 && move.us() != 0)
-                    || found.stream().anyMatch(each -> hasSameDirection(each, move))
+            isForbidden.test(move)
                 ? MoveRestrictions.Permission.FORBIDDEN
                 : problem.restrictions().permissionToMove(flight, move));
   }

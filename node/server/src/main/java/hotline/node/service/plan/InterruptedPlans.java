@@ -179,7 +179,8 @@ final class InterruptedPlans {
     if (notice == null) {
       return Optional.empty();
     }
-    Optional<List<ExactVolume>> volumes = store.ownVolumes(notice.versionRef());
+    Optional<List<ExactVolume>> volumes =
+        Optional.of(store.ownAirspace(notice.versionRef()).flown()).filter(each -> !each.isEmpty());
     return volumes.map(each -> new NoticeVolumes(notice.versionRef(), each));
   }
 

@@ -2,13 +2,12 @@ package hotline.node.service.plan;
 
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
+import hotline.line.planning.FlightAirspace;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.service.common.KeepOutCrossing;
 import hotline.node.service.common.ViewContext;
 import hotline.planner.Displacement;
-import hotline.planner.LevelChange;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -54,16 +53,16 @@ final class KeepOutRestrictions {
             flight.ref(),
             _ ->
                 keepOuts.stream()
-                    .filter(each -> !each.isCrossedBy(flight.volumes(), nowUs))
+                    .filter(each -> !each.isCrossedBy(flight.airspace().flown(), nowUs))
                     .toList());
     if (avoided.isEmpty()) {
       return false;
     }
-    List<ExactVolume> moved = new ArrayList<>(flight.volumesAfterMove(move).orElse(List.of()));
-    if (flight.isActivated() && !moved.isEmpty()) {
-      LevelChange.blocks(flight.plannerVolumes(), move, nowUs, clearedByUs)
-          .forEach(block -> moved.add(new ExactVolume(block, null)));
-    }
+    List<ExactVolume> moved =
+        flight
+            .afterLevelChange(move, nowUs, clearedByUs)
+            .map(FlightAirspace::flown)
+            .orElse(List.of());
     boolean enters = avoided.stream().anyMatch(each -> each.isCrossedBy(moved, nowUs));
     if (enters) {
       restrictedFlights.add(flight.ref());

@@ -7,16 +7,17 @@ import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
+import hotline.line.planning.FlightAirspace;
 import hotline.node.details.MoveRestrictionStore.FlightLocks;
 import hotline.node.details.PrivateStore;
+import hotline.node.details.VolumeRequests;
+import hotline.node.service.common.MovedVolumes;
 import hotline.planner.Displacement;
-import hotline.planner.FlightVolume;
 import hotline.planner.LevelChange;
 import hotline.text.Sentence;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 record MovableFlight(
     NoticeRef ref,
     @Nullable Notice notice,
-    List<ExactVolume> volumes,
+    FlightAirspace airspace,
     Displacement offset,
     FlightLocks locks,
     NoticeRequest.@Nullable Declare entered,
@@ -45,12 +46,14 @@ record MovableFlight(
    */
   static MovableFlight load(Notice notice, PrivateStore store) {
     try {
-      List<ExactVolume> volumes =
-          store.ownVolumes(notice.versionRef()).orElseThrow(MovableFlight::volumesMissingException);
+      FlightAirspace airspace = store.ownAirspace(notice.versionRef());
+      if (airspace.declared().isEmpty()) {
+        throw volumesMissingException();
+      }
       return new MovableFlight(
           notice.versionRef(),
           notice,
-          volumes,
+          airspace,
           store.moveRestrictions().totalDisplacement(notice.versionRef()),
           store.moveRestrictions().locksOf(notice.entity()),
           store.enteredFlights().findRequest(notice.versionRef()).orElse(null),
@@ -81,30 +84,47 @@ record MovableFlight(
     return awaitsPermission ? FlightLocks.BOTH : locks;
   }
 
-  /** Returns the volumes in the form that the planner takes. */
-  List<FlightVolume> plannerVolumes() {
-    return TrafficSurvey.toFlightVolumes(volumes);
+  /** Returns the flight without anything that depends on a private route. */
+  MovableFlight withoutRoute() {
+    return airspace.isBroad()
+        ? new MovableFlight(
+            ref,
+            notice,
+            FlightAirspace.exact(airspace.declared()),
+            offset,
+            locks,
+            new NoticeRequest.Declare(
+                null, "", null, VolumeRequests.toRequestVolumes(airspace.declared()), null),
+            awaitsPermission)
+        : this;
+  }
+
+  /** Returns the airspace after a move, or empty if a height or time would be out of range. */
+  Optional<FlightAirspace> after(Displacement move) {
+    return MovedVolumes.of(airspace, move);
   }
 
   /**
-   * Returns the blocks that protect the flight on its way to a new level. There are none unless it
-   * is activated.
+   * Returns the airspace after a move, with the blocks that protect an activated flight on its way
+   * to the new level.
+   *
+   * @param clearedByUs the time by which the move is applied
    */
-  List<ExactVolume> levelChangeBlocks(Displacement displacement, long nowUs) {
-    return isActivated()
-        ? LevelChange.blocks(plannerVolumes(), displacement, nowUs, nowUs).stream()
-            .map(block -> new ExactVolume(block, null))
-            .toList()
-        : List.of();
-  }
-
-  /** Returns the volumes after a move, or empty if a height or time would be out of range. */
-  Optional<List<ExactVolume>> volumesAfterMove(Displacement displacement) {
-    List<ExactVolume> moved = new ArrayList<>(volumes.size());
-    for (ExactVolume each : volumes) {
-      each.shifted(displacement.us(), displacement.heightChangeIn(each.volume().heights().datum()))
-          .ifPresent(moved::add);
-    }
-    return moved.size() == volumes.size() ? Optional.of(List.copyOf(moved)) : Optional.empty();
+  Optional<FlightAirspace> afterLevelChange(Displacement move, long nowUs, long clearedByUs) {
+    return after(move)
+        .map(moved ->
+            !isActivated()
+                ? moved
+                : airspace.map(volumes ->
+                    Stream.concat(
+                            MovedVolumes.of(volumes, move).orElseThrow().stream(),
+                            LevelChange.blocks(
+                                    TrafficSurvey.toFlightVolumes(volumes),
+                                    move,
+                                    nowUs,
+                                    clearedByUs)
+                                .stream()
+                                .map(block -> new ExactVolume(block, null)))
+                        .toList()));
   }
 }

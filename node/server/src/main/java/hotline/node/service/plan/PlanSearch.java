@@ -11,7 +11,6 @@ import hotline.node.details.ConflictTracker.PairState;
 import hotline.node.details.RateLimitedException;
 import hotline.planner.Obstacle;
 import hotline.planner.Planner;
-import hotline.planner.PlanningProblem;
 import hotline.planner.Resolution;
 import hotline.text.Sentence;
 import java.util.ArrayList;
@@ -132,16 +131,18 @@ final class PlanSearch implements PlanTask {
     }
     Resolution<NoticeRef> resolution;
     try {
-      PlanningProblem<NoticeRef> problem =
-          survey.toPlanningProblemForSearch(OwnTraffic.extentsByNotice(surveyFactory.context()));
+      Map<NoticeRef, Extents> ownExtents = OwnTraffic.extentsByNotice(surveyFactory.context());
       if (!hasAddedBlockingFlights) {
         hasAddedBlockingFlights = true;
         if (flightsToSurvey.size() < ownNotices.size()
-            && flightsToSurvey.addAll(findBlockingFlights(Planner.resolveBriefly(problem)))) {
+            && flightsToSurvey.addAll(
+                findBlockingFlights(
+                    Planner.resolveBriefly(
+                        survey.withoutRoutes().toPlanningProblemForSearch(ownExtents))))) {
           return progress();
         }
       }
-      resolution = Planner.resolve(problem);
+      resolution = Planner.resolve(survey.toPlanningProblemForSearch(ownExtents));
     } catch (RefusedException e) {
       return new Progress(
           PlanState.FAILED, e.reply().sentence(), surveyedFlightCount, surveyedFlightCount);

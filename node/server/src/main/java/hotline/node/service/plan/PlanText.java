@@ -43,9 +43,12 @@ final class PlanText {
     if (survey.isRestrictedByKeepOut(flight.ref())) {
       general = general.followedBy(Sentence.of("plan.keep-out"));
     }
-    return survey.terrainConstraintsOf(flight).descentMaxFeet() == 0
-        ? general.followedBy(Sentence.of("plan.terrain"))
-        : general;
+    if (survey.terrainConstraintsOf(flight).descentMaxFeet() == 0) {
+      general = general.followedBy(Sentence.of("plan.terrain"));
+    }
+    return flight.airspace().route().isEmpty()
+        ? general
+        : general.followedBy(Sentence.of("broad.plan"));
   }
 
   /**

@@ -124,7 +124,7 @@ record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int co
     MovableFlight flight = survey.findMovableFlight(plannedMove.flight()).orElseThrow();
     List<Notice> resolves = plannedMove.resolves().stream().map(survey::otherPartyNotice).toList();
     List<Volume> moved =
-        flight.volumesAfterMove(plannedMove.displacement()).orElseThrow().stream()
+        flight.after(plannedMove.displacement()).orElseThrow().declared().stream()
             .map(ExactVolume::volume)
             .toList();
     long startUs = moved.stream().mapToLong(each -> each.times().startUs()).min().orElseThrow();

@@ -6,8 +6,8 @@ import hotline.api.Reply;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.PlanViews;
 import hotline.line.base.NoticeRef;
-import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
+import hotline.line.planning.FlightAirspace;
 import hotline.line.rule.Refusals;
 import hotline.line.terms.Planning;
 import hotline.line.terms.Terms;
@@ -22,7 +22,6 @@ import hotline.planner.Rejection;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -108,25 +107,17 @@ final class ShiftService {
       NoticeRequest.Shift request,
       Terms terms,
       boolean planned) {
-    List<ExactVolume> moved =
-        flight
-            .volumesAfterMove(displacement)
+    long nowUs = Micros.fromInstant(surveyFactory.context().clock().instant());
+    // A shift without a check is the officer's own amendment, and declares only what was asked.
+    FlightAirspace moved =
+        (Boolean.TRUE.equals(request.onlyIfClear())
+                ? flight.afterLevelChange(displacement, nowUs, nowUs)
+                : flight.after(displacement))
             .orElseThrow(() ->
                 new RefusedException(
                     RefusalCodes.IMPOSSIBLE_VOLUME, Sentence.of("notice.shift-impossible")));
-    List<ExactVolume> volumes = new ArrayList<>(moved);
-    // A shift without a check is the officer's own amendment, and declares only what was asked.
-    if (Boolean.TRUE.equals(request.onlyIfClear())) {
-      long nowUs = Micros.fromInstant(surveyFactory.context().clock().instant());
-      volumes.addAll(flight.levelChangeBlocks(displacement, nowUs));
-    }
     return planningService.declareMovedNotice(
-        notice,
-        request,
-        volumes,
-        terms,
-        planned,
-        planned ? statements::enqueue : statements::submit);
+        notice, request, moved, terms, planned, planned ? statements::enqueue : statements::submit);
   }
 
   static boolean isRefusedAsStale(Reply reply) {

@@ -9,6 +9,7 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Coverage;
 import hotline.line.notice.Notice;
+import hotline.line.planning.FlightAirspace;
 import hotline.line.planning.NoticeVolumes;
 import hotline.line.rule.Refusals;
 import hotline.line.terms.Planning;
@@ -68,6 +69,9 @@ final class TrafficSurvey {
    */
   private static final int RATE_LIMIT_RETRIES_MAX = 3;
 
+  private final Factory factory;
+  private final boolean useDoubledLimits;
+  private final boolean ignoresRoutes;
   private final ViewContext context;
   private final PrivateStore store;
   private final EnquiryClient enquiryClient;
@@ -79,8 +83,11 @@ final class TrafficSurvey {
   private final Map<NoticeRef, List<Extents>> reachableExtentsByFlight = new HashMap<>();
   private final SortedMap<NoticeRef, Notice> otherPartyNotices = new TreeMap<>();
   private final Map<NoticeRef, TerrainConstraints> terrainByFlight = new HashMap<>();
-  private final Map<NoticeRef, List<Extents>> heldAirspaceByFlight = new HashMap<>();
+  private final Map<NoticeRef, List<Held>> heldAirspaceByFlight = new HashMap<>();
   private final Map<String, Sentence> failuresByParty = new HashMap<>();
+
+  /** The surroundings of a flight that is airborne outside its time. */
+  private record Held(Extents surroundings, boolean isOwn) {}
 
   /** Creates traffic surveys, and holds the components of the node that they need. */
   record Factory(
@@ -91,11 +98,14 @@ final class TrafficSurvey {
      * @throws RefusedException if no terms are in force
      */
     TrafficSurvey newSurvey(boolean useDoubledLimits) {
-      return new TrafficSurvey(this, useDoubledLimits);
+      return new TrafficSurvey(this, useDoubledLimits, /* ignoresRoutes= */ false);
     }
   }
 
-  private TrafficSurvey(Factory factory, boolean useDoubledLimits) {
+  private TrafficSurvey(Factory factory, boolean useDoubledLimits, boolean ignoresRoutes) {
+    this.factory = factory;
+    this.useDoubledLimits = useDoubledLimits;
+    this.ignoresRoutes = ignoresRoutes;
     context = factory.context();
     store = factory.store();
     enquiryClient = factory.enquiries();
@@ -113,6 +123,18 @@ final class TrafficSurvey {
 
   Terms terms() {
     return terms;
+  }
+
+  /**
+   * Returns a survey of the same flights in which every broad flight is only its blocks. A decision
+   * that other parties can observe, such as which flight to enquire about, is made from it.
+   */
+  TrafficSurvey withoutRoutes() {
+    var copy = new TrafficSurvey(factory, useDoubledLimits, /* ignoresRoutes= */ true);
+    movableFlights.forEach((ref, flight) -> copy.movableFlights.put(ref, flight.withoutRoute()));
+    copy.reachableExtentsByFlight.putAll(reachableExtentsByFlight);
+    copy.otherPartyNotices.putAll(otherPartyNotices);
+    return copy;
   }
 
   /**
@@ -262,7 +284,7 @@ final class TrafficSurvey {
         _ ->
             TerrainConstraints.of(
                 flight.entered(),
-                flight.volumes(),
+                flight.airspace().flown(),
                 context.bandReader().surface(),
                 terms.separation().datumMarginFt()));
   }
@@ -275,7 +297,8 @@ final class TrafficSurvey {
       MovableFlight flight, FlightLocks locks, MoveConstraints constraints) {
     return new OwnFlight<>(
         flight.ref(),
-        flight.plannerVolumes(),
+        toFlightVolumes(flight.airspace().flown()),
+        toFlightVolumes(flight.airspace().declared()),
         flight.offset(),
         locks.level(),
         locks.time() || flight.isActivated(),
@@ -312,7 +335,10 @@ final class TrafficSurvey {
    */
   private Optional<OwnFlight<NoticeRef>> toFixedObstacle(NoticeRef ref, Extents extents) {
     try {
-      Optional<List<ExactVolume>> volumes = store.ownVolumes(ref);
+      FlightAirspace airspace = store.ownAirspace(ref);
+      Optional<List<ExactVolume>> volumes =
+          Optional.of(ignoresRoutes ? airspace.declared() : airspace.flown())
+              .filter(each -> !each.isEmpty());
       if (volumes.isEmpty()
           && movableFlights.keySet().stream()
               .anyMatch(each -> canFlightReachExtents(each, extents))) {
@@ -341,8 +367,10 @@ final class TrafficSurvey {
     if (flight == null) {
       return Permission.NOT_KNOWN;
     }
-    for (Extents held : heldAirspaceByFlight.computeIfAbsent(ref, _ -> heldAirspaceNear(flight))) {
-      if (UntimelyFlight.isEntered(held, flight.volumesAfterMove(move).orElse(List.of()), terms)) {
+    for (Held held : heldAirspaceByFlight.computeIfAbsent(ref, _ -> heldAirspaceNear(flight))) {
+      FlightAirspace moved = flight.after(move).orElse(FlightAirspace.UNKNOWN);
+      if (UntimelyFlight.isEntered(
+          held.surroundings(), held.isOwn() ? moved.flown() : moved.declared(), terms)) {
         return Permission.OCCUPIED;
       }
     }
@@ -356,7 +384,8 @@ final class TrafficSurvey {
     }
     boolean covered =
         flight
-            .volumesAfterMove(move)
+            .after(move)
+            .map(FlightAirspace::declared)
             .map(moved ->
                 new Activity(
                     notice.category(), Extents.enclosing(moved, terms.granularity()).list()))
@@ -366,12 +395,13 @@ final class TrafficSurvey {
     return covered ? Permission.ALLOWED : Permission.FORBIDDEN;
   }
 
-  private List<Extents> heldAirspaceNear(MovableFlight flight) {
+  private List<Held> heldAirspaceNear(MovableFlight flight) {
     Notice own = flight.notice();
     return UntimelyFlight.findHeld(context).stream()
         .filter(each -> own == null || !each.notice().entity().equals(own.entity()))
         .filter(each -> canFlightReachExtents(flight.ref(), each.heldAirspace()))
-        .map(each -> each.surroundings(terms))
+        .map(each ->
+            new Held(each.surroundings(terms), each.notice().party().equals(context.party())))
         .toList();
   }
 

@@ -14,6 +14,7 @@ import hotline.api.view.NoticeStatus;
 import hotline.api.view.StripViews;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.line.base.EntityId;
+import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.node.base.ChangeCounter;
@@ -187,6 +188,7 @@ public final class ConformanceService implements ConformanceApi {
   static Sentence describeConformance(
       ConformanceStatus status, @Nullable FormationStatus formation) {
     Fit.Outside deviation = status.fit();
+    String says = status.isBroad() ? "broad.says." : "conformance.says.";
     Sentence text =
         switch (status.state()) {
           case NO_VOLUMES -> Sentence.of("conformance.says.no-volumes");
@@ -199,16 +201,18 @@ public final class ConformanceService implements ConformanceApi {
               status.datumsDiffer()
                   ? Sentence.of("conformance.says.height-in-doubt")
                   : Sentence.of("conformance.says.no-height");
-          case NOT_ACTIVE -> Sentence.of("conformance.says.not-active");
+          case NOT_ACTIVE ->
+              Sentence.of(
+                  status.notice().state() == NoticeState.ACCEPTED
+                      ? "conformance.says.not-active"
+                      : "broad.says.between");
           case INSIDE ->
-              deviation == null
-                  ? Sentence.of("conformance.says.inside")
-                  : Sentence.of("conformance.says.tolerated");
-          case LEAVING -> Sentence.of("conformance.says.leaving", status.leavesInS());
+              deviation == null ? Sentence.of(says + "inside") : Sentence.of(says + "tolerated");
+          case LEAVING -> Sentence.of(says + "leaving", status.leavesInS());
           case OUTSIDE ->
               deviation == null
-                  ? Sentence.of("conformance.says.outside")
-                  : Sentence.of("conformance.says.outside-by", describeDeviations(deviation));
+                  ? Sentence.of(says + "outside")
+                  : Sentence.of(says + "outside-by", describeDeviations(deviation));
         };
     if (status.datumsDiffer()) {
       text = text.followedBy(Sentence.of("alert.heights.mixed"));

@@ -109,10 +109,16 @@ final class StripViewBuilder {
         });
   }
 
-  /** The end is offered once all aircraft of the flight that took off have landed. */
+  /**
+   * The end is offered once all aircraft of the flight that took off have landed. Nothing is
+   * offered for a broad flight, whose states must not follow its track.
+   */
   private @Nullable NoticeStatus offerOf(Strip strip, Notice flight) {
     String id = flight.entity().hex();
-    if (strip.isReleased() || strips.flightsOf(strip).noneMatch(id::equals)) {
+    KnownFlights.OwnFlight known = context.flights().own().get(flight.entity());
+    if (strip.isReleased()
+        || (known != null && known.plan().broad() != null)
+        || strips.flightsOf(strip).noneMatch(id::equals)) {
       return null;
     }
     if (strip.state() == Strip.State.AIRBORNE) {

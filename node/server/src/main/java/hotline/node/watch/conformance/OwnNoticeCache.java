@@ -1,8 +1,8 @@
 package hotline.node.watch.conformance;
 
 import hotline.line.base.EntityId;
-import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
+import hotline.line.planning.FlightAirspace;
 import hotline.node.details.PrivateStore;
 import hotline.node.watch.KnownFlights;
 import hotline.node.watch.WatchContext;
@@ -76,19 +76,23 @@ final class OwnNoticeCache {
                 entered.address(),
                 entered.squawk(),
                 entered.track());
-    List<ExactVolume> exact = readExactVolumes(notice);
+    FlightAirspace airspace = readAirspace(notice);
     OwnNotice plan =
         OwnNotice.of(
-            notice, identifiers, exact, store.aircraftIdentifiers().membersOf(notice.entity()));
-    return new KnownFlights.OwnFlight(plan, exact);
+            notice,
+            identifiers,
+            airspace,
+            store.aircraftIdentifiers().membersOf(notice.entity()),
+            watch.terms().map(terms -> terms.separation().bufferTimeUs()).orElse(0L));
+    return new KnownFlights.OwnFlight(plan, airspace.flown());
   }
 
-  private List<ExactVolume> readExactVolumes(Notice notice) {
+  private FlightAirspace readAirspace(Notice notice) {
     try {
-      return store.ownVolumes(notice.versionRef()).orElse(List.of());
+      return store.ownAirspace(notice.versionRef());
     } catch (IOException e) {
       LOG.atWarn().setCause(e).log("cannot read the volumes of one of this party's notices");
-      return List.of();
+      return FlightAirspace.UNKNOWN;
     }
   }
 }

@@ -79,10 +79,7 @@ class GivenVolumesTest {
         new NoticeRequest.Route(
             List.of("47.0 N 7.0 E", "47.0 N 9.0 E"), "FL120", null, null, "+120", null, "250 kt");
     TwoNodes.assertSucceeded(
-        line.north()
-            .submit(
-                new NoticeRequest.Declare(
-                    null, "transit", "HAWK1", List.of(), null, null, null, null, route, null)));
+        line.north().submit(NoticeRequest.Declare.of("transit", "HAWK1", route)));
     line.waitUntil(() -> !line.south().notices().notices(false).isEmpty(), "South sees the flight");
     return line.south().notices().notices(false).getFirst().entity();
   }

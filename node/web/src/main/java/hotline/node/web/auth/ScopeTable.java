@@ -28,7 +28,7 @@ final class ScopeTable {
       /terms /terms/ended /terms/sheet /terms/* /terms/*/diff
       /notices /notices/* /notices/*/moves /notices/*/flown-by /conflicts /disclosures /plan /locks
       /out-of-time-flights /flight-coverage /own-conflicts /progress /notices/*/obstacles
-      /pilot-instructions /disclosures/totals /notices/*/disclosures
+      /pilot-instructions /disclosures/totals /notices/*/disclosures /notices/*/exact
       /off-plan-flights /undeclared-flights /spreadsheet/template /spreadsheet/days/*
       /messages /messages/* /messages/*/incident /messages/*/acknowledgements
       /keep-outs /todo /alarms /open-messages /open-items /floods/*
@@ -49,7 +49,7 @@ final class ScopeTable {
   private static final String DECLARE_ROUTES =
       """
       /notices /notices/draft /notices/check /notices/*/shift /notices/*/state /notices/*/lock
-      /notices/batch /notices/*/flown-by /notices/*/find-shift /notices/*/find-moves
+      /notices/batch /notices/*/flown-by /notices/*/find-shift /notices/*/find-moves /notices/*/exact
       /import /import/review /import/declare
       """;
 

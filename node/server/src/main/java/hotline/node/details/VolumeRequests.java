@@ -1,4 +1,4 @@
-package hotline.node.service.notice;
+package hotline.node.details;
 
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;

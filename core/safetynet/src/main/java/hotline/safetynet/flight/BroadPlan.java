@@ -1,0 +1,38 @@
+package hotline.safetynet.flight;
+
+import hotline.airspace.TimeInterval;
+import hotline.airspace.Volume;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.planning.FlightAirspace;
+import hotline.line.planning.GridBlocks;
+import java.util.List;
+
+/**
+ * What the watch needs to know about a broad flight beyond its route. All times are in µs since
+ * 1970 UTC.
+ *
+ * <p>Such a flight is activated for the whole period of its blocks. Its aircraft may therefore be
+ * on its way to the route, or have flown it, while the flight is active. Neither is a deviation,
+ * just as it would not be for an exact flight that is activated and ended on time.
+ *
+ * @param routeTimes the times of the route, with its buffers
+ * @param dueUs when the aircraft must have reached its route, however late it may be
+ * @param doneUs when the aircraft can have completed its route, however early it may be
+ */
+public record BroadPlan(List<Volume> blocks, TimeInterval routeTimes, long dueUs, long doneUs) {
+  /** Describes a broad flight. Without its route, that may be anywhere within the rounding. */
+  static BroadPlan of(FlightAirspace airspace, long timeBufferUs) {
+    TimeInterval times = GridBlocks.spanOf(airspace.flown());
+    long marginUs = 2 * timeBufferUs + (airspace.hasLostRoute() ? GridBlocks.PERIOD_STEP_US : 0);
+    return new BroadPlan(
+        airspace.declared().stream().map(ExactVolume::volume).toList(),
+        times,
+        times.startUs() + marginUs,
+        times.endUs() - marginUs);
+  }
+
+  boolean isInPeriod(long utcUs) {
+    TimeInterval period = blocks.getFirst().times();
+    return period.startUs() <= utcUs && utcUs < period.endUs();
+  }
+}

@@ -1,0 +1,139 @@
+package hotline.node.service.notice;
+
+import hotline.api.RefusalCodes;
+import hotline.api.RefusedException;
+import hotline.api.request.NoticeRequest;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.disclosure.Extents;
+import hotline.line.notice.Notice;
+import hotline.line.planning.FlightAirspace;
+import hotline.line.planning.GridBlocks;
+import hotline.line.rule.Refusals;
+import hotline.line.terms.Terms;
+import hotline.node.base.Micros;
+import hotline.node.config.Disclosure;
+import hotline.node.details.PrivateStore;
+import hotline.node.service.common.ViewContext;
+import hotline.safetynet.flight.MemberNames;
+import hotline.text.BadInput;
+import hotline.text.Sentence;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the request for a flight into the airspace that it would have. It stores nothing. */
+final class FlightReader {
+  /**
+   * A flight that has been read.
+   *
+   * @param members the further aircraft of a formation; null keeps the present ones
+   */
+  record Flight(FlightAirspace airspace, Sentence readBack, @Nullable List<String> members) {}
+
+  private final ViewContext context;
+  private final PrivateStore store;
+
+  FlightReader(ViewContext context, PrivateStore store) {
+    this.context = context;
+    this.store = store;
+  }
+
+  /**
+   * Reads a new flight, or the next version of {@code amended}.
+   *
+   * @throws RefusedException if the request is invalid
+   */
+  Flight read(NoticeRequest.Declare request, @Nullable Notice amended, Terms terms) {
+    try {
+      VolumeParser.ParsedFlight parsed =
+          VolumeParser.parseFlight(request, context.bandReader(), terms);
+      List<String> members =
+          request.members() == null ? null : MemberNames.parse(request.members());
+      requireAllowedCount(parsed.volumes(), terms);
+      FlightAirspace airspace = airspaceOf(request, parsed.volumes(), amended, terms);
+      requireAllowedCount(airspace, terms);
+      requireNotOver(parsed.volumes(), request);
+      return new Flight(airspace, parsed.readBack(), members);
+    } catch (IOException e) {
+      throw new RefusedException(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
+    } catch (BadInput input) {
+      throw new RefusedException(VolumeParser.refusalCodeFor(input), input.sentence());
+    } catch (IllegalArgumentException e) {
+      throw new RefusedException(RefusalCodes.IMPOSSIBLE_VOLUME, Sentence.from(e));
+    }
+  }
+
+  private FlightAirspace airspaceOf(
+      NoticeRequest.Declare request,
+      List<ExactVolume> entered,
+      @Nullable Notice amended,
+      Terms terms)
+      throws IOException {
+    if (request.privateVolumes() != null) {
+      if (!Boolean.TRUE.equals(request.broad()) || request.route() != null) {
+        throw new BadInput("broad.not-contained");
+      }
+      List<ExactVolume> flown =
+          VolumeParser.parseFlight(request.withoutBlocks(), context.bandReader(), terms).volumes();
+      if (!flown.isEmpty()) {
+        requireAllowedCount(flown, terms);
+      }
+      return FlightAirspace.broad(entered, flown);
+    }
+    if (!(request.broad() == null ? isBroadUnlessChosen(amended) : request.broad())) {
+      return FlightAirspace.exact(entered);
+    }
+    return amended == null
+        ? FlightAirspace.broad(entered)
+        : store.ownAirspace(amended.versionRef()).amendedBroadly(entered);
+  }
+
+  /**
+   * Returns whether a request without a choice declares a broad flight. A new flight follows the
+   * party's setting, and an amended one stays as it is. If a restore has lost how a flight was
+   * declared, it is taken for broad whenever the record allows that.
+   */
+  boolean isBroadUnlessChosen(@Nullable Notice amended) throws IOException {
+    if (amended == null) {
+      return context.config().disclosure() == Disclosure.BROAD;
+    }
+    FlightAirspace known = store.ownAirspace(amended.versionRef());
+    return known.declared().isEmpty()
+        ? GridBlocks.mayBeWithin(new Extents(amended.extents()))
+        : known.isBroad();
+  }
+
+  /** Refuses a flight that would declare more volumes than the terms allow. */
+  static void requireAllowedCount(FlightAirspace airspace, Terms terms) {
+    int allowed = terms.limits().volumesPerNotice();
+    if (airspace.isBroad() && airspace.declared().size() > allowed) {
+      throw new RefusedException(
+          Refusals.TOO_MANY_VOLUMES.code(),
+          Sentence.of("broad.rule.volumes", airspace.declared().size(), allowed));
+    }
+    requireAllowedCount(airspace.declared(), terms);
+  }
+
+  private static void requireAllowedCount(List<ExactVolume> volumes, Terms terms) {
+    int allowed = terms.limits().volumesPerNotice();
+    if (volumes.isEmpty() || volumes.size() > allowed) {
+      throw new RefusedException(
+          Refusals.TOO_MANY_VOLUMES.code(), Sentence.of("notice.volume-count", allowed));
+    }
+  }
+
+  /**
+   * Refuses a flight that has already ended, unless the officer has marked it as entered after the
+   * event. A flight in the past usually results from a wrong date, and declaring it protects
+   * nobody.
+   */
+  private void requireNotOver(List<ExactVolume> volumes, NoticeRequest.Declare request) {
+    long endUs =
+        volumes.stream().mapToLong(each -> each.volume().times().endUs()).max().orElseThrow();
+    if (endUs <= Micros.fromInstant(context.clock().instant())
+        && !Boolean.TRUE.equals(request.enteredLater())) {
+      throw new RefusedException(
+          RefusalCodes.FLIGHT_OVER, Sentence.of("notice.over", Micros.toInstant(endUs)));
+    }
+  }
+}
