@@ -188,7 +188,7 @@ public final class ConformanceService implements ConformanceApi {
   static Sentence describeConformance(
       ConformanceStatus status, @Nullable FormationStatus formation) {
     Fit.Outside deviation = status.fit();
-    String says = status.isBroad() ? "broad.says." : "conformance.says.";
+    String says = status.isBroad() ? "broad.says" : "conformance.says";
     Sentence text =
         switch (status.state()) {
           case NO_VOLUMES -> Sentence.of("conformance.says.no-volumes");
@@ -207,12 +207,12 @@ public final class ConformanceService implements ConformanceApi {
                       ? "conformance.says.not-active"
                       : "broad.says.between");
           case INSIDE ->
-              deviation == null ? Sentence.of(says + "inside") : Sentence.of(says + "tolerated");
-          case LEAVING -> Sentence.of(says + "leaving", status.leavesInS());
+              deviation == null ? Sentence.of(says + ".inside") : Sentence.of(says + ".tolerated");
+          case LEAVING -> Sentence.of(says + ".leaving", status.leavesInS());
           case OUTSIDE ->
               deviation == null
-                  ? Sentence.of(says + "outside")
-                  : Sentence.of(says + "outside-by", describeDeviations(deviation));
+                  ? Sentence.of(says + ".outside")
+                  : Sentence.of(says + ".outside-by", describeDeviations(deviation));
         };
     if (status.datumsDiffer()) {
       text = text.followedBy(Sentence.of("alert.heights.mixed"));
