@@ -147,7 +147,7 @@ class ChangeOfHostTest {
   /** Fills the line, stops its host, and returns South's final view of it. */
   private Views.Line fillLineAndLoseHost() throws IOException {
     declare("north", "N1", "46.2 N 6.2 E");
-    String flight = declare("south", "S1", "46.9 N 9.5 E");
+    String flight = declare("south", "S1 --broad", "46.9 N 9.5 E");
     line.run("south", "notice activate", flight);
     line.run("south", "conformance flown-by --squawk 4213", flight);
     declare("east", "E1", "46.9 N 9.5 E");
@@ -267,6 +267,7 @@ class ChangeOfHostTest {
                 .contains("checkpoint: " + old.record().confirmedSize() + " entries, root "));
     FlightViews.Notice again = ownFlight(line.api("south")).orElseThrow();
     assertThat(again.volumes()).isEqualTo(flight.volumes());
+    assertThat(again.broad()).isNotNull().isEqualTo(flight.broad());
     assertThat(again.label()).isEqualTo("S1");
     assertThat(again.state()).isEqualTo(NoticeStatus.ACTIVATED);
     assertThat(line.api("south").ownAircraft().aircraftIdentifiers(again.entity()))

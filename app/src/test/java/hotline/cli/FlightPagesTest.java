@@ -162,6 +162,23 @@ class FlightPagesTest {
   }
 
   @Test
+  void broadFlightStaysBroadUntilAnOfficerConfirmsThatItIsMadeExact() {
+    FlightViews.Notice flight =
+        declare("NOR9", "disclosure=broad&where=" + ROUTE + "&levels=FL390&when=+400&speed=250 kt");
+    assertThat(visible(get(pathOf(flight))))
+        .contains("What we fly", ROUTE, "What South learns", "Somewhere in ");
+    assertThat(get(pathOf(flight) + "/amend")).contains("value=\"broad\" checked", ROUTE);
+    assertThat(get(pathOf(flight) + "/repeat")).contains("value=\"broad\" checked", ROUTE);
+    assertThat(amend(flight, "speed=300 kt").broad()).isNotNull();
+
+    assertThat(get(pathOf(flight) + "/exact")).contains("Give away the route of");
+    assertThat(flightNamed("NOR9").broad()).isNotNull();
+    nextAddress(post("/act" + pathOf(flight) + "/exact", fields("version=2")));
+    assertThat(flightNamed("NOR9").broad()).isNull();
+    assertThat(get(pathOf(flight) + "/amend")).contains("value=\"exact\" checked", ROUTE);
+  }
+
+  @Test
   void routeIsShownAsEnteredAndOnlyToItsOwnParty() {
     String next =
         nextAddress(

@@ -17,6 +17,7 @@ import hotline.line.terms.PositionSharing;
 import hotline.node.watch.feed.FeedDriver;
 import hotline.simulator.world.LineSetup;
 import hotline.simulator.world.Machine;
+import hotline.simulator.world.Network;
 import hotline.simulator.world.Seed;
 import hotline.simulator.world.World;
 import java.time.Duration;
@@ -228,6 +229,11 @@ final class SimulatedSky implements AutoCloseable {
 
   FeedDriver.Session session(String party, String feedName) {
     return Objects.requireNonNull(sessions.get(party + feedName));
+  }
+
+  /** Reports every call between the nodes from now on. */
+  void observe(Network.Observer observer) {
+    world.network().addObserver(observer);
   }
 
   Machine machine(String party) {

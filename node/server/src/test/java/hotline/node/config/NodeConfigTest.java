@@ -347,6 +347,7 @@ class NodeConfigTest {
             "host = 'south'\nfollow = 'http://127.0.0.1:1'\nfollow = 'http://127.0.0.1:2'",
             "posts = ['a']",
             "officer = 'Ann'",
+            "disclosure = 'broad'",
             "profiles = {south = 'urgent'}",
             "peers = {south = 'http://127.0.0.1:1'}",
             "witnesses = {'" + WITNESS_VERIFIER_KEY + "' = 'https://w.example/'}",

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Checks the conflicts that two nodes report, and the moves that they propose, against {@link
@@ -19,7 +20,11 @@ public final class SeparationChecker {
   private final List<String> violations = new ArrayList<>();
   private final Map<String, Integer> checkedCountBySituation = new TreeMap<>();
 
-  SeparationChecker() {}
+  private final Predicate<Flight> isBroad;
+
+  SeparationChecker(Predicate<Flight> isBroad) {
+    this.isBroad = isBroad;
+  }
 
   /**
    * Returns a description of each violation that was found. The flight labels in a description
@@ -39,7 +44,7 @@ public final class SeparationChecker {
 
   /**
    * Checks that both nodes report a conflict for every pair of flights that loses separation, and
-   * that neither node reports one for a pair that is safely separated.
+   * that neither node reports one for a pair of exact flights that is safely separated.
    */
   void checkReportedConflicts(String testStage, ConflictSnapshot currentSnapshot) {
     for (FlightPair pair : currentSnapshot.pairs()) {
@@ -57,7 +62,9 @@ public final class SeparationChecker {
                   pair + " are " + loss + ", on " + reportingNodeCount + " screens");
             }
           });
-      if (SeparationModel.mustNotBeReportedAsConflict(pair.a(), pair.b())) {
+      if (hasBroadFlight(pair)) {
+        countCheckedSituation("broad flight shown on " + reportingNodeCount + " screens");
+      } else if (SeparationModel.mustNotBeReportedAsConflict(pair.a(), pair.b())) {
         boolean atMinimum =
             SeparationModel.verticalGapFt(pair.a(), pair.b())
                 == SeparationModel.VERTICAL_MINIMUM_FT;
@@ -85,6 +92,9 @@ public final class SeparationChecker {
       countCheckedSituation(
           testStage
               + (pair.belongsToOneParty() ? " beside an own flight" : " beside another party"));
+      if (pair.belongsToOneParty() && hasBroadFlight(pair)) {
+        countCheckedSituation("move in an own pair with a broad flight");
+      }
       String change = pair + ", formerly " + old;
       if (SeparationModel.areSeparated(old.a(), old.b())
           && before.countNodesShowingConflict(old) == 0) {
@@ -190,6 +200,10 @@ public final class SeparationChecker {
             reportViolation("move against a lock", "plan", current + ", locked as " + previous);
           }
         });
+  }
+
+  private boolean hasBroadFlight(FlightPair pair) {
+    return isBroad.test(pair.a()) || isBroad.test(pair.b());
   }
 
   void countCheckedSituation(String situation) {

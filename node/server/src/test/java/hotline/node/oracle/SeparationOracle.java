@@ -29,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Tests conflict detection and resolution end to end. It declares randomly generated flights on a
@@ -60,10 +61,13 @@ public final class SeparationOracle {
   private final Map<String, String> flightLabelByNoticeId = new HashMap<>();
   private final Set<String> levelLockedFlightLabels = new HashSet<>();
   private final Set<String> timeLockedFlightLabels = new HashSet<>();
-  private final SeparationChecker checker = new SeparationChecker();
+  private final Predicate<Flight> isBroad;
+  private final SeparationChecker checker;
 
-  private SeparationOracle(TwoNodeDriver nodeDriver, List<Long> seeds) {
+  private SeparationOracle(TwoNodeDriver nodeDriver, List<Long> seeds, Predicate<Flight> isBroad) {
     this.driver = nodeDriver;
+    this.isBroad = isBroad;
+    this.checker = new SeparationChecker(isBroad);
     seeds.forEach(seed -> enteredFlightsBySeed.put(seed, ScenarioGenerator.generateFlights(seed)));
   }
 
@@ -72,10 +76,20 @@ public final class SeparationOracle {
    * results. The nodes' line must have the default terms and no notices.
    */
   public static SeparationChecker run(Map<String, Node> nodes, List<Long> seeds) {
+    return run(nodes, seeds, _ -> false);
+  }
+
+  /** Runs the same scenarios with about half of the flights declared broadly. */
+  public static SeparationChecker runWithBroadFlights(Map<String, Node> nodes, List<Long> seeds) {
+    return run(nodes, seeds, flight -> Chance.of(flight.label().hashCode()).oneIn(2));
+  }
+
+  private static SeparationChecker run(
+      Map<String, Node> nodes, List<Long> seeds, Predicate<Flight> isBroad) {
     if (seeds.size() > Site.SITE_COUNT) {
       throw new IllegalArgumentException("a line has room for " + Site.SITE_COUNT + " seeds");
     }
-    SeparationOracle oracle = new SeparationOracle(new TwoNodeDriver(nodes), seeds);
+    SeparationOracle oracle = new SeparationOracle(new TwoNodeDriver(nodes), seeds, isBroad);
     ConflictSnapshot declared = oracle.declareAllFlights();
     oracle.runPlanners(declared, oracle.applyProposedShifts(declared));
     return oracle.checker;
@@ -87,7 +101,8 @@ public final class SeparationOracle {
       for (Flight flight : requireNonNull(enteredFlightsBySeed.get(seed))) {
         NoticeRequest.Declare request =
             new DeclarationWriter(Site.of(seed, scenarioStartTime), flight)
-                .buildRequest(driver.api(flight.party()));
+                .buildRequest(driver.api(flight.party()))
+                .withBroad(isBroad.test(flight));
         if (seed % 2 != 0 && earlierFlights.size() == PRECHECKED_FLIGHT_INDEX) {
           earlierFlights.add(checkAndDeclare(flight, request, earlierFlights));
         } else {

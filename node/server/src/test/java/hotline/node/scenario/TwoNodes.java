@@ -191,7 +191,7 @@ public final class TwoNodes implements AutoCloseable {
 
   public volatile @Nullable SsoConfig northSso;
 
-  /** North's default for new flights, which applies from its next start. */
+  /** North's default for new flights, which applies from its next start or reload. */
   public volatile Disclosure northDisclosure = Disclosure.EXACT;
 
   /** The mode in which the node of South starts. */

@@ -47,6 +47,25 @@ class SeparationOracleTest {
     }
   }
 
+  @Test
+  void broadFlightsAreSeparatedFromAllOthers(@TempDir Path folder) throws IOException {
+    List<Long> seeds = Suite.selectSeedsWithFixed(MIN_SEED_COUNT, 400).boxed().toList();
+    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+      SeparationChecker findings = SeparationOracle.runWithBroadFlights(line.nodes, seeds);
+
+      assertThat(findings.violations()).isEmpty();
+      if (seeds.size() >= MIN_SEED_COUNT) {
+        assertThat(findings.checkedCountBySituation())
+            .containsKeys(
+                "loss of separation",
+                "broad flight shown on 0 screens",
+                "broad flight shown on 2 screens",
+                "move in an own pair with a broad flight")
+            .doesNotContainKey("broad flight shown on 1 screens");
+      }
+    }
+  }
+
   static SeparationChecker runOracle(Path folder, List<Long> seeds) throws IOException {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
       return SeparationOracle.run(line.nodes, seeds);

@@ -74,6 +74,32 @@ class SpreadsheetImportTest {
   }
 
   @Test
+  void rowsStayBroadWhenTheyAreImportedAgainOrExported(@TempDir Path folder) throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+      declare(line, review(line, PLAN, "ignore=Aboard", "disclosure=broad"));
+      assertThat(changes(review(line, PLAN))).containsOnly(UNCHANGED);
+      byte[] exported = line.south().imports().exportDay("all");
+      assertThat(changes(review(line, exported))).containsOnly(UNCHANGED);
+
+      declare(line, review(line, PLAN.replace("FL100", "FL120"), "disclosure=exact"));
+      assertThat(line.south().notices().notices(false))
+          .hasSize(3)
+          .anyMatch(each -> each.version() == 2)
+          .allMatch(each -> each.broad() != null);
+
+      // The export itself says that its flights are broad.
+      String file = line.north().imports().importFile(exported).file();
+      assertThat(
+              line.north()
+                  .imports()
+                  .reviewImport(new ImportQuery(file, List.of(), null, null))
+                  .items())
+          .map(each -> requireNonNull(each.declare()).broad())
+          .containsExactly(true, true, true);
+    }
+  }
+
+  @Test
   void sheetDeclaresNothingTwiceAndItsExportImportsUnchanged(@TempDir Path folder)
       throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {

@@ -1,0 +1,231 @@
+package hotline.simulator.sky;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.api.query.ItemKind;
+import hotline.api.query.LineApi;
+import hotline.api.request.MessageRequest;
+import hotline.api.request.NoticeRequest;
+import hotline.api.request.PlanRequest;
+import hotline.api.view.NoticeStatus;
+import hotline.node.peer.PeerEndpoints;
+import hotline.simulator.world.Machine;
+import hotline.simulator.world.SimClock;
+import hotline.testkit.GateTest;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Plays one day twice, with different routes in the same blocks, and compares every byte that South
+ * receives from North. The simulation is deterministic, so any difference depends on a route.
+ */
+@GateTest
+class TwoDaysTest {
+  /** A route, with places in NM from the origin, and times in seconds after midnight. */
+  private record Route(int startS, int endS, List<Integer> places) {
+    NoticeRequest.Declare declare(String label, String level) {
+      List<String> points = new ArrayList<>();
+      for (int i = 0; i < places.size(); i += 2) {
+        points.add(SceneArea.place(places.get(i), places.get(i + 1)).typedPlace());
+      }
+      return NoticeRequest.Declare.of(
+          "transit",
+          label,
+          new NoticeRequest.Route(points, level, null, null, timeAt(startS), timeAt(endS), null));
+    }
+  }
+
+  /**
+   * North's secrets on one day.
+   *
+   * @param flown the route of the flight whose aircraft is seen
+   * @param aircraft creates that aircraft
+   * @param planned the route of a later flight, which South's flights and keep-out obstruct
+   * @param amended the route to which that flight is amended
+   * @param neighbour the route of another of North's flights in the same blocks
+   */
+  private record Secrets(
+      Route flown,
+      Function<Scene, SceneAircraft> aircraft,
+      Route planned,
+      Route amended,
+      Route neighbour) {}
+
+  /**
+   * The aircraft leaves its route, and the later routes meet each other and all of South's areas.
+   */
+  private static final Secrets NORTHBOUND =
+      new Secrets(
+          new Route(150, 630, List.of(8, 10, 8, 50)),
+          scene ->
+              scene
+                  .aircraft("HAWK1", 8, 0)
+                  .flies(0, 300, 15_000)
+                  .at(300)
+                  .turnsTo(25, 3)
+                  .at(420)
+                  .turnsTo(0, -3)
+                  .at(620)
+                  .turns(6),
+          new Route(7_320, 7_900, List.of(7, 8, 7, 52)),
+          new Route(7_400, 7_950, List.of(7, 8, 14, 30, 7, 52)),
+          new Route(7_320, 7_900, List.of(7, 52, 7, 8)));
+
+  /** The aircraft keeps to its route, and the later routes meet nothing. */
+  private static final Secrets SOUTHBOUND =
+      new Secrets(
+          new Route(270, 750, List.of(20, 50, 20, 10)),
+          scene -> scene.aircraft("HAWK1", 20, 70).flies(180, 300, 15_000).at(700).turns(6),
+          new Route(7_700, 7_980, List.of(22, 40, 21, 36, 22, 30, 21, 26, 22, 20)),
+          new Route(7_330, 7_500, List.of(22, 24, 22, 36)),
+          new Route(7_320, 7_480, List.of(22, 35, 22, 25)));
+
+  @Test
+  void southReceivesTheSameBytesOnBothDays() {
+    Day first = Day.play(NORTHBOUND);
+    Day second = Day.play(SOUTHBOUND);
+
+    assertThat(second.received).containsExactlyElementsOf(first.received);
+    assertThat(first.received)
+        .anyMatch(each -> each.contains("north asks DETAILS"))
+        .anyMatch(each -> each.contains("north answers DETAILS"));
+    assertThat(first.reportedStates).containsExactly(NoticeStatus.ACTIVATED, NoticeStatus.ENDED);
+    assertThat(first.listed)
+        .as("North itself knows the difference")
+        .contains(ItemKind.OWN_AIRCRAFT_OFF_PLAN);
+    assertThat(second.listed).doesNotContain(ItemKind.OWN_AIRCRAFT_OFF_PLAN);
+  }
+
+  private static String timeAt(int second) {
+    return SimClock.SIMULATION_START.plusSeconds(second).toString();
+  }
+
+  /** One day, on which North's officer makes the same choices whatever the routes are. */
+  private static final class Day {
+    private final Scene scene;
+    private final List<String> received = new ArrayList<>();
+    private final List<NoticeStatus> reportedStates = new ArrayList<>();
+    private final Set<ItemKind> listed = EnumSet.noneOf(ItemKind.class);
+
+    private Day(Scene scene) {
+      this.scene = scene;
+    }
+
+    static Day play(Secrets secrets) {
+      try (var scene = new Scene()) {
+        scene.set("disclosure", "broad");
+        var _ = secrets.aircraft().apply(scene);
+        var day = new Day(scene);
+        scene.sky().observe(day::record);
+        day.planAgainstSouth(secrets);
+        day.fly();
+        return day;
+      }
+    }
+
+    private void record(
+        Machine caller,
+        Machine receiver,
+        PeerEndpoints.Call call,
+        byte[] request,
+        PeerEndpoints.PeerReply reply) {
+      boolean isNorth = caller.party().equals("north");
+      received.add(
+          "%s north %s %s %s"
+              .formatted(
+                  caller.clock().instant(),
+                  isNorth ? "asks" : "answers",
+                  call,
+                  isNorth
+                      ? HexFormat.of().formatHex(request)
+                      : reply.status() + " " + HexFormat.of().formatHex(reply.body())));
+    }
+
+    private void planAgainstSouth(Secrets secrets) {
+      LineApi north = scene.north.api();
+      scene.north.submits(secrets.flown().declare("HAWK1", "FL150"));
+      declareForSouth(SceneArea.circle(2).around(7, 30).between(25_000, 25_100));
+      NoticeRequest.Declare planned = secrets.planned().declare("HAWK2", "FL250");
+      assertThat(north.flightChecks().checkFlight(planned).free()).isFalse();
+      scene.north.submits(planned);
+      scene.north.submits(secrets.neighbour().declare("HAWK3", "FL250"));
+      var _ = scene.south.api().flightChecks().checkFlight(forSouth(SceneArea.circle(90), 0));
+      declareForSouth(SceneArea.circle(2).around(7, 45).between(25_000, 25_100));
+      declareForSouth(SceneArea.circle(2).around(7, 15).between(27_500, 27_600));
+      scene.south.closes(
+          SceneArea.circle(3).around(7, 20).between(20_000, 30_000).from(7_000).until(9_000));
+      scene.playUntil(20);
+
+      String flight = flightId("HAWK2");
+      var _ = north.planner().findMoves(flight);
+      assertThat(north.noticePreviews().previewExact(flight)).isPresent();
+      scene.north.submits(new PlanRequest.Resolve(true));
+      scene.playUntil(40);
+      scene.north.submits(new NoticeRequest.Shift(flight, -2_000L, null, null));
+      NoticeRequest.Declare amended = secrets.amended().declare("HAWK2", "FL230");
+      scene.north.submits(
+          new NoticeRequest.Declare(
+              flight, "transit", "HAWK2", List.of(), null, null, null, null, amended.route()));
+      scene.north.submits(new NoticeRequest.Shift(flight, null, 180L, null));
+      scene.south.submits(
+          MessageRequest.Send.readBack(
+              flight, SceneArea.place(7, 30).typedPlace(), "FL220", "FL240"));
+      var _ = scene.south.api().flightChecks().checkFlight(forSouth(SceneArea.circle(90), 0));
+      scene.playUntil(60);
+      scene.restartNorth();
+    }
+
+    private NoticeRequest.Declare forSouth(SceneArea area, int startS) {
+      return new NoticeRequest.Declare(
+              null,
+              "transit",
+              null,
+              List.of(area.from(startS).until(9_000).toVolume(SimClock.SIMULATION_START)),
+              null)
+          .withBroad(false);
+    }
+
+    private void declareForSouth(SceneArea area) {
+      scene.south.submits(forSouth(area, 7_200));
+    }
+
+    private String flightId(String label) {
+      return scene.north.api().notices().notices(false).stream()
+          .filter(each -> label.equals(each.label()))
+          .findFirst()
+          .orElseThrow()
+          .entity();
+    }
+
+    /**
+     * Plays the first quarter of an hour, with an officer who reports every state that is proposed.
+     */
+    private void fly() {
+      for (int second = 70; second <= 930; second += 10) {
+        scene.playUntil(second);
+        listed.addAll(scene.listedKinds());
+        LineApi north = scene.north.api();
+        Map<String, NoticeStatus> proposed = new TreeMap<>();
+        north
+            .flightAttention()
+            .broadFlightsDue()
+            .forEach(each -> proposed.put(each.entity(), each.next()));
+        north.ownAircraft().conformance().stream()
+            .filter(each -> each.proposal() != null)
+            .forEach(each -> proposed.put(each.entity(), Objects.requireNonNull(each.proposal())));
+        proposed.forEach((flight, state) -> {
+          reportedStates.add(state);
+          scene.north.submits(new NoticeRequest.ChangeState(flight, state));
+        });
+      }
+    }
+  }
+}
