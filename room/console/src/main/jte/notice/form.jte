@@ -91,17 +91,6 @@
         @template.part.note("category", form.note("category"))
       </label>
     </div>
-    <fieldset class="disclosure">
-      <legend>${BroadText.whatOthersLearn(page)}</legend>
-      <div class="choice fit">
-        @for(String disclosure : List.of(BroadText.EXACT, BroadText.BROAD))
-          <label>
-            <input type="radio" name="disclosure" value="${disclosure}" checked="${disclosure.equals(typed.formField("disclosure"))}">
-            <b>${page.word("broad.choice", disclosure)}</b> <span>${page.word("broad.choice.why", disclosure)}</span>
-          </label>
-        @endfor
-      </div>
-    </fieldset>
     !{var members = notes.notesByField().get("members");}
     <label>
       ${page.text("formation.members")}
@@ -122,6 +111,15 @@
     @endfor
     <div class="fields send-bar">
       <p class="brief" aria-hidden="true"></p>
+      <div class="row disclosure" role="radiogroup" aria-labelledby="disclosure">
+        <b id="disclosure">${BroadText.whatOthersLearn(page)}</b>
+        @for(String disclosure : List.of(BroadText.EXACT, BroadText.BROAD))
+          <label class="tick" title="${page.word("broad.choice.why", disclosure)}">
+            <input type="radio" name="disclosure" value="${disclosure}" checked="${disclosure.equals(typed.formField("disclosure"))}">
+            ${page.word("broad.choice", disclosure)}
+          </label>
+        @endfor
+      </div>
       <button class="btn go big">${amended == null ? page.text("notice.declare") : page.text("notice.amend")}</button>
       @template.part.button(form, "do", "check", page.text("notice.form.check"))
     </div>

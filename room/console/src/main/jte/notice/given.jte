@@ -9,7 +9,7 @@
       <th scope="row">${page.partyBadge(each.party(), true)}</th>
       <td>${page.word("disclosures.basis", each.basis())}</td>
       <td>${each.version()}</td>
-      <td>@if(each.totalVolumes() == null)${each.volumes()}@else${page.text("disclosures.part", each.volumes(), each.totalVolumes())}@endif</td>
+      <td>@if(each.totalVolumes() == null)${each.volumes()}@else${page.text("disclosures.part", each.volumes(), each.totalVolumes())}@endif@if(each.broad()) · ${page.text("disclosures.blocks")}@endif</td>
       <td>${page.time(each.first())}</td>
       <td>${page.time(each.last())}</td>
     </tr>

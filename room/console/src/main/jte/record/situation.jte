@@ -11,7 +11,9 @@
       <td>${Format.party(notice.party())}</td>
       <td>${notice.category()}</td>
       <td>${Format.isolateWrappableValue(flight.levelsText())}</td>
-      <td>${Format.isolateWrappableValue(Format.periodText(flight.start(), flight.end(), page.now()))}</td>
+      <%-- The form may be read out to another party, so it has only the period of a broad flight's blocks. --%>
+      !{boolean isBroad = notice.broad() != null;}
+      <td>${Format.isolateWrappableValue(Format.periodText(isBroad ? notice.start() : flight.start(), isBroad ? notice.end() : flight.end(), page.now()))}</td>
     </tr>
   @endfor
 `)

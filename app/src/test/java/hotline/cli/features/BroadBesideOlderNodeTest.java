@@ -2,6 +2,7 @@ package hotline.cli.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import hotline.testkit.LongTest;
 import hotline.testkit.Released;
 import java.io.IOException;
@@ -36,6 +37,8 @@ class BroadBesideOlderNodeTest {
         LineSite older = new LineSite(release, line);
         LineSite current = new LineSite(new Build.Current(InstantSource.system()), line)) {
       var _ = older.foundEastSouthLine("");
+      Files.writeString(older.path("password.txt"), SiteVisitor.PASSWORD);
+      older.run("south", "officer add duty --role supervisor --password-file FOLDER/password.txt");
       older.start("east");
       current.start("south");
       older.agreeOnTerms("--category transit");
@@ -68,7 +71,9 @@ class BroadBesideOlderNodeTest {
       older.start("south");
       assertThat(older.run("south", "notice show " + flight).get("volumes"))
           .isEqualTo(amended.get("volumes"));
-      HttpResponse<String> form = older.visit("south").get("/notices/" + flight + "/amend");
+      SiteVisitor officer = older.visit("south");
+      assertThat(officer.signIn("duty")).isTrue();
+      HttpResponse<String> form = officer.get("/notices/" + flight + "/amend");
       assertThat(form.statusCode()).isEqualTo(200);
       assertThat(form.body()).contains("HAWK1").doesNotContain(SECRET, "47°07");
       older.run("south", "notice shift " + flight + " --feet 1000");

@@ -456,6 +456,6 @@ public class FakeLine extends FakeDisputeFeatures {
   @Override
   public List<DisclosureViews.GivenVolumes> givenVolumes(String id) {
     Instant at = Samples.disclosures().getFirst().at();
-    return List.of(new DisclosureViews.GivenVolumes("south", FLIGHT, 1, 2, 6, at, at));
+    return List.of(new DisclosureViews.GivenVolumes("south", FLIGHT, 1, 2, 6, false, at, at));
   }
 }

@@ -1,5 +1,6 @@
 package hotline.line.planning;
 
+import hotline.airspace.Footprint;
 import hotline.line.commitment.ExactVolume;
 import hotline.text.BadInput;
 import java.util.List;
@@ -53,13 +54,21 @@ public record FlightAirspace(List<ExactVolume> declared, boolean isBroad, List<E
 
   /**
    * Returns the broad flight that replaces this one when an officer enters these volumes. A client
-   * that only restates the route or the blocks changes neither.
+   * that only restates the route or the blocks changes neither. If it gives the blocks other heights or times, the route is no longer known.
    */
   public FlightAirspace amendedBroadly(List<ExactVolume> entered) {
-    return isBroad && (entered.equals(route) || entered.equals(declared))
-        ? this
-        : new FlightAirspace(
-            GridBlocks.around(entered, isBroad ? declared : List.of()), true, entered);
+    if (!isBroad) {
+      return new FlightAirspace(GridBlocks.around(entered, List.of()), true, entered);
+    }
+    if (entered.equals(route) || entered.equals(declared)) {
+      return this;
+    }
+    boolean changesOnlyBlocks = footprintsOf(entered).equals(footprintsOf(declared)) && !footprintsOf(entered).equals(footprintsOf(route));
+    return new FlightAirspace(GridBlocks.around(entered, declared), true, changesOnlyBlocks ? List.of() : entered);
+  }
+
+  private static List<Footprint> footprintsOf(List<ExactVolume> volumes) {
+    return volumes.stream().map(each -> each.volume().footprint()).toList();
   }
 
   /** Returns where the aircraft flies, as closely as this node knows it. */

@@ -44,6 +44,11 @@ final class WatchedNotice {
   private boolean seemedInside;
   private boolean hasEntered;
 
+  // Whether the latest position that could be judged was inside, and whether the aircraft then left a
+  // broad flight's route at its end. The clock alone would also excuse one that is late or astray.
+  private boolean wasLastInside;
+  private boolean hasFlownRoute;
+
   private @Nullable Deviation deviation;
 
   /** Compares the aircraft of a broad flight with its blocks. It is created on first use. */
@@ -76,6 +81,7 @@ final class WatchedNotice {
         || !match.mayBeFlying()
         || (deviation != null && deviation.strip() != strip.number())) {
       wasInside = false;
+      wasLastInside = false;
       forgetDoubtfulPositions();
     }
     if (noticeVersion != notice.notice().version()
@@ -150,16 +156,23 @@ final class WatchedNotice {
    */
   private boolean isBeforeOrAfterRoute(
       OwnNotice notice, BroadPlan broad, Observation observation, FlightCheckContext check) {
+    if (isInside(observation.state)) {
+      wasLastInside = true;
+      hasFlownRoute = false;
+    }
     if (observation.state != PlanAdherence.OUTSIDE || observation.sinceUs == null) {
       return false;
     }
+    boolean isRouteOver = observation.sinceUs + check.clockOffsetUs() >= broad.doneUs();
+    hasFlownRoute = isRouteOver && (hasFlownRoute || wasLastInside);
+    wasLastInside = false;
     boolean lingers =
         notice.ways().isEmpty()
             && observation.fit != null
             && observation.fit.horizontalMm() == 0
             && observation.fit.timeUs() > 0;
     return (!wasInside && check.nowUs() + check.clockOffsetUs() < broad.dueUs())
-        || (observation.sinceUs + check.clockOffsetUs() >= broad.doneUs() && !lingers);
+        || (hasFlownRoute && !lingers);
   }
 
   /**
@@ -176,7 +189,7 @@ final class WatchedNotice {
     if (!notice.isFlying()) {
       return broad.isInPeriod(check.nowUs() + check.clockOffsetUs()) ? NoticeState.ACTIVATED : null;
     }
-    return isOffDuty ? null : ofBlocks;
+    return (isOffDuty && ofBlocks != NoticeState.ACTIVATED) ? null : ofBlocks;
   }
 
   /** Returns whether the aircraft has ever been seen inside the volumes. */

@@ -23,13 +23,14 @@ public final class DisclosureViews {
    *
    * @param volumes the number of different volumes that it has been given
    * @param totalVolumes the number of volumes of that version, or null if they are not stored
+   * @param broad whether that version is broad, so that its volumes are only blocks
    */
   public record GivenVolumes(
       String party,
       DisclosureBasis basis,
       long version,
       int volumes,
-      @Nullable Integer totalVolumes,
+      @Nullable Integer totalVolumes, boolean broad,
       Instant first,
       Instant last) {}
 

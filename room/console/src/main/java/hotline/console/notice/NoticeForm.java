@@ -142,13 +142,11 @@ public final class NoticeForm {
       fields.put("repeats", List.of(repeated.entity()));
     }
     if (fieldLines(fields, "disclosure").isEmpty()) {
-      boolean isBroad =
+      Optional<Boolean> isBroad =
           repeated == null
-              ? IfRecordOpen.queryOrEmpty(
-                      () -> Optional.of(context.api().noticePreviews().isBroadUnlessChosen(null)))
-                  .orElse(false)
-              : repeated.broad() != null;
-      fields.put("disclosure", List.of(BroadText.choice(isBroad)));
+              ? IfRecordOpen.queryOrEmpty(() -> Optional.of(context.api().noticePreviews().isBroadUnlessChosen(null)))
+              : Optional.of(repeated.broad() != null);
+      isBroad.ifPresent(each -> fields.put("disclosure", List.of(BroadText.choice(each))));
     }
     NoticeForm shown =
         new NoticeForm(context.api(), submitted.forPage(submitted.path(), fields, null));

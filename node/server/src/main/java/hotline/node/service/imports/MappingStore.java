@@ -71,17 +71,19 @@ final class MappingStore {
     main.keySet().removeAll(SINGLE_USE_SETTINGS);
     main.keySet().removeAll(SpreadsheetViews.SOURCE_SETTING_NAMES);
     main.keySet().removeAll(SpreadsheetViews.TIMETABLE_SETTING_NAMES);
-    String disclosure = main.remove(ImportApi.DISCLOSURE_SETTING_NAME);
+    // The choice of exact is not stored, because it would override the party's default next time.
+    boolean isBroad = Boolean.TRUE.equals(ImportApi.isBroad(settings));
+    main.remove(ImportApi.DISCLOSURE_SETTING_NAME);
     Map<String, String> later = new HashMap<>(main);
     later.keySet().retainAll(LATER_SETTINGS);
     main.keySet().removeAll(LATER_SETTINGS);
     try {
       put(mainFile, key, main);
-      if (disclosure != null || readAll(mainFile).containsKey(key + DISCLOSURE_KEY_SUFFIX)) {
+      if (isBroad || readAll(mainFile).containsKey(key + DISCLOSURE_KEY_SUFFIX)) {
         put(
             mainFile,
             key + DISCLOSURE_KEY_SUFFIX,
-            disclosure == null ? Map.of() : Map.of(ImportApi.DISCLOSURE_SETTING_NAME, disclosure));
+            isBroad ? Map.of(ImportApi.DISCLOSURE_SETTING_NAME, "broad") : Map.of());
       }
       if (!later.isEmpty() || readAll(laterFile).containsKey(key)) {
         put(laterFile, key, later);

@@ -43,7 +43,7 @@ public final class FlightAttentionService implements FlightAttentionApi {
     this.context = context;
     this.privateStore = privateStore;
     this.undeclaredFlights = undeclaredFlights;
-    untimelyFlights = new UntimelyFlightViews(context, privateStore);
+    untimelyFlights = new UntimelyFlightViews(context, privateStore, coverage);
   }
 
   /**

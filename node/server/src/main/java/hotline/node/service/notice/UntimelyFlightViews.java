@@ -1,5 +1,7 @@
 package hotline.node.service.notice;
 
+import java.util.function.Supplier;
+import hotline.api.view.traffic.FlightCoverage;
 import hotline.airspace.Extent;
 import hotline.api.query.FlightAttentionApi.OutOfTimeFlight;
 import hotline.line.base.NoticeRef;
@@ -38,10 +40,12 @@ final class UntimelyFlightViews {
 
   private final ViewContext context;
   private final PrivateStore store;
+ private final Supplier<FlightCoverage> coverage;
   private final Map<SurroundingsKey, Extent> cachedSurroundings =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_SURROUNDINGS_MAX));
 
-  UntimelyFlightViews(ViewContext context, PrivateStore store) {
+  UntimelyFlightViews(ViewContext context, PrivateStore store, Supplier<FlightCoverage> coverage) {
+ this.coverage = coverage;
     this.context = context;
     this.store = store;
   }
@@ -111,7 +115,7 @@ final class UntimelyFlightViews {
         nearby.stream().limit(NEARBY_NAMED_MAX).map(this::nameOf).toList(),
         isHeld
             && !findNearby(flight, terms, nowUs, nowUs + SOON_US).isEmpty()
-            && (flight.early() || !isKnownToFollowPath(notice)));
+            && (flight.early() || !(isKnownToFollowPath(notice) || isWatchedBroadFlight(notice))));
   }
 
   private String nameOf(Notice notice) {
@@ -128,6 +132,16 @@ final class UntimelyFlightViews {
               ? store.ownAirspace(notice.versionRef()).flown()
               : store.disclosedVolumes(notice.versionRef()).values();
       return !volumes.isEmpty() && volumes.stream().allMatch(each -> each.path() != null);
+    } catch (IOException unreadable) {
+      return false;
+    }
+  }
+
+  /** A broad flight is not ended before its time, and sounds anyway if its aircraft is seen to linger. */
+  private boolean isWatchedBroadFlight(Notice notice) {
+    try {
+      return isOwn(notice) && store.ownAirspace(notice.versionRef()).isBroad()
+          && coverage.get().flights().stream().anyMatch(each -> each.entity().equals(notice.entity().hex()) && each.sighting() == FlightCoverage.FlightSighting.SEEN);
     } catch (IOException unreadable) {
       return false;
     }

@@ -110,15 +110,18 @@ final class StripViewBuilder {
   }
 
   /**
-   * The end is offered once all aircraft of the flight that took off have landed. Nothing is
-   * offered for a broad flight, whose states must not follow its track.
+   * Returns whether a flight's next state must not follow its track. That holds for a broad flight,
+   * unless its blocks have ended while it is reported off its plan.
    */
+  private boolean followsItsBlocks(Notice flight) {
+    KnownFlights.OwnFlight known = context.flights().own().get(flight.entity());
+    return known != null && known.plan().broad() != null && !(flight.state().isDeviating() && flight.endUs() <= utcUs);
+  }
+
+  /** The end is offered once all aircraft of the flight that took off have landed. */
   private @Nullable NoticeStatus offerOf(Strip strip, Notice flight) {
     String id = flight.entity().hex();
-    KnownFlights.OwnFlight known = context.flights().own().get(flight.entity());
-    if (strip.isReleased()
-        || (known != null && known.plan().broad() != null)
-        || strips.flightsOf(strip).noneMatch(id::equals)) {
+    if (strip.isReleased() || followsItsBlocks(flight) || strips.flightsOf(strip).noneMatch(id::equals)) {
       return null;
     }
     if (strip.state() == Strip.State.AIRBORNE) {

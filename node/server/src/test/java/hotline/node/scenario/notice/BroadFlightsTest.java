@@ -3,6 +3,7 @@ package hotline.node.scenario.notice;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.view.DisclosureViews;
 import hotline.api.query.FlightCheck;
 import hotline.api.query.LineApi;
 import hotline.api.request.NoticeRequest;
@@ -71,7 +72,7 @@ class BroadFlightsTest {
           assertThat(block.path()).isNull();
         });
     assertThat(own.flownVolumes()).hasSizeGreaterThan(1).allMatch(each -> each.path() != null);
-    assertThat(line.north().disclosures().givenVolumes(flight)).hasSize(1);
+    assertThat(line.north().disclosures().givenVolumes(flight)).singleElement().matches(DisclosureViews.GivenVolumes::broad);
   }
 
   @Test
