@@ -126,6 +126,7 @@ interface MapAircraft {
   alert?: string;
   /** The name of what lies ahead, if that is a close pass or worse. */
   threat?: string;
+  hasPassed?: boolean;
   report?: { party: string; side: string };
   flight?: MapFlight;
   source?: MarkerSource;

@@ -109,6 +109,7 @@ class CrossingBrowserTest {
         .pressButton("Sound for crossings")
         .awaitText("#tb", "Stop sounding");
     north
+        .navigateTo("/traffic?show=others")
         .click(north.locateAll("#tt a:has-text('Is this yours?')"))
         .awaitText("main", "Is this aircraft yours?");
   }

@@ -253,6 +253,7 @@ class FlightFormTest {
     try (OfficerBrowser north = OfficerBrowser.open(browser, line.northData)) {
       north
           .navigateTo("/incidents")
+          .unfold("Open an incident")
           .locateAll("form[action='/act/incidents']")
           .evaluate("form => form.requestSubmit()");
       assertThat(north.locateAll("output.bad").allTextContents())

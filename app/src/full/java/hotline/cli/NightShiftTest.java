@@ -302,7 +302,7 @@ class NightShiftTest {
     north
         .awaitTitles(stop)
         .click(north.locateAll("#top a[href='/watch']"))
-        .awaitText("#open-duty", stop);
+        .awaitText("#briefing-duty", stop);
     north
         .fillField("toOfficer", "Carla")
         .pressButton("Hand over")

@@ -97,8 +97,7 @@ class WorstMinuteBrowserTest {
         .page()
         .waitForFunction(
             "() => chart.airPicture?.scene()?.aircraft.some(each => each.trail?.length > 1)");
-    awaitMapLabel("source: tower");
-    awaitMapLabel("s old");
+    awaitMapLabel(" kt");
     north.screenshot("worst-selected");
     open("/flights");
     north.click(north.locateAll("main tr:has-text('NOR3') .end-flight summary"));
@@ -188,7 +187,7 @@ class WorstMinuteBrowserTest {
 
   private void releaseTheLostAircraft() {
     open("/traffic#tsh");
-    north.awaitText("#ts", "NOR5").screenshot("worst-traffic-strips");
+    north.awaitText("#tt", "NOR5").screenshot("worst-traffic-strips");
     open("/");
     Locator strip = north.locateAll("#strips li:has-text('NOR5')");
     north.click(strip.locator("summary")).screenshot("worst-release");

@@ -280,7 +280,8 @@ class FlightPagesTest {
     submit(north, new NoticeRequest.Declare(null, "transit", "PATH", volumes, null));
     var flight = flightNamed("PATH");
 
-    assertThat(visible(get(pathOf(flight)))).contains("5 NM S of Zurich to Geneva", "FL400");
+    assertThat(visible(get(pathOf(flight))))
+        .contains("179° true 5 NM from Zurich to Geneva", "FL400");
     assertThat(html(send(get(pathOf(flight) + "/amend"), "levels=FL400-420")))
         .contains("data-note=\"levels\" class=\"bad\"", "as a whole");
     assertThat(pointsOf(amend(flight, "levels=FL420")))

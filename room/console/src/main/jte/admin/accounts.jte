@@ -1,4 +1,4 @@
-<%-- The node's accounts, beside the forms for the selected account or for a new one. --%>
+<%-- The node's accounts, with the forms for the selected account or for a new one. --%>
 @import hotline.api.admin.AdminViews
 @import hotline.api.auth.Role
 @import hotline.console.page.Form
@@ -12,6 +12,17 @@
 !{var add = Form.forAction(page, "/admin/accounts").withId("add").withFields("do", "name", "officer", "role", "password", "again");}
 <main class="page side" id="main">
   @template.admin.secret(page, page.text("admin.secret.code"))
+  @if(selected == null)
+    @template.part.opener("ad-add", add, page.text("admin.user.add"), body = @`
+      @template.part.form(add, body = @`
+        @template.part.field(add, "name", page.text("admin.user.name"), max = 31, required = true)
+        @template.part.field(add, "officer", page.text("admin.user.officer"), max = 40)
+        @template.part.select(add, "role", page.text("admin.user.role"), roles, preset = "viewer")
+        @template.admin.password(add)
+        @template.part.button(add, "do", "add", page.text("admin.user.add"), css = "btn go big")
+      `)
+    `)
+  @endif
   <div class="stack gap1" id="admin" data-live>
     @template.part.table("ad-users", page.text("admin.users.title"), page.textColumns("admin.users.columns"), rows = @`
       @for(var user : users)
@@ -31,15 +42,5 @@
   </div>
   @if(selected != null)
     @template.admin.user(page, selected, roles)
-  @else
-    @template.part.pane("ad-add", page.text("admin.user.add"), body = @`
-      @template.part.form(add, body = @`
-        @template.part.field(add, "name", page.text("admin.user.name"), max = 31, required = true)
-        @template.part.field(add, "officer", page.text("admin.user.officer"), max = 40)
-        @template.part.select(add, "role", page.text("admin.user.role"), roles, preset = "viewer")
-        @template.admin.password(add)
-        @template.part.button(add, "do", "add", page.text("admin.user.add"), css = "btn go big")
-      `)
-    `)
   @endif
 </main>

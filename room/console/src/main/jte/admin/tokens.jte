@@ -1,4 +1,4 @@
-<%-- The named API tokens, beside the form for a new one. --%>
+<%-- The named API tokens, with the form for a new one. --%>
 @import hotline.api.admin.AdminViews
 @import hotline.api.auth.TokenScope
 @import hotline.console.admin.AdminForms
@@ -16,8 +16,28 @@
     Option.of(AdminForms.LIFETIME_DAYS, days -> page.text("admin.token.days", Integer.valueOf(days))).stream(),
     Stream.of(new Option("never", page.text("admin.token.never")))).toList();}
 !{List<String> ticked = create.isRedisplayed() ? page.request().form().getOrDefault("scope", List.of()) : List.of();}
-<main class="page side" id="main">
+<main class="page" id="main">
   @template.admin.secret(page, page.text("admin.secret.token"))
+  @template.part.opener("ad-create", create, page.text("admin.token.create"), body = @`
+    @template.part.form(create, body = @`
+      @template.part.field(create, "name", page.text("admin.token.name"), max = 31, required = true)
+      <fieldset>
+        <legend class="soft xs">${page.text("admin.token.scopes")}</legend>
+        <div class="choice fit">
+          @for(var scope : TokenScope.values())
+            <label>
+              <input type="checkbox" name="${create.checkedFieldName("scope")}" value="${scope.displayName()}"
+                     checked="${ticked.contains(scope.displayName())}">
+              <b>${page.word("admin.scope", scope)}</b>
+              <span>${page.word("admin.scope-about", scope)}</span>
+            </label>
+          @endfor
+        </div>
+      </fieldset>
+      @template.part.select(create, "days", page.text("admin.token.expiry"), lifetimes, preset = "90")
+      @template.part.button(create, "do", "create", page.text("admin.token.create"), css = "btn go big")
+    `)
+  `)
   <div class="stack gap1" id="admin" data-live>
     @template.part.table("ad-tokens", page.text("admin.tokens.title"), page.textColumns("admin.tokens.columns"), rows = @`
       @for(var token : tokens)
@@ -43,24 +63,4 @@
     `, none = page.text("admin.tokens.none"))
     <p class="note">${page.text("admin.tokens.machine", @`<code>api.token</code>`, @`<code>hotline token rotate</code>`)}</p>
   </div>
-  @template.part.pane("ad-create", page.text("admin.token.create"), body = @`
-    @template.part.form(create, body = @`
-      @template.part.field(create, "name", page.text("admin.token.name"), max = 31, required = true)
-      <fieldset>
-        <legend class="soft xs">${page.text("admin.token.scopes")}</legend>
-        <div class="choice fit">
-          @for(var scope : TokenScope.values())
-            <label>
-              <input type="checkbox" name="${create.checkedFieldName("scope")}" value="${scope.displayName()}"
-                     checked="${ticked.contains(scope.displayName())}">
-              <b>${page.word("admin.scope", scope)}</b>
-              <span>${page.word("admin.scope-about", scope)}</span>
-            </label>
-          @endfor
-        </div>
-      </fieldset>
-      @template.part.select(create, "days", page.text("admin.token.expiry"), lifetimes, preset = "90")
-      @template.part.button(create, "do", "create", page.text("admin.token.create"), css = "btn go big")
-    `)
-  `)
 </main>

@@ -23,7 +23,7 @@
     @endfor
   </td>
   <td class="wrap-ok">@if(row.area() != null)<div>${Format.userText(row.area())}</div>@endif${view.describe(row.place())}</td>
-  <td class="wrap-ok">${view.closest(row)}</td>
+  <td class="wrap-ok">${hotline.console.encounter.EncounterPage.closest(page, row)}</td>
   <td>${view.seconds(row.warningS())}</td>
   <td class="full wrap-ok">@for(var advice : row.advice())<div>${page.localise(advice.describe())}</div>@else–@endfor</td>
   <td class="full wrap-ok">

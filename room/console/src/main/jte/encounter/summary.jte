@@ -1,4 +1,5 @@
 <%-- The totals of the selected encounters, and where they cluster. --%>
+@import hotline.console.encounter.SoundChart
 @import hotline.console.encounter.EncounterPage
 @import hotline.console.page.Format
 @param hotline.console.page.PageContext page
@@ -15,7 +16,7 @@
   @template.part.figure("enl", page.text("encounters.response"), view.seconds(totals.acknowledgement().medianS()),
     page.text("encounters.response.note", view.seconds(totals.acknowledgement().mostS()), totals.unacknowledged()))
 </ul>
-@if(!view.log().periods().isEmpty())@template.encounter.chart(page, view)@endif
+@if(view.log().periods().stream().anyMatch(SoundChart::hasRate))@template.encounter.chart(page, view)@endif
 @if(!clusters.isEmpty())
   <div class="page two">
     @template.part.pane("enm", page.text("encounters.map"), view.map(clusters), flush = true)

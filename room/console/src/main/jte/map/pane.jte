@@ -17,7 +17,7 @@
       <button class="btn go" type="button">${page.text("map.back-to-live")}</button>
     @endif
   </div>
-  <div class="still" id="map-still" data-live>${drawing}<p class="soft xs" id="map-count">${count}</p></div>
+  <div class="still" id="map-still" data-live>${drawing}<p class="soft xs" id="map-count">${count} @if(!page.api().traffic().feeds().isEmpty())<b>${page.text("map.still.no-traffic")}</b>@endif</p></div>
   @template.map.chart(page, assets)
   <div class="map-missing">
     <a id="map-omitted" href="${page.urlFor("/flights")}" hidden></a>

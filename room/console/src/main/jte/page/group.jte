@@ -4,6 +4,18 @@
 @param hotline.console.page.PageContext page
 !{var waiting = WaitingCounts.of(page);}
 @template.incident.apart(page, body = @`
+  @if(!page.isReadOnly())
+    !{var form = page.form(CaseRequest.Open.class);}
+    @template.part.opener("go", form, page.text("group.open"), body = @`
+      @template.part.form(form, body = @`
+        @template.part.field(form, "title", page.text("file.subject"), max = 120, required = true)
+        @template.part.area(form, "agenda", page.text("group.open.agenda"), max = 4000)
+        @template.part.field(form, "refers", page.text("group.open.refers"), max = 1000)
+        @template.incident.seat(page, form)
+        <button class="btn big">${page.text("file.send")}</button>
+      `)
+    `)
+  @endif
   <div class="stack gap1 casework" id="case-list" data-live>
     @template.part.table("gl", page.text("group.cases"), page.textColumns("group.columns"), rows = @`
       @for(var file : page.view().workingGroup().cases().stream().limit(200).toList())
@@ -21,16 +33,4 @@
     `, none = page.text("group.none"), aside = page.text("page.newest", page.view().workingGroup().cases().size()))
     @template.incident.handedOff(page, page.view().workingGroup().handedOff())
   </div>
-  @if(!page.isReadOnly())
-    !{var form = page.form(CaseRequest.Open.class);}
-    @template.part.pane("go", page.text("group.open"), body = @`
-      @template.part.form(form, body = @`
-        @template.part.field(form, "title", page.text("file.subject"), max = 120, required = true)
-        @template.part.area(form, "agenda", page.text("group.open.agenda"), max = 4000)
-        @template.part.field(form, "refers", page.text("group.open.refers"), max = 1000)
-        @template.incident.seat(page, form)
-        <button class="btn big">${page.text("file.send")}</button>
-      `)
-    `)
-  @endif
 `)

@@ -4,6 +4,24 @@
 @param hotline.console.page.PageContext page
 !{var waiting = WaitingCounts.of(page);}
 <main class="page side" id="main">
+  @if(!page.isReadOnly())
+    !{var form = page.form(IncidentRequest.Open.class);}
+    <div class="openers">
+      @template.part.opener("io", form, page.text("incidents.open"), body = @`
+        @template.part.form(form, body = @`
+          @template.part.field(form, "title", page.text("file.subject"), max = 120, required = true)
+          @template.incident.eventFields(page, form)
+          @template.part.area(form, "words", page.text("incident.our-version"))
+          @template.part.field(form, "refers", page.text("incidents.refers"), max = 1000)
+          <button class="btn big">${page.text("file.send")}</button>
+        `)
+      `)
+      <details class="opener" open="${page.form(IncidentRequest.Seal.class).isRedisplayed()}">
+        <summary class="btn">${page.text("evidence.heading")}</summary>
+        @template.incident.evidence(page)
+      </details>
+    </div>
+  @endif
   <div class="stack gap1 casework" id="incident-list" data-live>
     @template.part.table("il", page.text("incidents.list"), page.textColumns("incidents.columns"), rows = @`
       @for(var incident : page.view().incidents().allIncidents().stream().limit(200).toList())
@@ -36,19 +54,4 @@
       @template.incident.claim(page)
     `)
   </div>
-  @if(!page.isReadOnly())
-    !{var form = page.form(IncidentRequest.Open.class);}
-    <div class="stack gap1">
-      @template.part.pane("io", page.text("incidents.open"), body = @`
-        @template.part.form(form, body = @`
-          @template.part.field(form, "title", page.text("file.subject"), max = 120, required = true)
-          @template.incident.eventFields(page, form)
-          @template.part.area(form, "words", page.text("incident.our-version"))
-          @template.part.field(form, "refers", page.text("incidents.refers"), max = 1000)
-          <button class="btn big">${page.text("file.send")}</button>
-        `)
-      `)
-      @template.incident.evidence(page)
-    </div>
-  @endif
 </main>

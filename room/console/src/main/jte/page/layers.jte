@@ -8,6 +8,17 @@
 @param hotline.console.page.PageContext page
 !{var layers = LayerPage.of(page);}
 <main class="page" id="main">
+  !{var form = page.form(LayerRequest.Create.class);}
+  @template.part.opener("l-create", form, page.text("layers.create"), body = @`
+    <p>${page.text("layers.about")}</p>
+    @template.part.form(form, body = @`
+      @template.part.field(form, "name", page.text("layers.name"), max = 31, required = true)
+      @template.part.choice(form, "exact", page.text("layers.shows"),
+        List.of(new Option("no", page.text("layers.approximate")), new Option("yes", page.text("layers.exact"))), preset = "no")
+      <p class="note">${page.text("layers.exact.note")}</p>
+      <button class="btn go big">${page.text("layers.create.button")}</button>
+    `)
+  `)
   <div class="stack gap1">
     @if(layers.newUrl() != null)
       @template.part.pane("l-new", page.text("layers.addresses"), body = @`
@@ -46,15 +57,4 @@
       @endfor
     `)
   </div>
-  @template.part.pane("l-create", page.text("layers.create"), body = @`
-    <p>${page.text("layers.about")}</p>
-    !{var form = page.form(LayerRequest.Create.class);}
-    @template.part.form(form, body = @`
-      @template.part.field(form, "name", page.text("layers.name"), max = 31, required = true)
-      @template.part.choice(form, "exact", page.text("layers.shows"),
-        List.of(new Option("no", page.text("layers.approximate")), new Option("yes", page.text("layers.exact"))), preset = "no")
-      <p class="note">${page.text("layers.exact.note")}</p>
-      <button class="btn go big">${page.text("layers.create.button")}</button>
-    `)
-  `)
 </main>

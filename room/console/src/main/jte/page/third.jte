@@ -8,7 +8,33 @@
 @import java.util.List
 @param hotline.console.page.PageContext page
 !{var thirds = page.view().thirdPartiesAndObservers().thirdParties();}
-<main class="page side" id="main">
+<main class="page" id="main">
+  @if(!page.isReadOnly() && !thirds.isEmpty())
+    !{var names = Option.of(thirds, third -> third.name(), third -> third.title() + " (" + third.name() + ")");}
+    <div class="openers">
+      !{var reach = page.form(ThirdPartyRequest.Reach.class);}
+      @template.part.opener("tf", reach, page.text("third.ask"), body = @`
+        @template.part.form(reach, body = @`
+          @template.part.select(reach, "name", page.text("third.name"), names, page.text("page.choose"))
+          @template.part.field(reach, "words", page.text("third.how"))
+          @template.part.button(reach, "can", "yes", page.text("third.yes"))
+          @template.part.button(reach, "can", "no", page.text("third.no"))
+        `)
+      `)
+      !{var relay = page.form(ThirdPartyRequest.Relay.class);}
+      !{var states = Option.of(List.of(RelayState.values()), state -> page.word("third.state", state));}
+      @template.part.opener("ty", relay, page.text("third.report"), body = @`
+        @template.part.form(relay, body = @`
+          @template.part.field(relay, "notice", page.text("third.notice"), max = 40)
+          @template.part.field(relay, "message", page.text("third.message"), max = 64)
+          @template.part.select(relay, "to", page.text("third.name"), names, page.text("page.choose"))
+          @template.part.choice(relay, "state", page.text("third.result"), states)
+          @template.part.field(relay, "words", page.text("file.note"))
+          <button class="btn big">${page.text("file.send")}</button>
+        `)
+      `)
+    </div>
+  @endif
   <div class="stack gap1">
     @template.part.table("tr", page.text("third.heading"), page.textColumns("third.columns"), rows = @`
       @for(var third : thirds)
@@ -58,30 +84,4 @@
       @endfor
     `)
   </div>
-  @if(!page.isReadOnly() && !thirds.isEmpty())
-    !{var names = Option.of(thirds, third -> third.name(), third -> third.title() + " (" + third.name() + ")");}
-    <div class="stack gap1">
-      !{var reach = page.form(ThirdPartyRequest.Reach.class);}
-      @template.part.pane("tf", page.text("third.ask"), body = @`
-        @template.part.form(reach, body = @`
-          @template.part.select(reach, "name", page.text("third.name"), names, page.text("page.choose"))
-          @template.part.field(reach, "words", page.text("third.how"))
-          @template.part.button(reach, "can", "yes", page.text("third.yes"))
-          @template.part.button(reach, "can", "no", page.text("third.no"))
-        `)
-      `)
-      !{var relay = page.form(ThirdPartyRequest.Relay.class);}
-      !{var states = Option.of(List.of(RelayState.values()), state -> page.word("third.state", state));}
-      @template.part.pane("ty", page.text("third.report"), body = @`
-        @template.part.form(relay, body = @`
-          @template.part.field(relay, "notice", page.text("third.notice"), max = 40)
-          @template.part.field(relay, "message", page.text("third.message"), max = 64)
-          @template.part.select(relay, "to", page.text("third.name"), names, page.text("page.choose"))
-          @template.part.choice(relay, "state", page.text("third.result"), states)
-          @template.part.field(relay, "words", page.text("file.note"))
-          <button class="btn big">${page.text("file.send")}</button>
-        `)
-      `)
-    </div>
-  @endif
 </main>

@@ -1,35 +1,23 @@
 <%-- This party's own picture of the traffic, live or replayed. --%>
-@import hotline.console.page.Format
+@import hotline.console.traffic.AircraftTable
 @import hotline.console.traffic.TrafficText
 @param hotline.console.page.PageContext page
 !{var traffic = page.traffic().orElse(null);}
+!{var shared = page.sharedTraffic().orElse(null);}
 <main class="page" id="main">
   @if(traffic == null)
     @template.part.pane("tn", page.text("traffic.title"), body = @`<p>${page.text("replay.no-traffic")}</p>`)
   @else
     @if(!page.isReplay())@template.traffic.summary(page)@endif
     @template.traffic.alerts(page, page.isReplay() ? traffic.alerts() : page.api().alerts().alerts(true))
-    @if(!page.isReplay())
-      @template.traffic.proximity(page)
-      @template.boundary.lines(page)
-      @template.traffic.strips(page)
-      @template.traffic.flights(page, page.api().ownAircraft().conformance())
-      @template.traffic.exclusions(page)
-    @endif
-    !{var tracks = TrafficText.tracksToList(traffic);}
-    @template.part.table("tth", page.text("traffic.tracks"), page.textColumns("traffic.tracks.columns"), rows = @`
-      @for(var track : tracks)@template.traffic.track(page, track, TrafficText.formatPosition(track))@endfor
-    `, none = page.text("traffic.tracks.none"), live = "tt", aside = @`
-      ${page.text("traffic.tracks.listed", tracks.size(), Format.timeToTheSecond(traffic.taken(), page.now()))}
-      @if(tracks.size() < traffic.tracks().size())${page.text("traffic.tracks.more")}@endif
-      @if(!page.isReplay())
-        !{var sky = page.api().traffic().trafficSummary();}
-        ${page.text("traffic.sky", sky.live(), sky.coasting(), sky.lost(), sky.watched())}
-        @if(!sky.whole())<b class="v warn">${page.text("traffic.overload")}</b>@endif
-      @endif
-    `)
+    @if(!page.isReplay())@template.traffic.proximity(page)@endif
   @endif
-  !{var shared = page.sharedTraffic().orElse(null);}
+  @if(traffic != null || shared != null)@template.traffic.table(page, new AircraftTable(page, traffic, shared))@endif
+  @if(page.isReplay() && traffic != null)<p class="note">${page.text("script.map.banner.tracks", traffic.taken())}</p>@endif
+  @if(!page.isReplay())
+    @template.boundary.lines(page)
+    @template.traffic.exclusions(page)
+  @endif
   @if(shared != null)@template.traffic.shared(page, shared)@endif
   @if(!page.isReplay())
     @template.part.table("tfh", page.text("traffic.feeds"), page.textColumns("traffic.feeds.columns"), rows = @`

@@ -15,7 +15,7 @@
   @endfor
   @template.traffic.coordinated(page, detail, facts = @`
     @if(track != null && track.latNanodegrees() != null && track.lngNanodegrees() != null)
-      @template.part.fact(page.text("field.where"), page.localise(page.describePosition(track.latNanodegrees(), track.lngNanodegrees())))
+      @template.part.fact(page.text("field.where"), TrafficText.describePlace(page, track))
     @endif
   `)
 @endif

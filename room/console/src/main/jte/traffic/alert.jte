@@ -19,7 +19,7 @@
     ${TrafficText.describeHeightComparison(page, alert)}
     <div>@template.traffic.coordinated(page, detail)</div>
     <dl class="facts">
-      <dt>${page.text("traffic.begins")}</dt><dd>${Format.timeToTheSecond(alert.begins(), page.now())}</dd>
+      <dt>${page.text("traffic.begins")}</dt><dd>${TrafficText.formatLossStart(page, alert)}</dd>
       <dt>${page.text("traffic.closest")}</dt><dd>${TrafficText.formatSeparation(alert, alert.closestMm(), alert.closestFt())}</dd>
       <dt>${page.text("traffic.ahead")}</dt>
       @if(near == null)
@@ -78,9 +78,10 @@
     `)
     @template.incident.openFrom(page, "alert:" + alert.number())
   `)
-  @template.part.table("alt", page.text("traffic.tracks"), page.textColumns("traffic.tracks.columns"), rows = @`
-    @if(detail.first() != null)@template.traffic.track(page, detail.first(), page.localise(detail.firstPlace()))@endif
-    @if(detail.second() != null)@template.traffic.track(page, detail.second(), page.localise(detail.secondPlace()))@endif
+  @template.part.table("alt", page.text("traffic.aircraft"), page.textColumns("traffic.aircraft.columns"), rows = @`
+    @for(var track : java.util.stream.Stream.of(detail.first(), detail.second()).filter(each -> each != null).toList())
+      @template.traffic.row(page, new hotline.console.traffic.AircraftRow(null, null, track, null, false), true)
+    @endfor
   `, none = page.text("traffic.tracks.gone"), live = "al-tracks")
   @template.part.details(page, body = @`
     <div id="al-life" data-live>

@@ -18,7 +18,7 @@
           @template.traffic.aircraft(page, alert.first()) · @template.traffic.aircraft(page, alert.second())
           <div class="soft">${TrafficText.describeHeightComparison(page, alert)}</div>
         </td>
-        <td>${Format.timeToTheSecond(alert.begins(), page.now())}</td>
+        <td>${TrafficText.formatLossStart(page, alert)}</td>
         <td>${TrafficText.formatSeparation(alert, alert.closestMm(), alert.closestFt())}</td>
         <td>${Format.timeToTheSecond(alert.raised(), page.now())}</td>
         <td class="full">
@@ -34,11 +34,6 @@
         </td>
       </tr>
     @endfor
-  `, none = page.text("traffic.alerts.none"), aside = @`
-    @if(!page.isReplay())
-      !{var counts = page.api().alerts().alertCounts();}
-      ${page.text("traffic.counts", counts.lastTenMinutes(), counts.lastHour(), counts.nuisance(), counts.raised())}
-    @endif
-  `)
+  `, none = page.text("traffic.alerts.none"))
   @template.traffic.accept(page, alerts)
 </div>

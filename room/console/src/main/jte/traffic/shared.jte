@@ -4,7 +4,6 @@
 @import hotline.api.view.traffic.AlertState
 @import hotline.api.view.traffic.PositionViews
 @import hotline.console.page.Format
-@import hotline.console.traffic.TrafficText
 @param hotline.console.page.PageContext page
 @param PositionViews.SharedTraffic shared
 <div class="stack gap1" id="ps" data-live>
@@ -16,7 +15,7 @@
           <th scope="row">${page.localise(PositionItems.direction(link))}</th>
           <td>
             <b>${page.word("positions.state", link.state())}</b>
-            @if(link.lastBatch() != null)<p class="soft">${Format.timeToTheSecond(link.lastBatch(), page.now())}</p>@endif
+            @if(link.lastBatch() != null)<p class="soft">${page.text("positions.last-batch", link.lastBatch())}</p>@endif
             @if(link.skipped() > 0)<p>${page.text("positions.skipped", link.skipped())}</p>@endif
           </td>
           <td class="full wrap-ok">
@@ -26,7 +25,7 @@
                 @if(flight.near() != null)${page.text("positions.near", Format.isolateValue(flight.near()))}@endif
               </p>
             @endfor
-            <p class="soft">${page.localise(link.agreement())}</p>
+            @template.part.details(page, page.localise(link.agreement()))
           </td>
           <td class="full">
             @if(!page.isReadOnly() && link.outgoing())
@@ -60,19 +59,5 @@
         </tr>
       @endfor
     `)
-  @endif
-  @if(!shared.tracks().isEmpty())
-    @template.part.table("pst", page.text("positions.tracks"), page.textColumns("positions.tracks.columns"), rows = @`
-      @for(var reported : shared.tracks())
-        !{var track = reported.track();}
-        <tr>
-          <th scope="row">${page.partyBadge(reported.party(), true)} <a href="${page.noticeUrl(reported.entity())}">${Format.isolateValue(hotline.alarms.TitleNames.flightCode(reported.reference()))}</a></th>
-          <td>${TrafficText.formatPosition(track)}</td>
-          <td>${track.pressureFt() == null ? TrafficText.formatWithUnit(track.geometricFt(), " ft GNSS") : TrafficText.formatWithUnit(track.pressureFt(), " ft")}</td>
-          <td>${TrafficText.formatWithUnit(track.speedKnots(), " kt")}</td>
-          <td class="full">${TrafficText.formatAge(track.placeAgeMs())} @if(!reported.checked())<b>${page.text("positions.unchecked")}</b>@endif</td>
-        </tr>
-      @endfor
-    `, aside = page.text("positions.tracks.note"))
   @endif
 </div>

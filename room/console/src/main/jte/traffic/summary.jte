@@ -14,7 +14,7 @@
 <ul class="figures" id="traffic-figures" data-live>
   @template.part.figure("tah", page.text("traffic.figure.alerts"), known || alerts > 0 ? Long.toString(alerts) : "–", needsAttention = alerts > 0)
   @template.part.figure("tph", page.text("proximity.title"), known || warnings > 0 ? Long.toString(warnings) : "–", needsAttention = warnings > 0)
-  @template.part.figure("tch", page.text("traffic.figure.flights"), known || deviating > 0 ? Long.toString(deviating) : "–", needsAttention = deviating > 0)
-  @template.part.figure(known ? "tth" : "tfh", page.text("traffic.figure.aircraft"), known ? Long.toString(sky.watched()) : "–",
+  @template.part.figure("tsh", page.text("traffic.figure.flights"), known || deviating > 0 ? Long.toString(deviating) : "–", needsAttention = deviating > 0)
+  @template.part.figure(known ? "tsh" : "tfh", page.text("traffic.figure.aircraft"), known ? Long.toString(sky.watched()) : "–",
       note = !known ? page.text(page.api().traffic().feeds().isEmpty() ? "todo.no-feed" : "todo.no-feed-running") : sky.whole() ? null : page.text("traffic.overload"), needsAttention = !known || !sky.whole())
 </ul>

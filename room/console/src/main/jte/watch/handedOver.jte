@@ -12,6 +12,7 @@
   !{var items = TodoList.of(page).itemsToHandOver();}
   <fieldset class="stack tight">
     <div class="stack tight" id="handed-${post.post()}" data-live>
+      @template.watch.briefing(page, post, items)
       @template.watch.openItems(page, items)
       @for(String id : post.open())
         @if(items.stream().noneMatch(item -> id.equals(item.statementId())) && page.view().messages().message(id).isPresent())

@@ -1,23 +1,17 @@
-<%-- The line's condition, and the open items that are handed over with a watch. This is their only count on the page. --%>
+<%-- The open items that are handed over with a watch, except those that the briefing lists as in force. --%>
 @import hotline.api.query.TodoItem
-@import hotline.console.todo.ItemCard
+@import hotline.console.watch.Briefing
 @param hotline.console.page.PageContext page
-@param java.util.List<TodoItem> items
+@param java.util.List<TodoItem> all
+!{var items = all.stream().filter(each -> !Briefing.isInForce(each)).toList();}
 !{var named = items.stream().limit(64).toList();}
-!{var conflicts = named.stream().filter(TodoItem::isConflict).toList();}
-!{var folded = conflicts.stream().skip(3).toList();}
-@template.watch.lineCondition(page)
-<p>${page.text("handover.open", items.size())}</p>
-<ul class="rules">
-  @for(var item : named.stream().filter(each -> !folded.contains(each)).toList())
-    !{var area = ItemCard.keepOutAreaOf(item);}
-    <li>${ItemCard.title(page, item)} @if(item.time() != null)(${page.time(item.time())})@endif@if(area != null)<br>${page.localise(hotline.console.present.KeepOutPhrases.inOneLine(area, page.now()))}@endif</li>
-  @endfor
-</ul>
+!{var folded = named.stream().filter(TodoItem::isConflict).skip(3).toList();}
+@if(!items.isEmpty())<p>${page.text("handover.open", items.size())}</p>@endif
+@template.watch.itemList(page, named.stream().filter(each -> !folded.contains(each)).toList())
 @if(!folded.isEmpty())
   <details>
     <summary>${page.text("todo.conflicts.more", folded.size())}</summary>
-    <ul class="rules">@for(var item : folded)<li>${ItemCard.title(page, item)} (${page.time(item.time())})</li>@endfor</ul>
+    @template.watch.itemList(page, folded)
   </details>
 @endif
 @if(named.size() < items.size())<p>${page.text("handover.rest", named.size())}</p>@endif

@@ -35,14 +35,14 @@
           @if(strip.state() == StripState.NOT_SEEN)
             ${page.localise(strip.words())}
           @elseif(row.track() != null)
-            ${strip.state() == StripState.LANDED ? page.time(strip.since()) : TrafficText.formatLevel(row.track())} · ${TrafficText.describePlace(page, row.track())}
+            ${strip.state() == StripState.LANDED ? page.text("strip.since", strip.since()) : TrafficText.formatLevel(row.track())} · ${TrafficText.describePlace(page, row.track())}
             @if(strip.released())· ${page.text("strip.released")}@endif
           @endif
         </span>
         <span>
           @if(strip.flight() != null)
             !{var flight = row.notice() == null ? null : hotline.console.present.FlightText.of(page, row.notice());}
-            <a href="${page.noticeUrl(strip.flight().entity())}">${row.notice() == null ? page.word("notice.state", strip.flight().state()) : Format.periodHtml(flight.start(), flight.end(), page.now())}</a>
+            <a href="${page.noticeUrl(strip.flight().entity())}">${row.notice() == null ? page.word("notice.state", strip.flight().state()) : page.text("strip.flight-period", Format.periodHtml(flight.start(), flight.end(), page.now()))}</a>
           @endif
         </span>
         <div class="actions">

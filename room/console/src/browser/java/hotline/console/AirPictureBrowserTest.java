@@ -244,6 +244,27 @@ class AirPictureBrowserTest extends BrowserTest {
   }
 
   @Test
+  void viewSurvivesAnotherTabAndTheSkyIsMarkedUntilItsTrafficHasArrived() {
+    String readView =
+        "JSON.stringify(chart.forDrawing.map.getView().calculateExtent().map(Math.round))";
+    Page page = openPicture();
+    page.evaluate("chart.forDrawing.markMoved(); chart.forDrawing.map.getView().setCenter([0, 0])");
+    page.waitForFunction("() => sessionStorage.getItem('hotline.map-view')?.includes('[0,0]')");
+    Object chosen = page.evaluate(readView);
+
+    clickAndAwaitPage(page.locator("#tabs a[href='/flights']"));
+    page.route(
+        "**/tracks.json", route -> route.fulfill(new Route.FulfillOptions().setBody("null")));
+    clickAndAwaitPage(page.locator("#tabs a[href='/']"));
+    page.locator("[data-time=loading] #chart[data-drawn]").waitFor();
+    assertThat(page.locator("#map-banner").innerText()).contains("Loading");
+
+    page.unroute("**/tracks.json");
+    page.locator("[data-time=live] #chart[data-tracked]").waitFor();
+    assertThat(page.evaluate(readView)).as("the open alert is not new").isEqualTo(chosen);
+  }
+
+  @Test
   void newAlertIsBroughtIntoView() {
     line.alerts.clear();
     line.tracks = crowdedSky().subList(0, 2);

@@ -40,15 +40,16 @@ class DisputePagesTest {
 
   @Test
   void trafficPageShowsTracksAlertsAndFeedProblems() {
+    assertThat(screen.fetchHtml("/traffic?show=ours")).contains("38000 ft", "38600 ft", "4b1805");
     assertThat(screen.fetchHtml("/traffic"))
-        .contains("SWR12AB", "212 live, 3 coasting, 1 lost", "38000 ft", "38600 ft", "predicted")
+        .contains("SWR12AB", "FL380", "predicted")
         .contains("This machine has no network interface eth7.", "3 malformed", "lost");
   }
 
   @Test
   void nonconformingFlightCanBeReportedWithOneButton() {
     assertThat(screen.fetchHtml("/traffic"))
-        .contains("outside by 1.21 NM, 300 ft", "1 more flight is not listed here")
+        .contains("outside by 1.21 NM, 300 ft")
         .contains("/act/notices/" + Samples.entityId(412) + "/state", "value=\"NONCONFORMING\"");
     assertThat(screen.fetchHtml("/notices/" + Samples.entityId(412)))
         .contains("outside by 1.21 NM, 300 ft", "name=\"squawk\"", "value=\"1054\"");

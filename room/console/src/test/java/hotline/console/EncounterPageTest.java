@@ -2,6 +2,11 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.view.traffic.EncounterViews.EncounterPeriod;
+import hotline.api.view.traffic.EncounterViews.EncounterTimes;
+import hotline.api.view.traffic.EncounterViews.EncounterTotals;
+import hotline.console.encounter.SoundChart;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the page of the log of encounters. */
@@ -28,6 +33,21 @@ class EncounterPageTest {
   void badPeriodIsExplainedAndShowsNoTotals() {
     assertThat(screen.fetchHtml("/encounters?from=never"))
         .contains("is not a date or a time", "value=\"never\"")
-        .doesNotContain("Alarms per hour");
+        .doesNotContain("alarms per hour");
+  }
+
+  @Test
+  void rateNeedsAnHourOfTrafficAndTheNuisanceShareAMark() {
+    var times = new EncounterTimes(0, null, null, null);
+    var early = new EncounterTotals(3, 11, 1_200, 6, 3, 0, 1, times, times);
+    var later = new EncounterTotals(4, 11, 7_200, 6, 4, 1, 1, times, times);
+
+    assertThat(List.of(early.formatAlarmRate(), early.formatNuisanceShare())).containsOnly("–");
+    assertThat(later.formatAlarmRate()).isEqualTo("5.50");
+    assertThat(later.formatNuisanceShare()).isEqualTo("25 %");
+    assertThat(SoundChart.hasRate(new EncounterPeriod(Samples.NOW, Samples.NOW, 11, 1_200)))
+        .isFalse();
+    assertThat(SoundChart.rateOf(new EncounterPeriod(Samples.NOW, Samples.NOW, 11, 7_200)))
+        .isEqualTo(5.5);
   }
 }

@@ -21,9 +21,9 @@ class StripPagesTest {
             SampleStrips.strip(2, StripState.LANDED, NoticeStatus.ENDED),
             SampleStrips.strip(3, StripState.EXPECTED, null));
 
-    assertThat(screen.fetchHtml("/traffic"))
-        .containsSubsequence("Our aircraft", "HAWK1", "Not seen.", "/act/strips/release")
-        .containsSubsequence("HAWK2", "Landed.", "value=\"ENDED\"", "HAWK3", "Expected.")
+    assertThat(screen.fetchHtml("/traffic?show=ours"))
+        .containsSubsequence("HAWK1", "Not seen.", "/act/strips/release")
+        .containsSubsequence("HAWK2", "Landed", "value=\"ENDED\"", "HAWK3", "Expected")
         .doesNotContain("name=\"strips\" value=\"3\"");
   }
 

@@ -246,14 +246,6 @@ class TrafficTest {
     assertThat(strip).doesNotContain("<main", "<header");
   }
 
-  /** Flights that need no action are counted rather than listed. */
-  @Test
-  void flightWithoutATrackIsCountedButNotListed() {
-    assertThat(screen.fetchHtml("/traffic"))
-        .contains("N-0412", "1 more flight is not listed here")
-        .doesNotContain("No track is known as the one that flies it");
-  }
-
   @Test
   void buttonReplacesTheQuestionThatNamesAProtocolState() {
     assertThat(screen.fetchHtml("/traffic"))

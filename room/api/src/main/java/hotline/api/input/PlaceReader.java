@@ -20,12 +20,6 @@ public final class PlaceReader {
   /** Within this distance, a named point is preferred, because the parties agreed on its name. */
   private static final long NAMED_POINT_RANGE_MM = 15 * TypedDistance.NAUTICAL_MILE_MM;
 
-  /** A compass point is used only if it misplaces the position by at most this much. */
-  private static final long COMPASS_ERROR_MAX_MM = 2 * TypedDistance.NAUTICAL_MILE_MM;
-
-  private static final List<String> DIRECTIONS =
-      List.of("n", "ne", "e", "se", "s", "sw", "w", "nw");
-
   private final InputReader input;
 
   PlaceReader(InputReader input) {
@@ -127,8 +121,8 @@ public final class PlaceReader {
   }
 
   /**
-   * Describes a position as in {@code 12 NM NW of Bern}, by a bearing where a compass point would
-   * be too coarse, or by its coordinates if no named point or town is near.
+   * Describes a position as in {@code 314° true 12 NM from Bern}, or by its coordinates if no named
+   * point or town is near.
    */
   public Sentence describePosition(long latNanodegrees, long lngNanodegrees) {
     Position at = new Position(latNanodegrees, lngNanodegrees);
@@ -174,11 +168,7 @@ public final class PlaceReader {
     if (miles == 0) {
       return Sentence.of("place.over", name);
     }
-    long bearing = from.initialBearingMillidegrees(at);
-    int eighth = (int) ((bearing + 22_500) / 45_000 % 8);
-    Position byCompass = from.toward(eighth * 45_000L, miles * TypedDistance.NAUTICAL_MILE_MM);
-    return byCompass.distanceMm(at) <= COMPASS_ERROR_MAX_MM
-        ? Sentence.of("place.direction." + DIRECTIONS.get(eighth), miles + " NM", name)
-        : AreaWording.describeBearing(name, Math.round(bearing / 1000.0), miles);
+    long degrees = Math.round(from.initialBearingMillidegrees(at) / 1000.0);
+    return AreaWording.describeBearing(name, degrees, miles);
   }
 }

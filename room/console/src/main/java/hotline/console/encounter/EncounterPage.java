@@ -183,7 +183,7 @@ public final class EncounterPage {
     return seconds == null ? Html.text("–") : page.text("format.seconds", seconds);
   }
 
-  public Html closest(LoggedEncounter row) {
+  public static Html closest(PageContext page, LoggedEncounter row) {
     if (row.closestMm() == null) {
       return Html.text("–");
     }

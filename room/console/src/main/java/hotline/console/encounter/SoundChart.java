@@ -1,5 +1,6 @@
 package hotline.console.encounter;
 
+import hotline.api.view.traffic.EncounterViews;
 import hotline.api.view.traffic.EncounterViews.EncounterPeriod;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,9 +22,9 @@ public record SoundChart(List<EncounterPeriod> periods) {
   private static final int NUMBERED_BARS_MAX = 12;
   private static final int TIME_LABELS_MAX = 3;
 
-  /** Returns the alarms per hour. Less than an hour counts as one, so nothing is extrapolated. */
+  /** Returns the alarms per hour, or 0 for a period that has no {@link #hasRate rate}. */
   public static double rateOf(EncounterPeriod period) {
-    return period.alarms() * 3_600.0 / Math.max(3_600, period.watchedS());
+    return EncounterViews.alarmsPerHour(period.alarms(), period.watchedS()).orElse(0);
   }
 
   public static String formatRate(EncounterPeriod period) {
@@ -34,23 +35,23 @@ public record SoundChart(List<EncounterPeriod> periods) {
     return rateOf(period) > LIMIT_PER_HOUR;
   }
 
-  public static boolean wasWatched(EncounterPeriod period) {
-    return period.watchedS() > 0 || period.alarms() > 0;
+  public static boolean hasRate(EncounterPeriod period) {
+    return EncounterViews.alarmsPerHour(period.alarms(), period.watchedS()).isPresent();
   }
 
   public long countAboveLimit() {
     return periods.stream().filter(SoundChart::isAboveLimit).count();
   }
 
-  public long countWatched() {
-    return periods.stream().filter(SoundChart::wasWatched).count();
+  public long countRated() {
+    return periods.stream().filter(SoundChart::hasRate).count();
   }
 
   private EncounterPeriod busiest() {
     return Collections.max(periods, Comparator.comparingDouble(SoundChart::rateOf));
   }
 
-  /** Returns the top of a bar. A quiet period has a thin one, unlike a period without a feed. */
+  /** Returns the top of a bar. A quiet period has a thin one, unlike a period without a rate. */
   public int topPx(double rate) {
     double highest = Math.max(1.5 * LIMIT_PER_HOUR, rateOf(busiest()));
     return BASELINE_PX - Math.max(2, (int) Math.round(BAR_HEIGHT_MAX_PX * rate / highest));

@@ -36,6 +36,8 @@ public record FeedSummary(Html text, boolean needsAttention) {
       return new FeedSummary(page.text("frame.feed.partial", working, feeds.size()), true);
     }
     long aircraft = page.api().traffic().trafficSummary().live();
-    return new FeedSummary(page.text("frame.feed.live", aircraft), false);
+    boolean isRecorded = feeds.stream().anyMatch(feed -> feed.kind().isRecorded());
+    return new FeedSummary(
+        page.text(isRecorded ? "frame.feed.recording" : "frame.feed.live", aircraft), false);
   }
 }

@@ -10,7 +10,6 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.TermsViews;
 import hotline.console.page.Format;
 import hotline.console.page.PageContext;
-import hotline.console.page.Texts;
 import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -132,11 +131,10 @@ public final class LocationText {
     double bearing = Math.toDegrees(Math.atan2(at.dotProd(east), at.dotProd(north)));
     int degrees = Math.floorMod(Math.round(bearing) - 1, 360) + 1;
     return Sentence.of(
-        "format.direction-of",
+        "place.bearing",
+        String.format(Locale.ROOT, "%03d°", degrees),
         formatDistance(radians),
-        Texts.language().textAsList("format.directions").get((degrees + 22) / 45 % 8),
-        reference.text(),
-        String.format(Locale.ROOT, "%03d°", degrees));
+        reference.text());
   }
 
   private static String formatDistance(double radians) {

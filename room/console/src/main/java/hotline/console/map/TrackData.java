@@ -91,6 +91,8 @@ public record TrackData(
    * @param at when the loss begins, in milliseconds since 1970
    * @param aircraft the ids of the two tracks
    * @param own the ids of those tracks that fly one of this party's flights
+   * @param passed whether a loss is still predicted, although its time has come and the aircraft no
+   *     longer converge
    * @param warning the id of this party's WARNING about it; null if none was sent
    */
   record AlertMarker(
@@ -101,6 +103,7 @@ public record TrackData(
       List<String> aircraft,
       List<String> own,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean silent,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean passed,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PassMarker pass,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String warning) {}
 
@@ -176,6 +179,11 @@ public record TrackData(
                 List.of(seen.id(), reportedId),
                 seen.own() ? List.of(seen.id()) : List.of(),
                 each.occurrence() != null && !each.occurrence().sounds(),
+                hasPassed(
+                    each.state(),
+                    each.begins(),
+                    each.closestApproach(),
+                    trafficTime(page, shared.at())),
                 PredictedPass.of(each)
                     .map(pass -> PassMarker.of(pass, trafficTime(page, shared.at())))
                     .orElse(null),
@@ -263,8 +271,14 @@ public record TrackData(
             .map(TrafficViews.Aircraft::id)
             .toList(),
         TrafficText.isSilent(alert),
+        hasPassed(alert.state(), alert.begins(), alert.closestApproach(), now),
         PredictedPass.of(alert).map(pass -> PassMarker.of(pass, now)).orElse(null),
         alert.life().warning());
+  }
+
+  private static boolean hasPassed(
+      AlertState state, Instant begins, @Nullable Instant closestApproach, Instant now) {
+    return state == AlertState.PREDICTED && closestApproach == null && begins.isBefore(now);
   }
 
   private static String nameOf(@Nullable String callsign, String id) {

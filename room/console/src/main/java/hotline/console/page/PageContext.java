@@ -265,7 +265,7 @@ public record PageContext(
     return Format.time(instant, now());
   }
 
-  /** Describes a position as in {@code 12 NM NW of Bern}, or else by its coordinates. */
+  /** Describes a position as in {@code 314° true 12 NM from Bern}, or else by its coordinates. */
   public Sentence describePosition(long latNanodegrees, long lngNanodegrees) {
     return api.fieldReader().placeReader().describePosition(latNanodegrees, lngNanodegrees);
   }

@@ -7,8 +7,8 @@ import hotline.console.page.PageContext;
 import hotline.text.Sentence;
 
 /**
- * Presents a place as in {@code 12 NM NW of Bern}. The description depends only on the position,
- * the terms and the shipped list of towns, so both rooms read the same words.
+ * Presents a place as in {@code 314° true 12 NM from Bern}. The description depends only on the
+ * position, the terms and the shipped list of towns, so both rooms read the same words.
  */
 public final class PlaceName {
   private PlaceName() {}

@@ -2,7 +2,6 @@ package hotline.console.traffic;
 
 import hotline.alarms.TitleNames;
 import hotline.api.input.Distances;
-import hotline.api.query.Past;
 import hotline.api.view.ConformanceState;
 import hotline.api.view.ConformanceViews;
 import hotline.api.view.NoticeStatus;
@@ -38,8 +37,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats and orders tracks, alerts and advice for the pages. */
 public final class TrafficText {
-  private static final int LISTED_TRACKS_MAX = 100;
-  private static final int LISTED_FLIGHTS_MAX = 50;
   private static final int CLIMB_SHOWN_FPM = 300;
   private static final String UNKNOWN_VALUE_TEXT = "–";
 
@@ -117,13 +114,40 @@ public final class TrafficText {
         : Format.isolateValue(LevelText.nearestLevel(track.pressureFt()) + arrow);
   }
 
-  /** Describes the position of a track by the nearest known place. */
+  /** Describes the position of a track by the nearest known place, with its age if it is stale. */
   public static Html describePlace(PageContext page, Track track) {
     Long lat = track.latNanodegrees();
     Long lng = track.lngNanodegrees();
-    return lat == null || lng == null
-        ? Html.empty()
-        : page.localise(page.describePosition(lat, lng));
+    if (lat == null || lng == null) {
+      return Html.text(UNKNOWN_VALUE_TEXT);
+    }
+    Sentence place = page.describePosition(lat, lng);
+    if (track.tooOldToPredict()) {
+      long ageMs = Objects.requireNonNullElse(track.placeAgeMs(), track.ageMs());
+      place = Sentence.of("traffic.track.last-seen", Duration.ofMillis(ageMs), place);
+    }
+    Long delayMs = track.delayMs();
+    return page.localise(
+        delayMs == null
+            ? place
+            : Sentence.join(
+                " · ",
+                List.of(place, Sentence.of("traffic.track.delay", Math.round(delayMs / 1000.0)))));
+  }
+
+  /** Formats those of a track's coordinates, heights, speed, direction and climb that are known. */
+  public static String formatMeasurements(Track track) {
+    Long lat = track.latNanodegrees();
+    Long lng = track.lngNanodegrees();
+    return Stream.of(
+            lat == null || lng == null ? null : Format.position(lat, lng),
+            track.pressureFt() == null ? null : track.pressureFt() + " ft",
+            track.geometricFt() == null ? null : track.geometricFt() + " ft GNSS",
+            track.speedKnots() == null ? null : track.speedKnots() + " kt",
+            track.trackDegrees() == null ? null : track.trackDegrees() + "°",
+            track.climbFpm() == null ? null : track.climbFpm() + " ft/min")
+        .filter(Objects::nonNull)
+        .collect(Collectors.joining(" · "));
   }
 
   /** Formats a number with its unit, or a dash if it is unknown. */
@@ -150,19 +174,21 @@ public final class TrafficText {
     return alert.heights() == AlertHeights.UNKNOWN ? "?" : verticalFt;
   }
 
+  /** Formats when separation was or will be lost, or a dash if the alert ended before that. */
+  public static Html formatLossStart(PageContext page, Alert alert) {
+    return alert.state() == AlertState.PAST
+            && alert.contactLost() == null
+            && alert.begins().isAfter(alert.last())
+        ? Html.text(UNKNOWN_VALUE_TEXT)
+        : Format.timeToTheSecond(alert.begins(), page.now());
+  }
+
   /** Explains how the heights were compared, unless both are pressure heights. */
   public static Html describeHeightComparison(PageContext page, Alert alert) {
     AlertHeights heights = alert.heights();
     return heights == null || heights == AlertHeights.PRESSURE
         ? Html.empty()
         : page.word("alert.heights", heights);
-  }
-
-  public static Html formatPosition(Track track) {
-    Long lat = track.latNanodegrees();
-    Long lng = track.lngNanodegrees();
-    return Format.isolateValue(
-        lat == null || lng == null ? UNKNOWN_VALUE_TEXT : Format.position(lat, lng));
   }
 
   public static Html stateLabel(PageContext page, Alert alert) {
@@ -220,30 +246,6 @@ public final class TrafficText {
     return alerts.stream()
         .filter(alert -> alert.life().alarm() != AlertAlarm.ACCEPTED && !isSilent(alert))
         .map(Alert::itemKey)
-        .toList();
-  }
-
-  /** Returns the tracks to list, with those involved in an alert first. */
-  public static List<Track> tracksToList(Past.Traffic traffic) {
-    Set<String> alerted =
-        traffic.alerts().stream()
-            .flatMap(alert -> Stream.of(alert.first().id(), alert.second().id()))
-            .collect(Collectors.toSet());
-    return traffic.tracks().stream()
-        .sorted(Comparator.comparing(track -> !alerted.contains(track.id())))
-        .limit(LISTED_TRACKS_MAX)
-        .toList();
-  }
-
-  /** Returns the own flights to list: those that have a track, or should have one. */
-  public static List<ConformanceViews.Flight> flightsToList(List<ConformanceViews.Flight> flights) {
-    return flights.stream()
-        .filter(flight ->
-            flight.aircraft() != null
-                || flight.proposal() != null
-                || flight.state() == ConformanceState.SEVERAL_TRACKS
-                || flight.noticeState() != NoticeStatus.ACCEPTED)
-        .limit(LISTED_FLIGHTS_MAX)
         .toList();
   }
 

@@ -68,7 +68,7 @@
       urgent: new Set(cards.map((card) => card.dataset.select)),
     };
     scene = hotline.mapScene(inputs);
-    if (shown.traffic && inputs.mode === "live") addTrails(scene.aircraft.filter((each) => each.feed !== undefined), shown.traffic);
+    if (shown.traffic && inputs.mode === "live") addTrails(scene.aircraft.filter((each) => each.feed !== undefined && (each.selected || each.id === pinned)), shown.traffic);
     if (banner) showBanner(shown);
     offerAreas(shown);
     airspace.show(scene);
@@ -96,12 +96,13 @@
   function showBanner({ data, traffic: picture }) {
     const mode = clock.mode();
     const time = timeOfDay(clock.instant());
-    const state = feed.isTrafficStale() ? "stale" : mode;
+    const state = feed.isTrafficStale() ? "stale" : feed.isLoading() ? "loading" : mode;
     let text = "";
+    if (state === "loading" || (state === "past" && !picture)) text = hotlineText("script.map.banner.loading");
     if (state === "stale") text = hotlineText("script.map.banner.stale", timeOfDay(picture.taken));
     if (state === "future") text = hotlineText("script.map.banner.future", time);
     if (state === "future" && data?.left) text += ` ${hotlineText("script.map.banner.omitted", data.left)}`;
-    if (state === "past") text = hotlineText("script.map.banner.past", time);
+    if (state === "past") text = `${hotlineText("script.map.banner.past", time)} ${text}`.trim();
     if (state === "past" && picture) {
       text += ` ${picture.taken === null ? hotlineText("script.map.banner.no-tracks") : hotlineText("script.map.banner.tracks", timeOfDay(picture.taken))}`;
     }
@@ -178,10 +179,11 @@
   // An unanswered keep-out is brought into view once, but never at the expense of a selected alert,
   // or of the selection with which the page was opened.
   /** @type {Set<string> | null} */
-  let knownKeepOuts = null;
+  let knownKeepOuts = hotline.revealedOnMap?.keepOuts ?? null;
   /** @param {{key: string, unanswered: boolean}[]} keepOuts */
   function revealNewKeepOuts(keepOuts) {
-    knownKeepOuts ??= new Set(selection() ? keepOuts.map(({ key }) => key) : []);
+    if (!hasBuilt && selection()) knownKeepOuts = new Set(keepOuts.map(({ key }) => key));
+    knownKeepOuts ??= new Set();
     if (!map.getSize()?.[1] || clock.mode() !== "live" || selection()?.startsWith("alert:")) return;
     const added = scene.shapes.filter(({ flight }) => flight?.unanswered && !knownKeepOuts.has(flight.key));
     knownKeepOuts = new Set(keepOuts.map(({ key }) => key));
@@ -193,7 +195,9 @@
   // A card that begins to sound is brought into view once, when the map has its place. The aircraft
   // of open alerts and the selection stay in view, so that no message can draw the map away from them.
   /** @type {Set<string>} */
-  let revealedAlarms = new Set();
+  let revealedAlarms = hotline.revealedOnMap?.alarms ?? new Set();
+  // What has been brought into view does not move the map again when the officer returns to this tab.
+  if (watch) page.addEventListener("abort", () => { hotline.revealedOnMap = { keepOuts: knownKeepOuts, alarms: revealedAlarms }; });
   /** @type {(cards: HTMLElement[], inputs: object) => void} */
   function revealNewAlarms(cards, inputs) {
     if (!map.getSize()?.[1] || clock.mode() !== "live") return;

@@ -36,6 +36,7 @@
     zone.classList.remove("over");
     if (!carriesFiles(event) || isOtherFileField(event)) return;
     event.preventDefault();
+    form.closest("details")?.setAttribute("open", "");
     form.scrollIntoView({ block: "nearest" });
     if (event.dataTransfer.files.length !== 1) {
       error.textContent = hotlineText("script.evidence.one");

@@ -89,6 +89,7 @@ hotline.mapFeed = ({ chart, clock, query, onChange }) => {
     // Returns the data for the instant on the map. There are no tracks in the future.
     shown: () => ({ live, past, future: { data: live.data, traffic: null } })[clock.mode()],
     forTimeBar: () => (replayQuery ? past : live),
+    isLoading: () => clock.mode() === "live" && (live.data === null || (Boolean(tracksAddress()) && live.traffic === null)),
     isTrafficStale: () => clock.mode() === "live" && live.traffic !== null
       && (live.traffic.failed === true || Math.abs(Date.now() - live.traffic.receivedAt) > TRACKS_STALE_MS),
   };

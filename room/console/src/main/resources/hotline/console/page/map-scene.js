@@ -70,10 +70,10 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
       velocity: speed ? [speed * Math.sin(radians(track.track)), speed * Math.cos(radians(track.track))] : null,
       own: !track.report && (Boolean(flight) || ownTracks.has(track.id)),
       report: track.report,
-      feed: selected || track.id === pinned ? track.feed ?? "" : undefined,
+      feed: track.feed ?? "",
       askable: mode === "live" && !track.report && !flight && !ownTracks.has(track.id),
       doubtful: track.doubtful, delayMs: track.delayMs,
-      alert: alert?.state,
+      alert: alert?.state, hasPassed: alert?.passed,
       threat: alert?.pass?.threat,
       prominent: selected || Boolean(alert && (!alert.silent || alert.own.length)) || track.id === pinned,
     };

@@ -96,7 +96,7 @@ class MapTest {
     assertThat(fetchJson("/tracks.json").at("/tracks/1/report/party").asString())
         .isEqualTo("South");
     assertThat(screen.fetchHtml("/traffic"))
-        .contains("Aircraft that other parties report", ">DARK1<", "not checked");
+        .contains("Do not pass them on", ">DARK1<", "not checked");
   }
 
   @Test

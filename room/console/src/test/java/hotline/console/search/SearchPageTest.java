@@ -44,7 +44,7 @@ class SearchPageTest {
     // The first position is 6′ north and 9′ west of Bern, which is 8.6 NM at 314°.
     var places = line.fieldReader().placeReader();
     assertThat(places.describePosition(47_048_000_000L, 7_297_000_000L).toString())
-        .isEqualTo("9 NM NW of Bern");
+        .isEqualTo("314° true 9 NM from Bern");
     assertThat(places.describePosition(0, -140_000_000_000L).toString()).contains("140°");
   }
 }

@@ -6,15 +6,21 @@ import hotline.api.auth.Visitor;
 import hotline.api.page.Pages;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.Views;
+import hotline.api.view.traffic.EncounterViews.EncounterFinding;
+import hotline.api.view.traffic.EncounterViews.EncounterKind;
+import hotline.api.view.traffic.EncounterViews.LoggedEncounter;
 import hotline.console.Console;
 import hotline.console.FakeLine;
 import hotline.console.SampleMessages;
 import hotline.console.Samples;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a handover includes the open items, and that no sound test runs during it. */
@@ -53,6 +59,44 @@ class HandoverTest {
   }
 
   @Test
+  void worstEventIsTheClosestLossOfSeparationWhateverItsPlaceInTheLog() {
+    LoggedEncounter nearCollision = encounter(null, 20_000L, 1, EncounterFinding.INFRINGED);
+    List<LoggedEncounter> log =
+        new ArrayList<>(
+            List.of(
+                encounter(null, 8_000_000L, 2, EncounterFinding.INFRINGED),
+                encounter(null, 15_000_000L, 1, EncounterFinding.COLLISION_COURSE),
+                encounter("Keep-out 4536", null, 1, EncounterFinding.INFRINGED),
+                encounter(null, 5_000_000L, 0, EncounterFinding.INFRINGED),
+                nearCollision));
+
+    for (int i = 0; i < log.size(); i++) {
+      Collections.rotate(log, 1);
+      assertThat(Briefing.worstOf(log)).containsSame(nearCollision);
+    }
+  }
+
+  private static LoggedEncounter encounter(
+      @Nullable String area, @Nullable Long closestMm, int alarms, EncounterFinding finding) {
+    return new LoggedEncounter(
+        area == null ? EncounterKind.ALERT : EncounterKind.AREA,
+        null,
+        1,
+        Samples.NOW,
+        List.of(),
+        area,
+        null,
+        closestMm,
+        0,
+        List.of(finding),
+        alarms,
+        null,
+        List.of(),
+        null,
+        false);
+  }
+
+  @Test
   void incomingOfficerMustConfirmReadingTheOpenItems() {
     String stop = SampleMessages.incomingStop().id();
     var handed = Map.of("toOfficer", List.of("B. Lindqvist"), "openItems", List.of(stop));
@@ -71,7 +115,7 @@ class HandoverTest {
 
   @Test
   void pendingHandoverShowsOneCountAndTheNote() {
-    String count = "(\\d+) open items? (?:is|are) handed over";
+    String count = "(\\d+) other open items? (?:is|are) handed over";
     List<String> before =
         Pattern.compile(count)
             .matcher(fetchPage("/watch"))

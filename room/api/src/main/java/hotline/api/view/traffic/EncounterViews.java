@@ -4,6 +4,7 @@ import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +16,17 @@ public final class EncounterViews {
   /** The largest number of rows in an export, which is held in memory. */
   public static final int CSV_ROWS_MAX = 100_000;
 
+  /** A rate needs an hour of traffic. An hour with a short gap in the feed still counts. */
+  private static final long RATE_PERIOD_MIN_S = 55 * 60;
+
   private EncounterViews() {}
+
+  /** Returns the rate of alarms, or empty if too little traffic has been watched to state one. */
+  public static OptionalDouble alarmsPerHour(long alarms, long watchedS) {
+    return watchedS < RATE_PERIOD_MIN_S
+        ? OptionalDouble.empty()
+        : OptionalDouble.of(alarms * 3_600.0 / watchedS);
+  }
 
   /** The check that found an encounter. The reported kinds rest on another party's positions. */
   public enum EncounterKind {
@@ -140,21 +151,19 @@ public final class EncounterViews {
       long unacknowledged,
       EncounterTimes warning,
       EncounterTimes acknowledgement) {
-    private static final long RATE_PERIOD_MIN_S = 60;
-
     /** Returns the alarms for each hour of traffic, or a dash if too little has been watched. */
     public String formatAlarmRate() {
-      return watchedS < RATE_PERIOD_MIN_S
-          ? "–"
-          : String.format(Locale.ROOT, "%.2f", alarms * 3_600.0 / watchedS);
+      OptionalDouble rate = alarmsPerHour(alarms, watchedS);
+      return rate.isEmpty() ? "–" : String.format(Locale.ROOT, "%.2f", rate.getAsDouble());
     }
 
     public String formatWatchedHours() {
       return String.format(Locale.ROOT, "%.1f", watchedS / 3_600.0);
     }
 
+    /** Returns a dash until an alert has been marked, because only a mark shows a judgement. */
     public String formatNuisanceShare() {
-      return alerts == 0 ? "–" : Math.round(100.0 * nuisances / alerts) + " %";
+      return nuisances == 0 ? "–" : Math.round(100.0 * nuisances / alerts) + " %";
     }
   }
 

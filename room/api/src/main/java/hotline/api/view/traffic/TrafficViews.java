@@ -109,13 +109,11 @@ public final class TrafficViews {
     public static final long PREDICTION_AGE_MAX_MS = 15_000;
 
     /**
-     * Returns whether the aircraft is not lost, but its position is too old for an exact
-     * prediction. A live track is then checked with growing uncertainty, and a coasting one not at
-     * all.
+     * Returns whether the position is too old for an exact prediction. A live track is then checked
+     * with growing uncertainty, and any other not at all.
      */
     public boolean tooOldToPredict() {
-      return state == TrackState.COASTING
-          || (state == TrackState.LIVE && placeAgeMs != null && placeAgeMs > PREDICTION_AGE_MAX_MS);
+      return state != TrackState.LIVE || (placeAgeMs != null && placeAgeMs > PREDICTION_AGE_MAX_MS);
     }
   }
 

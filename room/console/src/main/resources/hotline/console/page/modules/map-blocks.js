@@ -40,6 +40,9 @@ const fullLevel = (aircraft) => level(aircraft, hotlineText("script.map.height-u
 const reportedBy = ({ report }) => report && hotlineText("script.map.reported-by", report.party);
 
 /** @param {MapAircraft} aircraft */
+const alertText = ({ alert, hasPassed }) => !hasPassed && ALERT_TEXTS[alert ?? ""];
+
+/** @param {MapAircraft} aircraft */
 const reliability = ({ doubtful, delayMs }) => [
   doubtful && hotlineText("script.map.track.doubtful"),
   delayMs !== undefined && hotlineText("script.map.track.delay", Math.round(delayMs / 1000)),
@@ -50,6 +53,13 @@ const age = ({ state, ageMs }) =>
   state !== "STALE" &&
   ageMs !== undefined &&
   hotlineText("script.map.age", Math.round(ageMs / 1000));
+
+/**
+ * Returns the age of a position that is no longer current. A label omits what is normal.
+ *
+ * @param {MapAircraft} aircraft
+ */
+const staleAge = (aircraft) => aircraft.state !== "LIVE" && age(aircraft);
 
 /**
  * Returns a line for each text that is not empty.
@@ -66,14 +76,9 @@ export const fullBlock = (aircraft) => [
     `${fullLevel(aircraft)} ${speed(aircraft)}`.trim(),
     reportedBy(aircraft),
     STATE_TEXTS[aircraft.state],
-    aircraft.feed && hotlineText("script.map.source", aircraft.feed),
-    aircraft.feed !== undefined && age(aircraft),
+    staleAge(aircraft),
   ),
-  ...linesOf(
-    "alert",
-    ...reliability(aircraft),
-    aircraft.threat ?? ALERT_TEXTS[aircraft.alert ?? ""],
-  ),
+  ...linesOf("alert", ...reliability(aircraft), aircraft.threat ?? alertText(aircraft)),
 ];
 
 /** @param {MapAircraft} aircraft */
@@ -84,6 +89,7 @@ export function briefBlock(aircraft) {
     ...linesOf(
       "plain",
       isCurrent ? level(aircraft, "") : STATE_TEXTS[aircraft.state],
+      staleAge(aircraft),
       reportedBy(aircraft),
       ...reliability(aircraft),
     ),
@@ -92,23 +98,24 @@ export function briefBlock(aircraft) {
 
 /** @param {MapAircraft} aircraft */
 export function describe(aircraft) {
-  const { source, key, id, name, state, alert = "", flight } = aircraft;
+  const { source, key, id, name, state, flight } = aircraft;
   if (source) return source;
 
   const words = [
     speed(aircraft),
     reportedBy(aircraft),
     STATE_TEXTS[state],
+    aircraft.feed && hotlineText("script.map.source", aircraft.feed),
     age(aircraft),
     ...reliability(aircraft),
-    ALERT_TEXTS[alert],
+    alertText(aircraft),
   ];
   return {
     key,
     trackId: id,
     askable: aircraft.askable,
     name,
-    address: flight?.address ?? "/traffic",
+    address: flight?.address ?? "/traffic?show=others#tsh",
     levels: fullLevel(aircraft),
     words: words.filter(Boolean).join(", "),
   };

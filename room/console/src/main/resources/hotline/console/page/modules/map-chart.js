@@ -11,13 +11,18 @@ import * as units from "./map-units.js";
 const STORED_VIEW = "hotline.map-view";
 const PLACE_ZOOM = 9;
 
-/** @typedef {{ center: number[] | undefined, zoom: number | undefined }} StoredView */
+/**
+ * @typedef {object} StoredView
+ * @property {number[] | undefined} center
+ * @property {number | undefined} zoom
+ * @property {import("./map-view.js").FittedArea | null} [fitted] null if the officer chose the view
+ */
 
 /** @returns {StoredView | null} */
 function loadView() {
   try {
-    const { center, zoom } = JSON.parse(sessionStorage.getItem(STORED_VIEW) ?? "");
-    return [center[0], center[1], zoom].every(Number.isFinite) ? { center, zoom } : null;
+    const { center, zoom, fitted } = JSON.parse(sessionStorage.getItem(STORED_VIEW) ?? "");
+    return [center[0], center[1], zoom].every(Number.isFinite) ? { center, zoom, fitted } : null;
   } catch {
     return null; // Nothing is stored, or the browser forbids storage.
   }
@@ -61,18 +66,21 @@ function start() {
   };
   const tools = hotline.mapTools(shared);
 
-  // The watch page remembers a view that the officer chose, and the flight form opens on it.
+  // The watch page remembers its view, and the flight form opens on it.
   const place = requestedPlace();
-  const first = place ? { center: place, zoom: PLACE_ZOOM } : chart.dataset.map && loadView();
+  const stored = chart.dataset.map ? loadView() : null;
+  const first = place ? { center: place, zoom: PLACE_ZOOM, fitted: null } : stored;
   if (place) tools.markPlace(place);
   if (first) {
     view.setCenter(first.center);
     view.setZoom(first.zoom ?? PLACE_ZOOM);
-    base.markMoved();
+    if (first.fitted) base.keepFitted(first.fitted);
+    else base.markMoved();
   }
   base.map.on("moveend", () => {
-    if (base.isMoved() && pane.matches(".air-picture"))
-      storeView({ center: view.getCenter(), zoom: view.getZoom() });
+    const fitted = base.isMoved() ? null : base.fittedArea();
+    if ((base.isMoved() || fitted) && pane.matches(".air-picture"))
+      storeView({ center: view.getCenter(), zoom: view.getZoom(), fitted });
   });
   function resetView() {
     storeView(null);

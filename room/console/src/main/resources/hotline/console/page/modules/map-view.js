@@ -18,6 +18,12 @@ const AREA_NAMES = /** @type {const} */ ([
 /** @typedef {(typeof AREA_NAMES)[number]} AreaName */
 
 /**
+ * The index in AREA_NAMES and the width of the map when it was last fitted.
+ *
+ * @typedef {{ rank: number, widthPx: number | undefined }} FittedArea
+ */
+
+/**
  * Shows the points, and returns whether that was possible.
  *
  * @param {OlMap} map
@@ -44,7 +50,8 @@ export function manageView(map, chart) {
   const areas = {};
   /** @param {AreaName} name */
   const pointsOf = (name) => areas[name]?.() ?? [];
-  let shown = ""; // The area and the width of the map when it was last fitted.
+  /** @type {FittedArea | null} */
+  let shown = null;
   let moved = false;
   const markMoved = () => {
     moved = true;
@@ -54,9 +61,12 @@ export function manageView(map, chart) {
     const onWorld = (map.getView().getZoom() ?? 0) < WORLD_ZOOM + 1 && !shown;
     if ((moved && !onWorld) || chart.dataset.drafted) return;
     const name = AREA_NAMES.find((each) => pointsOf(each).length);
-    const wanted = `${name} ${map.getSize()?.[0]}`;
-    if (name && wanted !== shown && fitPoints(map, pointsOf(name)))
-      [shown, moved] = [wanted, false];
+    const widthPx = map.getSize()?.[0];
+    if (!name) return;
+    // The areas arrive one by one, and a lesser one must not replace the view of an earlier page.
+    const rank = AREA_NAMES.indexOf(name);
+    if (shown && shown.widthPx === widthPx && shown.rank <= rank) return;
+    if (fitPoints(map, pointsOf(name))) [shown, moved] = [{ rank, widthPx }, false];
   }
   map.on("change:size", openOnArea); // On a phone, the map has no size while the list is shown.
   map.on(["pointerdrag", "dblclick"], markMoved);
@@ -74,6 +84,11 @@ export function manageView(map, chart) {
   return {
     markMoved,
     isMoved: () => moved,
+    fittedArea: () => shown,
+    /** @param {FittedArea} area The area that the present view was fitted to on an earlier page. */
+    keepFitted(area) {
+      shown = area;
+    },
     fit: fitPoints.bind(null, map),
 
     /** @type {(name: AreaName, points: () => MapPoint[]) => void} */
@@ -86,7 +101,7 @@ export function manageView(map, chart) {
     },
     /** Forgets the view that the officer chose, and shows the first area again. */
     resetView() {
-      [moved, shown] = [false, ""];
+      [moved, shown] = [false, null];
       openOnArea();
     },
   };
