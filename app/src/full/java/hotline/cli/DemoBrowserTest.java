@@ -20,18 +20,13 @@ import org.junit.jupiter.api.Test;
 class DemoBrowserTest {
   private static final List<String> STORY =
       List.of(
-          "Each side declares",
-          "Two declared flights conflict",
-          "north presses Apply",
-          "North moves LDM118",
-          "north presses Pilot told",
-          "sees a danger",
-          "south presses STOP",
-          "STOP sounds in North's room",
-          "north presses Acknowledge",
-          "north presses WILCO",
-          "North has answered WILCO",
-          "south presses Lift",
+          "Two jets are flying head-on",
+          "North's room sees the collision course",
+          "South's room sees it",
+          "Both pilots follow the advice",
+          "The collision is averted",
+          "broadly, so its route stays",
+          "South asks for everything",
           "decides to suspend",
           "south presses Suspend",
           "South has suspended the line",
@@ -41,14 +36,7 @@ class DemoBrowserTest {
           "north presses Acknowledge",
           "north presses WILCO",
           "north presses Pilot told",
-          "It would be clear at or above FL160",
-          "north presses Avoid it",
-          "north presses Amend",
           "NOR3 climbs to FL160",
-          "offers to restore the line",
-          "south presses Lift",
-          "south presses Send the offer",
-          "north presses Accept the offer",
           "The line is open again",
           "wants the record to say",
           "Verification catches the change");
@@ -68,7 +56,7 @@ class DemoBrowserTest {
           .as("the large room is not scaled")
           .isCloseTo(((Number) north.evaluate("innerWidth")).doubleValue(), Offset.offset(1.0));
 
-      assertThat(visitor.assertClaimsAfter("#start"))
+      assertThat(visitor.assertClaimsAfter("#start", visitor::assertRoomFits))
           .zipSatisfy(STORY, (claim, expected) -> assertThat(claim).contains(expected));
       assertThat(visitor.readOutputUntil("checks passed"))
           .noneMatch(each -> each.contains("FAILED"));
@@ -186,7 +174,9 @@ class DemoBrowserTest {
       Page page = visitor.openGuide();
       assertThat(visitor.assertClaimsAfter("#start")).hasSize(9);
       List<String> chapters = new ArrayList<>(page.locator("#chapters button").allInnerTexts());
-      assertThat(chapters).hasSize(9).contains("An incident", "Working group", "Cheating");
+      assertThat(chapters)
+          .hasSize(11)
+          .contains("A conflict", "A STOP", "An incident", "Working group", "Cheating");
       chapters.remove("Busy sky");
       // The reverse of the usual order shows that no chapter depends on an earlier one.
       for (String chapter : chapters.reversed()) {

@@ -29,8 +29,9 @@ class DemoPicturesTest {
 
   @Test
   void conflictStopAndKeepOutFitIntoTwoMegabytes() throws Exception {
-    try (DemoVisitor visitor = DemoVisitor.start()) {
+    try (DemoVisitor visitor = DemoVisitor.start("--only", "conflict,stop,suspension")) {
       Page page = visitor.openGuide();
+      page.setViewportSize(1_440, 900);
       visitor.pause();
       visitor.advance("#start");
       advanceTo(visitor, page, "Two declared flights conflict");

@@ -44,6 +44,24 @@ final class DemoVisitor implements AutoCloseable {
       }
       """;
 
+  /** Lists the parts of a room that do not fit a laptop's screen. */
+  private static final String FIND_MISFITS_SCRIPT =
+      """
+      () => {
+        const box = (selector) => document.querySelector(selector)?.getBoundingClientRect();
+        const list = box(".todo");
+        const isCutOff = (phrase) => {
+          const { top, bottom } = phrase.getBoundingClientRect();
+          return phrase.checkVisibility() && (top < list.top - 1 || bottom > list.bottom + 1);
+        };
+        return [
+          box(".masthead").height > 70 && "the header",
+          box("#map-pane")?.height < 350 && "the map",
+          [...document.querySelectorAll(".todo .phrase")].some(isCutOff) && "a phrase",
+        ].filter(Boolean).join(", ");
+      }
+      """;
+
   private final Process demo;
   private final BufferedReader output;
   private final Playwright playwright = OfficerBrowser.createPlaywright();
@@ -60,7 +78,7 @@ final class DemoVisitor implements AutoCloseable {
     BrowserContext context =
         browser.newContext(
             new Browser.NewContextOptions()
-                .setViewportSize(1_440, 900)
+                .setViewportSize(1_366, 768)
                 .setColorScheme(ColorScheme.DARK));
     // A headless browser refuses the screen wake lock.
     context.addInitScript(
@@ -195,12 +213,31 @@ final class DemoVisitor implements AutoCloseable {
         .waitFor(new Locator.WaitForOptions().setTimeout(STEP_TIMEOUT_MS));
   }
 
+  /** Asserts that the large room's header has one line, and that its map and phrases have room. */
+  void assertRoomFits() {
+    Frame room = page.waitForSelector(".room[data-large] iframe").contentFrame();
+    Await.atMost(Duration.ofMillis(TIMEOUT_MS))
+        .pollingEvery(Duration.ofMillis(100))
+        .until(
+            () -> "".equals(room.evaluate(FIND_MISFITS_SCRIPT)),
+            () ->
+                page.textContent("#title")
+                    + " does not fit: "
+                    + room.evaluate(FIND_MISFITS_SCRIPT));
+  }
+
   /** Presses a button, and checks every caption until the story ends. Returns their claims. */
   List<String> assertClaimsAfter(String button) {
+    return assertClaimsAfter(button, () -> {});
+  }
+
+  /** Like {@link #assertClaimsAfter(String)}, with a further check of every step. */
+  List<String> assertClaimsAfter(String button, Runnable check) {
     pause();
     List<String> titles = new ArrayList<>();
     for (boolean playing = advance(button); playing; playing = advance("#next")) {
       titles.add(assertClaim());
+      check.run();
     }
     assertClaim();
     return titles;

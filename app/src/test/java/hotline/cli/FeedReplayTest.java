@@ -90,6 +90,17 @@ class FeedReplayTest {
   }
 
   @Test
+  void silentAlertsCanBeCountedInsteadOfListed() throws IOException {
+    Path file = Files.write(temp.resolve("sky.jsonl"), sky());
+
+    assertThat(Cli.runSuccessfully("replay", file, "--count-silent").out())
+        .contains("WOULD HAVE SOUNDED")
+        .containsPattern("listed in silence: predicted loss +1")
+        .doesNotContain("LISTED IN SILENCE");
+    assertThat(Cli.run("replay", file, "--count-silent --json").err()).contains("Leave out");
+  }
+
+  @Test
   void strangersSoundOnceAndTheirSilentPeriodIsListedWithDistances() throws IOException {
     JsonNode result =
         Cli.runSuccessfully("replay", Files.write(temp.resolve("sky.jsonl"), sky()), "--json")

@@ -97,10 +97,14 @@ class TrialCommandTest {
           .group(1);
     }
 
+    String origin() {
+      return "http://" + URI.create(printed("page  ")).getAuthority();
+    }
+
     String get(String path) throws IOException, InterruptedException {
       return browser
           .send(
-              HttpRequest.newBuilder(URI.create(printed("ready ")).resolve(path))
+              HttpRequest.newBuilder(URI.create(origin()).resolve(path))
                   .header("Cookie", cookie)
                   .build(),
               HttpResponse.BodyHandlers.ofString())
@@ -110,9 +114,9 @@ class TrialCommandTest {
     String pressStop() throws IOException, InterruptedException {
       var response =
           browser.send(
-              HttpRequest.newBuilder(URI.create(printed("ready ") + "/act/urgent"))
+              HttpRequest.newBuilder(URI.create(origin() + "/act/urgent"))
                   .header("Cookie", cookie)
-                  .header("Origin", printed("ready "))
+                  .header("Origin", origin())
                   .header("Content-Type", "application/x-www-form-urlencoded")
                   .POST(HttpRequest.BodyPublishers.ofString("do=STOP"))
                   .build(),
@@ -145,7 +149,8 @@ class TrialCommandTest {
     String address;
     JsonNode firstTime;
     try (var trial = new Trial(recording(), "--ours", "00a001", "--speed", 3, "--data", data)) {
-      address = trial.printed("ready ");
+      address = trial.origin();
+      assertThat(trial.output).containsOnlyOnce("http://").contains("ready ");
       AWAIT.until(() -> !encounters(data).isEmpty(), "an encounter is logged");
       firstTime = encounters(data).at("/0/at");
       assertThat(encounters(data).at("/0/aircraft/0/own").asBoolean()).isTrue();
@@ -159,6 +164,7 @@ class TrialCommandTest {
             .as(path)
             .isEmpty();
       }
+      assertThat(trial.get("/")).doesNotContain("feed live");
       assertThat(trial.pressStop()).contains("Nobody would receive it");
       assertThat(Cli.runExpectingRefusal("stop --data", data).toString())
           .contains("Nobody would receive it");
@@ -171,7 +177,7 @@ class TrialCommandTest {
     assertThat(Cli.runExpectingRefusal("trial beast://127.0.0.1:0 --data", data).err())
         .contains("log of a recording");
     try (var trial = new Trial(recording(), "--data", data)) {
-      assertThat(trial.printed("ready ")).isEqualTo(address);
+      assertThat(trial.origin()).isEqualTo(address);
       assertThat(encounters(data).findValues("at")).contains(firstTime);
     }
   }

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -270,7 +271,9 @@ final class TrialCommand implements Callable<Integer> {
   private void announce(Node node, NodeConfig config, TrialSource source) {
     PrintWriter out = spec.commandLine().getOut();
     List<String> names = config.traffic().conformance().ours();
-    UpCommand.printReadyMessage(node, config, out);
+    // The bare address would not open the page, so only the link is printed.
+    out.println(UpCommand.READY_LINE_PREFIX + "at port " + URI.create(node.address()).getPort());
+    UpCommand.printPageInstructions(node, config, out);
     out.println();
     out.println(
         "This is a trial: no other party is connected. Advice is " + (advice ? "on." : "off."));

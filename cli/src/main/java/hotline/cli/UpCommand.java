@@ -91,6 +91,10 @@ public final class UpCommand implements Callable<Integer> {
 
   static void printReadyMessage(Node node, NodeConfig config, PrintWriter out) {
     out.println(READY_LINE_PREFIX + node.address());
+    printPageInstructions(node, config, out);
+  }
+
+  static void printPageInstructions(Node node, NodeConfig config, PrintWriter out) {
     String pages = config.publicUrl().map(Object::toString).orElse(node.address());
     out.println(signInInstructions(config.data(), pages, node::pageLink));
     node.api().urgentOnly().ifPresent(out::println);

@@ -41,18 +41,21 @@ class DemoTest {
     ChildProgram.ProcessResult result =
         new ChildProgram.ProcessResult(demo.onExit().join().exitValue(), output);
     assertThat(result.exitCode()).as(result.output()).isZero();
-    assertThat(result.output()).doesNotContain("FAILED").contains("51 of 51 checks passed");
+    assertThat(result.output()).doesNotContain("FAILED").contains("53 of 53 checks passed");
     assertThat(result.output())
         .containsSubsequence(
             "Open both duty rooms:  http://127.0.0.1:",
-            "\n 2  Two declared flights conflict: LDM118 and RYR248Z",
-            "North moves LDM118",
-            "STOP sounds in North's room",
+            "\n 2  North's room sees the collision course",
+            "The collision is averted",
+            "South asks for everything",
             "South has suspended the line",
             "The keep-out still arrives",
             "NOR3 climbs to FL160",
             "The line is open again",
             "Verification catches the change",
+            "Two declared flights conflict: LDM118 and RYR248Z",
+            "North moves LDM118",
+            "STOP sounds in North's room",
             "The call from North rings",
             "An aircraft without a transponder",
             "NOR7 is not reliably checked",

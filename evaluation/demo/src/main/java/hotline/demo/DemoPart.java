@@ -6,11 +6,12 @@ import java.util.Locale;
 
 /** The parts of the story, followed by the chapters that the visitor can choose afterwards. */
 enum DemoPart {
-  CONFLICT("Conflict"),
-  STOP("STOP"),
+  COLLISION("Collision course"),
+  BROAD("A broad flight"),
   SUSPENSION("Suspension and keep-out"),
   TAMPERING("Tampering"),
-  BROAD("A broad flight"),
+  CONFLICT("A conflict"),
+  STOP("A STOP"),
   CALL("A call"),
   POSITIONS("No transponder"),
   SPOOFING("Spoofing"),
@@ -41,6 +42,6 @@ enum DemoPart {
 
   /** Returns the parts of the story, in order. */
   static List<DemoPart> story() {
-    return List.copyOf(EnumSet.range(CONFLICT, TAMPERING));
+    return List.copyOf(EnumSet.range(COLLISION, TAMPERING));
   }
 }

@@ -7,6 +7,7 @@ import hotline.demo.chapter.BundleChapter;
 import hotline.demo.chapter.CallChapter;
 import hotline.demo.chapter.Chapter;
 import hotline.demo.chapter.CheatingChapter;
+import hotline.demo.chapter.CollisionChapter;
 import hotline.demo.chapter.ConditionsChapter;
 import hotline.demo.chapter.ConflictsChapter;
 import hotline.demo.chapter.CrossingChapter;
@@ -64,6 +65,7 @@ final class DemoStory {
   /** Returns the chapters of a part. If one cannot be played, the rest must be skipped. */
   List<Chapter> chaptersOf(DemoPart part) {
     return switch (part) {
+      case COLLISION -> List.of(new CollisionChapter(sky));
       case CONFLICT -> List.of(new FirstConflictChapter(sky));
       case STOP -> List.of(new StopChapter());
       case BROAD -> List.of(new BroadChapter());

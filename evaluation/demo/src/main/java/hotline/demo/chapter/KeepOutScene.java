@@ -100,8 +100,8 @@ final class KeepOutScene {
   TimedStop play(DemoContext demo) {
     demo.show(
         Caption.of(
-                "South is about to operate near Luzern, and must warn North to keep out.",
-                "It types the area, the levels and the time.")
+                "South must warn North to keep out near Luzern.",
+                "It types the area, levels and time.")
             .showing(DemoNames.SOUTH, "/keep-out")
             .pointingAt(DemoNames.SOUTH, "#keep-out", "keep")
             .typing(Map.of("where", AREA, "levels", "below " + CEILING, "when", PERIOD)));
@@ -113,7 +113,7 @@ final class KeepOutScene {
         Caption.of(
                 "The keep-out still arrives, and names North's flights %s and %s."
                     .formatted(AIRBORNE_CALLSIGN, WAITING_CALLSIGN),
-                "No suspension can block it. South is not told which flights it affects.")
+                "South is not told which flights it affects.")
             .selecting(DemoNames.NORTH, "message:" + keepOut.id())
             .showing(DemoNames.SOUTH, page)
             .pointingAt(DemoNames.NORTH, RoomElements.messageCard(keepOut.id()), WAITING_CALLSIGN));
@@ -125,10 +125,9 @@ final class KeepOutScene {
     onKeepOut.accept(demo, keepOut.id());
     demo.show(
         Caption.of(
-                "%s climbs to FL%d, and will pass 1,000 ft above the area."
+                "%s climbs to FL%d, 1,000 ft above the area."
                     .formatted(AIRBORNE_CALLSIGN, reachedLevelFt / 100),
-                "The keep-out now affects only %s, which waits on the ground."
-                    .formatted(WAITING_CALLSIGN))
+                "%s waits on the ground.".formatted(WAITING_CALLSIGN))
             .selecting(DemoNames.NORTH, "flight:" + airborneFlight)
             .pointingAt(DemoNames.NORTH, RoomElements.MAP, ""));
     return keepOut;
@@ -151,17 +150,6 @@ final class KeepOutScene {
     long nowUs = SwissHours.toEpochMicros(Instant.now());
     sky.changeTrack(
         aircraft, track -> FlightTracks.withLevelChange(track, nowUs, feet, CLIMB_RATE_FPM));
-    String choice = "at or above FL" + reachedLevelFt / 100;
-    demo.show(
-        Caption.of(
-                "%s is already in the air. It would be clear %s."
-                    .formatted(AIRBORNE_CALLSIGN, choice),
-                "Even now, a flight that is under way may change its level.")
-            .showing(DemoNames.NORTH, "/messages/" + keepOut.id())
-            .pointingAt(DemoNames.NORTH, "#affected .obstacle", choice));
-    demo.showPress(north, "#affected .obstacle a", "Avoid it " + choice);
-    String form = "/notices/%s/amend?clear=%s&by=above".formatted(airborneFlight, keepOut.id());
-    demo.showPressOnPage(north, form, Map.of(), "#flight button", "Amend");
     north.submitUnlessDone(
         "move its flight",
         new NoticeRequest.Shift(airborneFlight, feet, null, null, null),

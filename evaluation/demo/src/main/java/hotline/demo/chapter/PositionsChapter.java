@@ -188,7 +188,7 @@ public final class PositionsChapter implements Chapter {
     return instruction.replaceFirst("(,| TO| BY| AT) .*", "").toLowerCase(Locale.ROOT);
   }
 
-  private static boolean loseSeparation(List<RecordedTrack> pair) {
+  static boolean loseSeparation(List<RecordedTrack> pair) {
     return !LossSearch.continuous(
             List.of(pair.getFirst()), List.of(pair.getLast()), DemoEncounter.MONITORED_MINIMA)
         .isEmpty();

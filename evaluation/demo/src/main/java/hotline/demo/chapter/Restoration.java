@@ -13,7 +13,6 @@ import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.RoomElements;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
 /** Restores a suspended line: South offers a condition, and North accepts it. */
@@ -24,30 +23,12 @@ final class Restoration {
 
   private Restoration() {}
 
-  /** Plays the lifting of the keep-out, the offer and its acceptance, with their captions. */
+  /** Lifts the keep-out, restores the line, and shows the result. */
   static void play(DemoContext demo, TimedStop keepOut) {
+    keepOut.lift();
+    accept(demo, submitOffer(demo));
     demo.show(
-        Caption.of(
-                "Later, South lifts the keep-out, and offers to restore the line on a condition.",
-                CONDITION_TEXT)
-            .showing(DemoNames.NORTH, "/")
-            .showing(DemoNames.SOUTH, "/messages/" + keepOut.id())
-            .pointingAt(DemoNames.SOUTH, RoomElements.LIFT_BUTTON, "Lift"));
-    keepOut.pressLift();
-    Map<String, String> fields =
-        Map.of(
-            "condition", CONDITION_TEXT,
-            "category1", DemoNames.PATROL_CATEGORY,
-            "zone1", DemoNames.CONDITION_ZONE);
-    demo.showPressOnPage(
-        demo.south(), "/status", fields, RoomElements.OFFER_BUTTON, "Send the offer");
-    String offer = submitOffer(demo);
-    demo.showPress(demo.north(), RoomElements.CARD_BUTTON, "Accept the offer");
-    accept(demo, offer);
-    demo.show(
-        Caption.of(
-                "The line is open again.",
-                "Both servers now check every flight against the condition.")
+        Caption.of("The line is open again, on a condition.", "South has lifted its keep-out.")
             .showing(DemoNames.NORTH, "/status")
             .pointingAt(DemoNames.NORTH, RoomElements.statusOf(DemoNames.SOUTH), "condition"));
   }

@@ -93,8 +93,19 @@ public final class Setup {
       settings =
           settings.withFallback(
               NodeConfigFile.parse(
-                  "[feeds.%s]\nkind = \"sbs\"\nat = \"%s\"\nstart = false\n"
-                      .formatted(DemoSky.FEED_NAME, receiver)));
+                  """
+                  [feeds.%s]
+                  kind = "sbs"
+                  at = "%s"
+                  start = false
+
+                  [aircraft]
+                  ours = ["%s"]
+                  """
+                      .formatted(
+                          DemoSky.FEED_NAME,
+                          receiver,
+                          CollisionChapter.CALLSIGNS_BY_PARTY.get(party))));
     }
     Files.createDirectories(data);
     settings.writeIfAbsent(data);

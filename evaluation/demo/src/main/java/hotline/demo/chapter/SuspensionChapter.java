@@ -63,9 +63,7 @@ public final class SuspensionChapter implements Chapter {
   public void perform(DemoContext demo) {
     try {
       demo.showWhile(
-          Caption.of(
-                  "Relations break down, and South decides to suspend the line.",
-                  "Either side may do so at any time.")
+          Caption.of("Relations break down, and South decides to suspend the line.", "")
               .showing(DemoNames.NORTH, "/")
               .showing(DemoNames.SOUTH, "/status")
               .pointingAt(DemoNames.SOUTH, RoomElements.SUSPEND_BUTTON, "Suspend"),
@@ -80,8 +78,7 @@ public final class SuspensionChapter implements Chapter {
       wasNorthStillInForce = findStatus(demo.north(), DemoNames.NORTH, "IN_FORCE").isPresent();
       demo.showWhile(
           Caption.of(
-                  "South has suspended the line.",
-                  "New flights are refused, but both sides still have aircraft in the air.")
+                  "South has suspended the line.", "But both sides still have aircraft in the air.")
               .showing(DemoNames.SOUTH, "/")
               .pointingAt(DemoNames.NORTH, RoomElements.CARD, "South has suspended the line"),
           () -> tryWhileSuspended(demo));

@@ -77,7 +77,15 @@ public final class ReplayCommand implements Callable<Integer> {
   private static final int ROWS_MAX = 200_000_000;
 
   private static final Set<String> FEED_OPTIONS =
-      Set.of("--format", "--ours", "--sound", "--minima", "--lookahead", "--encounters", "--json");
+      Set.of(
+          "--format",
+          "--ours",
+          "--sound",
+          "--minima",
+          "--lookahead",
+          "--encounters",
+          "--count-silent",
+          "--json");
 
   @Spec private CommandSpec spec;
 
@@ -106,6 +114,11 @@ public final class ReplayCommand implements Callable<Integer> {
       paramLabel = "WHICH",
       description = "Which alerts sound: threats (the default) or all.")
   private AlertConfig.SoundChoice sound = AlertConfig.SoundChoice.THREATS;
+
+  @Option(
+      names = "--count-silent",
+      description = "Count the silent alerts instead of listing them.")
+  private boolean countSilent;
 
   @Option(
       names = "--minima",
@@ -194,6 +207,10 @@ public final class ReplayCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     ours.forEach(this::requireAircraftName);
+    if (countSilent && json) {
+      throw new CommandLine.ParameterException(
+          spec.commandLine(), "JSON always lists the silent alerts. Leave out --count-silent.");
+    }
     try {
       if (encountersFile != null
           && Files.exists(encountersFile)
@@ -229,6 +246,7 @@ public final class ReplayCommand implements Callable<Integer> {
   private int replayFile(RecordingFile open) throws IOException {
     if (format != null
         || !ours.isEmpty()
+        || countSilent
         || spec.commandLine().getParseResult().hasMatchedOption("--sound")) {
       return replayFeed(RecordedFeed.of(open, format == null ? FeedKind.RECORDING : format));
     }
@@ -253,7 +271,8 @@ public final class ReplayCommand implements Callable<Integer> {
   private int play(RecordedFeed feed, PrintWriter out) throws IOException {
     FeedReplay.run(
         feed,
-        new FeedReplay.Options(givenMinima(), lookAheadS, ours, sound, json, encountersFile),
+        new FeedReplay.Options(
+            givenMinima(), lookAheadS, ours, sound, countSilent, json, encountersFile),
         out,
         spec.commandLine().getErr());
     return 0;

@@ -37,6 +37,7 @@ public final class FeedReplay {
    *
    * @param minima null for those of a node without agreed terms
    * @param ours the call signs, addresses or squawks of our aircraft
+   * @param countSilent whether the text only counts the silent alerts
    * @param encounters where to write the log of encounters; null for nowhere
    */
   public record Options(
@@ -44,6 +45,7 @@ public final class FeedReplay {
       int lookAheadS,
       List<String> ours,
       AlertConfig.SoundChoice sound,
+      boolean countSilent,
       boolean json,
       @Nullable Path encounters) {}
 
@@ -98,7 +100,7 @@ public final class FeedReplay {
       if (options.json()) {
         report.printJson(played, out);
       } else {
-        report.printText(played, out);
+        report.printText(played, options.countSilent(), out);
       }
     }
   }

@@ -46,7 +46,7 @@ record ReplayReport(
     out.println();
   }
 
-  void printText(Played played, PrintWriter out) throws IOException {
+  void printText(Played played, boolean countSilent, PrintWriter out) throws IOException {
     Output output = new Output(out, false);
     Table totals = new Table("RECORDING", String.join(", ", played.formats()));
     totals.addRow("duration", formatDuration(played.seconds()));
@@ -60,22 +60,32 @@ record ReplayReport(
     // The most important part comes last, where it stays on the screen.
     printSection("not checked", unchecked, output, totals);
     printSection("doubtful", doubts, output, totals);
-    printSection("listed in silence", silent, output, totals);
+    if (countSilent) {
+      addTotals("listed in silence", silent, totals);
+    } else {
+      printSection("listed in silence", silent, output, totals);
+    }
     printSection("would have sounded", sounds, output, totals);
     output.printTable(totals, "");
     played.notes().forEach(output::printLine);
   }
 
-  private static void printSection(String title, FindingSpool findings, Output output, Table totals)
-      throws IOException {
+  private static void addTotals(String title, FindingSpool findings, Table totals) {
     if (findings.countsByCause().isEmpty()) {
       totals.addRow(title, "0");
-      return;
     }
     findings
         .countsByCause()
         .forEach(
             (cause, count) -> totals.addRow(title + ": " + toWords(cause), formatCount(count)));
+  }
+
+  private static void printSection(String title, FindingSpool findings, Output output, Table totals)
+      throws IOException {
+    addTotals(title, findings, totals);
+    if (findings.countsByCause().isEmpty()) {
+      return;
+    }
     output.printLine(title.toUpperCase(Locale.ROOT));
     findings
         .read()

@@ -15,7 +15,6 @@ public final class RoomElements {
   public static final String SUSPEND_NOW_BUTTON = "#suspend button";
 
   public static final String LIFT_BUTTON = "#main summary";
-  public static final String OFFER_BUTTON = "#fo button";
   public static final String CARD = "#todo .item";
   public static final String CARD_BUTTON = "#todo .item :is(button, summary)";
   public static final String CALL_CARD = "#todo .item[data-key^='call-']";
