@@ -36,7 +36,7 @@
   <td class="full wrap-ok">
     @if(unseen)${page.localise(strip.words())}@elseif(track != null)${TrafficText.describePlace(page, track)}@endif
     @if(detailed && track != null && !unseen)@template.traffic.trackDetails(page, track, fromFeed = report == null)@endif
-    @if(detailed && flight != null && flight.matchedBy() != null)<p class="note">${page.word("traffic.match", flight.matchedBy())}</p>@endif
+    @if(detailed && flight != null && flight.matchedBy() != null)<p class="note">${page.text("traffic.matched-by", page.word("traffic.match", flight.matchedBy()))}</p>@endif
     @if(detailed && strip != null && strip.standing())<p class="note">${page.text("strip.standing")}</p>@endif
   </td>
   <td class="full wrap-ok">

@@ -42,7 +42,7 @@
         <span>
           @if(strip.flight() != null)
             !{var flight = row.notice() == null ? null : hotline.console.present.FlightText.of(page, row.notice());}
-            <a href="${page.noticeUrl(strip.flight().entity())}">${row.notice() == null ? page.word("notice.state", strip.flight().state()) : page.text("strip.flight-period", Format.periodHtml(flight.start(), flight.end(), page.now()))}</a>
+            <a href="${page.noticeUrl(strip.flight().entity())}">${page.text("strip.flight-period", row.notice() == null ? page.word("notice.state", strip.flight().state()) : Format.periodHtml(flight.start(), flight.end(), page.now()))}</a>
           @endif
         </span>
         <div class="actions">
