@@ -35,6 +35,7 @@ class PeerCallsTest {
             "DetailClient",
             "DetailExchange",
             "DirectSender",
+            "EvidenceSender",
             "Follower",
             "NodeCallHost",
             "PeerLog",

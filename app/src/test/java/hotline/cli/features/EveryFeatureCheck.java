@@ -52,8 +52,12 @@ final class EveryFeatureCheck {
         .isNotZero();
     site.run("restored", "restore FOLDER/south.zip.gpg --passphrase-file FOLDER/password.txt");
     assertThat(site.run("", "record verify FOLDER/restored").get("entries").asLong()).isPositive();
-    for (String name :
-        List.of("officers/accounts.json", "officers/tokens.json", "layers.json", "dted", "calls")) {
+    Stream<String> names =
+        Stream.of("officers/accounts.json", "officers/tokens.json", "layers.json", "dted", "calls");
+    // Releases up to 0.7.0 write no transfers.
+    Stream<String> transfers =
+        Stream.of("transfers").filter(each -> Files.exists(site.path("south/" + each)));
+    for (String name : Stream.concat(names, transfers).toList()) {
       try (Stream<Path> files = Files.walk(site.path("south/" + name))) {
         assertThat(files.filter(Files::isRegularFile))
             .isNotEmpty()

@@ -208,6 +208,7 @@ final class EveryFeatureWriter {
     JsonNode incidents = site.await("south", "incident list", all -> !all.isEmpty());
     String incident = incidents.at("/0/reference").asString();
     site.run("south", "call attach " + call + " " + incident);
+    handOverEvidence(incident);
     site.run("south", "watch handover duty relief --note 'A private note.' --open " + stop);
     site.await("south", "connector test tak", _ -> true);
     site.awaitConfirmedRecord();
@@ -222,6 +223,40 @@ final class EveryFeatureWriter {
     addReading(
         "",
         "proof verify FOLDER/second.proof --genesis FOLDER/south/genesis.cbor --terms FOLDER/second.terms");
+  }
+
+  /** Sends a file in each direction, and declines a finding. Earlier releases can do neither. */
+  private void handOverEvidence(String incident) throws IOException {
+    if (site.attempt("south", "incident transfers " + incident).code() != 0) {
+      return;
+    }
+    site.awaitConfirmedRecord();
+    // An earlier release ignores received files, so they get an incident that is not compared.
+    String other =
+        site.run(
+                "south",
+                "incident open --start %1$s --end %1$s Transfers Files."
+                    .formatted(Instant.now().minusSeconds(60)))
+            .get("id")
+            .asString();
+    site.awaitConfirmedRecord();
+    for (List<String> parties : List.of(List.of("south", "east"), List.of("east", "south"))) {
+      String from = parties.getFirst();
+      Files.writeString(site.path(from + ".log.txt"), "The log of " + from);
+      String file = " FOLDER/" + from + ".log.txt";
+      String seal =
+          site.run(from, "incident seal --sort file --incident " + other + file)
+              .get("id")
+              .asString();
+      site.awaitConfirmedRecord();
+      site.run(from, "incident keep" + file);
+      site.run(from, "incident hand-over --to %s %s %s".formatted(parties.getLast(), other, seal));
+      site.await(from, "incident transfers " + other, all -> all.toString().contains("DELIVERED"));
+    }
+    String finding =
+        site.run("east", "incident finding " + incident + " Declined.").get("id").asString();
+    site.awaitConfirmedRecord();
+    site.run("south", "incident decline " + finding + " 'Not so.'");
   }
 
   /** Leaves a keep-out unchecked, one pilot's instruction confirmed, and another one open. */

@@ -105,6 +105,10 @@ public final class CheckRunner {
         "databases",
         "Run this as the node's user, and check the disk.",
         () -> findings.addAll(DatabaseChecks.run(data, isRunning)));
+    runCheck(
+        "transfers",
+        "Run this as the node's user, and check the disk.",
+        () -> findings.addAll(FolderChecks.checkTransfers(data)));
     HealthFinding clock = Probes.checkClock();
     findings.add(forService ? ServiceChecks.requireSynchronised(clock) : clock);
     runCheck(

@@ -5,6 +5,7 @@ import hotline.cli.check.PartyFiles;
 import hotline.cli.check.RecordResult;
 import hotline.cli.print.QuantityText;
 import hotline.node.account.ScopedToken;
+import hotline.node.service.incident.TransferFolder;
 import hotline.node.store.StoredFiles;
 import hotline.node.tls.CertificateExpiry;
 import hotline.node.tls.TlsIdentity;
@@ -176,5 +177,17 @@ public final class FolderChecks {
             "record",
             fault.sentence(),
             "Get another party's copy: docs/operations/backup.md#restore.");
+  }
+
+  /** Checks the evidence that has crossed the line. There is no finding if none has. */
+  static List<HealthFinding> checkTransfers(Path data) throws IOException {
+    var folder = new TransferFolder(data);
+    List<String> damage = folder.findDamage();
+    return damage.isEmpty() && folder.exists()
+        ? List.of(HealthFinding.passed("transfers", "The received evidence matches its seals."))
+        : damage.stream()
+            .map(each ->
+                HealthFinding.fail("transfers", each, "You can also copy it from a backup."))
+            .toList();
   }
 }

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
     name = "incident",
     addMethodSubcommands = false,
     description = "Manages incidents: each party's account, evidence and assessments.")
-public final class IncidentCommand extends WaitingItemCommands {
+public final class IncidentCommand extends JointEvidenceCommands {
   @Command(
       description = "Lists incidents, newest first.",
       footer = "hotline incident list --data north")

@@ -143,12 +143,20 @@ final class ItemPrinter {
               .formatted(
                   QuantityText.toLowerCaseWords(each.sort()),
                   formatAttribution(each.by()),
-                  QuantityText.toLowerCaseWords(each.state()),
+                  each.state() == MotionState.AGREED && !each.dissents().isEmpty()
+                      ? "signed with a dissent"
+                      : QuantityText.toLowerCaseWords(each.state()),
                   QuantityText.textOrDash(each.words())));
       printDetail("signed", formatSignatures(each));
       List<String> missing = partiesYetToSign(each);
       if (!missing.isEmpty()) {
         printDetail("to sign", QuantityText.formatList(missing));
+      }
+      for (String party : each.needed()) {
+        each.standingDeclineBy(party)
+            .ifPresent(decline ->
+                printDetail(
+                    "declined", "by " + formatAttribution(decline.by()) + ": " + decline.reason()));
       }
       for (CaseViews.Veto veto : each.vetoes()) {
         printDetail(
@@ -190,7 +198,9 @@ final class ItemPrinter {
       return List.of();
     }
     List<String> signed = motion.signatures().stream().map(each -> each.by().party()).toList();
-    return motion.needed().stream().filter(each -> !signed.contains(each)).toList();
+    return motion.needed().stream()
+        .filter(each -> !signed.contains(each) && motion.standingDeclineBy(each).isEmpty())
+        .toList();
   }
 
   void printDueActions(List<CaseViews.Due> actions) {

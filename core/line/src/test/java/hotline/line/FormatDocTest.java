@@ -12,6 +12,8 @@ import hotline.line.casefile.workinggroup.CaseEffect;
 import hotline.line.disclosure.DetailAnswer;
 import hotline.line.disclosure.DetailRequest;
 import hotline.line.disclosure.DocumentType;
+import hotline.line.disclosure.EvidencePart;
+import hotline.line.disclosure.EvidenceReceipt;
 import hotline.line.disclosure.InclusionPromise;
 import hotline.line.disclosure.PartyFile;
 import hotline.line.disclosure.PositionBatch;
@@ -82,6 +84,8 @@ class FormatDocTest {
       case PARTY_FILE -> PartyFile.CODEC;
       case TELEMETRY -> Telemetry.CODEC;
       case POSITIONS -> PositionBatch.CODEC;
+      case EVIDENCE_PART -> EvidencePart.CODEC;
+      case EVIDENCE_RECEIPT -> EvidenceReceipt.CODEC;
     };
   }
 

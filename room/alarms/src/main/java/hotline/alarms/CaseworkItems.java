@@ -79,6 +79,7 @@ final class CaseworkItems {
       case CLOSING -> Sentence.of("waiting.file.closing", file, party);
       case AGREED -> Sentence.of("waiting.file.agreed", file);
       case DISSENTED -> Sentence.of("waiting.file.dissented", file);
+      case DECLINED -> Sentence.of("waiting.file.declined", file, party);
       case VETOED -> Sentence.of("waiting.file.vetoed", file, party);
       case DISPUTED -> Sentence.of("waiting.file.disputed", file, party);
       case DONE -> Sentence.of("waiting.file.done", file, party);

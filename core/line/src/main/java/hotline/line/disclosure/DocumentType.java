@@ -15,7 +15,11 @@ public enum DocumentType implements Coded {
   /** A document that contains {@link Telemetry}. */
   TELEMETRY(5),
   /** A document that contains a {@link PositionBatch}. */
-  POSITIONS(6);
+  POSITIONS(6),
+  /** A document that contains an {@link EvidencePart}. */
+  EVIDENCE_PART(7),
+  /** A document that contains an {@link EvidenceReceipt}. */
+  EVIDENCE_RECEIPT(8);
 
   private final int code;
 

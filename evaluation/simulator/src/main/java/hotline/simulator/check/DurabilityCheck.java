@@ -97,7 +97,7 @@ final class DurabilityCheck {
         }
       }
       case ADD_CHECKPOINT -> checkCosignResponse(responder.party(), body, reply);
-      case DIRECT, DETAILS, TELEMETRY, POSITIONS, VOICE -> {}
+      case DIRECT, DETAILS, TELEMETRY, POSITIONS, VOICE, EVIDENCE -> {}
     }
   }
 

@@ -83,7 +83,8 @@ final class LyingFollower extends DishonestParty {
         // Simulations make no voice calls, so garbage is not sent to the voice endpoint.
         Call[] calls =
             Stream.of(Call.values())
-                .filter(each -> each != Call.VOICE && each != Call.POSITIONS)
+                .filter(
+                    each -> each != Call.VOICE && each != Call.POSITIONS && each != Call.EVIDENCE)
                 .toArray(Call[]::new);
         for (String each : otherParties()) {
           send(each, calls[random.nextIntBelow(calls.length)], randomBytes(2_000));
@@ -181,7 +182,7 @@ final class LyingFollower extends DishonestParty {
       return switch (call) {
         case ADD_CHECKPOINT -> shouldLie(80) ? refuseToCosign() : realEndpoints.post(call, body);
         case DETAILS -> falsifyDisclosedVolumes(realEndpoints.post(call, body));
-        case STATEMENTS, BATCH, NEXT_BATCH, URGENT, DIRECT, TELEMETRY, POSITIONS, VOICE ->
+        case STATEMENTS, BATCH, NEXT_BATCH, URGENT, DIRECT, TELEMETRY, POSITIONS, VOICE, EVIDENCE ->
             realEndpoints.post(call, body);
       };
     }

@@ -32,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -65,18 +66,10 @@ public final class BundleExport {
 
   private final Genesis genesis;
   private final LocalRecord record;
-  private final Path evidenceFilesFolder;
 
-  /**
-   * Creates an exporter for the given record.
-   *
-   * @param evidenceFilesFolder the folder of sealed evidence files, each named by its SHA-256 hash;
-   *     it need not exist
-   */
-  public BundleExport(Genesis genesis, LocalRecord record, Path evidenceFilesFolder) {
+  public BundleExport(Genesis genesis, LocalRecord record) {
     this.genesis = genesis;
     this.record = record;
-    this.evidenceFilesFolder = evidenceFilesFolder;
   }
 
   /** The cosigned checkpoints of the record and of the outcome log. */
@@ -85,13 +78,17 @@ public final class BundleExport {
   /**
    * Returns the bundle archive of an incident.
    *
+   * @param storedFiles the evidence files to include, each named by its SHA-256 hash
    * @param version see {@link BundleWriter#finish}
    * @throws RefusedException if a required entry is not confirmed yet, the bundle would be too
    *     large, or the node is busy with other exports
    * @throws IOException if the record or a sealed file cannot be read
    */
   public Content buildArchive(
-      IncidentFile incidentFile, CosignedCheckpoints checkpoints, @Nullable BundleVersion version)
+      IncidentFile incidentFile,
+      List<Path> storedFiles,
+      CosignedCheckpoints checkpoints,
+      @Nullable BundleVersion version)
       throws IOException {
     SortedSet<Long> indices = new TreeSet<>(record.keyEntryIndexes());
     indices.addAll(findAttachmentEntryIndexes(incidentFile.incident().id()));
@@ -125,7 +122,7 @@ public final class BundleExport {
           RefusalCodes.NOT_CONFIRMED,
           Sentence.of("reply.bundle-entry-unconfirmed", indices.last()));
     }
-    Set<Path> evidenceFiles = findEvidenceFiles(incidentFile);
+    Set<Path> evidenceFiles = selectEvidenceFiles(storedFiles);
     RequestMemory.reserveInTurn(WORKING_HEAP_BYTES);
     BundleWriter writer =
         new BundleWriter(genesis, incidentFile.incident().id(), firstIndex, endIndex);
@@ -254,20 +251,15 @@ public final class BundleExport {
   }
 
   /**
-   * Returns the incident's sealed evidence files that this node holds. If they alone are too large
-   * for a bundle, the export is refused before any of them is read.
+   * Returns the evidence files that a bundle can hold. If they alone are too large for a bundle,
+   * the export is refused before any of them is read.
    */
-  private Set<Path> findEvidenceFiles(IncidentFile incidentFile) throws IOException {
-    Set<Path> files = new TreeSet<>();
+  private static Set<Path> selectEvidenceFiles(List<Path> storedFiles) throws IOException {
+    Set<Path> files = new TreeSet<>(Comparator.comparing(Path::getFileName));
     long totalBytes = 0;
-    for (Exhibit each : incidentFile.exhibits()) {
-      if (each.content() instanceof IncidentBody.Evidence evidence) {
-        Path file = evidenceFilesFolder.resolve(evidence.digest().hex());
-        if (Files.exists(file)
-            && Files.size(file) <= BundleFiles.FILE_BYTES_MAX
-            && files.add(file)) {
-          totalBytes += Files.size(file);
-        }
+    for (Path file : storedFiles) {
+      if (Files.size(file) <= BundleFiles.FILE_BYTES_MAX && files.add(file)) {
+        totalBytes += Files.size(file);
       }
     }
     if (totalBytes > Archive.ARCHIVE_BYTES_MAX) {

@@ -46,7 +46,7 @@ public final class PartStreams {
         });
     if (!file.endsWith(part.sha256())) {
       throw new IOException(
-          "sealed/" + file.getFileName() + " no longer matches its sealed digest");
+          "the file " + file.getFileName() + " no longer matches its sealed digest");
     }
     return part;
   }

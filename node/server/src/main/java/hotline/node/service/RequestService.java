@@ -47,6 +47,8 @@ import hotline.node.service.health.HealthService;
 import hotline.node.service.imports.ImportService;
 import hotline.node.service.imports.SpreadsheetFlights;
 import hotline.node.service.incident.CaseworkService;
+import hotline.node.service.incident.EvidenceTransfers;
+import hotline.node.service.incident.ReferenceResolver;
 import hotline.node.service.keepout.KeepOutEffects;
 import hotline.node.service.keepout.KeepOutService;
 import hotline.node.service.keys.KeyService;
@@ -136,6 +138,7 @@ public final class RequestService implements Closeable {
       WatchServices watch,
       FlightPublisher publisher,
       TrafficRecorder trafficRecorder,
+      EvidenceTransfers evidenceTransfers,
       OfflineTransferService offlineTransfer,
       UnrecordedStatementService unrecordedStatements,
       SecureRandom random) {
@@ -258,7 +261,9 @@ public final class RequestService implements Closeable {
             services.messageViews,
             watch.alerts,
             watch.traffic,
-            trafficRecorder);
+            trafficRecorder,
+            new ReferenceResolver(context, services.notices),
+            evidenceTransfers);
     boundaryParts =
         new BoundaryService.RecordParts(
             context,
@@ -364,6 +369,8 @@ public final class RequestService implements Closeable {
           throw new IllegalArgumentException("NodeApi executes this request");
       case FileRequest file -> services.fileService.submit(file);
       case IncidentRequest.OpenFrom source -> casework.openFrom(source);
+      case IncidentRequest.AttachTracks tracks -> casework.attachTracks(tracks);
+      case IncidentRequest.HandOver files -> casework.handOver(files);
       case IncidentRequest incident -> services.incidentService.submit(incident);
       case ThirdPartyRequest third -> services.thirdParties.submit(third);
       case KeyRequest key -> keys.submit(key);

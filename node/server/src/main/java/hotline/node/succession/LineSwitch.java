@@ -51,7 +51,7 @@ public final class LineSwitch {
       Pattern.compile(
           "genesis\\.cbor|(record|outcomes)(\\.vkey)?|policy|confirmed\\.checkpoint|order|witness"
               + "|promises|outbox|urgent|urgent\\.keys|stick|direct|received|(seen|watched|lost-volumes)\\.json|sealed"
-              + "|evidence|parties|carry-over|next\\.line|calls|recordings"
+              + "|transfers|evidence|parties|carry-over|next\\.line|calls|recordings"
               + "|.*\\.db(-wal|-shm|-journal)?");
 
   /**

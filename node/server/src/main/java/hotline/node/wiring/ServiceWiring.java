@@ -21,6 +21,7 @@ import hotline.node.record.serve.PublicFiles;
 import hotline.node.record.snapshot.StateDigests;
 import hotline.node.service.RequestService;
 import hotline.node.service.common.ServiceContext;
+import hotline.node.service.incident.EvidenceTransfers;
 import hotline.node.service.notice.NoticeFollowUp;
 import hotline.node.service.notice.OverdueNoticeMonitor;
 import hotline.node.service.notice.UndeclaredFlights;
@@ -62,6 +63,7 @@ final class ServiceWiring implements Closeable {
   private final DeviationReporter deviationReporter;
   private final PositionService positionService;
   private final TrafficRecorder trafficRecorder;
+  private final EvidenceTransfers evidenceTransfers;
   private final RequestService requestService;
   private final PeerEndpoints peerEndpoints;
 
@@ -148,6 +150,9 @@ final class ServiceWiring implements Closeable {
           resources.register(
               new TrafficRecorder(
                   context, context.threads(), context.warnings(), environment.databaseOpener()));
+      evidenceTransfers =
+          resources.register(
+              new EvidenceTransfers(context, detailExchange, baseWiring.transport()));
       peerEndpoints = createPeerHandlers();
       var offlineTransferService = new OfflineTransferService(context, peerEndpoints);
       requestService =
@@ -162,6 +167,7 @@ final class ServiceWiring implements Closeable {
                   watch.services(),
                   flightPublisher,
                   trafficRecorder,
+                  evidenceTransfers,
                   offlineTransferService,
                   new UnrecordedStatementService(directExchange),
                   environment.random()));
@@ -202,6 +208,7 @@ final class ServiceWiring implements Closeable {
     calls.put(Call.DIRECT, directExchange::receive);
     calls.put(Call.DETAILS, detailExchange::handleDetailRequest);
     calls.put(Call.TELEMETRY, detailExchange::receiveTelemetry);
+    calls.put(Call.EVIDENCE, evidenceTransfers::receive);
     calls.put(Call.POSITIONS, positionService::receiveBatch);
     if (recordWiring.submitter() instanceof StatementIntake intake) {
       StatementCallHandler statements =
@@ -269,6 +276,7 @@ final class ServiceWiring implements Closeable {
     termsScheduler.start();
     suspensionMonitor.start();
     overdueNoticeMonitor.start();
+    evidenceTransfers.start();
     flightPublisher.publishLine();
     if (watch.needsFlights()) {
       flightPublisher.start();

@@ -53,7 +53,7 @@ public record CallPolicy(Priority priority, Duration processing, String mediaTyp
       case TELEMETRY, POSITIONS -> of(Priority.ROUTINE, 2, COSE_MEDIA_TYPE);
       case VOICE -> of(Priority.ROUTINE, 2, "application/octet-stream");
       case DETAILS, DIRECT -> of(Priority.ROUTINE, 5, COSE_MEDIA_TYPE);
-      case STATEMENTS -> of(Priority.BULK, 5, COSE_MEDIA_TYPE);
+      case STATEMENTS, EVIDENCE -> of(Priority.BULK, 5, COSE_MEDIA_TYPE);
       case BATCH, NEXT_BATCH -> of(Priority.BULK, 5, CBOR_MEDIA_TYPE);
       // A follower may have to fetch and check many entries before it cosigns.
       case ADD_CHECKPOINT -> of(Priority.ROUTINE, 20, "text/plain; charset=utf-8");

@@ -71,7 +71,9 @@ public interface PeerEndpoints {
      * Submits a batch whose preceding batch has not been answered yet. A call with an empty body
      * tests whether the host supports this.
      */
-    NEXT_BATCH("next-batch", StatementBatch.BATCH_BYTES_MAX);
+    NEXT_BATCH("next-batch", StatementBatch.BATCH_BYTES_MAX),
+    /** Delivers the next part of a sealed file that the caller's party has handed over. */
+    EVIDENCE("evidence", 9_216);
 
     private final String path;
     private final int bodyBytesMax;

@@ -38,6 +38,7 @@ import hotline.node.web.http.ServerConfig;
 import hotline.node.web.http.WebRequest;
 import hotline.node.web.http.WebResponse;
 import hotline.node.web.routes.ApiRoutes;
+import hotline.node.web.routes.DownloadAudit;
 import hotline.node.web.routes.LayerRoutes;
 import hotline.node.web.routes.MonitoringRoutes;
 import hotline.node.web.routes.OpenApi;
@@ -73,6 +74,7 @@ public final class LineServer implements AutoCloseable {
   private final AccessGuard accessGuard;
   private final ApiAuthenticator apiAuthenticator;
   private final ScopedTokenGuard scopedTokens;
+  private final DownloadAudit downloadAudit;
   private final Tickets tickets;
   private final AuditFollower auditFollower;
   private final RenderLimiter renderLimiter;
@@ -124,6 +126,8 @@ public final class LineServer implements AutoCloseable {
     OwnAccountRoutes ownAccount =
         new OwnAccountRoutes(settings.dataFolder(), sessions, accessGuard, visitors, signIn);
     scopedTokens = new ScopedTokenGuard(accessGuard, settings.dataFolder(), clock);
+    downloadAudit =
+        new DownloadAudit(line, AuditLog.of(Accounts.inDataFolder(settings.dataFolder())));
     auditFollower = new AuditFollower(AuditLog.of(Accounts.inDataFolder(settings.dataFolder())));
     this.pageRoutes =
         new PageRoutes(line, pages, accessGuard, signIn, ownAccount, visitors, renderLimiter);
@@ -235,9 +239,24 @@ public final class LineServer implements AutoCloseable {
         .or(() ->
             request
                 .segmentsAfterPrefix("line", "v1")
-                .map(subPath -> handleApiRequest(request, subPath)))
+                .map(subPath -> audited(request, subPath, handleApiRequest(request, subPath))))
         .or(() -> layerRoutes.handle(request))
-        .orElseGet(() -> pageRoutes.handle(request));
+        .orElseGet(() -> audited(request, request.segments(), pageRoutes.handle(request)));
+  }
+
+  private WebResponse audited(WebRequest request, List<String> path, WebResponse response) {
+    return downloadAudit.logged(request, path, () -> userNameOf(request), response);
+  }
+
+  /** Returns the name of the request's token or account, as the audit log writes it. */
+  private String userNameOf(WebRequest request) {
+    return accessGuard.hasApiToken(request)
+        ? "machine"
+        : scopedTokens
+            .findValidToken(request)
+            .map(ScopedToken::name)
+            .or(() -> accessGuard.findSession(request).flatMap(Sessions.Session::account))
+            .orElse("?");
   }
 
   /**

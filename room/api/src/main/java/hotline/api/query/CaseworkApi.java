@@ -1,6 +1,8 @@
 package hotline.api.query;
 
 import hotline.api.view.NoticeStatus;
+import hotline.api.view.casefile.EvidenceViews.EvidenceTransfer;
+import hotline.api.view.casefile.EvidenceViews.RecordedTraffic;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -46,6 +48,25 @@ public interface CaseworkApi {
   /** Describes this node's copy of the sealed file with this SHA-256 digest, if it has one. */
   @Query(value = "/sealed-files/{id}", summary = "Whether this node stores a sealed file")
   Optional<StoredFile> storedFile(String id);
+
+  /**
+   * Returns the aircraft that this node recorded at the time and place of an incident.
+   *
+   * @throws java.io.UncheckedIOException if the recorded traffic cannot be read
+   */
+  @Query(
+      value = "/incidents/{id}/tracks",
+      summary = "The tracks that this node recorded at the time and place of an incident")
+  Optional<RecordedTraffic> recordedTraffic(
+      String id,
+      @QueryParameter("The start of the period, instead of the incident's") @Nullable String from,
+      @QueryParameter("The place, instead of the incident's") @Nullable String position);
+
+  /** Returns the transfers of an incident's sealed files, in both directions. */
+  @Query(
+      value = "/incidents/{id}/transfers",
+      summary = "The transfers of an incident's sealed files over the line")
+  List<EvidenceTransfer> evidenceTransfers(String id);
 
   /**
    * Returns what the parties have declared about some flights, in the order of the record: every
@@ -103,7 +124,9 @@ public interface CaseworkApi {
     /** A breach claim was narrowed after this party had answered it. */
     NARROWED,
     DONE,
-    REOPENED;
+    REOPENED,
+    /** Another party has declined to sign a finding of this party. */
+    DECLINED;
 
     /** Returns whether the item needs no answer, and therefore ends when it is seen. */
     public boolean isOutcome() {

@@ -90,6 +90,42 @@ public sealed interface IncidentRequest extends Request {
       implements IncidentRequest {}
 
   /**
+   * Seals the recorded track of each aircraft as a file of an incident. Nothing is handed over.
+   * {@code from} and {@code position} select the tracks as they do in the query that lists them.
+   *
+   * @param to the end of the period, so that no more is sealed than that query has shown
+   */
+  @Operation(
+      path = "/incidents/{incident}/tracks",
+      summary = "Seal tracks that this node recorded as evidence of an incident",
+      right = Right.INVESTIGATE,
+      inCase = Right.GROUP)
+  record AttachTracks(
+      String incident,
+      @InForm(lines = true) List<String> aircraft,
+      @Nullable String from,
+      @Nullable String to,
+      @Nullable String position)
+      implements IncidentRequest {}
+
+  /** Records sealed files of this party as handed over, and sends them to another party. */
+  @Operation(
+      path = "/incidents/{incident}/transfers",
+      summary = "Hand sealed files over to a party, and send them over the line",
+      right = Right.INVESTIGATE,
+      inCase = Right.GROUP)
+  record HandOver(String incident, List<String> evidence, String party)
+      implements IncidentRequest {}
+
+  @Operation(
+      path = "/items/{item}/decline",
+      summary = "Decline to sign a finding; it stays open, and can still be signed",
+      right = Right.INVESTIGATE,
+      inCase = Right.GROUP)
+  record Decline(String item, @InForm(as = Quantity.WORDS) String reason)
+      implements IncidentRequest {}
+
+  /**
    * Records this party's claim about a past or future event. The claim need not belong to an
    * incident.
    */

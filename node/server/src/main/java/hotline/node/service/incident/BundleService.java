@@ -4,6 +4,7 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.query.NodeQueries;
 import hotline.api.view.BundleFile;
+import hotline.line.casefile.incident.Exhibit;
 import hotline.line.casefile.incident.IncidentFile;
 import hotline.line.evidence.bundle.BundleVersion;
 import hotline.line.terms.Terms;
@@ -14,12 +15,17 @@ import hotline.node.peer.PeerEndpoints.Log;
 import hotline.node.record.LocalRecord;
 import hotline.node.record.keys.Keyring;
 import hotline.node.service.common.ViewContext;
+import hotline.record.merkle.Hash;
 import hotline.record.note.Note;
 import hotline.record.note.Parsed;
 import hotline.record.proof.Policy;
 import hotline.record.tiles.LogStore;
 import hotline.text.Sentence;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +40,7 @@ public final class BundleService implements NodeQueries.BundleExporter {
   private final Function<PeerEndpoints.Log, Optional<Note>> confirmedCheckpointLookup;
   private final ReferenceResolver referenceResolver;
   private final BundleExport bundleExport;
+  private final SealedFiles sealedFiles;
 
   public BundleService(
       ViewContext context,
@@ -45,7 +52,8 @@ public final class BundleService implements NodeQueries.BundleExporter {
     this.record = record;
     this.confirmedCheckpointLookup = confirmedCheckpointLookup;
     this.referenceResolver = referenceResolver;
-    this.bundleExport = new BundleExport(context.genesis(), record, sealedFiles.folder());
+    this.bundleExport = new BundleExport(context.genesis(), record);
+    this.sealedFiles = sealedFiles;
   }
 
   @Override
@@ -77,8 +85,30 @@ public final class BundleService implements NodeQueries.BundleExporter {
         "incident-" + file.get().incident().id().toString().substring(0, 12) + ".zip",
         bundleExport.buildArchive(
             file.get(),
+            storedFilesOf(file.get()),
             new CosignedCheckpoints(recordCheckpoint.get(), outcomesCheckpoint.get()),
             format));
+  }
+
+  /**
+   * Returns the stored files of an incident. Every digest is public, so another party could copy
+   * one of this party's into its own seal. Such a copy must not draw the file into a bundle.
+   */
+  private List<Path> storedFilesOf(IncidentFile file) {
+    Map<Hash, String> firstSealers = new HashMap<>();
+    for (Exhibit each : Seals.listAll(context)) {
+      Seals.sealOf(each)
+          .ifPresent(seal -> firstSealers.putIfAbsent(seal.digest(), each.said().party()));
+    }
+    return file.exhibits().stream()
+        .flatMap(each ->
+            Seals.sealOf(each)
+                .filter(seal ->
+                    each.said().party().equals(context.party())
+                        || each.said().party().equals(firstSealers.get(seal.digest())))
+                .flatMap(seal -> sealedFiles.find(seal.digest()))
+                .stream())
+        .toList();
   }
 
   /**

@@ -7,6 +7,8 @@ import hotline.api.query.CaseworkApi;
 import hotline.api.query.TrafficApi;
 import hotline.api.request.IncidentRequest;
 import hotline.api.view.MessagingViews;
+import hotline.api.view.casefile.EvidenceViews.EvidenceTransfer;
+import hotline.api.view.casefile.EvidenceViews.RecordedTraffic;
 import hotline.api.view.traffic.AlertViews;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.line.Outcome;
@@ -14,6 +16,7 @@ import hotline.line.base.Reference;
 import hotline.line.body.Body;
 import hotline.line.body.IncidentBody;
 import hotline.line.body.Kind;
+import hotline.line.casefile.incident.IncidentFile;
 import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.node.base.ChangeCounter;
@@ -32,6 +35,7 @@ import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.flight.MatchedFlights;
+import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,9 +48,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Opens an incident from a traffic alert or an urgent message, and lists what waits for this party.
+ * Opens an incident from a traffic alert or an urgent message, attaches and hands over this party's
+ * evidence, and lists what waits for this party.
  *
  * <p>Opening is idempotent. The earlier incident is found in the outbox or the record, so a
  * repeated request opens no second incident, even after a restart or while the host is unreachable.
@@ -62,6 +68,9 @@ public final class CaseworkService implements CaseworkApi {
   private final WaitingItems waitingItems;
   private final FlightHistory flightHistory;
   private final SafetyNet net;
+  private final ReferenceResolver references;
+  private final RecordedTracks recordedTracks;
+  private final EvidenceTransfers transfers;
 
   public CaseworkService(
       SigningContext context,
@@ -71,12 +80,17 @@ public final class CaseworkService implements CaseworkApi {
       MessageViews messages,
       AlertApi alerts,
       TrafficApi traffic,
-      TrafficRecorder recorder) {
+      TrafficRecorder recorder,
+      ReferenceResolver references,
+      EvidenceTransfers transfers) {
+    this.references = references;
+    this.transfers = transfers;
     this.context = context;
     this.messages = messages;
     this.alerts = alerts;
     sealedFiles = new SealedFiles(context.config().data());
     drafts = new IncidentDrafts(context, messages, traffic, recorder);
+    recordedTracks = new RecordedTracks(context, recorder, sealedFiles);
     waitingItems = new WaitingItems(context, changeCounter);
     this.flightHistory = flightHistory;
     this.net = net;
@@ -147,6 +161,53 @@ public final class CaseworkService implements CaseworkApi {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the record", e);
     }
+  }
+
+  @Override
+  public Optional<RecordedTraffic> recordedTraffic(
+      String id, @Nullable String from, @Nullable String position) {
+    return findFile(id)
+        .map(file -> {
+          try {
+            return recordedTracks.list(file.incident().content(), from, position);
+          } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the recorded tracks", e);
+          }
+        });
+  }
+
+  @Override
+  public List<EvidenceTransfer> evidenceTransfers(String id) {
+    return findFile(id).map(transfers::listFor).orElse(List.of());
+  }
+
+  public Reply attachTracks(IncidentRequest.AttachTracks request) {
+    try {
+      Optional<IncidentFile> file = findFile(request.incident());
+      return file.isEmpty()
+          ? unknownIncidentReply()
+          : recordedTracks.attach(file.get().incident(), request);
+    } catch (BadInput e) {
+      return Reply.refused(RefusalCodes.NOT_UNDERSTOOD, e.sentence());
+    } catch (IOException e) {
+      return Reply.refused(RefusalCodes.DISK, Sentence.of("own-tracks.disk"));
+    }
+  }
+
+  public Reply handOver(IncidentRequest.HandOver request) {
+    return findFile(request.incident())
+        .map(file -> transfers.handOver(file, request))
+        .orElseGet(CaseworkService::unknownIncidentReply);
+  }
+
+  private Optional<IncidentFile> findFile(String idOrReference) {
+    return references
+        .resolveIncident(idOrReference)
+        .flatMap(id -> context.read(state -> state.incidents().incidentFile(id)));
+  }
+
+  private static Reply unknownIncidentReply() {
+    return Reply.refused(RefusalCodes.INCIDENT_UNKNOWN, Sentence.of("reply.incident-unknown"));
   }
 
   /** Opens an incident, or replies with the one that this party has already opened. */

@@ -49,7 +49,7 @@ final class IncidentDrafts {
   private static final Duration MARGIN = Duration.ofMinutes(2);
 
   /** The longest period, which limits the traffic to read and the size of the bundle. */
-  private static final Duration PERIOD_MAX = Duration.ofMinutes(30);
+  static final Duration PERIOD_MAX = Duration.ofMinutes(30);
 
   /** The number of statements to which the statement that opens an incident can refer. */
   private static final int REFERENCES_MAX = 16;

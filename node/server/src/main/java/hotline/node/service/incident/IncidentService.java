@@ -10,7 +10,9 @@ import hotline.line.Outcome;
 import hotline.line.body.Body;
 import hotline.line.body.EventTime;
 import hotline.line.body.IncidentBody;
+import hotline.line.casefile.Motion;
 import hotline.line.casefile.incident.Exhibit;
+import hotline.line.casefile.incident.FindingDecline;
 import hotline.line.casefile.incident.Incident;
 import hotline.node.base.ChangeCounter;
 import hotline.node.message.StatementText;
@@ -33,12 +35,6 @@ import java.util.Optional;
  * evidence files.
  */
 public final class IncidentService implements NodeQueries.SealedFileQueries {
-  /**
-   * The maximum number of each party's exhibits that belong to no incident and are searched for a
-   * sealed file's digest.
-   */
-  private static final int SEARCHED_UNATTACHED_EXHIBITS_MAX = 100_000;
-
   private final SigningContext context;
   private final ChangeCounter changeCounter;
   private final ReferenceResolver referenceResolver;
@@ -107,8 +103,9 @@ public final class IncidentService implements NodeQueries.SealedFileQueries {
               referenceResolver.requireIncident(incident),
               words.strip(),
               referenceResolver.resolveStatementIds(refers));
-      case IncidentRequest.OpenFrom _ ->
-          throw new IllegalArgumentException("CaseworkService opens an incident from an event.");
+      case IncidentRequest.Decline decline -> buildDecline(decline);
+      case IncidentRequest.OpenFrom _, IncidentRequest.AttachTracks _, IncidentRequest.HandOver _ ->
+          throw new IllegalArgumentException("CaseworkService executes this request.");
       case IncidentRequest.KeepSealed _ ->
           throw new IllegalArgumentException(
               "A sealed file is stored locally and cannot be submitted as a statement.");
@@ -189,37 +186,40 @@ public final class IncidentService implements NodeQueries.SealedFileQueries {
   }
 
   private Optional<Exhibit> findEvidenceByDigest(Hash digest, long lengthBytes) {
-    for (String party : context.currentAndFormerParties()) {
-      Optional<Exhibit> unattached =
-          findExhibitWithDigest(
-              context.read(state ->
-                  state.incidents().unattachedExhibits(party, SEARCHED_UNATTACHED_EXHIBITS_MAX)),
-              digest,
-              lengthBytes);
-      if (unattached.isPresent()) {
-        return unattached;
-      }
-    }
-    for (Incident each : context.read(state -> state.incidents().allIncidents())) {
-      Optional<Exhibit> evidenceInIncident =
-          context
-              .read(state -> state.incidents().incidentFile(each.id()))
-              .flatMap(file -> findExhibitWithDigest(file.exhibits(), digest, lengthBytes));
-      if (evidenceInIncident.isPresent()) {
-        return evidenceInIncident;
-      }
-    }
-    return Optional.empty();
+    return Seals.listAll(context).stream()
+        .filter(each ->
+            Seals.sealOf(each)
+                .filter(seal -> seal.digest().equals(digest) && seal.bytes() == lengthBytes)
+                .isPresent())
+        .findFirst();
   }
 
-  private static Optional<Exhibit> findExhibitWithDigest(
-      List<Exhibit> exhibits, Hash digest, long lengthBytes) {
-    return exhibits.stream()
-        .filter(each ->
-            each.content() instanceof IncidentBody.Evidence evidence
-                && evidence.digest().equals(digest)
-                && evidence.bytes() == lengthBytes)
-        .findFirst();
+  /** Builds the claim that declines a finding. It concerns the period of the finding's incident. */
+  private IncidentBody.Claim buildDecline(IncidentRequest.Decline request) {
+    StatementId id = InputParser.parseItemId(request.item());
+    String reason = request.reason().strip();
+    if (reason.isEmpty() || reason.length() > FindingDecline.REASON_LENGTH_MAX) {
+      throw new BadInput("reply.decline-reason", FindingDecline.REASON_LENGTH_MAX);
+    }
+    Incident incident =
+        context
+            .read(state ->
+                state
+                    .motionsAndTasks()
+                    .motion(id)
+                    .filter(each ->
+                        each.content() instanceof IncidentBody.Finding
+                            && each.state() == Motion.State.OPEN
+                            && each.missingSigners().contains(context.party()))
+                    .flatMap(each -> state.incidents().incidentFile(each.content().file())))
+            .orElseThrow(() -> new BadInput("reply.decline-what"))
+            .incident();
+    return new IncidentBody.Claim(
+        Optional.of(incident.id()),
+        FindingDecline.wording(id, reason),
+        incident.content().time(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   private IncidentBody.Disclosure buildDisclosureBody(IncidentRequest.Disclose request) {

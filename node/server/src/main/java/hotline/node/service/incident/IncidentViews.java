@@ -106,7 +106,7 @@ public final class IncidentViews implements LineQueries.IncidentQueries {
         exhibitViewsOf(file),
         motionViews.toMotionViews(file.agreedFacts()),
         motionViews.toMotionViews(file.otherFacts()),
-        motionViews.toMotionViews(file.findings()),
+        motionViews.toFindingViews(file),
         motionViews.toDueActionViews(file.dues()),
         content.refers().stream().map(each -> References.displayName(context, each)).toList(),
         motionViews.toClosingHistoryView(file.closings()));

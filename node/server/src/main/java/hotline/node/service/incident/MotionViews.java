@@ -11,6 +11,8 @@ import hotline.line.casefile.ClosingStatus;
 import hotline.line.casefile.DueAction;
 import hotline.line.casefile.Motion;
 import hotline.line.casefile.Signature;
+import hotline.line.casefile.incident.FindingDecline;
+import hotline.line.casefile.incident.IncidentFile;
 import hotline.node.base.Micros;
 import hotline.node.service.common.AttributionViews;
 import hotline.node.service.common.ViewContext;
@@ -33,10 +35,16 @@ final class MotionViews {
   }
 
   List<CaseViews.Motion> toMotionViews(List<Motion> motions) {
-    return motions.stream().map(this::toMotionView).toList();
+    return motions.stream().map(each -> toMotionView(each, List.of())).toList();
   }
 
-  private CaseViews.Motion toMotionView(Motion motion) {
+  List<CaseViews.Motion> toFindingViews(IncidentFile file) {
+    return file.findings().stream()
+        .map(each -> toMotionView(each, FindingDecline.findAll(file, each)))
+        .toList();
+  }
+
+  private CaseViews.Motion toMotionView(Motion motion, List<FindingDecline> declines) {
     MotionBody content = motion.content();
     return new CaseViews.Motion(
         attributionViews.toView(motion.said()),
@@ -50,7 +58,10 @@ final class MotionViews {
         nextMeetingTime(content),
         motion.state() == Motion.State.OPEN
             && motion.missingSigners().contains(context.party())
-            && motion.said().mode() == context.config().mode());
+            && motion.said().mode() == context.config().mode(),
+        declines.stream()
+            .map(each -> new CaseViews.Decline(attributionViews.toView(each.said()), each.reason()))
+            .toList());
   }
 
   private CaseViews.Signature toSignatureView(Signature signature) {

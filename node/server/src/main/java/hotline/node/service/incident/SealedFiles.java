@@ -17,6 +17,7 @@ import java.util.Optional;
 /**
  * Stores the evidence files whose digests have been sealed in the record. Each file is named by its
  * SHA-256 hash, and is accessible only to the operating system user that runs the node. The files
+ * that other parties have sent are read from the {@link TransferFolder} in the same way. Both kinds
  * are included in the bundles that this node's officers export.
  */
 public final class SealedFiles {
@@ -29,14 +30,11 @@ public final class SealedFiles {
   private static final int SMALL_FILE_BYTES_MAX = 1 << 20;
 
   private final Path folder;
+  private final TransferFolder transfers;
 
   public SealedFiles(Path dataFolder) {
     folder = dataFolder.resolve(FOLDER_NAME);
-  }
-
-  /** Returns the folder that holds the sealed files. It may not exist yet. */
-  Path folder() {
-    return folder;
+    transfers = new TransferFolder(dataFolder);
   }
 
   /** Stores a file under its digest. It is durable when this method returns. */
@@ -60,35 +58,53 @@ public final class SealedFiles {
    * @throws IOException if the file cannot be read or no longer matches its digest
    */
   Optional<Content> readContent(Hash digest, long lengthBytes) throws IOException {
-    if (storedAt(digest, lengthBytes).isEmpty()) {
-      return Optional.empty();
-    }
-    if (lengthBytes > BundleFiles.FILE_BYTES_MAX) {
+    Optional<Path> path = find(digest, lengthBytes);
+    if (path.isEmpty() || lengthBytes > BundleFiles.FILE_BYTES_MAX) {
       return Optional.empty();
     }
     if (lengthBytes > SMALL_FILE_BYTES_MAX) {
       RequestMemory.reserveInTurn(0);
     }
-    BundlePart file = PartStreams.measureSealedFile(folder.resolve(digest.hex()));
+    BundlePart file = PartStreams.measureSealedFile(path.get());
     return Optional.of(Content.of(file.length(), 0, out -> PartStreams.copy(file, out)));
   }
 
-  /** Returns the length of the file with this digest, if it is stored here. */
-  Optional<Long> storedLength(Hash digest) {
+  /** Returns the file with this digest, if it is stored here. */
+  Optional<Path> find(Hash digest) {
+    Path own = folder.resolve(digest.hex());
     try {
-      return Optional.of(Files.size(folder.resolve(digest.hex())));
+      return Files.exists(own) ? Optional.of(own) : transfers.copiesOf(digest).stream().findFirst();
     } catch (IOException e) {
       return Optional.empty();
     }
   }
 
+  /** Returns the file with this digest and length, if it is stored here. */
+  Optional<Path> find(Hash digest, long lengthBytes) {
+    return find(digest).filter(file -> lengthOf(file).equals(Optional.of(lengthBytes)));
+  }
+
+  /** Returns the length of the file with this digest, if it is stored here. */
+  Optional<Long> storedLength(Hash digest) {
+    return find(digest).flatMap(SealedFiles::lengthOf);
+  }
+
   /** Returns when the file with this digest and length was stored, if it is here. */
   Optional<Instant> storedAt(Hash digest, long lengthBytes) {
-    Path file = folder.resolve(digest.hex());
+    return find(digest, lengthBytes).flatMap(SealedFiles::modifiedAt);
+  }
+
+  private static Optional<Long> lengthOf(Path file) {
     try {
-      return Files.exists(file) && Files.size(file) == lengthBytes
-          ? Optional.of(Files.getLastModifiedTime(file).toInstant())
-          : Optional.empty();
+      return Optional.of(Files.size(file));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  static Optional<Instant> modifiedAt(Path file) {
+    try {
+      return Optional.of(Files.getLastModifiedTime(file).toInstant());
     } catch (IOException e) {
       return Optional.empty();
     }

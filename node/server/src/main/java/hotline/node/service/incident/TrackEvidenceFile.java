@@ -57,6 +57,11 @@ final class TrackEvidenceFile {
     return rows.isEmpty();
   }
 
+  /** Returns whether the file has enough positions to be drawn. */
+  boolean hasLine() {
+    return rows.size() > 1;
+  }
+
   /** Returns the position whose time is nearest to an instant. */
   Optional<Row> rowNearest(Instant instant) {
     return rows.stream()

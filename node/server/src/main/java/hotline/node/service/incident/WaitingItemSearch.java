@@ -17,6 +17,7 @@ import hotline.line.casefile.DueAction;
 import hotline.line.casefile.Motion;
 import hotline.line.casefile.breach.Breach;
 import hotline.line.casefile.incident.Exhibit;
+import hotline.line.casefile.incident.FindingDecline;
 import hotline.line.casefile.incident.IncidentFile;
 import hotline.line.casefile.workinggroup.CaseFile;
 import hotline.line.status.Offer;
@@ -29,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -127,6 +129,21 @@ final class WaitingItemSearch {
     var opening = file.incident();
     var matter = new Matter(WaitingKind.INCIDENT, ReferenceResolver.shortReference(opening));
     String title = opening.content().title();
+    Set<StatementId> declineIds = new HashSet<>();
+    Set<StatementId> declinedByUs = new HashSet<>();
+    for (Motion finding : file.findings().reversed()) {
+      Set<String> parties = new HashSet<>();
+      for (FindingDecline decline : FindingDecline.findAll(file, finding).reversed()) {
+        declineIds.add(decline.said().id());
+        String from = decline.said().party();
+        if (isOwn(decline.said())) {
+          declinedByUs.add(finding.id());
+        } else if (finding.end() == null && !finding.isSignedBy(from) && parties.add(from)) {
+          addOutcome(
+              matter, WaitingStep.DECLINED, finding.said(), decline.said(), decline.reason());
+        }
+      }
+    }
     if (file.latestAccountBy(party).isEmpty() && !hasEverClosed(file.closings())) {
       addStatement(matter, WaitingStep.ANSWER, opening.said(), title);
     } else if (isOpenForUs(file.closings())) {
@@ -136,6 +153,7 @@ final class WaitingItemSearch {
               addOutcome(
                   matter, WaitingStep.ANSWERED, opening.said(), versions.getFirst().said(), title));
       file.exhibits().reversed().stream()
+          .filter(each -> !declineIds.contains(each.id()))
           .filter(each ->
               !isOwn(each.said()) && each.isInEffect() && each.latestAssessmentBy(party).isEmpty())
           .findFirst()
@@ -148,7 +166,7 @@ final class WaitingItemSearch {
           .forEach(each ->
               addOutcome(matter, WaitingStep.DISPUTED, exhibit.said(), each.said(), each.reason()));
     }
-    searchFile(matter, opening.id(), title, file.closings());
+    searchFile(matter, opening.id(), title, file.closings(), declinedByUs);
   }
 
   private void searchCase(CaseFile file) {
@@ -167,7 +185,7 @@ final class WaitingItemSearch {
         }
       }
     }
-    searchFile(matter, opening.id(), opening.content().title(), file.closings());
+    searchFile(matter, opening.id(), opening.content().title(), file.closings(), Set.of());
   }
 
   /** Returns whether this party has taken a position, signed or vetoed a text, or closed a case. */
@@ -189,7 +207,12 @@ final class WaitingItemSearch {
   }
 
   /** Searches what incidents and cases have in common: motions, tasks and closings. */
-  private void searchFile(Matter matter, StatementId file, String title, ClosingStatus closings) {
+  private void searchFile(
+      Matter matter,
+      StatementId file,
+      String title,
+      ClosingStatus closings,
+      Set<StatementId> declinedByUs) {
     for (Motion motion : state.motionsAndTasks().motionsOf(file).reversed()) {
       Motion.End end = motion.end();
       if (end != null) {
@@ -205,7 +228,9 @@ final class WaitingItemSearch {
               motion.content().words(),
               null);
         }
-      } else if (isOpenForUs(closings) && motion.missingSigners().contains(party)) {
+      } else if (isOpenForUs(closings)
+          && motion.missingSigners().contains(party)
+          && !declinedByUs.contains(motion.id())) {
         addStatement(
             matter,
             WaitingStep.valueOf(motion.content().kind().displayName()),

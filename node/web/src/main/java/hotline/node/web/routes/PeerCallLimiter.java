@@ -7,7 +7,6 @@ import hotline.node.peer.PeerEndpoints.Call;
 import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.peer.PeerProblems;
 import hotline.node.peer.StatementBatch;
-import hotline.record.cbor.Decoded;
 import hotline.voice.stream.VoiceBatch;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -100,6 +99,8 @@ public final class PeerCallLimiter {
       case POSITIONS -> 10;
       // On average, a node sends at most one batch of speech every 15 ms.
       case VOICE -> 100;
+      // This allows the largest file to arrive in about five seconds.
+      case EVIDENCE -> 100;
     };
   }
 
@@ -154,14 +155,22 @@ public final class PeerCallLimiter {
                   PeerProblems.problem(
                       403, RefusalCodes.WRONG_PARTY, "This is the stream of another party."));
       case DETAILS ->
-          Document.parse(body) instanceof Decoded.Value<Document>(Document document)
-                  && !document.header().from().equals(party)
-              ? Optional.of(
-                  PeerProblems.problem(
-                      403,
-                      RefusalCodes.NOT_THE_ASKER,
-                      "Another party signed this request for details."))
-              : Optional.empty();
+          refuseIfSignedByAnother(
+              party,
+              body,
+              RefusalCodes.NOT_THE_ASKER,
+              "Another party signed this request for details.");
+      case EVIDENCE ->
+          refuseIfSignedByAnother(
+              party, body, RefusalCodes.WRONG_PARTY, "Another party signed this part of a file.");
     };
+  }
+
+  private static Optional<PeerReply> refuseIfSignedByAnother(
+      String party, byte[] body, String code, String detail) {
+    return Document.parse(body)
+        .toOptional()
+        .filter(document -> !document.header().from().equals(party))
+        .map(_ -> PeerProblems.problem(403, code, detail));
   }
 }

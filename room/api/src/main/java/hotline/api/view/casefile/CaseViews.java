@@ -6,6 +6,8 @@ import hotline.api.view.Views;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -156,7 +158,32 @@ public final class CaseViews {
       List<Veto> vetoes,
       @Nullable String narrows,
       @Nullable Instant next,
-      boolean maySign) {}
+      boolean maySign,
+      List<Decline> declines) {
+    /** Supplies the declines, because nodes up to release 0.7.0 omit them. */
+    public Motion {
+      declines = Objects.requireNonNullElse(declines, List.of());
+    }
+
+    /** Returns the signatures that carry a dissent. */
+    public List<Signature> dissents() {
+      return signatures.stream()
+          .filter(each -> each.dissent() != null && !each.dissent().isEmpty())
+          .toList();
+    }
+
+    /** Returns a party's latest decline, unless that party has signed the text. */
+    public Optional<Decline> standingDeclineBy(String party) {
+      return signatures.stream().anyMatch(each -> each.by().party().equals(party))
+          ? Optional.empty()
+          : declines.reversed().stream()
+              .filter(each -> each.by().party().equals(party))
+              .findFirst();
+    }
+  }
+
+  /** A party's refusal to sign a finding. The finding stays open, and the party can still sign. */
+  public record Decline(By by, String reason) {}
 
   /**
    * A party's signature on a motion. {@code dissent} is an optional note of the points on which the
