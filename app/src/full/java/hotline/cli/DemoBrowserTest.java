@@ -194,7 +194,8 @@ class DemoBrowserTest {
     Frame south = visitor.room("south");
     south.locator(".bar a[href='/incidents']").first().dispatchEvent("click");
     south.locator("#main a[href^='/incidents/I-']").first().dispatchEvent("click");
-    assertThat(south.locator("#main a:has-text('Closest point of the tracks')").textContent())
+    assertThat(
+            south.locator("#main a:has-text('Closest point of the tracks')").first().textContent())
         .containsSubsequence("NOR88", "SOU19", "0.7 NM", "300 ft");
   }
 }

@@ -119,10 +119,7 @@ class ShiftBrowserTest {
         .screenshot("shift-alerts");
     south.navigateTo("/alerts/1").pressButton("Open an incident");
     south.awaitText("[data-basis=observed]", "Closest point of the tracks");
-    south
-        .page()
-        .waitForFunction(
-            "() => document.querySelector('map-figure .chart').figure?.shapes().length === 2");
+    south.page().locator("track-map .chart[data-tracks='2']").waitFor();
     south.screenshot("shift-incident-tracks");
   }
 

@@ -1,45 +1,37 @@
 <%-- One incident. The parties' versions stand side by side and are never merged. --%>
 @import hotline.console.incident.DisclosedMaps
-@import hotline.console.incident.IncidentTimeline
-@import hotline.console.incident.SealedTrack
+@import hotline.console.incident.IncidentPicture
 @import hotline.console.page.Format
 @import hotline.api.view.casefile.MotionState
 @import hotline.api.view.casefile.CaseViews
 @param hotline.console.page.PageContext page
 @param CaseViews.Incident incident
 !{var reference = incident.reference();}
-!{var tracks = SealedTrack.listFor(page, incident);}
-!{var timeline = IncidentTimeline.of(page, incident, tracks);}
-!{var overview = DisclosedMaps.renderOverview(page, incident, tracks);}
+!{var picture = new IncidentPicture(page, incident);}
+!{var timeline = picture.timeline();}
 !{var summary = new hotline.console.incident.IncidentSummary(incident, page.line().party());}
-<main class="page side" id="main">
+<main class="page side incident" id="main">
   <div class="stack gap1 wide casework" id="incident-file" data-live>
-    <h2>${Format.userText(incident.title())}</h2>
-    @template.incident.summary(page, summary)
-    <div class="page ${overview == null ? "" : "two"}">
+    @template.incident.headline(page, incident, picture)
+    <div class="incident-top" id="incident-top">
+      @template.incident.picture(page, picture)
+      <div class="stack gap1">
+        @template.incident.readings(page, incident, picture)
+        @template.incident.summary(page, summary)
+      </div>
+    </div>
     @template.part.pane("ih", page.text("incident.event"), body = @`
       <dl class="facts">
+        <dt>${page.text("file.subject")}</dt><dd>${Format.userText(incident.title())}</dd>
         <dt>${page.text("file.opened-by")}</dt><dd id="incident-by">@template.incident.by(page, incident.by())</dd>
         <dt>${page.text("file.when")}</dt><dd>@template.incident.when(page, incident.from(), incident.to())</dd>
         <dt>${page.text("file.where")}</dt><dd>@template.incident.where(page, incident.place(), incident.band())</dd>
         <dt>${page.text("file.about")}</dt><dd class="row">@template.incident.refers(page, timeline.subjects())</dd>
       </dl>
-      @if(!page.isReplay())
-        <div class="row">
-          <a class="btn" href="/?at=${incident.from().toString()}">${page.text("incident.replay")}</a>
-          @if(!page.isReadOnly() && page.offers(hotline.api.request.Right.INVESTIGATE))<a class="btn" href="/breaches?incident=${reference}">${page.text("breaches.claim")}</a>@endif
-          <a class="btn" href="/incidents/${reference}/bundle" download="${reference}.zip">
-            ${page.text("incident.bundle")}
-          </a>
-          <span class="note">${page.text("incident.bundle.note")}</span>
-        </div>
+      @if(!page.isReadOnly() && page.offers(hotline.api.request.Right.INVESTIGATE))
+        <div class="row"><a class="btn" href="/breaches?incident=${reference}">${page.text("breaches.claim")}</a></div>
       @endif
     `)
-    @if(overview != null)
-      @template.part.pane("incident-map", page.text("map.title"), overview, flush = true,
-          aside = page.text(tracks.isEmpty() ? "incident.map.no-tracks" : "incident.map.tracks"))
-    @endif
-    </div>
     @template.incident.timeline(page, "it", page.text("timeline.heading"), timeline.rows(), page.text("timeline.note"))
     @if(!timeline.otherRows().isEmpty())
       <details id="other-events">

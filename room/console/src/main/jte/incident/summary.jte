@@ -1,17 +1,33 @@
-<%-- What is agreed in an incident, what is disputed, and this party's next step. --%>
+<%-- This party's next step in an incident, what is agreed, and what is disputed. --%>
 @import hotline.api.request.FileRequest
 @import hotline.api.request.IncidentRequest
 @import hotline.api.view.casefile.AssessmentWord
 @import hotline.api.view.casefile.DisclosureCheck
-@import hotline.api.view.casefile.MotionState
 @import hotline.console.incident.IncidentTimeline
 @import hotline.console.page.Format
 @param hotline.console.page.PageContext page
 @param hotline.console.incident.IncidentSummary summary
 !{var incident = summary.incident();}
-<div class="page incident-summary" id="incident-summary">
+<div class="stack gap1" id="incident-summary">
+  @template.part.pane("ig", page.text(page.isReadOnly() ? "motion.state.open" : "incident.next"), body = @`
+    <div class="stack tight strong noprint">
+      @if(!page.isReadOnly())
+        @for(var step : summary.nextSteps())
+          <p>@if(step.anchor().isEmpty())${page.text(step.textKey())}@else<a href="#${step.anchor()}">${page.text(step.textKey())}</a>@endif</p>
+        @endfor
+      @elseif(summary.pending().isEmpty())
+        <p class="soft">${page.text("page.empty")}</p>
+      @endif
+    </div>
+    @if(summary.needsAccount())@template.incident.account(page, incident.reference(), true)@endif
+    @for(var motion : summary.pending())@template.incident.motion(page, motion, closed = incident.closings().closed())@endfor
+    @if(!incident.closings().closed())
+      @template.incident.wording(page, page.form(FileRequest.Fact.class, incident.reference()), page.text("motion.fact"))
+      @template.incident.wording(page, page.form(IncidentRequest.Finding.class, incident.reference()), page.text("motion.finding"))
+    @endif
+  `)
   @template.part.pane("if", page.text("incident.summary.agreed"), body = @`
-    @for(var motion : summary.motions(MotionState.AGREED))
+    @for(var motion : summary.agreed())
       @template.incident.motion(page, motion)
     @else
       <p class="soft">${page.text("incident.summary.agreed.none")}</p>
@@ -19,10 +35,7 @@
   `)
   @template.part.pane("id", page.text("incident.summary.disputed"), body = @`
     @if(!summary.hasDispute())<p class="soft">${page.text("incident.summary.disputed.none")}</p>@endif
-    @for(var signature : summary.dissents())
-      <p class="motion p2">${page.partyBadge(signature.by().party(), true)} ${page.text("motion.dissents", Format.userText(signature.dissent()))}</p>
-    @endfor
-    @for(var motion : summary.motions(MotionState.VETOED))@template.incident.motion(page, motion)@endfor
+    @for(var motion : summary.disputed())@template.incident.motion(page, motion, closed = incident.closings().closed())@endfor
     @for(var exhibit : summary.disputedExhibits())
       <article class="motion stack tight p2">
         <p class="excerpt">
@@ -37,22 +50,5 @@
         @endfor
       </article>
     @endfor
-  `)
-  @template.part.pane("ig", page.text(page.isReadOnly() ? "motion.state.open" : "incident.next"), body = @`
-    <div class="stack tight strong">
-      @if(!page.isReadOnly())
-        @for(var step : summary.nextSteps())
-          <p>@if(step.anchor().isEmpty())${page.text(step.textKey())}@else<a href="#${step.anchor()}">${page.text(step.textKey())}</a>@endif</p>
-        @endfor
-      @elseif(summary.motions(MotionState.OPEN).isEmpty())
-        <p class="soft">${page.text("page.empty")}</p>
-      @endif
-    </div>
-    @if(summary.needsAccount())@template.incident.account(page, incident.reference(), true)@endif
-    @for(var motion : summary.motions(MotionState.OPEN))@template.incident.motion(page, motion, closed = incident.closings().closed())@endfor
-    @if(!incident.closings().closed())
-      @template.incident.wording(page, page.form(FileRequest.Fact.class, incident.reference()), page.text("motion.fact"))
-      @template.incident.wording(page, page.form(IncidentRequest.Finding.class, incident.reference()), page.text("motion.finding"))
-    @endif
   `)
 </div>

@@ -7,7 +7,7 @@
 @param CaseworkApi.WaitingItem item
 @param String text
 @param String address
-@if(!text.isEmpty())<p class="excerpt">${Format.userText(text)}</p>@endif
+@if(!text.isEmpty())<p class="excerpt">${item.kind() == CaseworkApi.WaitingKind.INCIDENT ? hotline.console.incident.IncidentTitle.of(page, text) : Format.userText(text)}</p>@endif
 @if(item.due() != null)<p>${page.text(item.kind() == CaseworkApi.WaitingKind.TERMS ? "terms.lapses" : "waiting.due")} ${page.time(item.due())}</p>@endif
 <a class="btn" href="${address + hotline.console.incident.WaitingCounts.anchorOf(item)}">${page.text("todo.show")}</a>
 @if(page.offers(Right.SPEAK))

@@ -28,7 +28,7 @@
         <tr>
           <th scope="row"><a href="${page.urlFor("/incidents/" + incident.reference())}">${Format.isolateValue(incident.reference())}</a></th>
           <td>${page.partyBadge(incident.by().party(), true)}</td>
-          <td class="full">${Format.userText(incident.title())}
+          <td class="full">${hotline.console.incident.IncidentTitle.of(page, incident.title())}
             @if(waiting.awaitsAnswerIn(incident.reference()))<span class="tag">${page.text("waiting.tag")}</span>@endif
           </td>
           <td>@template.incident.when(page, incident.from(), incident.to())</td>

@@ -85,7 +85,7 @@
     @for(var incident : found.incidents())
       <li>
         <div>
-          <a href="/incidents/${incident.reference()}">${incident.reference()}</a> ${Format.userText(incident.title())}
+          <a href="/incidents/${incident.reference()}">${incident.reference()}</a> ${hotline.console.incident.IncidentTitle.of(page, incident.title())}
           <p class="soft">${Format.periodHtml(incident.from(), incident.to(), page.now())}</p>
         </div>
       </li>

@@ -20,7 +20,7 @@ class MapFigureBrowserTest extends BrowserTest {
   void flightStopAndIncidentAreShownOnTheBackdrop() {
     Page page = openConsole(true, ColorScheme.DARK);
     String stopPath = "/messages/" + SampleMessages.incomingStop().id();
-    for (String path : List.of(FLIGHT_PATH, stopPath, "/incidents/I-KQWM")) {
+    for (String path : List.of(FLIGHT_PATH, stopPath)) {
       navigateTo(page, path);
       awaitBackdrop(page);
       page.waitForFunction("() => " + FIGURE + ".painted().labels.length > 0");
@@ -31,6 +31,10 @@ class MapFigureBrowserTest extends BrowserTest {
     navigateTo(page, stopPath);
     awaitBackdrop(page);
     page.waitForFunction("() => " + FIGURE + ".painted().markers[0]?.marker.symbol === 'stop'");
+    navigateTo(page, "/incidents/I-KQWM");
+    page.locator("track-map .chart[data-land=drawn][data-towns]").waitFor();
+    assertThat(page.locator("track-map > .map").isVisible()).isFalse();
+    assertAccessible(page, "/incidents/I-KQWM");
   }
 
   @Test

@@ -213,6 +213,7 @@ final class FormActionHandler {
               .flatMap(api.incidents()::incident)
               .map(incident -> "/incidents/" + incident.reference())
               .orElse(page);
+      case IncidentRequest.AttachTracks _ -> page.replaceFirst("/tracks$", "");
       case PlanRequest.Resolve _ -> "/plan";
       case TermsRequest.Sheet sheet -> sheet.after() == null ? FirstSteps.PATH : "/terms";
       default -> page;

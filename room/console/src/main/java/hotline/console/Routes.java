@@ -188,6 +188,7 @@ final class Routes {
           CallDescription.find(page, id).map(CallPages::downloadProofPackage);
       case "/paper/*" -> Optional.of(paperFormPage(view.messages().message(id)));
       case "/incidents/*" -> view.incidents().incident(id).map(this::incidentPage);
+      case "/incidents/*/tracks" -> view.incidents().incident(id).map(this::trackChoicePage);
       case "/incidents/*/bundle" -> view.incidents().incident(id).map(_ -> exportBundle(id));
       case "/evidence/*" -> downloadSealedFile(id);
       case "/group/*" -> view.workingGroup().findCase(id).map(this::workingGroupCasePage);
@@ -316,7 +317,18 @@ final class Routes {
   private Page incidentPage(CaseViews.Incident shownIncident) {
     Html main = Template.of("incident/incident", page, "incident", shownIncident);
     return new Page(page.text("incident.title", shownIncident.reference()), "/incidents", main)
-        .withFrameSettings(frame -> frame.withScript("evidence.js"));
+        .withFrameSettings(
+            frame -> withTrackMap(frame).withScript("evidence.js").withPrintLayout());
+  }
+
+  private Page trackChoicePage(CaseViews.Incident incident) {
+    Html main = Template.of("incident/trackChoice", page, "incident", incident);
+    return new Page(page.text("own-tracks.title", incident.reference()), "/incidents", main)
+        .withFrameSettings(Routes::withTrackMap);
+  }
+
+  private static Frame withTrackMap(Frame frame) {
+    return frame.withScript("ol.js").withScript("modules/track-map.js");
   }
 
   private Optional<RouteResult> downloadSealedFile(String exhibit) {

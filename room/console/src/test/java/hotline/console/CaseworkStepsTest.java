@@ -79,14 +79,14 @@ class CaseworkStepsTest {
                     "exhibits", List.of(),
                     "dues", List.of(),
                     "closings", new CaseViews.Closings(false, List.of(), List.of()))))
-        .containsSubsequence("No fact or finding is signed by all", "Wait for", "Too near.", "East")
+        .containsSubsequence("Wait for", "No fact or finding is signed by all", "Too near.", "East")
         .doesNotContainIgnoringCase("joint finding");
   }
 
   @Test
   void dissentAndVetoAreListedAsDisputed() {
     assertThat(summaryOf(Map.of()))
-        .containsSubsequence("Disputed", "held its heading", "left its corridor", "Our next step");
+        .containsSubsequence("Our next step", "Disputed", "held its heading", "left its corridor");
   }
 
   @Test

@@ -3,6 +3,9 @@ package hotline.console;
 import hotline.api.query.CaseworkApi;
 import hotline.api.query.LineApi;
 import hotline.api.view.MessagingViews;
+import hotline.api.view.casefile.EvidenceViews.EvidenceTransfer;
+import hotline.api.view.casefile.EvidenceViews.RecordedAircraft;
+import hotline.api.view.casefile.EvidenceViews.RecordedTraffic;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /** The casework queries of the fake node. Initially nothing waits, and no file is stored. */
 public final class FakeCasework implements CaseworkApi {
@@ -20,6 +24,9 @@ public final class FakeCasework implements CaseworkApi {
   public final Map<String, String> incidentsBySource = new ConcurrentHashMap<>();
 
   public final List<FlightEvent> flightEvents = new CopyOnWriteArrayList<>();
+
+  public final List<RecordedAircraft> recordedAircraft = new CopyOnWriteArrayList<>();
+  public final List<EvidenceTransfer> transfers = new CopyOnWriteArrayList<>();
 
   private final LineApi line;
 
@@ -55,6 +62,19 @@ public final class FakeCasework implements CaseworkApi {
   @Override
   public List<FlightEvent> flightEvents(Set<String> entities, Instant from, Instant to) {
     return flightEvents.stream().filter(event -> entities.contains(event.entity())).toList();
+  }
+
+  @Override
+  public Optional<RecordedTraffic> recordedTraffic(
+      String id, @Nullable String from, @Nullable String position) {
+    return line.incidents()
+        .incident(id)
+        .map(each -> new RecordedTraffic(each.from(), each.to(), recordedAircraft, 0));
+  }
+
+  @Override
+  public List<EvidenceTransfer> evidenceTransfers(String id) {
+    return List.copyOf(transfers);
   }
 
   @Override

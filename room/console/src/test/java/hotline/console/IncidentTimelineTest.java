@@ -8,7 +8,9 @@ import hotline.api.view.AnswerWord;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.casefile.CaseViews;
+import hotline.console.incident.IncidentPicture;
 import hotline.console.incident.IncidentTimeline;
+import hotline.console.incident.PartyTracks;
 import hotline.console.incident.SealedTrack;
 import hotline.console.page.PageContext;
 import hotline.console.page.ScreenState;
@@ -36,7 +38,7 @@ class IncidentTimelineTest {
     var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
     PageContext page = PageContext.forPresent(line, request, null, new ScreenState());
 
-    assertThat(IncidentTimeline.of(page, incident, List.of()).rows())
+    assertThat(IncidentTimeline.of(page, incident, List.of(), List.of()).rows())
         .filteredOn(row -> row.url().equals(page.messageUrl(message.id())))
         .anySatisfy(row -> {
           assertThat(row.name().toPlainText()).startsWith("Acknowledged: WARNING of");
@@ -59,7 +61,7 @@ class IncidentTimelineTest {
     var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
     PageContext page = PageContext.forPresent(line, request, null, new ScreenState());
 
-    assertThat(IncidentTimeline.of(page, incident, List.of()).rows())
+    assertThat(IncidentTimeline.of(page, incident, List.of(), List.of()).rows())
         .filteredOn(row -> row.url().equals(page.messageUrl(Samples.statementId(97))))
         .extracting(row -> row.name().toPlainText())
         .anyMatch(name -> name.startsWith("Picked up the call"))
@@ -131,15 +133,15 @@ class IncidentTimelineTest {
     SealedTrack track = track("00Z,0,0,100", "10Z,0,0.01,100").orElseThrow();
     List<SealedTrack> tracks =
         List.of(
-            new SealedTrack(track.by(), "E-1 NOR1", "NOR1", track.points()),
-            new SealedTrack(track.by(), "E-2 NOR1", "NOR1", track.points()),
-            new SealedTrack(track.by(), "E-3 SOU2", "SOU2", track.points()));
+            new SealedTrack("E-1", "NOR1", "", track.points()),
+            new SealedTrack("E-2", "NOR1", "", track.points()),
+            new SealedTrack("E-3", "SOU2", "", track.points()));
 
     assertThat(namesOnSampleTimeline(tracks))
         .filteredOn(name -> name.startsWith("Closest point"))
         .singleElement()
         .asString()
-        .contains("E-1 NOR1 and E-3 SOU2");
+        .contains("NOR1 and SOU2");
   }
 
   @Test
@@ -153,9 +155,9 @@ class IncidentTimelineTest {
   private static List<String> namesOnSampleTimeline(List<SealedTrack> tracks) {
     var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
     PageContext page = PageContext.forPresent(new FakeLine(), request, null, new ScreenState());
-    return IncidentTimeline.of(page, SampleDisputes.incident(), tracks).rows().stream()
-        .map(row -> row.name().toPlainText())
-        .toList();
+    return new IncidentPicture(
+            page, SampleDisputes.incident(), List.of(new PartyTracks("north", true, tracks, 0)))
+        .timeline().rows().stream().map(row -> row.name().toPlainText()).toList();
   }
 
   @Test
@@ -173,7 +175,7 @@ class IncidentTimelineTest {
             + first
             + "\n2026-01-01T12:00:"
             + second;
-    return SealedTrack.parse(SampleDisputes.incident().by(), "E-1", csv);
+    return SealedTrack.parse("E-1", csv);
   }
 
   private static IncidentTimeline timelineOfIncidentAbout(List<String> references) {
@@ -201,7 +203,10 @@ class IncidentTimelineTest {
             sample.closings());
     var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
     return IncidentTimeline.of(
-        PageContext.forPresent(line, request, null, new ScreenState()), incident, List.of());
+        PageContext.forPresent(line, request, null, new ScreenState()),
+        incident,
+        List.of(),
+        List.of());
   }
 
   private static List<String> flightNames(List<IncidentTimeline.Row> rows) {
@@ -222,7 +227,7 @@ class IncidentTimelineTest {
     var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
     PageContext page = PageContext.forPresent(line, request, null, new ScreenState());
 
-    assertThat(IncidentTimeline.of(page, incident, List.of()).rows())
+    assertThat(IncidentTimeline.of(page, incident, List.of(), List.of()).rows())
         .filteredOn(row -> row.url().equals(page.messageUrl(lifting.id())))
         .singleElement()
         .satisfies(row -> {

@@ -100,7 +100,8 @@ final class SampleCases {
         List.of(),
         null,
         NEXT_MEETING_TIME,
-        true);
+        true,
+        List.of());
   }
 
   static WorkingGroupViews.HandedOff handOff(int number, String words) {

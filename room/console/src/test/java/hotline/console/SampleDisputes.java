@@ -226,7 +226,8 @@ final class SampleDisputes {
         List.of(),
         null,
         null,
-        state.equals("OPEN") && !signed);
+        state.equals("OPEN") && !signed,
+        List.of());
   }
 
   static CaseViews.Motion vetoedMotion(int number, String sort, String reason) {
@@ -242,7 +243,8 @@ final class SampleDisputes {
                 attribution(number + 3, "south"), "the word “corridor”", reason, "legal adviser")),
         null,
         null,
-        false);
+        false,
+        List.of());
   }
 
   private static CaseViews.Motion finding(String dissent) {

@@ -19,29 +19,35 @@ import hotline.demo.stage.DemoException;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.DemoSky;
-import hotline.demo.stage.RoomElements;
 import hotline.line.body.Kind;
 import hotline.line.commitment.ExactVolume;
 import hotline.traffic.RecordedTrack;
 import hotline.traffic.TrackPoint;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The chapter in which North opens an incident about a near pass, and discloses one of its exact
- * volumes and the tracks of both aircraft.
+ * The chapter in which North opens an incident about a near pass and discloses one of its exact
+ * volumes. Each party then hands over its tracks of both aircraft.
  */
 public final class IncidentChapter implements Chapter {
+  /** The simulated errors of South's radar: 0.4 NM to the north, and a clock that is 7 s slow. */
+  private static final long SOUTH_BIAS_NANODEGREES = 6_660_000;
+
+  private static final long SOUTH_CLOCK_ERROR_US = -7_000_000;
+
   private final DemoIncident demoIncident;
   private final DemoSky sky;
   private Optional<Views.Entry> commitmentEntry = Optional.empty();
   private @Nullable Reply replyToChangedCopy;
-  private String otherTrackDisclosureId = "";
+  private final List<String> trackDisclosureIds = new ArrayList<>();
 
   public IncidentChapter(DemoIncident demoIncident, DemoSky sky) {
     this.sky = sky;
@@ -65,8 +71,8 @@ public final class IncidentChapter implements Chapter {
                 QuantityText.formatTime(pass.closestApproachTime())));
     openIncident(demo, pass);
     discloseVolume(demo, pass);
-    handOverOwnTrack(demo, pass);
-    handOverOtherTrack(demo, pass);
+    handOverNorthsTracks(demo, pass);
+    handOverSouthsTracks(demo, pass);
     Housekeeping.endFlight(demo.north(), pass.north().entity());
     Housekeeping.endFlight(demo.south(), pass.south().entity());
     demo.show(
@@ -75,10 +81,9 @@ public final class IncidentChapter implements Chapter {
                 Caption.of(
                     "They pass %s apart. North opens an incident."
                         .formatted(pass.describeDistance()),
-                    "North discloses its exact route and the tracks of both aircraft. South's node"
-                        + " confirms that they match what North committed to in the record."))
-            .pointingAt(
-                DemoNames.SOUTH, RoomElements.accountOf(DemoNames.NORTH), pass.describeDistance()));
+                    "Each side hands over its tracks, and both see them in one picture. South's simulated"
+                        + " radar is 0.4 NM off, and its clock is 7 s slow. The page says so, and blames nobody."))
+            .pointingAt(DemoNames.SOUTH, "#incident-head", "according to North"));
   }
 
   private void openIncident(DemoContext demo, NearPass pass) {
@@ -188,10 +193,14 @@ public final class IncidentChapter implements Chapter {
             new DemoException("%s has no %s.".formatted(side.displayName(), notice.reference())));
   }
 
-  /** Has North seal and disclose the file of a track, and returns the id of the disclosure. */
-  private String discloseTrack(
-      DemoContext demo, String flightReference, RecordedTrack track, byte[] file) {
-    DemoParty north = demo.north();
+  /**
+   * Has a party seal a track and send it over the line, and returns the id of the disclosure once
+   * the receiver has the file.
+   */
+  private String handOver(
+      DemoParty from, DemoParty to, String flightReference, RecordedTrack track) {
+    byte[] file = TrackFile.toCsv(track);
+    String incident = demoIncident.reference();
     IncidentRequest.Seal seal =
         new IncidentRequest.Seal(
             SealedSort.TRACK,
@@ -200,44 +209,75 @@ public final class IncidentChapter implements Chapter {
             file.length,
             formatInstant(track.startUs()),
             formatInstant(track.endUs()),
-            demoIncident.reference());
-    String sealed = north.submitAndGetId("seal a track", seal);
-    north.submitOrFail("store a track", new IncidentRequest.KeepSealed(file));
-    IncidentRequest.Disclose request =
-        new IncidentRequest.Disclose(demoIncident.reference(), null, null, null, sealed);
-    String id = north.submitAndGetId("hand over a track", request);
-    demoIncident.awaitExhibit(demo.south(), id);
+            incident);
+    String sealed = from.submitAndGetId("seal a track", seal);
+    from.submitOrFail("store a track", new IncidentRequest.KeepSealed(file));
+    demoIncident.awaitExhibit(from, sealed);
+    String id =
+        from.submitAndGetId(
+            "hand over a track",
+            new IncidentRequest.HandOver(
+                incident, List.of(sealed), to.displayName().toLowerCase(Locale.ROOT)));
+    to.awaitIncident(
+        "the track",
+        incident,
+        each ->
+            each.exhibits().stream()
+                .anyMatch(one -> one.by().id().equals(id) && one.holds() == DisclosureCheck.HOLDS));
+    demoIncident.awaitExhibit(from, id);
+    trackDisclosureIds.add(id);
     return id;
   }
 
-  private void handOverOwnTrack(DemoContext demo, NearPass pass) {
+  private void handOverNorthsTracks(DemoContext demo, NearPass pass) {
     RecordedTrack track = pass.flownTrackOf(pass.north());
     byte[] file = TrackFile.toCsv(track);
-    String digest = TrackFile.sha256Hex(file);
     demoIncident.recordTrackDisclosure(
-        discloseTrack(demo, pass.northReference(), track, file), file);
+        handOver(demo.north(), demo.south(), pass.northReference(), track), file);
+    handOver(demo.north(), demo.south(), pass.southReference(), pass.flownTrackOf(pass.south()));
     demo.narrate(
-        ("North seals its own track, a CSV file of %s bytes; the record contains only its "
-                + "SHA-256 %s.")
-            .formatted(QuantityText.formatCount(file.length), QuantityText.shortId(digest)));
+        "North seals its tracks of both aircraft. The first has %s bytes; the record contains only its SHA-256 %s."
+            .formatted(
+                QuantityText.formatCount(file.length),
+                QuantityText.shortId(TrackFile.sha256Hex(file))));
+
     byte[] changed = file.clone();
     changed[TrackFile.digitOffset(changed)] ^= 1;
     Reply other = demo.south().client().submit(new IncidentRequest.KeepSealed(changed));
     replyToChangedCopy = other;
-    Reply same = demo.south().submitOrFail("store the track", new IncidentRequest.KeepSealed(file));
     demo.narrate(
-        "North hands the file over. South's node: "
-            + (same.done() ? "it is the one that was sealed." : same.sentence())
+        "North hands them over on the line. South's node: they are the ones that were sealed."
             + (other.done() ? "" : " A copy with one changed digit is refused."),
         Tone.GOOD);
   }
 
-  private void handOverOtherTrack(DemoContext demo, NearPass pass) {
-    RecordedTrack track = pass.flownTrackOf(pass.south());
-    byte[] file = TrackFile.toCsv(track);
-    otherTrackDisclosureId = discloseTrack(demo, pass.southReference(), track, file);
-    demo.south().submitOrFail("store the track", new IncidentRequest.KeepSealed(file));
-    demo.narrate("North also seals and hands over its track of " + pass.southReference() + ".");
+  private void handOverSouthsTracks(DemoContext demo, NearPass pass) {
+    handOver(
+        demo.south(),
+        demo.north(),
+        pass.northReference(),
+        seenBySouth(pass.flownTrackOf(pass.north())));
+    handOver(
+        demo.south(),
+        demo.north(),
+        pass.southReference(),
+        seenBySouth(pass.flownTrackOf(pass.south())));
+    demo.narrate(
+        "South does the same. Its simulated radar is 0.4 NM off, and its clock is 7 s slow.");
+  }
+
+  private static RecordedTrack seenBySouth(RecordedTrack track) {
+    return new RecordedTrack(
+        track.aircraft(),
+        track.callsign(),
+        track.points().stream()
+            .map(each ->
+                new TrackPoint(
+                    each.timeUs() + SOUTH_CLOCK_ERROR_US,
+                    each.latNanodegrees() + SOUTH_BIAS_NANODEGREES,
+                    each.lngNanodegrees(),
+                    each.heightFt()))
+            .toList());
   }
 
   private static String formatInstant(long us) {
@@ -263,7 +303,7 @@ public final class IncidentChapter implements Chapter {
       volumeHolds &=
           isExpectedVolume(
               DemoIncident.findExhibit(incidentView, demoIncident.volumeDisclosureId()), pass);
-      for (String id : List.of(demoIncident.trackDisclosureId(), otherTrackDisclosureId)) {
+      for (String id : trackDisclosureIds) {
         tracksHold &= DemoIncident.findExhibit(incidentView, id).holds() == DisclosureCheck.HOLDS;
       }
     }

@@ -12,35 +12,10 @@ import hotline.console.present.LevelText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
-/** Draws an incident's tracks, and the disclosed volumes that match their commitments. */
+/** Draws the disclosed volumes that match their commitments. */
 public final class DisclosedMaps {
-  private static final int DRAWN_POINTS_MAX = 300;
-
   private DisclosedMaps() {}
-
-  /** Returns the map of the incident's place and tracks, or null if it has neither. */
-  public static @Nullable Html renderOverview(
-      PageContext page, CaseViews.Incident incident, List<SealedTrack> tracks) {
-    if (tracks.isEmpty() && incident.place() == null) {
-      return null;
-    }
-    Map<String, List<Long>> lines = new LinkedHashMap<>();
-    for (SealedTrack track : tracks) {
-      int count = track.points().size();
-      int step = Math.ceilDiv(count, DRAWN_POINTS_MAX);
-      lines.put(
-          track.name(),
-          IntStream.range(0, count)
-              .filter(i -> i % step == 0 || i == count - 1)
-              .mapToObj(track.points()::get)
-              .flatMap(point -> point.latLng().stream())
-              .toList());
-    }
-    return MapDrawing.ofTracks(page, lines, incident.place(), incident.reference()).pane();
-  }
 
   /** Returns a map for each party that has a verified disclosure. */
   public static Map<String, Html> renderMapsByParty(PageContext page, CaseViews.Incident incident) {

@@ -28,13 +28,36 @@ public record IncidentSummary(CaseViews.Incident incident, String party) {
         .toList();
   }
 
-  /** Returns the dissenting signatures of the findings that have not been withdrawn. */
-  public List<CaseViews.Signature> dissents() {
-    return incident.findings().stream()
-        .filter(each -> each.state() != MotionState.RETRACTED)
-        .flatMap(each -> each.signatures().stream())
-        .filter(each -> each.dissent() != null && !each.dissent().isEmpty())
+  /** Returns the texts that every party has signed without a dissent. */
+  public List<CaseViews.Motion> agreed() {
+    return motions(MotionState.AGREED).stream().filter(each -> each.dissents().isEmpty()).toList();
+  }
+
+  /** Returns the open texts that await this party, or to which nobody has objected. */
+  public List<CaseViews.Motion> pending() {
+    return motions(MotionState.OPEN).stream()
+        .filter(each -> awaitsUs(each) || !hasObjection(each))
         .toList();
+  }
+
+  /**
+   * Returns the texts that a party has dissented from, declined or vetoed, unless they await us.
+   */
+  public List<CaseViews.Motion> disputed() {
+    return Stream.of(MotionState.AGREED, MotionState.OPEN, MotionState.VETOED)
+        .flatMap(state -> motions(state).stream())
+        .filter(each -> hasObjection(each) && !awaitsUs(each))
+        .toList();
+  }
+
+  private static boolean hasObjection(CaseViews.Motion motion) {
+    return motion.state() == MotionState.VETOED
+        || !motion.dissents().isEmpty()
+        || motion.needed().stream().anyMatch(each -> motion.standingDeclineBy(each).isPresent());
+  }
+
+  private boolean awaitsUs(CaseViews.Motion motion) {
+    return motion.maySign() && motion.standingDeclineBy(party).isEmpty();
   }
 
   /** Returns the exhibits that a party disputes, or that do not match their commitment. */
@@ -48,8 +71,8 @@ public record IncidentSummary(CaseViews.Incident incident, String party) {
   }
 
   public boolean hasDispute() {
-    return !motions(MotionState.VETOED).isEmpty()
-        || !dissents().isEmpty()
+    return motions(MotionState.OPEN).stream().anyMatch(IncidentSummary::hasObjection)
+        || !disputed().isEmpty()
         || !disputedExhibits().isEmpty();
   }
 
@@ -70,10 +93,10 @@ public record IncidentSummary(CaseViews.Incident incident, String party) {
     if (!hasClosed && needsAccount()) {
       steps.add(new Step("incident.next.account", ""));
     }
-    if (!hasClosed && motions(MotionState.OPEN).stream().anyMatch(CaseViews.Motion::maySign)) {
+    if (!hasClosed && motions(MotionState.OPEN).stream().anyMatch(this::awaitsUs)) {
       steps.add(new Step("incident.next.sign", ""));
     }
-    if (!hasClosed && incident.exhibits().stream().anyMatch(IncidentSummary::awaitsOurView)) {
+    if (!hasClosed && incident.exhibits().stream().anyMatch(this::awaitsOurView)) {
       steps.add(new Step("incident.next.assess", "ie"));
     }
     if (hasTask()) {
@@ -94,7 +117,7 @@ public record IncidentSummary(CaseViews.Incident incident, String party) {
       return new Step("incident.next.await-task", "du");
     }
     if (incident.closings().by().isEmpty()) {
-      if (!motions(MotionState.OPEN).isEmpty()) {
+      if (motions(MotionState.OPEN).stream().anyMatch(IncidentSummary::awaitsAnyone)) {
         return new Step("incident.next.await-signature", "");
       }
       if (incident.findings().stream().noneMatch(each -> each.state() == MotionState.AGREED)) {
@@ -105,8 +128,18 @@ public record IncidentSummary(CaseViews.Incident incident, String party) {
     return new Step("incident.next.close", "cl");
   }
 
-  private static boolean awaitsOurView(CaseViews.Exhibit exhibit) {
+  private static boolean awaitsAnyone(CaseViews.Motion motion) {
+    return motion.needed().stream()
+        .anyMatch(each ->
+            motion.standingDeclineBy(each).isEmpty()
+                && motion.signatures().stream().noneMatch(one -> one.by().party().equals(each)));
+  }
+
+  private boolean awaitsOurView(CaseViews.Exhibit exhibit) {
     return exhibit.mayAssess()
+        && incident.findings().stream()
+            .flatMap(each -> each.declines().stream())
+            .noneMatch(each -> each.by().id().equals(exhibit.by().id()))
         && exhibit.sort() != ExhibitSort.ACCOUNT
         && exhibit.sort() != ExhibitSort.INCIDENT
         && exhibit.views().stream()

@@ -1,6 +1,5 @@
 package hotline.console.incident;
 
-import hotline.api.input.Distances;
 import hotline.api.input.FamiliarNotation;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.FlightViews;
@@ -15,7 +14,6 @@ import hotline.console.page.Format;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.present.FlightText;
-import hotline.console.present.LevelText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,9 +36,18 @@ import java.util.stream.Stream;
  * @param omittedRowCount the number of rows that are omitted
  * @param subjects the references of the flights involved, and of everything else that the incident
  *     names
+ * @param flights the flights involved
+ * @param otherFlights the other flights of that period
+ * @param messages the messages of {@code rows}
  */
 public record IncidentTimeline(
-    List<Row> rows, List<Row> otherRows, int omittedRowCount, List<String> subjects) {
+    List<Row> rows,
+    List<Row> otherRows,
+    int omittedRowCount,
+    List<String> subjects,
+    List<FlightViews.Notice> flights,
+    List<FlightViews.Notice> otherFlights,
+    List<MessagingViews.Message> messages) {
   private static final Duration TIME_WINDOW_MARGIN = Duration.ofMinutes(10);
   private static final int MESSAGES_SEARCHED_MAX = 5_000;
   private static final int ROWS_MAX = 120;
@@ -69,7 +75,11 @@ public record IncidentTimeline(
    * all events of its period are put in {@link #rows}, and {@link #otherRows} is empty.
    */
   public static IncidentTimeline of(
-      PageContext page, CaseViews.Incident incident, List<SealedTrack> tracks) {
+      PageContext page,
+      CaseViews.Incident incident,
+      List<PartyTracks> parties,
+      List<IncidentPicture.Reading> readings) {
+    List<SealedTrack> tracks = parties.stream().flatMap(each -> each.tracks().stream()).toList();
     Instant from = incident.from().minus(TIME_WINDOW_MARGIN);
     Instant to = incident.to().plus(TIME_WINDOW_MARGIN);
     List<MessagingViews.Message> named =
@@ -85,7 +95,8 @@ public record IncidentTimeline(
     flights.forEach(flight -> flightNames.addAll(List.of(flight.entity(), flight.reference())));
 
     // If there are too many rows, those that are added last are omitted.
-    List<Row> rows = new ArrayList<>(rowsOf(page, tracks));
+    List<Row> rows = new ArrayList<>();
+    readings.forEach(each -> rows.add(toRow(page, incident, each)));
     Instant earliest =
         flights.stream()
             .map(flight -> flight.start().minus(TIME_WINDOW_MARGIN))
@@ -94,6 +105,7 @@ public record IncidentTimeline(
             .orElse(from);
     rows.addAll(FlightRows.of(page, flights, earliest, to));
     named.forEach(message -> rows.addAll(rowsOf(page, message)));
+    List<MessagingViews.Message> messages = new ArrayList<>(named);
     incident
         .exhibits()
         .forEach(each -> rows.add(toRow(page, exhibitLabel(incident.exhibits(), each), each)));
@@ -111,6 +123,7 @@ public record IncidentTimeline(
       if (isAlarmOf(incident, message)
           || message.notices().stream().anyMatch(flightNames::contains)) {
         rows.addAll(rowsOf(page, message));
+        messages.add(message);
       } else {
         otherMessages.add(message);
       }
@@ -133,6 +146,7 @@ public record IncidentTimeline(
                 each -> String.valueOf(each.words()).contains(CaseViews.GENERATED_ACCOUNT_NOTE))) {
       rows.addAll(others);
       others.clear();
+      messages.addAll(otherMessages);
     }
     return new IncidentTimeline(
         limitAndSort(rows),
@@ -144,7 +158,10 @@ public record IncidentTimeline(
         Stream.concat(
                 flights.stream().map(FlightViews.Notice::reference), incident.refers().stream())
             .distinct()
-            .toList());
+            .toList(),
+        flights,
+        otherFlights,
+        messages);
   }
 
   /**
@@ -193,55 +210,28 @@ public record IncidentTimeline(
     return List.copyOf(flights.values());
   }
 
-  /** Returns the ends of each track, and the closest approach of the first two aircraft. */
-  private static List<Row> rowsOf(PageContext page, List<SealedTrack> tracks) {
-    List<Row> rows = new ArrayList<>();
-    for (SealedTrack track : tracks) {
-      SealedTrack.Point first = track.points().getFirst();
-      SealedTrack.Point last = track.points().getLast();
-      rows.add(toRow(page, track, first, page.text("timeline.track.first", track.name())));
-      rows.add(toRow(page, track, last, page.text("timeline.track.last", track.name())));
-    }
-    if (!tracks.isEmpty()) {
-      SealedTrack one = tracks.getFirst();
-      // Both parties may have sealed a track of the same aircraft.
-      tracks.stream()
-          .skip(1)
-          .filter(each -> one.callSign().isEmpty() || !one.callSign().equals(each.callSign()))
-          .findFirst()
-          .flatMap(other -> toClosestApproachRow(page, one, other))
-          .ifPresent(rows::add);
-    }
-    return rows;
-  }
-
-  private static Optional<Row> toClosestApproachRow(
-      PageContext page, SealedTrack one, SealedTrack other) {
-    return one.closestApproachTo(other)
-        .map(closest -> {
-          Double oneFeet = closest.first().feet();
-          Double otherFeet = closest.second().feet();
-          String apart =
-              Distances.formatSeparation(Math.round(closest.metres() * 1_000))
-                  + (oneFeet == null || otherFeet == null
-                      ? ""
-                      : ", " + Math.round(Math.abs(oneFeet - otherFeet)) + " ft");
-          Html name =
-              page.text(
-                  "timeline.track.closest", one.name(), other.name(), Format.isolateValue(apart));
-          return toRow(page, one, closest.first(), name);
-        });
-  }
-
   private static Row toRow(
-      PageContext page, SealedTrack track, SealedTrack.Point point, Html name) {
-    CaseViews.By by = track.by();
-    Double feet = point.feet();
-    String place =
-        page.localise(page.describePosition(point.latLng().getFirst(), point.latLng().getLast()))
-            .toPlainText();
-    String words = feet == null ? place : place + " · " + LevelText.nearestLevel(feet);
-    return new Row(Basis.OBSERVED, point.at(), by.said(), by.party(), "#e-" + by.id(), name, words);
+      PageContext page, CaseViews.Incident incident, IncidentPicture.Reading reading) {
+    PartyTracks.Pass pass = reading.pass();
+    List<Long> place = pass.closest().first().latLng();
+    CaseViews.By sealed =
+        incident.exhibits().stream()
+            .filter(each -> exhibitLabel(incident.exhibits(), each).equals(pass.second().label()))
+            .map(Exhibit::by)
+            .findFirst()
+            .orElse(incident.by());
+    return new Row(
+        Basis.OBSERVED,
+        pass.at(),
+        sealed.said(),
+        reading.source().party(),
+        "#e-" + sealed.id(),
+        page.text(
+            "timeline.track.closest",
+            pass.first().name(),
+            pass.second().name(),
+            Format.isolateValue(pass.closest().describe())),
+        page.localise(page.describePosition(place.getFirst(), place.getLast())).toPlainText());
   }
 
   private static List<Row> limitAndSort(List<Row> rows) {

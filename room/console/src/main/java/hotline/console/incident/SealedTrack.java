@@ -1,22 +1,16 @@
 package hotline.console.incident;
 
-import hotline.api.view.casefile.CaseViews;
-import hotline.api.view.casefile.ExhibitState;
-import hotline.console.page.PageContext;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import hotline.api.input.Distances;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * The track of one aircraft, read from a sealed CSV file that this node stores. The file may come
  * from another party, so one that is large or malformed is simply not shown as a track.
  *
- * @param name the exhibit's label, followed by the call sign or address if the file states one
- * @param callSign the call sign; empty if the file states none
+ * @param label the name of a track whose file names no aircraft
+ * @param callSign the call sign; empty if the file states none, or none that can be displayed
+ * @param aircraft the sensors' name for the aircraft, such as its address; empty like the call sign
  * @param points at least two positions, in order of time
  */
-public record SealedTrack(CaseViews.By by, String name, String callSign, List<Point> points) {
-  private static final int FILES_MAX = 8;
-  private static final long FILE_BYTES_MAX = 1 << 20;
+public record SealedTrack(String label, String callSign, String aircraft, List<Point> points) {
+  private static final int POINTS_MAX = 600;
   private static final int NAME_LENGTH_MAX = 12;
   private static final double METRES_PER_DEGREE = 111_195;
 
@@ -39,6 +33,11 @@ public record SealedTrack(CaseViews.By by, String name, String callSign, List<Po
 
   /** A position in degrees, with its pressure altitude if that is known. */
   public record Point(Instant at, double lat, double lng, @Nullable Double feet) {
+    /** Returns the horizontal distance to another position. */
+    public double metresTo(Point other) {
+      return new Approach(this, other).metres();
+    }
+
     /** Returns the latitude and longitude in nanodegrees. */
     public List<Long> latLng() {
       return List.of(Math.round(lat * 1e9), Math.round(lng * 1e9));
@@ -47,52 +46,59 @@ public record SealedTrack(CaseViews.By by, String name, String callSign, List<Po
 
   /** The positions of two aircraft at the same instant. */
   public record Approach(Point first, Point second) {
-    private double eastMetres() {
+    double eastMetres() {
       return Math.IEEEremainder(second.lng - first.lng, 360)
           * METRES_PER_DEGREE
           * Math.cos(Math.toRadians((first.lat + second.lat) / 2));
     }
 
-    private double northMetres() {
+    double northMetres() {
       return (second.lat - first.lat) * METRES_PER_DEGREE;
     }
 
     public double metres() {
       return Math.hypot(eastMetres(), northMetres());
     }
-  }
 
-  /** Returns the tracks among an incident's exhibits, without those that were retracted. */
-  public static List<SealedTrack> listFor(PageContext page, CaseViews.Incident incident) {
-    Set<String> digests = new HashSet<>();
-    return incident.exhibits().stream()
-        .filter(each -> each.state() != ExhibitState.RETRACTED)
-        .filter(each -> each.bytes() != null && each.bytes() <= FILE_BYTES_MAX)
-        .filter(each ->
-            each.digest() != null && page.api().casework().storedFile(each.digest()).isPresent())
-        .filter(each -> digests.add(Objects.requireNonNull(each.digest())))
-        .limit(FILES_MAX)
-        .flatMap(each ->
-            read(page, each.by(), IncidentTimeline.exhibitLabel(incident.exhibits(), each))
-                .stream())
-        .toList();
-  }
+    /** Returns the vertical distance, or null if either height is unknown. */
+    public @Nullable Double feet() {
+      return first.feet == null || second.feet == null ? null : Math.abs(first.feet - second.feet);
+    }
 
-  private static Optional<SealedTrack> read(PageContext page, CaseViews.By by, String label) {
-    try {
-      return page.api()
-          .sealedFiles()
-          .sealedContent(by.id())
-          .flatMap(
-              file -> parse(by, label, new String(file.toByteArray(), StandardCharsets.UTF_8)));
-    } catch (IOException | UncheckedIOException damaged) {
-      // The exhibit's download reports the damage.
-      return Optional.empty();
+    /** Formats the distances, as in {@code 0.7 NM, 300 ft}. */
+    public String describe() {
+      return Distances.formatSeparation(Math.round(metres() * 1_000)) + describeHeight(feet());
     }
   }
 
+  /** Formats a vertical distance to follow a horizontal one. */
+  static String describeHeight(@Nullable Double feet) {
+    return feet == null ? "" : ", " + Math.round(feet / 10) * 10 + " ft";
+  }
+
+  public String name() {
+    return !callSign.isEmpty() ? callSign : aircraft.isEmpty() ? label : aircraft;
+  }
+
+  /**
+   * Returns the part of the track whose positions pass a test, thinned to a bounded number. It is
+   * empty if fewer than two remain.
+   */
+  Optional<SealedTrack> retain(Predicate<Point> test) {
+    List<Point> kept = points.stream().filter(test).toList();
+    int step = Math.ceilDiv(kept.size(), POINTS_MAX);
+    List<Point> thinned =
+        IntStream.range(0, kept.size())
+            .filter(i -> i % step == 0 || i == kept.size() - 1)
+            .mapToObj(kept::get)
+            .toList();
+    return kept.size() < 2
+        ? Optional.empty()
+        : Optional.of(new SealedTrack(label, callSign, aircraft, thinned));
+  }
+
   /** Parses a file that begins with the columns time, lat and lng, and describes one aircraft. */
-  public static Optional<SealedTrack> parse(CaseViews.By by, String label, String csv) {
+  public static Optional<SealedTrack> parse(String label, String csv) {
     List<List<String>> rows =
         csv.lines()
             .filter(line -> !line.isBlank())
@@ -128,10 +134,13 @@ public record SealedTrack(CaseViews.By by, String name, String callSign, List<Po
       return Optional.empty();
     }
     points.sort(Comparator.comparing(Point::at));
-    String name = callSign.isEmpty() ? aircraft : callSign;
-    boolean isPlain = name.length() <= NAME_LENGTH_MAX && name.matches("[\\w/. -]+");
     return Optional.of(
-        new SealedTrack(by, isPlain ? label + " " + name : label, callSign, List.copyOf(points)));
+        new SealedTrack(
+            label, plainOrEmpty(callSign), plainOrEmpty(aircraft), List.copyOf(points)));
+  }
+
+  private static String plainOrEmpty(String name) {
+    return name.length() <= NAME_LENGTH_MAX && name.matches("[\\w/. -]+") ? name : "";
   }
 
   private static String field(List<String> row, int column) {
@@ -186,7 +195,8 @@ public record SealedTrack(CaseViews.By by, String name, String callSign, List<Po
     return first == null || second == null ? null : new Approach(first, second);
   }
 
-  private @Nullable Point pointAt(Instant at) {
+  /** Returns the position at an instant, or null if the track does not cover it. */
+  @Nullable Point pointAt(Instant at) {
     int found =
         Collections.binarySearch(
             points, new Point(at, 0, 0, null), Comparator.comparing(Point::at));

@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The map of a flight, a message or another place. It lays out a static SVG drawing for paper and
@@ -133,27 +132,6 @@ public final class MapDrawing {
     flights.forEach(map::drawNotice);
     flights.forEach(map.figure::addAmongOthers);
     return map.withTermsAndGrid().withDescription(name);
-  }
-
-  /** Returns a map of observed tracks, keyed by their labels, and of a labelled place. */
-  public static MapDrawing ofTracks(
-      PageContext page,
-      Map<String, List<Long>> tracks,
-      FlightViews.@Nullable Place place,
-      String label) {
-    List<List<Long>> points = new ArrayList<>(tracks.values());
-    points.add(toLatLng(place));
-    MapDrawing map = new MapDrawing(page, false, points);
-    tracks.forEach((name, line) -> {
-      map.shapes.add(new Shape("vec", map.toSvgPath(line)));
-      map.drawLabelNearCorner("strong", line.subList(0, 2), name);
-      map.figure.addTrack(name, line);
-    });
-    if (place != null) {
-      map.drawPosition(toLatLng(place));
-      map.figure.addMarker("place", label, toLatLng(place));
-    }
-    return map.withTermsAndGrid().withDescription(label);
   }
 
   /** Returns a map of the coarse area that other parties see of a notice. */

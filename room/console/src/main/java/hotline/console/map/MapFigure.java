@@ -136,11 +136,6 @@ final class MapFigure {
     }
   }
 
-  void addTrack(String label, List<Long> latLng) {
-    List<List<Long>> line = List.of(toUnits(latLng));
-    items.add(new Item(displayText(label), "", "", false, "track", false, line, line));
-  }
-
   void addKeepOut(String name, String levels, List<List<Long>> rings) {
     List<List<Long>> units = rings.stream().map(MapFigure::toUnits).toList();
     items.add(new Item(name, displayText(levels), "", false, "keep-out", true, units, List.of()));

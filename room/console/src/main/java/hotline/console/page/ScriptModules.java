@@ -26,7 +26,8 @@ final class ScriptModules {
           "on-watch.js",
           "map-chart.js",
           "map-figure.js",
-          "sign-in.js");
+          "sign-in.js",
+          "track-map.js");
 
   /** All modules are in one folder, so every import has the form {@code "./name.js"}. */
   private static final Pattern IMPORT =

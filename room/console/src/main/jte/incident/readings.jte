@@ -1,0 +1,71 @@
+<%-- What each party recorded, how far the records differ, and which of our files have been handed over. --%>
+@import hotline.api.request.IncidentRequest
+@import hotline.api.view.casefile.CaseViews
+@import hotline.api.view.casefile.EvidenceViews.TransferState
+@import hotline.console.incident.CaseOptions
+@import hotline.console.incident.OwnEvidence
+@import hotline.console.page.Format
+@import java.util.stream.Collectors
+@param hotline.console.page.PageContext page
+@param CaseViews.Incident incident
+@param hotline.console.incident.IncidentPicture picture
+!{var files = OwnEvidence.listFor(page, incident, picture);}
+@template.part.pane("ir", page.text("picture.recorded"), body = @`
+  <dl class="facts">
+    @for(var party : picture.parties())
+      <dt>${page.partyBadge(party.party(), true)}</dt>
+      <dd>
+        @for(var reading : picture.readings())
+          @if(reading.source().party().equals(party.party()))
+            <b>${Format.isolateValue(reading.pass().closest().describe())}</b> · ${Format.isolateValue(Format.clockTime(reading.pass().at()))}<br>
+          @endif
+        @endfor
+        @if(party.tracks().isEmpty())
+          <span class="soft">${page.text(party.own() ? "picture.none.own" : "picture.none.other")}</span>
+        @else
+          <span class="soft">${Format.isolateWrappableValue(party.tracks().stream().map(each -> each.name()).collect(Collectors.joining(", ")))}</span>
+        @endif
+        @if(party.omitted() > 0)<p class="note">${page.text("picture.omitted", party.omitted())}</p>@endif
+      </dd>
+    @endfor
+  </dl>
+  @for(var each : picture.comparisons())
+    !{boolean secondAhead = each.clockSeconds() > 0;}
+    <p class="comparison">
+      ${page.text("picture.difference", Format.party(each.firstParty()), Format.party(each.secondParty()),
+        Format.isolateWrappableValue(each.matches().stream().map(match -> match.first().name()).collect(Collectors.joining(", "))), Format.isolateValue(each.describeDifference()))}
+      @if(each.clocksExplainPart())
+        ${page.text(each.clocksExplainMost() ? "picture.clocks.most" : "picture.clocks.part", Format.party(secondAhead ? each.secondParty() : each.firstParty()),
+          Math.abs(each.clockSeconds()), Format.isolateValue(each.describeRemainder()))}
+      @elseif(each.needsExplanation())
+        ${page.text("picture.clocks.none")}
+      @endif
+    </p>
+  @endfor
+  @if(!files.isEmpty() && !page.isReadOnly())
+    <div class="stack tight noprint" id="hand-over">
+      @for(var file : files)
+        @for(var transfer : file.transfers())
+          !{boolean failed = transfer.state() != TransferState.SENDING && transfer.state() != TransferState.DELIVERED;}
+          <p class="${failed ? "v warn" : "note"}">
+            ${file.name()}: ${page.text(OwnEvidence.textKeyOf(transfer), Format.party(transfer.party()), 100 * transfer.bytesSent() / Math.max(1, transfer.bytes()))}
+          </p>
+        @endfor
+      @endfor
+      !{var form = page.form(IncidentRequest.HandOver.class, incident.reference());}
+      !{var parties = CaseOptions.otherPartyOptions(page);}
+      @template.part.fold(form, page.text("transfer.hand-over"), body = @`
+        @for(var file : files)
+          <label class="tick">
+            <input type="checkbox" name="${form.checkedFieldName("evidence")}" value="${file.exhibit().by().id()}" checked="${file.isDrawn() && file.transfers().isEmpty()}">
+            <span>${file.name()}@if(file.isTooLarge()) <span class="soft">${page.text("transfer.too-large")}</span>@endif</span>
+          </label>
+        @endfor
+        @template.part.select(form, "party", page.text("transfer.to"), parties, parties.size() > 1 ? page.text("page.choose") : null)
+        <p>${hotline.console.incident.TrackChoice.describeDisclosure(page, incident.from(), incident.to())}</p>
+        <p class="note">${page.text("transfer.note")}</p>
+        <button class="btn big">${page.text("transfer.hand-over")}</button>
+      `)
+    </div>
+  @endif
+`)
