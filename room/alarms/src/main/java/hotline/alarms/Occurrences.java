@@ -196,7 +196,7 @@ final class Occurrences {
     Map<String, String> soundingKeys = new HashMap<>();
     items.stream()
         .filter(item -> item.sounds() && item.facts().cause() != null)
-        .sorted(TodoItem.URGENCY_ORDER)
+        .sorted(UrgencyOrder.MOST_URGENT_FIRST)
         .forEach(item -> {
           String cause = causeIdOf(item);
           Entry entry = cause == null ? null : acknowledged.find(cause);

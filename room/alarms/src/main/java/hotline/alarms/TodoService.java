@@ -125,7 +125,7 @@ public final class TodoService implements TodoApi {
     List<TodoItem> items =
         open.stream()
             .map(item -> observer ? item.withState(TodoItem.State.QUIET) : item)
-            .sorted(TodoItem.URGENCY_ORDER)
+            .sorted(UrgencyOrder.MOST_URGENT_FIRST)
             .toList();
     return new Listing(
         ConflictItems.withMostPressingAsCards(items, now), evaluation.incompleteTopics());

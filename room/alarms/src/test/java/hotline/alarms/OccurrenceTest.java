@@ -397,6 +397,6 @@ class OccurrenceTest {
     assertThat(read().subList(0, 6))
         .extracting(item -> item.isConflict() ? "conflict" : item.key())
         .containsExactly(
-            "traffic:1", "traffic:2", "traffic:3", "reported-a:a", "traffic:4", "conflict");
+            "traffic:1", "traffic:2", "reported-a:a", "traffic:4", "traffic:3", "conflict");
   }
 }

@@ -126,10 +126,10 @@ class CompetingDangersTest extends EncounterFixture {
   }
 
   @Test
-  void advisoryDoesNotDisplaceTheCardOfItsOwnAlert() {
+  void advisoryPrecedesTheClosePassOfItsAircraft() {
     reportAdvisoryDuringAnAlert();
     line.alerts.add(between(alert(7, MissThreat.CLOSE_PASS, false), "X1", "4b1801", ""));
-    assertThat(text(worstCard())).contains("Close pass");
+    assertThat(text(list())).containsSubsequence("reports a resolution advisory", "Close pass");
   }
 
   /** A folded or tight card hides what has the class {@code secondary}. */

@@ -3,6 +3,7 @@ package hotline.console;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.query.ItemKind;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.StripViews;
 import hotline.api.view.traffic.AlertAlarm;
@@ -175,6 +176,29 @@ class WorstDangerInViewTest extends EncounterFixture {
     line.alerts.add(alert(7, MissThreat.COLLISION_COURSE, false));
     line.stripsNeedingAttention = SampleStrips.attentionFor(StripViews.Concern.EMERGENCY);
     assertThat(strips()).containsSubsequence("HAWK5", "Collision course", "HAWK1");
+  }
+
+  @Test
+  void apiCardsAndStripsPutAClosePassBeforeAnEmergencyAndASoonerWidePass() {
+    line.alerts.add(alert(8, MissThreat.CLOSE_PASS, false));
+    line.alerts.add(
+        with(
+            between(widePass(), "X1", "HAWK9", ""),
+            Map.of("closestApproach", Samples.todayAt("08:00:10"))));
+    line.stripsNeedingAttention = SampleStrips.attentionFor(StripViews.Concern.EMERGENCY);
+    line.addMessage(SampleMessages.incomingStop());
+    assertThat(line.todo().todoItems())
+        .extracting(each -> each.kind() == ItemKind.STOP ? "STOP" : each.key())
+        .startsWith("STOP", "traffic:8", "aircraft-EMERGENCY:1.1", "traffic:7");
+    assertThat(text(worstCard())).contains("Close pass");
+    assertThat(strips()).containsSubsequence("HAWK5", "Close pass", "HAWK1", "Emergency");
+  }
+
+  @Test
+  void stripsOfEqualDangersHaveTheSoonerFirst() {
+    line.alerts.add(alert(1, MissThreat.COLLISION_COURSE, false));
+    line.alerts.add(between(alert(9, MissThreat.COLLISION_COURSE, false), "X1", "4b1801", ""));
+    assertThat(strips()).containsSubsequence("HAWK5", "HAWK1");
   }
 
   @Test

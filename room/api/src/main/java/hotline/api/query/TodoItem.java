@@ -16,7 +16,6 @@ import hotline.text.Sentence;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -46,9 +45,6 @@ public record TodoItem(
 
   /** How long information counts as recent. */
   private static final Duration INFORMATION_PROMINENCE = Duration.ofMinutes(5);
-
-  /** Orders items by their urgency, as {@link UrgencyOrder} describes. */
-  public static final Comparator<TodoItem> URGENCY_ORDER = UrgencyOrder.create();
 
   /**
    * The optional properties of an item.
@@ -326,17 +322,6 @@ public record TodoItem(
 
   public @Nullable Flood flood() {
     return facts.flood;
-  }
-
-  /**
-   * Returns the rank for sorting. An ongoing condition is ranked as due while it sounds. A STOP
-   * that cannot be read cannot be answered either, so acknowledging it counts as the answer.
-   */
-  Rank effectiveRank() {
-    if (kind == ItemKind.NODE_WARNING && rank == Rank.IMMEDIATE && !sounds()) {
-      return Rank.STOP;
-    }
-    return rank == Rank.STANDING && sounds() ? Rank.DUE : rank;
   }
 
   /** Returns whether the item reports an event that needs no action, such as an answer. */

@@ -2,11 +2,13 @@ package hotline.console.page;
 
 import hotline.api.query.LineApi;
 import hotline.api.query.LineView;
+import hotline.api.query.TodoApi;
 import hotline.api.view.FlightViews;
 import hotline.api.view.KeepOutViews;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,7 @@ public final class QueryCache {
   private @Nullable List<FlightViews.Conflict> allConflicts;
   private @Nullable Set<String> sharedConflictNames;
   private @Nullable List<KeepOutViews.KeepOut> keepOuts;
+  private TodoApi.@Nullable Listing listing;
 
   QueryCache(LineView view) {
     this.view = view;
@@ -34,6 +37,14 @@ public final class QueryCache {
       notices = view.notices().notices(false);
     }
     return notices;
+  }
+
+  /** Returns the to-do list, which the frame and the strips must read alike. */
+  public TodoApi.Listing todoListing(Supplier<TodoApi.Listing> query) {
+    if (listing == null) {
+      listing = query.get();
+    }
+    return listing;
   }
 
   /**

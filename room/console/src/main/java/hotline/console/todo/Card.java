@@ -1,5 +1,6 @@
 package hotline.console.todo;
 
+import hotline.alarms.Gravity;
 import hotline.api.alarm.Severity;
 import hotline.api.alarm.TodoSection;
 import hotline.api.query.ItemKind;
@@ -37,11 +38,7 @@ public record Card(TodoItem item, List<TodoItem> joined) {
 
   /** Returns the cards of the items, in their order. Every item belongs to exactly one card. */
   static List<Card> join(List<TodoItem> items) {
-    List<TodoItem> alerts =
-        items.stream()
-            .filter(each -> of(each).isOpenAlert())
-            .sorted(DangerOrder.WORST_FIRST)
-            .toList();
+    List<TodoItem> alerts = items.stream().filter(each -> of(each).isOpenAlert()).toList();
     Map<String, List<TodoItem>> joinedByKey = new HashMap<>();
     List<TodoItem> separate = new ArrayList<>();
     for (TodoItem item : items) {
@@ -191,7 +188,7 @@ public record Card(TodoItem item, List<TodoItem> joined) {
 
   /** Returns the most prominent of the sections of the card's items. */
   TodoSection section(Instant now) {
-    if (item.kind() == ItemKind.OWN_AIRCRAFT_LOST && DangerOrder.isOpenDanger(item)) {
+    if (item.kind() == ItemKind.OWN_AIRCRAFT_LOST && Gravity.isOpenDanger(item)) {
       return TodoSection.ACT_NOW; // An acknowledgement does not find the aircraft.
     }
     return Stream.concat(Stream.of(item), joined.stream())

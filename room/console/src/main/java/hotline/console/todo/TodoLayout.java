@@ -1,5 +1,6 @@
 package hotline.console.todo;
 
+import hotline.alarms.Gravity;
 import hotline.api.alarm.Severity;
 import hotline.api.alarm.TodoSection;
 import hotline.api.query.ItemKind;
@@ -117,11 +118,10 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
     List<TodoItem> dangers =
         cards.stream()
             .filter(card ->
-                DangerOrder.isOpenDanger(card.item())
-                    || DangerOrder.isAdvisoryWithoutAlert(card.item(), cards)
-                    || card.joined().stream().anyMatch(DangerOrder::isOpenDanger))
+                Gravity.isOpenDanger(card.item())
+                    || card.joined().stream().anyMatch(Gravity::isOpenDanger))
             .map(Card::item)
-            .sorted(DangerOrder.WORST_FIRST)
+            .sorted(Comparator.comparing(Gravity::of))
             .toList();
     SequencedMap<String, Pin> pins = new LinkedHashMap<>();
     dangers.stream().findFirst().ifPresent(worst -> pins.put(worst.key(), Pin.DANGER));

@@ -1,5 +1,8 @@
 package hotline.console.todo;
 
+import hotline.alarms.EndangeredAircraft;
+import hotline.alarms.Gravity;
+import hotline.alarms.UrgencyOrder;
 import hotline.api.alarm.PagingTopic;
 import hotline.api.alarm.TodoSection;
 import hotline.api.alarm.WarningKind;
@@ -11,6 +14,7 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.KeepOutViews;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.OpenItems;
+import hotline.api.view.StripViews;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.TrafficViews;
@@ -28,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -53,7 +58,7 @@ public record TodoList(List<TodoItem> items, AdviceMode adviceMode) {
 
   /** Reads the node's list, and adds the items that concern only this screen. */
   public static TodoList of(PageContext page, TodoApi.Patience patience) {
-    TodoApi.Listing listing = page.api().todo().readList(patience);
+    TodoApi.Listing listing = page.cache().todoListing(() -> page.api().todo().readList(patience));
     if (!page.isReplay() && !listing.incompleteTopics().contains(PagingTopic.CONFLICT)) {
       page.cache().adoptOpenConflicts(conflictsOf(listing.items()));
     }
@@ -64,7 +69,7 @@ public record TodoList(List<TodoItem> items, AdviceMode adviceMode) {
               .inSection(TodoSection.ACT_NOW));
     }
     SignInItem.of(page).ifPresent(items::add);
-    items.sort(TodoItem.URGENCY_ORDER);
+    items.sort(UrgencyOrder.MOST_URGENT_FIRST);
     return of(page, items);
   }
 
@@ -113,6 +118,16 @@ public record TodoList(List<TodoItem> items, AdviceMode adviceMode) {
         && item.subject() instanceof KeepOutViews.KeepOut keepOut
         && keepOut.check() == KeepOutViews.KeepOutCheck.CHECKED
         && keepOut.message() != null;
+  }
+
+  /** Returns the place of an aircraft's worst open danger in the list, or else the last place. */
+  public int placeOf(StripViews.AircraftStrip strip) {
+    return IntStream.range(0, items.size())
+        .filter(i ->
+            Gravity.isOpenDanger(items.get(i))
+                && EndangeredAircraft.of(items.get(i)).stream().anyMatch(each -> each.has(strip)))
+        .findFirst()
+        .orElse(items.size());
   }
 
   public boolean hasIdleKeepOut() {

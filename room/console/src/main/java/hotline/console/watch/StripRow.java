@@ -1,5 +1,6 @@
 package hotline.console.watch;
 
+import hotline.alarms.Gravity;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.StripViews;
@@ -15,6 +16,7 @@ import hotline.api.view.traffic.TrafficViews.Alert;
 import hotline.api.view.traffic.TrafficViews.ContactLoss;
 import hotline.api.view.traffic.TrafficViews.Track;
 import hotline.console.page.PageContext;
+import hotline.console.todo.TodoList;
 import hotline.console.traffic.PredictedPass;
 import hotline.console.traffic.TrafficText;
 import java.util.ArrayList;
@@ -41,16 +43,18 @@ public record StripRow(
     FlightViews.@Nullable Notice notice) {
   public static final int ROWS_MAX = 50;
 
-  /** What can be wrong with an aircraft, the worst first. */
+  /** What can be wrong with an aircraft, in the order of {@link Gravity}. */
   public enum Concern {
     COLLISION,
     ADVISORY,
+    CLOSE_PASS,
     EMERGENCY,
-    LOSS,
-    TOO_CLOSE,
+    KEEP_OUT,
     TRAFFIC,
+    LOSS,
     CONTACT_LOST,
     AIRSPACE,
+    TOO_CLOSE,
     DEVIATION,
     DOUBTFUL,
     OLD_POSITION,
@@ -128,8 +132,12 @@ public record StripRow(
               all.stream().distinct().sorted().toList(),
               flight == null ? null : notices.get(flight.entity())));
     }
+    TodoList list = TodoList.of(page);
+    Map<Long, Integer> places = new HashMap<>();
+    strips.forEach(each -> places.put(each.number(), list.placeOf(each)));
     rows.sort(
-        Comparator.comparingInt(StripRow::rank)
+        Comparator.comparingInt((StripRow row) -> places.getOrDefault(row.strip.number(), 0))
+            .thenComparingInt(StripRow::rank)
             .thenComparing(row -> row.strip.offer() == null)
             .thenComparing(row -> row.strip.state() == StripState.EXPECTED)
             .thenComparing(row -> row.strip.state())
@@ -193,8 +201,10 @@ public record StripRow(
                 each.state(), each.occurrence(), each.contactLost(), PredictedPass.of(each))));
     areas.stream()
         .filter(each -> each.state() != AlertState.PAST)
-        .flatMap(each -> each.aircraft().stream())
-        .forEach(each -> add(concerns, each.aircraft(), Concern.AIRSPACE));
+        .forEach(area -> {
+          Concern concern = area.keepOut() ? Concern.KEEP_OUT : Concern.AIRSPACE;
+          area.aircraft().forEach(each -> add(concerns, each.aircraft(), concern));
+        });
     return concerns;
   }
 
@@ -207,8 +217,8 @@ public record StripRow(
     if (occurrence != null && !occurrence.sounds()) {
       return state == AlertState.PAST ? null : Concern.NEARBY;
     }
-    if (pass.filter(PredictedPass::isCollision).isPresent()) {
-      return Concern.COLLISION;
+    if (pass.isPresent()) {
+      return pass.get().isCollision() ? Concern.COLLISION : Concern.CLOSE_PASS;
     }
     return switch (state) {
       case PREDICTED -> Concern.TRAFFIC;
