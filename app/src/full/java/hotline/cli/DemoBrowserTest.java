@@ -83,8 +83,8 @@ class DemoBrowserTest {
     north.locator(".alarm-banner:has-text('STOP from South')").waitFor();
     visitor.assertClaim();
     page.keyboard().press("F2");
-    north.locator("#todo .item[data-key^='STOP-']:not([data-state=unaccepted])").waitFor();
-    north.locator("#todo button[value=WILCO]").click();
+    north.locator("#alarm-banner .item[data-key^='STOP-']:not([data-state=unaccepted])").waitFor();
+    north.locator("#alarm-banner button[value=WILCO]").click();
     visitor.awaitLargeRoom("south");
     visitor.assertClaim();
   }

@@ -43,7 +43,7 @@ class FirefoxTest {
       south.awaitText(".alarm-banner", "STOP from North");
       south.await("document.querySelector('.frame[data-sound=sounding]')").pressFunctionKey(2);
       north.awaitText("main", "Acknowledged");
-      south.click("#todo button", "WILCO");
+      south.click("#alarm-banner button", "WILCO");
       north.awaitText("main", "WILCO").screenshot("firefox-stop");
 
       north.pressFunctionKey(7);

@@ -105,7 +105,7 @@ class KeepOutBrowserTest {
     north
         .awaitText("#alarm-title", "from South")
         .awaitText(".alarm-banner", "Luzern, radius 20")
-        .awaitText("#todo .affected", "NOR3");
+        .awaitText(".alarm-banner .affected", "NOR3");
     awaitKeepOutsOnMap(north, 1);
     north.page().waitForFunction("() => " + MAP_VIEW + ".getCenter()[0] > 0");
     north.screenshot("keep-out-received");
@@ -158,8 +158,8 @@ class KeepOutBrowserTest {
     south.awaitText("#reduced", "the time before").screenshot("keep-out-second-press");
     south.pressButton("Yes, protect less");
     north.navigateTo("/").awaitText(".alarm-banner", "FL100");
-    north.awaitText("#todo", "None of ours planned").awaitText("#alarm-title", "Changed");
-    assertThat(north.locateAll("#todo del").allInnerTexts()).contains("GND–FL250", "now");
+    north.awaitText(".alarm-banner", "None of ours planned").awaitText("#alarm-title", "Changed");
+    assertThat(north.locateAll(".alarm-banner del").allInnerTexts()).contains("GND–FL250", "now");
     north.screenshot("keep-out-changed");
     north.pressButton("Keep-out", "WILCO").awaitText("#todo .todo-rows", TITLE);
     assertThat(north.locateAll("#todo [data-key^=keep-out]").count()).isOne();

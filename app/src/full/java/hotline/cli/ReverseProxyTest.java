@@ -222,7 +222,7 @@ class ReverseProxyTest {
       assertThat(south.page().context().cookies()).isNotEmpty().allMatch(each -> each.secure);
 
       String incoming = TwoPartyLine.submit(line.northData, "stop");
-      south.awaitText("#todo-list", "STOP from North").pressKey("F2");
+      south.awaitText(".alarm-banner", "STOP from North").pressKey("F2");
       TwoPartyLine.awaitJson(
           line.northData,
           "message list",

@@ -72,7 +72,7 @@ class ShiftBrowserTest {
   }
 
   private static void answerStop(OfficerBrowser north) {
-    north.awaitText("#todo .left", "to acknowledge").screenshot("shift-stop");
+    north.awaitText(".alarm-banner .left", "to acknowledge").screenshot("shift-stop");
     north.pressButton("STOP from South", "WILCO").awaitText("#todo .left", "since sent");
     north.navigateTo("/messages/new").screenshot("shift-new-message");
     var send = north.locateAll("main button.go").boundingBox();

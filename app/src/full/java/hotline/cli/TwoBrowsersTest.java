@@ -109,7 +109,7 @@ class TwoBrowsersTest {
             "if (location.pathname === '/todo') addEventListener('DOMContentLoaded', () =>"
                 + " dispatchEvent(new KeyboardEvent('keyup', { key: 'F9' })))");
     north.page().evaluate("location.assign('/todo')");
-    south.awaitText("#todo-list", "DISTRESS from North");
+    south.awaitText(".alarm-banner", "DISTRESS from North");
   }
 
   @Test
@@ -223,7 +223,7 @@ class TwoBrowsersTest {
     String malicious = "<img src=x onerror=\"document.title='pwned'\">\u202etext \ud83d";
     try (OfficerBrowser plain = OfficerBrowser.openWithoutScripts(browser, line.southData)) {
       plain.navigateTo("/").page().locator(".urgent .stop").click();
-      north.navigateTo("/").awaitText("#todo-list .item[data-state=unaccepted]", "STOP");
+      north.navigateTo("/").awaitText(".alarm-banner", "STOP");
       north.pressButton("STOP from", "Acknowledge");
       plain
           .navigateTo("/messages/new?kind=WARNING")
@@ -245,6 +245,6 @@ class TwoBrowsersTest {
     south.navigateTo("/settings").click(south.locateAll("main button[value=ar]"));
     south.locateAll("html[lang=ar][dir=rtl]").waitFor();
     north.pressKey("F8");
-    south.awaitText("#todo-list .p1", "STOP").awaitText("#todo-list", "أوقفوا");
+    south.awaitText(".alarm-banner", "STOP").awaitText(".alarm-banner", "أوقفوا");
   }
 }

@@ -56,7 +56,7 @@ class WatchBrowserTest {
   @Test
   void handoverListsOpenItemsAndASilentPostRaisesAWarning() throws Exception {
     south.navigateTo("/").pressKey("F8").page().waitForURL("**/messages/**");
-    north.navigateTo("/").awaitText("#todo-list .item[data-state=unaccepted]", "STOP");
+    north.navigateTo("/").awaitText(".alarm-banner", "STOP");
     north.navigateTo("/watch").awaitText("main", "STOP from South");
     north.page().locator(HANDOVER_FORM_SELECTOR + "input[name=toOfficer]").fill("Petrova");
     north.click(north.locateAll(HANDOVER_FORM_SELECTOR + "button"));
@@ -75,7 +75,7 @@ class WatchBrowserTest {
         awaitJson(each, "watch show", all -> hasElementWithField(all, "officer", "Petrova"));
       }
       for (OfficerBrowser each : new OfficerBrowser[] {north, next}) {
-        each.navigateTo("/").awaitText("#todo-list .item[data-state=unaccepted]", "STOP");
+        each.navigateTo("/").awaitText(".alarm-banner", "STOP");
         assertThat(each.locateAll("#sound[data-held]").count()).isZero();
         assertThat(each.textOf("#todo-list")).doesNotContain("is handing over");
       }

@@ -2,6 +2,7 @@ package hotline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.options.WaitForSelectorState;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Playwright;
 import hotline.testkit.InBrowser;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @RealTime
 class WorstMinuteBrowserTest {
   private static final String DANGER = "#todo [data-pin=danger]";
-  private static final String STOP = "#todo [data-pin=stop]";
+  private static final String STOP = ".item[data-key^=STOP-]";
   private static final String QUESTION = "#todo [data-key^=QUERY]";
 
   @TempDir Path folder;
@@ -130,7 +131,7 @@ class WorstMinuteBrowserTest {
         line.southData, "message send query", Cli.singleArgument("Is your tanker airborne?"));
     TwoPartyLine.runForJson(line.southData, "stop");
     north.awaitText(".alarm-banner", "STOP").awaitText(QUESTION, "tanker");
-    lookAtEveryScreen("sounding", ".alarm-banner h2");
+    lookAtEveryScreen("sounding", STOP + " h3");
     workDownTheList();
 
     ours.turnRight(170);
@@ -192,6 +193,7 @@ class WorstMinuteBrowserTest {
     Locator strip = north.locateAll("#strips li:has-text('NOR5')");
     north.click(strip.locator("summary")).screenshot("worst-release");
     north.click(strip.locator("button")).awaitText("#told", "Released: NOR5");
+    strip.waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
     north.click(north.locateAll("#strip-counts"));
     open("/flights");
     open("/");

@@ -3,6 +3,7 @@
 @import hotline.console.traffic.TrafficText
 @param hotline.console.page.PageContext page
 @param java.util.List<hotline.api.view.traffic.TrafficViews.Alert> alerts
+@param java.util.Set<String> elsewhere
 !{var detail = AlertAdvice.advisedAlertOf(alerts, page.api().alerts()::alert).orElse(null);}
 @if(detail != null)
   !{var track = detail.first();}
@@ -13,7 +14,7 @@
   @for(var aircraft : AlertAdvice.otherDoubtfulAircraft(alerts, detail.alert()))
     <p class="advice"><b>${page.localise(aircraft.doubt().adviceFor(TrafficText.displayName(aircraft)))}</b></p>
   @endfor
-  @template.traffic.coordinated(page, detail, facts = @`
+  @template.traffic.coordinated(page, detail, elsewhere = elsewhere, facts = @`
     @if(track != null && track.latNanodegrees() != null && track.lngNanodegrees() != null)
       @template.part.fact(page.text("field.where"), TrafficText.describePlace(page, track))
     @endif

@@ -14,7 +14,7 @@
 @param boolean card
 @param String pin
 !{TodoItem item = entry.item();}
-!{boolean overdue = item.isAlarm() && new MessageText(page, item.incomingMessage()).isOverdue();}
+!{boolean overdue = entry.alarmMessages().stream().anyMatch(each -> new MessageText(page, each).isOverdue());}
 !{String priority = AlarmShapes.priorityOf(entry.severity());}
 !{var pass = hotline.console.traffic.PredictedPass.of(item).orElse(null);}
 !{String selection = ItemCard.selectionKey(item);}
@@ -22,7 +22,7 @@
 !{boolean brief = !card && ItemCard.fitsOneLine(item);}
 <li class="item ${priority}${brief ? " brief" : ""}" data-state="${entry.state().name().toLowerCase(java.util.Locale.ROOT)}"
     data-key="${item.key()}" data-late="${overdue}" data-select="${selection}" data-aircraft="${item.sounds() && !ItemCard.tracksOf(item).isEmpty() ? ItemCard.tracksOf(item) : null}"
-    data-id="${item.id()}" data-pin="${pin.isEmpty() ? null : pin}" data-collision="${entry.isCollisionCourse()}" data-encounter="${entry.isOpenAlert()}" data-advises="${entry.advisesOurAircraft() || item.kind() == ItemKind.PILOT_INSTRUCTION}">
+    data-id="${item.id()}" data-pin="${pin.isEmpty() ? null : pin}" data-collision="${entry.isCollisionCourse()}" data-encounter="${entry.advised().isPresent()}" data-advises="${!entry.aircraft().isEmpty() || item.kind() == ItemKind.PILOT_INSTRUCTION}">
   @if(item.isConflict())
     <span class="shape conflict">${AlarmShapes.renderShape("p2")}</span>
     <h3><a href="/?view=map&amp;select=${selection}" data-select="${selection}">${ItemCard.title(page, item)}</a></h3>
@@ -34,15 +34,19 @@
     </details>
   @else
     <span class="shape">${AlarmShapes.renderShape(entry.isCollisionCourse() ? "p1" : card || !priority.equals("p3") ? priority : "p4")}</span>
-    <h3><span role="${item.isAlarm() ? "alert" : null}">${hotline.alarms.KeepOutTitles.onCard(item).map(page::localise).orElseGet(() -> ItemCard.title(page, item))}</span></h3>
+    <h3><span role="${item.isAlarm() ? "alert" : null}">${hotline.alarms.KeepOutTitles.onCard(item).map(page::localise).orElseGet(() -> ItemCard.title(page, entry))}</span></h3>
   @endif
-  @if(item.time() != null && !brief)<span class="left" aria-live="off">@template.todo.timer(page, item)</span>@endif
+  @if(item.time() != null && !brief && !hotline.console.todo.DangerTitles.hasPassed(page, item))<span class="left" aria-live="off">@template.todo.timer(page, item)</span>@endif
   <div class="do">
     @if(!card && item.isConflict())
       <p>${ItemCard.conflictSummary(page, item)}</p>
     @else
       @if(pass != null)<p class="miss in-row" data-key="miss">${page.text("todo.traffic.miss", hotline.console.page.Format.isolateValue(pass.distances()))}</p>@endif
-      @if(!brief)${list.renderBody(page, item)}${entry.renderJoined(page)}@endif
+      @if(!brief)
+        ${entry.renderPhrase(page, list.adviceMode())}
+        @template.todo.warn(page, entry)
+        ${list.renderBody(page, item)}${entry.renderJoined(page, list)}
+      @endif
       @if(item.isAlarm())
         @template.todo.acceptAlarm(page, item)
       @elseif(entry.canBeAcknowledged() && page.visitor().hasRight(Right.URGENT))
@@ -54,5 +58,5 @@
       @endif
     @endif
   </div>
-  @if(card || entry.isOpenAlert())<button class="unfold" type="button" aria-label="${page.text("todo.unfold")}"></button>@endif
+  @if(card || entry.advised().isPresent())<button class="unfold" type="button" aria-label="${page.text("todo.unfold")}"></button>@endif
 </li>

@@ -1,13 +1,24 @@
-<%-- The rest of an encounter: its area warnings, and how far this party's WARNING has come. --%>
-@import hotline.api.query.ItemKind
+<%-- The rest of an aircraft's card: its further dangers, and the WARNINGs of both sides. --%>
 @import hotline.console.message.MessageText
-@import hotline.console.traffic.TrafficText
 @param hotline.console.page.PageContext page
+@param hotline.console.todo.TodoList list
 @param hotline.console.todo.Card card
-!{var warned = TrafficText.warningTime(card.alerts());}
-!{var warnings = card.warnings(page);}
-@for(var area : card.areaWarnings())
-  <p class="${card.mustShow(area) ? "in-row" : "secondary"}" data-key="${area.key()}"><a href="/traffic#${area.kind() == ItemKind.PROXIMITY ? "tp" : "ps"}">${page.localise(area.title())}</a></p>
+!{var warned = card.warningTime().orElse(null);}
+!{var warnings = card.sentWarnings(page);}
+@for(var line : card.lines())
+  @template.todo.also(page, line, body = @`
+    @if(!card.isAdvised(line.item()))@template.todo.warn(page, line)@endif
+    ${list.renderBody(page, line.item())}
+  `)
+@endfor
+@if(card.omittedLines() > 0)<p class="in-row"><a href="/todo">${page.text("todo.more", card.omittedLines())}</a></p>@endif
+@for(var received : card.receivedWarnings())
+  !{var text = new MessageText(page, received.incomingMessage());}
+  @template.todo.also(page, hotline.console.todo.Card.of(received), body = @`
+    @template.todo.messageFacts(page, text, list.adviceMode())
+    <a href="${page.messageUrl(text.message().id())}">${page.text("todo.details")}</a>
+  `)
+  <div class="whole do" data-key="${received.id()}">@template.todo.answers(page, text)</div>
 @endfor
 @if(warned != null && warnings.isEmpty())
   <dl class="facts whole">@template.part.fact(page.text("field.warned"), page.time(warned))</dl>
@@ -15,7 +26,7 @@
 @for(var message : warnings)
   !{var text = new MessageText(page, message);}
   !{boolean fails = !text.hasArrived() || text.isOverdue();}
-  <dl class="facts whole${fails ? " in-row strong" : ""}" data-key="${message.id()}">
+  <dl class="facts whole${fails ? " in-row strong" : ""}" data-key="${message.id()}" data-joined="${message.id()}">
     <dt>${page.text("field.warned")}</dt>
     <dd>
       <a href="${page.messageUrl(message.id())}">${text.headline()}</a>

@@ -1,5 +1,4 @@
 <%-- A danger of one of this party's aircraft, with the report that the other parties need. --%>
-@import hotline.api.request.NoticeRequest
 @import hotline.api.view.NoticeStatus
 @import hotline.api.view.StripViews
 @param hotline.console.page.PageContext page
@@ -7,10 +6,7 @@
 <p>${page.localise(danger.words())}</p>
 @if(danger.proposal() != null && danger.proposal() != NoticeStatus.ACTIVATED && !page.isReadOnly())
   @if(page.hasUrgentProfile())<p>${page.text("profile.deviation", page.line().urgentProfile().displayName())}</p>@endif
-  !{var form = page.form(NoticeRequest.ChangeState.class, danger.flight());}
-  @template.part.form(form, css = "row", body = @`
-    @template.part.button(form, "state", danger.proposal(), page.word("traffic.report", danger.proposal()))
-  `)
+  @template.todo.report(page, danger.flight(), danger.proposal())
 @endif
 @if(danger.concern() == StripViews.Concern.LOSS)@template.traffic.release(page, danger.aircraft(), "btn big")@endif
 <a href="${danger.concern() == StripViews.Concern.DEVIATION && danger.flight() != null ? page.noticeUrl(danger.flight()) : "/traffic#tsh"}">${page.text("todo.details")}</a>

@@ -5,12 +5,13 @@
 @import java.util.List
 @param hotline.console.page.PageContext page
 @param GuidanceApi.InstructionGroup group
+@param boolean linked = true
 !{var all = group.instructions();}
 !{var shown = all.stream().limit(6).toList();}
 !{var form = page.form(NoticeRequest.ConfirmInstructions.class);}
 @if(all.size() == 1)
   @template.part.say(page, page.text("say.label.planned"), List.of(), all.getFirst().phrase())
-  <a href="${page.noticeUrl(all.getFirst().entity())}">${page.text("todo.details")}</a>
+  @if(linked)<a href="${page.noticeUrl(all.getFirst().entity())}">${page.text("todo.details")}</a>@endif
 @else
   <ul class="whole pilots">
     @for(var each : shown)

@@ -3,15 +3,7 @@
 @import hotline.console.page.Format
 @param hotline.console.page.PageContext page
 @param hotline.api.view.traffic.PositionViews.ReportedAlert alert
-!{boolean advises = alert.advice() != null && alert.state() != AlertState.PAST;}
 @if(alert.contactLost() != null)<p><b>${page.text("todo.contact-lost.why")}</b></p>@endif
-@if(advises && alert.call() != null && hotline.console.traffic.AfterThePass.areMovingApart(page, alert))
-  <p class="advice"><b>${page.text("traffic.advice.passed")}</b></p>
-@elseif(advises && alert.call() != null)
-  @template.part.say(page, page.text("say.label"), alert.call().cautions(), alert.call().phrase())
-@elseif(advises)
-  <p class="advice"><b>${page.localise(alert.advice())}</b></p>
-@endif
 @if(alert.details() != null)<p>${page.localise(alert.details())}</p>@endif
 <p class="note">${page.text("positions.alert.source", Format.party(alert.party()))}</p>
 @if(alert.state() != AlertState.PAST || alert.contactLost() != null)

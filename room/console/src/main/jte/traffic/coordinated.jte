@@ -1,4 +1,5 @@
-<%-- The advice that both parties can follow at once, for our aircraft first. "facts" are further fields. --%>
+<%-- The advice that both parties can follow at once, for our aircraft first. "facts" are further fields.
+     The tracks in "elsewhere" get their advice on other cards. --%>
 @import hotline.console.traffic.AlertAdvice
 @import hotline.console.traffic.TrafficText
 @import hotline.api.view.traffic.AlertState
@@ -6,6 +7,7 @@
 @param hotline.console.page.PageContext page
 @param hotline.api.view.traffic.AlertViews.Detail detail
 @param gg.jte.Content facts = null
+@param java.util.Set<String> elsewhere = java.util.Set.of()
 !{var alert = detail.alert();}
 !{var doubtful = AlertAdvice.doubtfulAircraft(alert);}
 !{boolean passed = hotline.console.traffic.AfterThePass.areMovingApart(detail);}
@@ -21,7 +23,7 @@
 @for(var aircraft : doubtful)
   <p class="advice"><b>${page.localise(aircraft.doubt().adviceFor(TrafficText.displayName(aircraft)))}</b></p>
 @endfor
-@for(var each : coordinated.stream().filter(one -> !theirs.contains(one)).toList())
+@for(var each : coordinated.stream().filter(one -> !theirs.contains(one) && !elsewhere.contains(one.aircraft())).toList())
   @if(each.call() != null)
     @template.part.say(page, page.text("say.label"), AlertAdvice.cautionsOf(alert, each.advice(), each.call()), each.call().phrase())
   @else

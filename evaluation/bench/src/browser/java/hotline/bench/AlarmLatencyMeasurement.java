@@ -99,7 +99,7 @@ final class AlarmLatencyMeasurement {
     long[] drawnNs = new long[stopCount];
     long[] soundingNs = new long[stopCount];
     for (int i = -3; i < stopCount; i++) {
-      south.locator("#todo:not(:has(.item.p1[data-state=unaccepted]))").waitFor();
+      south.locator("body:not(:has(.item.p1[data-state=unaccepted]))").waitFor();
       south.waitForFunction("() => document.querySelector('.frame').dataset.sound === 'on'");
       south.evaluate("() => { window.seen = {}; }");
       // Clear the session storage, so that the page does not ignore the next STOP key press as an

@@ -14,7 +14,7 @@ import java.util.Map;
  * Creates the items that remind the officer to tell a pilot. Each amendment has an item of its own,
  * the moves of a plan share one, and so do all flights that cross a keep-out.
  */
-final class PilotItems {
+public final class PilotItems {
   private static final int NAMED_FLIGHTS_MAX = 3;
 
   private PilotItems() {}
@@ -34,6 +34,19 @@ final class PilotItems {
             TodoItem.of(
                 ItemKind.PILOT_INSTRUCTION, key, new InstructionGroup(group), title(group))));
     return items;
+  }
+
+  /** Returns a copy of such an item that has only some of its instructions. */
+  public static TodoItem withOnly(TodoItem item, List<PilotInstruction> instructions) {
+    return new TodoItem(
+        item.kind(),
+        item.key(),
+        new InstructionGroup(instructions),
+        title(instructions),
+        item.rank(),
+        item.severity(),
+        item.state(),
+        item.facts());
   }
 
   private static Sentence title(List<PilotInstruction> group) {

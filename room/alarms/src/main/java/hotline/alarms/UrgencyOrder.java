@@ -30,6 +30,7 @@ public final class UrgencyOrder {
           .thenComparing(UrgencyOrder::effectiveRank)
           .thenComparing(item -> item.isDanger() && !Gravity.isOpenDanger(item))
           .thenComparing(Gravity::of)
+          .thenComparing(item -> item.isDanger() ? item.rank() : Rank.IMMEDIATE)
           .thenComparing(item -> item.subject() instanceof ReportedAlert)
           .thenComparing(item -> isImmediate(item) && !item.isDanger() && !item.sounds())
           .thenComparing(UrgencyOrder::closestApproachOf, EARLIEST_FIRST)
@@ -50,16 +51,18 @@ public final class UrgencyOrder {
   }
 
   /**
-   * Returns the rank for sorting. An ongoing condition is ranked as due while it sounds. A STOP
-   * that cannot be read cannot be answered either, so acknowledging it counts as the answer.
+   * Returns the rank for sorting. An open danger never follows a lesser one because of its rank,
+   * and an ongoing condition is ranked as due while it sounds. A STOP that cannot be read cannot be
+   * answered either, so acknowledging it counts as the answer.
    */
   private static Rank effectiveRank(TodoItem item) {
+    if (Gravity.isOpenDanger(item) && Gravity.of(item).compareTo(Gravity.OTHER) <= 0) {
+      return Rank.IMMEDIATE;
+    }
     if (item.kind() == ItemKind.NODE_WARNING && isImmediate(item) && !item.sounds()) {
       return Rank.STOP;
     }
-    return item.rank() == Rank.STANDING && item.sounds() && !Gravity.isGraveDanger(item)
-        ? Rank.DUE
-        : item.rank();
+    return item.rank() == Rank.STANDING && item.sounds() ? Rank.DUE : item.rank();
   }
 
   private static @Nullable Instant closestApproachOf(TodoItem item) {

@@ -120,7 +120,7 @@ class CallBrowserTest extends CallPageTest {
     press(page, "F8");
     page.waitForCondition(() -> countRequests("Send[kind=STOP") == 1);
     line.addMessage(Samples.message(60, "DISTRESS", "south", Samples.NOW, 4, "Engine fire."));
-    awaitText(page, "#todo .item[data-state=unaccepted]", "Engine fire.");
+    awaitText(page, ".alarm-banner", "Engine fire.");
     page.locator(".frame[data-sound=sounding]").waitFor();
 
     awaitLevel(page, "output", "=== 0");

@@ -88,7 +88,7 @@ class FrameBrowserTest extends BrowserTest {
       assertInReach(page, ".urgent .stop");
       assertInReach(page, "#alarm-title");
       page.locator(".tab-bar [data-view=list]").click();
-      page.locator("#todo-list .item.p1").waitFor();
+      page.locator("#todo-list [data-pin=danger]").waitFor();
       page.context().close();
     }
   }

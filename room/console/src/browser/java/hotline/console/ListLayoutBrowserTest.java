@@ -45,12 +45,14 @@ class ListLayoutBrowserTest extends BrowserTest {
 
   @Test
   void longTextsAndScrollingHideNeitherThePhraseNorTheStop() {
-    receive(60, "DISTRESS", "Engine failure. ".repeat(100)).locator("h3").click();
+    // A long text leaves the banner when it is acknowledged.
+    line.addMessage(Samples.message(60, "DISTRESS", "south", Samples.NOW, 6, "Engine failure. ".repeat(100)));
+    page.locator("#todo [data-key^=DISTRESS] h3").click();
     receive(61, "WARNING", "Missile test. ".repeat(100));
     for (int top : new int[] {9_999, 0}) {
       page.locator("#todo").evaluate("(list, top) => list.scrollTo(0, top)", top);
       assertUncovered("#todo [data-pin=danger] .phrase");
-      assertUncovered("#todo [data-pin=stop] h3");
+      assertUncovered(":is(#todo [data-pin=stop], .alarm-banner) h3");
     }
   }
 

@@ -18,9 +18,9 @@ class PressBrowserTest extends BrowserTest {
   void openPage() {
     page = openConsole(true, ColorScheme.DARK);
     navigateTo(page, "/status");
-    // Updates would undo the changes that these tests make, but do not find the list by this id.
-    page.evaluate("document.getElementById('todo-list').id = 'frozen-list'");
-    wilco = page.locator("#todo button[value=WILCO]").first();
+    // Updates would undo the changes that these tests make, but do not find the banner by this id.
+    page.evaluate("document.getElementById('alarm-banner').id = 'frozen'");
+    wilco = page.locator(".alarm-banner button[value=WILCO]").first();
     wilco.hover();
   }
 
@@ -84,7 +84,7 @@ class PressBrowserTest extends BrowserTest {
           const above = card.cloneNode();
           above.dataset.key = "above";
           card.before(above, "\\n");
-          document.getElementById("frozen-list").id = "todo-list";
+          document.getElementById("frozen").id = "alarm-banner";
         }
         """);
     line.notifyChange();

@@ -18,7 +18,6 @@ import hotline.api.view.MessagingViews;
 import hotline.atlas.BaseMap;
 import hotline.console.admin.AdminForms;
 import hotline.console.admin.AdminPages;
-import hotline.console.frame.AlarmBanner;
 import hotline.console.layer.LayerPage;
 import hotline.console.message.MessageList;
 import hotline.console.page.Assets;
@@ -32,6 +31,7 @@ import hotline.console.page.RouteResult;
 import hotline.console.page.ScreenState;
 import hotline.console.page.Template;
 import hotline.console.page.Texts;
+import hotline.console.todo.AlarmBanner;
 import hotline.console.todo.TodoList;
 import hotline.text.Languages;
 import hotline.text.Sentence;
@@ -123,7 +123,7 @@ public final class Console implements Pages {
   private Response showAlarms(Request request, LineApi source) {
     PageContext page = PageContext.forPresent(source, request.forPage("/todo"), null, screenState);
     TodoList list = TodoList.of(page, TodoApi.Patience.BRIEF).keepingAdvice();
-    Html alarms = Html.concat(AlarmBanner.of(list).render(page), list.render(page));
+    Html alarms = Html.concat(AlarmBanner.of(page, list).render(page), list.render(page));
     return respondAndReportDisplayed(
         page, 200, alarms.renderDocument(), list.newlyDisplayedMessageIds(false));
   }
@@ -247,7 +247,7 @@ public final class Console implements Pages {
 
   private Response renderInFrame(PageContext page, int status, RouteResult.Page found) {
     TodoList list = TodoList.of(page);
-    AlarmBanner banner = AlarmBanner.of(list);
+    AlarmBanner banner = AlarmBanner.of(page, list);
     Frame frame =
         new Frame(page, assets)
             .withAlarmBanner(banner.render(page), banner.title(page))

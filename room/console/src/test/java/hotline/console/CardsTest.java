@@ -203,7 +203,8 @@ class CardsTest {
             Samples.message(7, "STOP", "south", Samples.NOW, 4, text + "Except for rescue."),
             Samples.message(8, "STOP", "south", Samples.NOW, 4, text + "Without exception.")));
 
-    assertThat(screen.fetchAlarmFragment())
+    assertThat(bannerText()).contains("It has a long text.").doesNotContain("corridor");
+    assertThat(screen.fetchHtml("/todo"))
         .contains(text + "Except for rescue.", text + "Without exception.");
   }
 
@@ -219,8 +220,8 @@ class CardsTest {
 
   private String bannerText() {
     String markup = screen.fetchAlarmFragment();
-    int start = markup.indexOf("<section class=\"alarm-banner\"");
-    return textOf(markup.substring(start, markup.indexOf("</section>", start)));
+    int start = markup.indexOf("<li class=\"item p1 alarm-banner\"");
+    return textOf(markup.substring(start, markup.indexOf("</li>", start)));
   }
 
   private String cardOfOverdueLifting(int completedSteps) {

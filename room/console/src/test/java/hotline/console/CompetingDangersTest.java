@@ -99,8 +99,7 @@ class CompetingDangersTest extends EncounterFixture {
   void ourAircraftInAKeepOutPrecedesAWidePassWhosePhraseStaysInView() {
     line.alerts.add(widePass());
     line.proximityWarnings.add(inKeepOut(false));
-    assertThat(text(worstCard())).contains("Our aircraft is inside");
-    assertThat(list()).contains("data-pin=\"advice\"");
+    assertThat(text(worstCard())).contains("Our DLH4YK is inside", "avoiding action");
   }
 
   @Test
@@ -132,18 +131,18 @@ class CompetingDangersTest extends EncounterFixture {
     assertThat(text(list())).containsSubsequence("reports a resolution advisory", "Close pass");
   }
 
-  /** A folded or tight card hides what has the class {@code secondary}. */
   @Test
-  void warningForAnotherOfOurFlightsIsNotAcknowledgedUnseen() {
+  void warningForAnotherOfOurFlightsHasItsOwnCard() {
     line.alerts.add(collision(7));
     line.proximityWarnings.add(areaWarning(1, 1));
-    assertThat(worstCard()).containsPattern("in-row\"[^>]*><a[^>]*>[^<]*our flight DLH4YK");
+    assertThat(worstCard()).doesNotContain("proximity:1");
+    assertThat(list()).containsPattern("\"unaccepted\"\\s+data-key=\"proximity:1");
   }
 
   @Test
   void silentAlertDoesNotMakeItsAreaWarningLookMinor() {
     line.alerts.add(alert(7, MissThreat.CLOSE_PASS, true));
-    line.proximityWarnings.add(areaWarning(1, 1));
+    line.proximityWarnings.add(with(areaWarning(1, 1), Map.of("label", "SWR12AB")));
     assertThat(worstCard()).contains("class=\"item p2\"");
   }
 
@@ -182,7 +181,7 @@ class CompetingDangersTest extends EncounterFixture {
     line.addMessage(answered(stop, AnswerWord.WILCO));
     line.addMessage(
         with(keepOut, Map.of("understood", with(keepOut.understood(), Map.of("keepOut", area)))));
-    assertThat(list()).contains(stop.id() + "\" data-pin", keepOut.id() + "\" data-pin");
+    assertThat(list()).containsSubsequence("alarm-banner\" data-state", keepOut.id(), stop.id() + "\" data-pin");
   }
 
   @Test

@@ -24,14 +24,14 @@ class EncounterCardTest extends EncounterFixture {
     assertThat(worstCard())
         .contains("Collision course: SWR12AB and 3c6444", "NM / 100 ft", "00:46", "until closest")
         .doesNotContain("11.3 NM");
-    assertThat(ConsoleClient.countOccurrences(list(), "class=\"phrase\"")).isEqualTo(6);
+    assertThat(ConsoleClient.countOccurrences(list(), "class=\"phrase\"")).isOne();
   }
 
   @Test
-  void joinedAreaWarningSoundsOnTheCardAndOneWithAThirdAircraftStaysApart() {
+  void joinedAreaWarningSoundsOnTheCardAndThatOfAnotherFlightStaysApart() {
     line.alerts.add(alert(7, MissThreat.COLLISION_COURSE, false));
     var _ = screen.postForm("/act/todo/accept", "item=traffic:7");
-    line.proximityWarnings.addAll(List.of(areaWarning(1, 1), areaWarning(2, 3)));
+    line.proximityWarnings.addAll(List.of(with(areaWarning(1, 1), Map.of("label", "SWR12AB")), areaWarning(2, 3)));
     assertThat(worstCard()).contains("\"unaccepted\"", "name=\"joined\" value=\"proximity:1.2\"");
 
     var _ = screen.postForm("/act/todo/accept", "item=traffic:7&joined=proximity:1.2");

@@ -193,6 +193,7 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   public volatile List<TrafficViews.Track> ownEmergencies = List.of();
   public volatile StripViews.Attention stripsNeedingAttention = StripViews.Attention.NONE;
   public volatile List<StripViews.AircraftStrip> strips = List.of();
+  final Map<Long, AlertViews.Detail> alertDetails = new ConcurrentHashMap<>();
   volatile List<TrafficViews.Track> tracks = SampleTraffic.tracks();
   final List<TrafficViews.Alert> alerts = new CopyOnWriteArrayList<>(SampleTraffic.alerts());
 
@@ -323,7 +324,7 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
     return alerts.stream()
         .filter(each -> each.number() == number)
         .findFirst()
-        .map(SampleTraffic::alertDetail);
+        .map(each -> alertDetails.getOrDefault(number, SampleTraffic.alertDetail(each)));
   }
 
   @Override

@@ -93,7 +93,7 @@ class ReportedEncounterTest extends EncounterFixture {
 
   @Test
   void areaWarningSharesTheCardOnlyIfItConcernsTheSameAircraft() {
-    receive(report(LEADER, MissThreat.COLLISION_COURSE, false), intrusion(287), intrusion(288));
+    receive(report(LEADER, MissThreat.COLLISION_COURSE, false), intrusion(287), with(intrusion(288), Map.of("airspace", "EAGLE")));
     assertThat(worstCard())
         .contains("name=\"joined\" value=\"reported-south:area-287.1\"")
         .doesNotContain("area-288");
@@ -106,12 +106,11 @@ class ReportedEncounterTest extends EncounterFixture {
   }
 
   @Test
-  void areaWarningOfSeveralAircraftKeepsItsCard() {
+  void areaWarningOfSeveralAircraftIsALineThatCountsThem() {
     receive(
         report(LEADER, MissThreat.COLLISION_COURSE, false),
         with(intrusion(287), Map.of("details", Sentence.of("positions.alert.several", 2))));
-    assertThat(worstCard()).doesNotContain("area-287");
-    assertThat(list()).contains("data-key=\"reported-south:area-287.1\"");
+    assertThat(worstCard()).contains("area-287.1", "Reported aircraft involved: 2");
   }
 
   @Test

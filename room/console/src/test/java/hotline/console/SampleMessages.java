@@ -259,7 +259,7 @@ public final class SampleMessages {
         message.index(),
         message.by(),
         null,
-        Understood.NONE);
+        message.understood());
   }
 
   /** Returns a flood of unacknowledged STOPs from the sender of the given messages. */

@@ -34,11 +34,16 @@ public final class SamplePageServer {
   /**
    * Sets up a scene: {@code stop} (a STOP has arrived), {@code ringing} (South calls), {@code busy}
    * (300 conflicts), {@code slow-link}, {@code unrecorded} (South's statements are not recorded),
-   * or {@code suspended} (South has suspended the line and offers to restore it).
+   * {@code suspended} (South has suspended the line and offers to restore it), or {@code dangers-N}
+   * (the mix of dangers that {@code DangerMixBrowserTest} stages for the seed N).
    */
   public static void setUpScene(FakeLine line, String scene) {
     if (scene.equals("stop")) {
       line.addMessage(SampleMessages.incomingStop());
+    }
+    if (scene.startsWith("dangers-")) {
+      int seed = Integer.parseInt(scene.substring("dangers-".length()));
+      new SampleDangers(line, SampleDangers.LANGUAGES.get(seed % 4)).stageMix(seed);
     }
     if (scene.equals("ringing")) {
       line.calls.set(false, CallViews.CallState.RINGING, null);

@@ -34,13 +34,17 @@ class SeveralStopsTest extends EncounterFixture {
     String list = list();
     assertThat(messages)
         .extracting(Message::id)
-        .allMatch(id -> list.contains(id + "\" data-pin=\"stop\"") || isOwnPinned(list, id));
+        .allMatch(id -> banner().contains(id) != isPinned(list, id));
     assertThat(text(worstCard())).contains("Collision course");
   }
 
-  /** The id of an item about our own message is opaque, but its key names the message. */
-  private static boolean isOwnPinned(String list, String id) {
-    return list.matches("(?s).*-north:" + id + "[^>]*data-pin=\"stop\".*");
+  private String banner() {
+    String page = list();
+    return page.substring(page.indexOf("id=\"alarm-banner\""), page.indexOf("class=\"bar\""));
+  }
+
+  private static boolean isPinned(String list, String id) {
+    return list.matches("(?s).*:" + id + "[^>]*data-pin=\"stop\".*");
   }
 
   @Test
@@ -73,7 +77,7 @@ class SeveralStopsTest extends EncounterFixture {
   }
 
   @Test
-  void manyStopsOfOnePartyTakeOnePlace() {
+  void manyStopsOfOnePartyTakeOnePlaceBelowTheBanner() {
     for (int number = 61; number < 68; number++) {
       line.addMessage(message(number, "STOP", "south"));
     }
@@ -89,12 +93,10 @@ class SeveralStopsTest extends EncounterFixture {
   }
 
   @Test
-  void bannerCountsTheStopOfTheOtherParty() {
+  void bannerCountsTheStopsForWhichItHasNoRow() {
     line.addMessage(message(61, "STOP", "south"));
     line.addMessage(message(62, "STOP", "east"));
-    String page = list();
-    int start = page.indexOf("class=\"alarm-banner\"");
-    assertThat(page.substring(start, page.indexOf("</section>", start)))
-        .containsPattern("<b>[^<]*1[^<]*</b>");
+    line.addMessage(message(63, "STOP", "east"));
+    assertThat(text(banner())).contains("from South", "from East", "Others not acknowledged: 1");
   }
 }

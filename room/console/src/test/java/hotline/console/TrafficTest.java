@@ -119,13 +119,13 @@ class TrafficTest {
         .containsSubsequence(
             "item p1\" data-state=\"unaccepted\"",
             "are too close now",
-            "/alerts/9",
-            "will be too close",
             "descend immediately to flight level 370",
+            "/act/alerts/9/warn",
+            "will be too close",
             "/act/alerts/8/warn",
             "Conflict",
             "/alerts/5");
-    var _ = screen.postForm("/act/todo/accept", "item=traffic:9");
+    var _ = screen.postForm("/act/todo/accept", "item=traffic:9&joined=traffic:8");
     assertThat(screen.fetchHtml("/")).containsPattern("\"accepted\"\\s+data-key=\"traffic:9\"");
     assertThat(screen.fetchHtml("/traffic"))
         .contains("Acknowledge 3 alerts", "value=\"traffic:8 traffic:9 traffic:5\"");

@@ -128,6 +128,8 @@ class WorstDangerInViewTest extends EncounterFixture {
   void stopAndCollisionCourseAreBothPinned() {
     line.alerts.add(alert(7, MissThreat.COLLISION_COURSE, false));
     line.addMessage(Samples.message(61, "STOP", "south", Samples.NOW, 0, "Stop."));
+    assertThat(list()).contains("data-pin=\"danger\"", "p1 alarm-banner");
+    var _ = screen.postForm("/act/messages/" + Samples.statementId(61) + "/answer", "word=WILCO");
     assertThat(list()).contains("data-pin=\"danger\"", "data-pin=\"stop\"");
   }
 

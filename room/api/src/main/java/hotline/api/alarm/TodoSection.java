@@ -13,14 +13,14 @@ public enum TodoSection {
 
   /** Casework that awaits this party's signature, vote or answer. */
   AWAITING_ANSWER,
-  /** Recent events that need no action, such as an answer or the end of a call. */
-  INFORMATION,
-  /** Items for which another party has to act. */
-  WAITING,
   /** Conditions that an officer knows of and that persist, such as a suspension. */
   ONGOING,
+  /** Items for which another party has to act. */
+  WAITING,
   /** Items that can wait. */
-  LATER;
+  LATER,
+  /** Recent events that need no action, such as an answer or the end of a call. */
+  INFORMATION;
 
   /** How far ahead something counts as imminent. A conflict begins to sound at this time. */
   private static final Duration LEAD_TIME = Duration.ofMinutes(15);

@@ -287,9 +287,9 @@ class PageBrowserTest extends BrowserTest {
     Page page = openConsole(true, ColorScheme.LIGHT);
     navigateTo(page, "/paper");
     line.addMessage(Samples.message(60, "STOP", "south", Samples.NOW, 4, "Stop all."));
-    page.locator("#todo", new Page.LocatorOptions().setHasText("Stop all.")).waitFor();
+    page.locator("#alarm-banner", new Page.LocatorOptions().setHasText("Stop all.")).waitFor();
     page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
-    assertThat(page.locator("#todo").isVisible()).isFalse();
+    assertThat(page.locator("#todo:visible, #alarm-banner:visible").count()).isZero();
     assertThat(page.locator(".sheet").first().isVisible()).isTrue();
     String pdf = new String(page.pdf(), StandardCharsets.ISO_8859_1);
     assertThat(Pattern.compile("/Type */Page\\b").matcher(pdf).results()).hasSize(2);
@@ -307,7 +307,7 @@ class PageBrowserTest extends BrowserTest {
     accept.hover();
     page.mouse().down();
     line.addMessage(Samples.message(60, "STOP", "south", Samples.NOW, 4, "Stop all."));
-    page.locator("#todo", new Page.LocatorOptions().setHasText("Stop all.")).waitFor();
+    page.locator("#alarm-banner", new Page.LocatorOptions().setHasText("Stop all.")).waitFor();
     assertThat(accept.evaluate("button => button === document.activeElement")).isEqualTo(true);
     page.mouse().up();
     page.locator(".item.p1[data-state=accepted]").waitFor();

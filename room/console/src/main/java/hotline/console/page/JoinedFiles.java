@@ -37,6 +37,7 @@ public final class JoinedFiles {
               "places.css",
               "map.css",
               "do-now.css",
+              "alarm-banner.css",
               "call.css",
               "side-view.css"),
           FRAME_SCRIPTS,

@@ -13,8 +13,8 @@ import java.util.UUID;
 
 /**
  * What all screens of a party share, beyond the node's state: the conflicts that each recently
- * rendered card has counted, the latest answers and the aircraft that they concern, and the parties
- * whose nodes have proved too old for calls.
+ * rendered card has counted, the latest answers and the aircraft that they concern, the alerts that
+ * other parties have warned of, and the parties whose nodes have proved too old for calls.
  *
  * <p>This class is thread-safe.
  */
@@ -25,6 +25,10 @@ public final class ScreenState {
   /** The aircraft of a question "Is this yours?", whose signed text deliberately names none. */
   public record AskedAircraft(String track, String name) {}
 
+  /** An alert at this node about which another party has sent a WARNING. */
+  public record WarnedEncounter(String party, String alert) {}
+
+  private final SequencedMap<String, WarnedEncounter> warnedByMessage = new LinkedHashMap<>();
   private final Set<String> partiesWithoutCalls = new HashSet<>();
   private final SequencedMap<String, List<String>> batches = new LinkedHashMap<>();
   private final SequencedMap<String, Message> answeredById = new LinkedHashMap<>();
@@ -57,6 +61,18 @@ public final class ScreenState {
 
   public synchronized Optional<AskedAircraft> aircraftAskedAbout(Message question) {
     return Optional.ofNullable(askedByText.get(question.text()));
+  }
+
+  public synchronized void registerWarning(String message, WarnedEncounter encounter) {
+    put(warnedByMessage, message, encounter, MESSAGES_MAX);
+  }
+
+  public synchronized Optional<WarnedEncounter> encounterWarnedOf(String message) {
+    return Optional.ofNullable(warnedByMessage.get(message));
+  }
+
+  public synchronized boolean hasReceivedWarning(WarnedEncounter encounter) {
+    return warnedByMessage.containsValue(encounter);
   }
 
   private static <T> void put(SequencedMap<String, T> map, String key, T value, int sizeMax) {

@@ -1,139 +1,53 @@
 package hotline.console.todo;
 
+import hotline.alarms.EndangeredAircraft;
 import hotline.alarms.Gravity;
 import hotline.api.alarm.Severity;
 import hotline.api.alarm.TodoSection;
-import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
-import hotline.api.view.traffic.ProximityViews.Warning;
-import hotline.api.view.traffic.TrafficViews.Aircraft;
 import hotline.api.view.traffic.TrafficViews.Alert;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.page.Template;
 import hotline.console.traffic.PredictedPass;
+import hotline.console.traffic.TrafficText;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An item as the list beside a page presents it. The card of an alert also stands for the other
- * items of its encounter, which remain separate items for the API and the pagers.
+ * An item as the list beside a page presents it. The card of an aircraft also stands for its other
+ * dangers and for the WARNINGs about them, which remain separate items for the API and the pagers.
+ * {@link AircraftCards} decides what belongs together.
  *
- * @param joined the area warnings about the alert's aircraft, and this party's WARNING about them
+ * @param item gives the card its title; on the card of an aircraft, it is the worst danger
+ * @param joined the further dangers, the worst first, and the WARNINGs
+ * @param aircraft this party's aircraft whose card this is
+ * @param calls what their pilots have to be told, apart from an avoiding action
  */
-public record Card(TodoItem item, List<TodoItem> joined) {
+public record Card(
+    TodoItem item, List<TodoItem> joined, List<EndangeredAircraft> aircraft, AreaCalls calls) {
+  /** Another party can cause any number of dangers, and must not make a card grow with them. */
+  private static final int LINES_MAX = 3;
+
   public static Card of(TodoItem item) {
-    return new Card(item, List.of());
+    return new Card(item, List.of(), EndangeredAircraft.of(item), AreaCalls.NONE);
   }
 
-  /** Returns the cards of the items, in their order. Every item belongs to exactly one card. */
-  static List<Card> join(List<TodoItem> items) {
-    List<TodoItem> alerts = items.stream().filter(each -> of(each).isOpenAlert()).toList();
-    Map<String, List<TodoItem>> joinedByKey = new HashMap<>();
-    List<TodoItem> separate = new ArrayList<>();
-    for (TodoItem item : items) {
-      boolean isJoinable =
-          isAreaWarning(item)
-              || (item.subject() instanceof Message message
-                  && message.own()
-                  && item.flood() == null);
-      Optional<TodoItem> alert =
-          isJoinable
-              ? alerts.stream().filter(each -> of(each).covers(item)).findFirst()
-              : Optional.empty();
-      alert
-          .map(each -> joinedByKey.computeIfAbsent(each.key(), _ -> new ArrayList<>()))
-          .orElse(separate)
-          .add(item);
-    }
-    return separate.stream()
-        .map(each -> new Card(each, joinedByKey.getOrDefault(each.key(), List.of())))
-        .toList();
+  private Stream<TodoItem> items() {
+    return Stream.concat(Stream.of(item), joined.stream());
   }
 
-  private static boolean isAreaWarning(TodoItem item) {
-    return item.kind() == ItemKind.PROXIMITY
-        || (item.kind() == ItemKind.REPORTED_ALERT
-            && item.subject() instanceof ReportedAlert report
-            && report.aircraft() == null);
-  }
-
-  /** An area warning that also names a third aircraft keeps its own card. */
-  private boolean covers(TodoItem other) {
-    return switch (other.subject()) {
-      case Message message ->
-          alerts().stream().anyMatch(each -> message.id().equals(each.life().warning()));
-      case Warning area ->
-          area.own()
-              && !area.keepOut()
-              && area.line() == null
-              && item.subject() instanceof Alert
-              && concernsOurAircraft()
-              && area.aircraftCount() == area.aircraft().size()
-              && area.aircraft().stream()
-                  .allMatch(intruder ->
-                      aircraft().anyMatch(each -> each.id().equals(intruder.aircraft().id())));
-      // An area warning from a party's reports has details only if it concerns several aircraft.
-      case ReportedAlert area ->
-          area.details() == null && concernsOurAircraft() && isReportOf(area.entity());
-      case null, default -> false;
-    };
-  }
-
-  private boolean isReportOf(String flight) {
-    return item.parts().stream()
-        .anyMatch(
-            each -> each.subject() instanceof ReportedAlert alert && alert.entity().equals(flight));
-  }
-
-  public List<TodoItem> areaWarnings() {
-    return joined.stream().filter(Card::isAreaWarning).toList();
-  }
-
-  /** Returns the alerts from this node's feeds, of which a formation's card has several. */
-  public List<Alert> alerts() {
-    return item.subject() instanceof Alert
-        ? item.parts().stream().map(each -> each.subjectAs(Alert.class)).toList()
-        : List.of();
-  }
-
-  /** Returns the aircraft of the card's alerts that this node's feeds show. */
-  Stream<Aircraft> aircraft() {
-    return item.parts().stream()
-        .flatMap(part ->
-            switch (part.subject()) {
-              case Alert alert -> Stream.of(alert.first(), alert.second());
-              case ReportedAlert alert -> Stream.ofNullable(alert.aircraft());
-              case null, default -> Stream.<Aircraft>empty();
-            });
-  }
-
-  /**
-   * Returns whether a joined area warning must remain visible when the card is short of room. It
-   * must if it sounds alone, or if it may concern another of this party's flights.
-   */
-  public boolean mustShow(TodoItem area) {
-    String flight =
-        area.subject() instanceof ReportedAlert report
-            ? report.airspace()
-            : area.subjectAs(Warning.class).label();
-    return (area.sounds() && !item.sounds())
-        || aircraft()
-            .noneMatch(each -> each.own() && flight != null && flight.equals(each.callsign()));
-  }
-
-  /** Returns whether the card is about two aircraft whose alert has not ended. */
-  public boolean isOpenAlert() {
+  /** Returns whether an item is about two aircraft whose alert has not ended. */
+  static boolean isOpenAlert(TodoItem item) {
     return switch (item.subject()) {
       case Alert alert -> alert.state() != AlertState.PAST;
       case ReportedAlert alert -> alert.state() != AlertState.PAST && alert.aircraft() != null;
@@ -141,65 +55,94 @@ public record Card(TodoItem item, List<TodoItem> joined) {
     };
   }
 
-  boolean concernsOurAircraft() {
-    return aircraft().anyMatch(Aircraft::own);
+  /** Returns an item's alerts from this node's feeds, of which that of a formation has several. */
+  static Stream<Alert> alertsOf(TodoItem item) {
+    return item.parts().stream()
+        .flatMap(each -> each.subject() instanceof Alert alert ? Stream.of(alert) : Stream.empty());
   }
 
-  /** Returns whether the card may have a phrase for one of this party's pilots. */
-  public boolean advisesOurAircraft() {
-    return isOpenAlert() && concernsOurAircraft();
+  /** Returns the worst open alert. An aircraft has one advice at a time, so no other shows it. */
+  public Optional<TodoItem> advised() {
+    return items().filter(Card::isOpenAlert).findFirst();
   }
 
-  boolean isSilentAlertOfStrangers() {
-    return isOpenAlert()
-        && item.state() == TodoItem.State.QUIET
-        && !concernsOurAircraft()
-        && joined.isEmpty();
+  /** Returns the tracks of this party's aircraft in that alert that have a card of their own. */
+  public Set<String> tracksOnOtherCards() {
+    return advised().stream()
+        .flatMap(each -> EndangeredAircraft.of(each).stream())
+        .filter(each -> !aircraft.contains(each))
+        .flatMap(each -> Stream.ofNullable(each.track()))
+        .collect(Collectors.toSet());
   }
 
-  /** Returns the state of the item, or that of a joined item which sounds. */
-  public TodoItem.State state() {
-    return joined.stream().anyMatch(TodoItem::sounds) ? TodoItem.State.UNACCEPTED : item.state();
+  /** Returns the alerts of {@link #advised} that are from this node's feeds and for this card. */
+  public List<Alert> advisedAlerts() {
+    Set<String> elsewhere = tracksOnOtherCards();
+    return advised().stream()
+        .flatMap(Card::alertsOf)
+        .filter(alert ->
+            elsewhere.isEmpty()
+                || Stream.of(alert.first(), alert.second())
+                    .anyMatch(each -> each.own() && !elsewhere.contains(each.id())))
+        .toList();
   }
 
-  /** Returns the highest severity of the card's items. */
-  public Severity severity() {
-    return Stream.concat(Stream.of(item), joined.stream())
-        .map(TodoItem::severity)
-        .min(Comparator.naturalOrder())
-        .orElseThrow();
+  /**
+   * Returns the alerts of {@link #advised} that rest on a party's reports and are for this card.
+   */
+  public List<ReportedAlert> advisedReports() {
+    Set<String> elsewhere = tracksOnOtherCards();
+    return advised().stream()
+        .flatMap(each -> each.parts().stream())
+        .flatMap(each ->
+            each.subject() instanceof ReportedAlert alert
+                    && alert.aircraft() != null
+                    && !elsewhere.contains(alert.aircraft().id())
+                ? Stream.of(alert)
+                : Stream.empty())
+        .toList();
   }
 
-  public boolean sounds() {
-    return state() == TodoItem.State.UNACCEPTED;
+  /**
+   * Returns the alert about which the card offers a WARNING. There is none if the advised alert
+   * rests on a shared position, or if either side has already warned the other.
+   */
+  public Optional<Alert> alertToWarnOf(PageContext page) {
+    List<Alert> alerts = advised().stream().flatMap(Card::alertsOf).toList();
+    return TrafficText.warningTime(alerts) != null || ReceivedWarnings.haveAllWarned(page, alerts)
+        ? Optional.empty()
+        : alerts.stream().findFirst();
   }
 
-  public boolean canBeAcknowledged() {
-    return sounds() || item.canBeAcknowledged();
+  /** Returns the further dangers that the card shows. Those that sound have the first claim. */
+  public List<Card> lines() {
+    List<TodoItem> chosen =
+        joined.stream()
+            .filter(TodoItem::isDanger)
+            .sorted(
+                Comparator.comparing((TodoItem each) -> !isAdvised(each))
+                    .thenComparing(each -> !each.sounds()))
+            .limit(LINES_MAX)
+            .toList();
+    return joined.stream().filter(chosen::contains).map(Card::of).toList();
   }
 
-  /** Returns the keys of the joined items that are acknowledged with the card, one on each line. */
-  public String joinedKeys() {
-    return joined.stream()
-        .filter(TodoItem::canBeAcknowledged)
-        .map(TodoItem::key)
-        .collect(Collectors.joining("\n"));
+  public boolean isAdvised(TodoItem other) {
+    return advised().filter(other::equals).isPresent();
   }
 
-  /** Returns the most prominent of the sections of the card's items. */
-  TodoSection section(Instant now) {
-    if (item.kind() == ItemKind.OWN_AIRCRAFT_LOST && Gravity.isOpenDanger(item)) {
-      return TodoSection.ACT_NOW; // An acknowledgement does not find the aircraft.
-    }
-    return Stream.concat(Stream.of(item), joined.stream())
-        .map(each -> each.section(now))
-        .min(Comparator.naturalOrder())
-        .orElseThrow();
+  public long omittedLines() {
+    return Math.max(0, joined.stream().filter(TodoItem::isDanger).count() - LINES_MAX);
   }
 
-  /** Returns this party's WARNINGs about the encounter, including those that have left the list. */
-  public List<Message> warnings(PageContext page) {
-    return alerts().stream()
+  public List<TodoItem> receivedWarnings() {
+    return joined.stream().filter(TodoItem::isIncoming).toList();
+  }
+
+  /** Returns this party's WARNINGs about the card's alerts, including those that left the list. */
+  public List<Message> sentWarnings(PageContext page) {
+    return items()
+        .flatMap(Card::alertsOf)
         .flatMap(each -> Stream.ofNullable(each.life().warning()))
         .distinct()
         .flatMap(id ->
@@ -213,11 +156,78 @@ public record Card(TodoItem item, List<TodoItem> joined) {
         .toList();
   }
 
-  /** Renders what the joined items add to the card. */
-  public Html renderJoined(PageContext page) {
-    return alerts().isEmpty() && joined.isEmpty()
+  /** Returns when this party last sent a WARNING about the alert that gives the title. */
+  public Optional<Instant> warningTime() {
+    return Optional.ofNullable(TrafficText.warningTime(alertsOf(item).toList()));
+  }
+
+  boolean isOpenDanger() {
+    return Gravity.isOpenDanger(item);
+  }
+
+  boolean isSilentAlertOfStrangers() {
+    return isOpenAlert(item)
+        && item.state() == TodoItem.State.QUIET
+        && aircraft.isEmpty()
+        && joined.isEmpty();
+  }
+
+  /** Returns the state of the item, or that of a joined item which sounds. */
+  public TodoItem.State state() {
+    return joined.stream().anyMatch(TodoItem::sounds) ? TodoItem.State.UNACCEPTED : item.state();
+  }
+
+  /** Returns the highest severity of the card's items. */
+  public Severity severity() {
+    return items().map(TodoItem::severity).min(Comparator.naturalOrder()).orElseThrow();
+  }
+
+  /** Returns the other party's messages on the card that await their signed receipt. */
+  public List<Message> alarmMessages() {
+    return items().filter(TodoItem::isAlarm).map(each -> each.subjectAs(Message.class)).toList();
+  }
+
+  public boolean canBeAcknowledged() {
+    return item.canBeAcknowledged() || !joinedKeys().isEmpty();
+  }
+
+  /**
+   * Returns the keys of the joined items that are acknowledged with the card, one on each line. A
+   * danger that the card does not show is not among them.
+   */
+  public String joinedKeys() {
+    return Stream.concat(
+            lines().stream().map(Card::item), joined.stream().filter(each -> !each.isDanger()))
+        .filter(TodoItem::canBeAcknowledged)
+        .map(TodoItem::key)
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** Returns the most prominent of the sections of the card's items. */
+  TodoSection section(Instant now) {
+    TodoSection section =
+        items().map(each -> each.section(now)).min(Comparator.naturalOrder()).orElseThrow();
+    if (!calls.isEmpty()) {
+      return TodoSection.ACT_NOW;
+    }
+    return section == TodoSection.LATER && item.isInformation() ? TodoSection.INFORMATION : section;
+  }
+
+  /** Renders the words for the pilot. If that fails, the card still offers the WARNING. */
+  public Html renderPhrase(PageContext page, AdviceMode advice) {
+    return advised().isEmpty() && calls.isEmpty()
         ? Html.empty()
-        : ItemCard.withErrorFallback(page, Template.of("todo/joined", page, "card", this));
+        : ItemCard.withErrorFallback(
+            page,
+            new Template("todo/phrase", Map.of("page", page, "card", this, "advice", advice)));
+  }
+
+  /** Renders what the joined items add to the card. */
+  public Html renderJoined(PageContext page, TodoList list) {
+    return item.isDanger()
+        ? ItemCard.withErrorFallback(
+            page, new Template("todo/joined", Map.of("page", page, "list", list, "card", this)))
+        : Html.empty();
   }
 
   /**

@@ -30,12 +30,11 @@ import hotline.console.page.PageContext;
 import hotline.console.page.Template;
 import hotline.console.start.FirstSteps;
 import hotline.console.traffic.AlertAdvice;
-import hotline.console.traffic.PredictedPass;
 import hotline.console.traffic.TrafficText;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +56,11 @@ public final class ItemCard {
 
   /** Returns the title. That of a message also states how far the message has progressed. */
   public static Html title(PageContext page, TodoItem item) {
+    return title(page, Card.of(item));
+  }
+
+  public static Html title(PageContext page, Card card) {
+    TodoItem item = card.item();
     try {
       return switch (item.subject()) {
         case Message message when item.flood() == null -> messageTitle(page, message);
@@ -66,9 +70,7 @@ public final class ItemCard {
             page.text("pilot.tell.name", Format.isolateValue(all.getFirst().name()));
         case CallViews.VoiceCall call ->
             new CallDescription(page, call).withMode(page.localise(item.title()));
-        case null, default ->
-            page.localise(
-                PredictedPass.of(item).map(pass -> pass.titleOf(item)).orElse(item.title()));
+        case null, default -> page.localise(DangerTitles.of(page, card));
       };
     } catch (RuntimeException e) {
       var _ = reportFailure(page, e);
@@ -164,15 +166,7 @@ public final class ItemCard {
               "text",
               new CallDescription(page, item.subjectAs(CallViews.VoiceCall.class)));
       case PREDICTED_SEPARATION_LOSS, SEPARATION_LOSS, PAST_SEPARATION_LOSS, CONTACT_LOST ->
-          new Template(
-              "todo/traffic",
-              Map.of(
-                  "page",
-                  page,
-                  "alerts",
-                  item.parts().stream().map(TodoItem::subject).toList(),
-                  "advice",
-                  advice));
+          Template.of("todo/traffic", page, "alerts", Card.alertsOf(item).toList());
       case PROXIMITY, PAST_PROXIMITY, PROXIMITY_CONTACT_LOST ->
           ofSubject(page, item, "todo/proximity", "warning");
       case CONFLICT, DISTANT_CONFLICT -> ofSubject(page, item, "todo/conflict", "conflict");
@@ -335,23 +329,21 @@ public final class ItemCard {
 
   /** Returns an item of the list beside a page; see {@link TodoLayout#pinOf} for {@code pin}. */
   public static Html render(PageContext page, TodoList list, Card entry, boolean card, String pin) {
-    TodoItem item = entry.item().withState(entry.state());
-    return new Html.WithFallback(
+    return orPlainItem(
+        page,
+        entry.item().withState(entry.state()),
         new Template(
             "todo/item",
-            Map.of("page", page, "list", list, "entry", entry, "card", card, "pin", pin)),
+            Map.of("page", page, "list", list, "entry", entry, "card", card, "pin", pin)));
+  }
+
+  static Html orPlainItem(PageContext page, TodoItem item, Html whole) {
+    return new Html.WithFallback(
+        whole,
         e ->
             new Template(
                 "todo/failed",
                 Map.of("page", page, "item", item, "problem", reportFailure(page, e))));
-  }
-
-  /**
-   * Returns the advice for the alerts of a card. If it fails to render, the card still offers the
-   * WARNING.
-   */
-  public static Html advice(PageContext page, List<TrafficViews.Alert> alerts) {
-    return withErrorFallback(page, Template.of("todo/advice", page, "alerts", alerts));
   }
 
   /** Returns the line that replaces the body of a conflict when it is a row. */
@@ -406,6 +398,16 @@ public final class ItemCard {
   /** Wraps a fragment so that an error message replaces it if rendering fails. */
   static Html withErrorFallback(PageContext page, Html fragment) {
     return new Html.WithFallback(fragment, e -> reportFailure(page, e));
+  }
+
+  /** Returns the result of a query that only refines the list, or the fallback if it fails. */
+  static <T> T orElse(PageContext page, Supplier<T> query, T fallback) {
+    try {
+      return query.get();
+    } catch (RuntimeException e) {
+      var _ = reportFailure(page, e);
+      return fallback;
+    }
   }
 
   private static Html reportFailure(PageContext page, RuntimeException e) {

@@ -3,6 +3,7 @@ package hotline.console.todo;
 import hotline.alarms.Gravity;
 import hotline.api.alarm.Severity;
 import hotline.api.alarm.TodoSection;
+import hotline.api.query.GuidanceApi;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.view.MessagingViews;
@@ -34,19 +35,20 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
     /** The worst danger. */
     DANGER,
     /**
-     * The first STOP and the first DISTRESS of each party, including this one. A keep-out that
-     * awaits its answer, and an alarm that cannot be read, are pinned in addition.
+     * The first STOP and the first DISTRESS of each party, including this one, that the banner does
+     * not show. A keep-out that awaits its answer, and an alarm that cannot be read, are pinned in
+     * addition.
      */
     STOP,
-    /** Any further alarm that may have a phrase for one of this party's pilots. */
+    /** Any further grave danger, and the other cards that tell a pilot to keep out. */
     ADVICE
   }
 
   private static final int IMMINENT_CONFLICT_ROWS_MAX = 5;
   private static final int DISTANT_CONFLICT_ROWS_MAX = 2;
 
-  /** Limits the alerts of our aircraft, because the advice for each takes time to compute. */
-  private static final int OWN_ALERTS_MAX = 12;
+  /** Limits the cards of our aircraft, because the advice for each takes time to compute. */
+  private static final int AIRCRAFT_CARDS_MAX = 12;
 
   /**
    * One section of the list.
@@ -62,15 +64,19 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
   }
 
   public static TodoLayout of(PageContext page, TodoList list) {
-    List<Card> all = Card.join(list.items());
+    AlarmBanner banner = AlarmBanner.of(page, list);
+    List<Card> all =
+        AircraftCards.of(page, list.items()).stream()
+            .filter(card -> !banner.shows(card.item()))
+            .toList();
     List<Card> listed = all.stream().filter(card -> !card.isSilentAlertOfStrangers()).toList();
     SequencedMap<String, Pin> pins = choosePins(listed);
     List<String> pinnedKeys = List.copyOf(pins.keySet());
     Set<String> keys = new HashSet<>(pinnedKeys);
     list.sidebarItems().forEach(item -> keys.add(item.key()));
     listed.stream()
-        .filter(Card::advisesOurAircraft)
-        .limit(OWN_ALERTS_MAX)
+        .filter(card -> !card.aircraft().isEmpty())
+        .limit(AIRCRAFT_CARDS_MAX)
         .forEach(card -> keys.add(card.item().key()));
     List<Card> shown =
         listed.stream()
@@ -99,6 +105,8 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
         // F2 acknowledges the first item that sounds, so this one precedes the conflicts' cards.
         int index = conflicts.isEmpty() ? cards.size() : cards.indexOf(conflicts.getFirst());
         acknowledgeAllItem(page, list.items()).ifPresent(item -> cards.add(index, Card.of(item)));
+      } else {
+        cards.sort(Comparator.comparing(Card::severity));
       }
       Section section =
           new Section(
@@ -115,16 +123,11 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
 
   /** The danger precedes a STOP, so that no length of another party's text can displace it. */
   private static SequencedMap<String, Pin> choosePins(List<Card> cards) {
-    List<TodoItem> dangers =
-        cards.stream()
-            .filter(card ->
-                Gravity.isOpenDanger(card.item())
-                    || card.joined().stream().anyMatch(Gravity::isOpenDanger))
-            .map(Card::item)
-            .sorted(Comparator.comparing(Gravity::of))
-            .toList();
     SequencedMap<String, Pin> pins = new LinkedHashMap<>();
-    dangers.stream().findFirst().ifPresent(worst -> pins.put(worst.key(), Pin.DANGER));
+    cards.stream()
+        .filter(Card::isOpenDanger)
+        .findFirst()
+        .ifPresent(worst -> pins.put(worst.item().key(), Pin.DANGER));
     Set<Object> pinnedGroups = new HashSet<>();
     cards.stream()
         .map(Card::item)
@@ -134,11 +137,18 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
             pins.put(item.key(), Pin.STOP);
           }
         });
-    dangers.stream()
-        .filter(item -> Card.of(item).advisesOurAircraft())
-        .limit(OWN_ALERTS_MAX)
-        .forEach(item -> pins.putIfAbsent(item.key(), Pin.ADVICE));
+    cards.stream()
+        .filter(card -> Gravity.isGraveDanger(card.item()) || tellsToKeepOut(card))
+        .limit(AIRCRAFT_CARDS_MAX)
+        .forEach(card -> pins.putIfAbsent(card.item().key(), Pin.ADVICE));
     return pins;
+  }
+
+  private static boolean tellsToKeepOut(Card card) {
+    return (card.item().subject() instanceof GuidanceApi.InstructionGroup(var all)
+            ? all
+            : card.calls().instructions())
+        .stream().anyMatch(each -> each.keepOut() != null);
   }
 
   /** Returns a value that is equal for the STOPs that share one pin; empty for any other item. */

@@ -16,8 +16,6 @@ import hotline.api.view.MessagingViews;
 import hotline.api.view.OpenItems;
 import hotline.api.view.StripViews;
 import hotline.api.view.Views;
-import hotline.api.view.traffic.AlertState;
-import hotline.api.view.traffic.TrafficViews;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.page.Template;
@@ -135,9 +133,7 @@ public record TodoList(List<TodoItem> items, AdviceMode adviceMode) {
   }
 
   public Html renderBody(PageContext page, TodoItem item) {
-    boolean hasEnded =
-        item.subject() instanceof TrafficViews.Alert alert && alert.state() == AlertState.PAST;
-    return ItemCard.body(page, item, hasEnded ? AdviceMode.OMITTED : adviceMode);
+    return ItemCard.body(page, item, adviceMode);
   }
 
   /**
@@ -186,7 +182,7 @@ public record TodoList(List<TodoItem> items, AdviceMode adviceMode) {
   }
 
   /** Returns when this node confirmed a message's delivery, or the latest time if it has not. */
-  private static Instant arrivalTime(MessagingViews.Message message) {
+  static Instant arrivalTime(MessagingViews.Message message) {
     return Objects.requireNonNullElse(message.delivery().delivered(), Instant.MAX);
   }
 

@@ -41,6 +41,15 @@ public final class AfterThePass {
         && areMovingApart(detail.first(), detail.second());
   }
 
+  public static boolean areMovingApart(PageContext page, Alert alert) {
+    if (alert.closestApproach() != null || PredictedPass.of(alert).isPresent()) {
+      return false;
+    }
+    Map<String, Track> tracks = TrafficText.tracksById(page);
+    return alert.state() != AlertState.PAST
+        && areMovingApart(tracks.get(alert.first().id()), tracks.get(alert.second().id()));
+  }
+
   public static boolean areMovingApart(PageContext page, ReportedAlert alert) {
     Aircraft seen = alert.aircraft();
     return seen != null

@@ -1,5 +1,8 @@
 package hotline.console.watch;
 
+import java.io.UncheckedIOException;
+import java.util.stream.Collectors;
+import hotline.console.traffic.AfterThePass;
 import hotline.alarms.Gravity;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
@@ -82,7 +85,8 @@ public record StripRow(
     List<AircraftStrip> strips =
         page.api().ownAircraft().strips().stream()
             .filter(each -> hasFeed || each.state() != StripState.EXPECTED)
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
+    removeReleased(page, strips);
     if (strips.isEmpty()) {
       return List.of();
     }
@@ -145,6 +149,32 @@ public record StripRow(
     return rows;
   }
 
+  /** An active flight whose aircraft is released gets a new strip, although nobody expects one. */
+  private static void removeReleased(PageContext page, List<AircraftStrip> strips) {
+    List<AircraftStrip> candidates =
+        strips.stream()
+            .filter(each ->
+                each.state() == StripState.EXPECTED
+                    && each.flight() != null
+                    && each.flight().state() != NoticeStatus.ACCEPTED)
+            .toList();
+    if (candidates.isEmpty()) {
+      return;
+    }
+    try {
+      for (StripViews.StripRelease release : page.api().ownAircraft().stripReleases()) {
+        candidates.stream()
+            .filter(each ->
+                each.flight() != null
+                    && each.flight().entity().equals(release.flight())
+                    && each.since().isAfter(release.at().minusSeconds(1)))
+            .forEach(strips::remove);
+      }
+    } catch (UncheckedIOException _) {
+      // Without the log of releases, it is safer to expect the aircraft.
+    }
+  }
+
   private int rank() {
     return concerns.isEmpty()
         ? Integer.MAX_VALUE
@@ -190,6 +220,9 @@ public record StripRow(
       Concern concern =
           concernIn(
               alert.state(), alert.occurrence(), alert.contactLost(), PredictedPass.of(alert));
+      if (concern == Concern.TRAFFIC && AfterThePass.areMovingApart(page, alert)) {
+        concern = Concern.NEARBY;
+      }
       add(concerns, alert.first(), concern);
       add(concerns, alert.second(), concern);
     }

@@ -61,7 +61,7 @@
     if (page.aborted) return;
     const shown = feed.shown();
     builtAt = Date.now();
-    const cards = watch ? [...document.querySelectorAll("#todo .todo-cards > li")] : [];
+    const cards = watch ? [...document.querySelectorAll("#alarm-banner li, #todo .todo-cards > li")] : [];
     const inputs = {
       ...shown, instant: clock.instant(), mode: clock.mode(), stale: feed.isTrafficStale(), hasFeed: feed.hasFeed(),
       selection: selection(), pinned, levels: menus.levels(), allCells: menus.isOn("cells"),
@@ -265,7 +265,7 @@
     clock.seek(null);
     document.querySelector("#time-bar input").focus(); // The button disappears with the banner.
   });
-  const soundingKeys = () => [...document.querySelectorAll("#todo [data-state=unaccepted]")].map((item) => item.dataset.key);
+  const soundingKeys = () => [...document.querySelectorAll(".alarm-banner, #todo [data-state=unaccepted]")].map((item) => item.dataset.key);
   let knownAlarms = new Set(soundingKeys());
   hotline.on("hotline:shown", () => {
     const keys = soundingKeys();

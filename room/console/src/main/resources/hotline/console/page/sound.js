@@ -14,7 +14,7 @@
   const opened = performance.now();
 
   // The first alarm whose selector matches is played. Tones are [hertz, start, length] in seconds.
-  const SOUNDING = "#todo .item[data-state=unaccepted]";
+  const SOUNDING = ":is(#todo, #alarm-banner) .item[data-state=unaccepted]";
   const URGENT = { when: `${SOUNDING}.p1, .unsent-STOP, .unsent-DISTRESS`, everyS: 1, tones: [[880, 0, 0.35], [660, 0.4, 0.35]] };
   const ALARMS = [
     { when: `${SOUNDING}[data-late]`, everyS: 0.5, tones: [[1047, 0, 0.2], [880, 0.25, 0.2]] },

@@ -169,7 +169,7 @@ class PhrasesTest {
   void todoListShowsPhrasesInTheReadersLanguage() {
     line.addMessage(SampleMessages.incomingStop());
     String page = fetchHtml("/", "ru");
-    String strip = page.substring(page.indexOf("id=\"todo-list\""), page.indexOf("<main"));
+    String strip = page.substring(page.indexOf("id=\"alarm-banner\""), page.indexOf("<main"));
     assertThat(strip).contains("<span class=\"tr-line\">", "передаёт STOP").contains("/accept");
     assertThat(page).containsOnlyOnce("непроверенный перевод");
     assertThat(fetchHtml("/", "ar"))

@@ -2,6 +2,7 @@ package hotline.console.todo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.console.page.Html;
 import hotline.alarms.AcknowledgedItems;
 import hotline.alarms.TodoService;
 import hotline.api.Reply;
@@ -50,6 +51,10 @@ class TodoListTest {
         .filter(item -> titleOf(item).equals(title))
         .findFirst()
         .orElseThrow();
+  }
+
+  private static Html withBanner(PageContext page, TodoList list) {
+    return Html.concat(AlarmBanner.of(page, list).render(page), list.render(page));
   }
 
   private String titleOf(TodoItem item) {
@@ -118,7 +123,7 @@ class TodoListTest {
     setStopFlood(331, 400);
     TodoItem drawn = findSidebarItem("331 × STOP from South");
     assertThat(drawn.state()).isEqualTo(TodoItem.State.UNACCEPTED);
-    assertThat(TodoList.of(contextForItem("")).render(contextForItem("")).toPlainText())
+    assertThat(withBanner(contextForItem(""), TodoList.of(contextForItem(""))).toPlainText())
         .contains("Read all 331", "Acknowledge all");
     new ConsoleClient(line)
         .assertSelfContained("/messages/flood?key=live-stop-unacknowledged-south");
@@ -306,7 +311,7 @@ class TodoListTest {
     line.failOffersQuery = true;
     assertThat(findSidebarItem("Some alarms cannot be checked").state())
         .isEqualTo(TodoItem.State.UNACCEPTED);
-    assertThat(TodoList.of(contextForItem("")).render(contextForItem("")).toPlainText())
+    assertThat(withBanner(contextForItem(""), TodoList.of(contextForItem(""))).toPlainText())
         .contains("STOP from South", "Conflict", "cannot be shown");
   }
 
@@ -336,7 +341,7 @@ class TodoListTest {
     PageContext page =
         PageContext.forPresent(failing, contextForItem("").request(), null, screenState);
 
-    assertThat(list.render(page).renderDocument())
+    assertThat(withBanner(page, list).renderDocument())
         .containsSubsequence(
             "data-state=\"unaccepted\" data-key=\"a:\"", "Broken", "value=\"a:\"", "Intact");
   }

@@ -2,6 +2,7 @@ package hotline.node.service.guidance;
 
 import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
+import hotline.alarms.SpokenLevels;
 import hotline.alarms.TitleNames;
 import hotline.api.input.FlightParts;
 import hotline.api.view.EnteredFlight;
@@ -13,9 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 final class AmendmentWording {
   /** Entering a flight again can round its times, which is not worth a radio call. */
   private static final Duration TIME_TOLERANCE = Duration.ofSeconds(2);
-
-  private static final Pattern HEIGHT =
-      Pattern.compile("(?i)FL ?0*(\\d+)|(-?[\\d.,]+) ?(ft|m) (AMSL|AGL|STD|W84)|(GND|UNL)");
 
   private AmendmentWording() {}
 
@@ -177,25 +172,8 @@ final class AmendmentWording {
   /** Spells out a level, or a block of levels. */
   static Sentence speak(String lowest, String highest) {
     return lowest.equals(highest)
-        ? speak(lowest)
-        : Sentence.of("say.block", speak(lowest), speak(highest));
-  }
-
-  static Sentence speak(String level) {
-    Matcher height = HEIGHT.matcher(level.strip());
-    if (!height.matches()) {
-      return Sentence.verbatim(level);
-    }
-    if (height.group(1) != null) {
-      return Sentence.of("say.height.level", height.group(1));
-    }
-    return height.group(5) != null
-        ? Sentence.displayNameOf("say.height", height.group(5))
-        : Sentence.of(
-            "say.height." + height.group(4).toLowerCase(Locale.ROOT),
-            Sentence.of(
-                height.group(3).equalsIgnoreCase("m") ? "say.metres" : "say.feet",
-                height.group(2)));
+        ? SpokenLevels.of(lowest)
+        : Sentence.of("say.block", SpokenLevels.of(lowest), SpokenLevels.of(highest));
   }
 
   private static boolean differ(Instant one, Instant other) {

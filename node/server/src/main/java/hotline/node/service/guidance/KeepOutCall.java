@@ -1,6 +1,7 @@
 package hotline.node.service.guidance;
 
 import hotline.airspace.TimeInterval;
+import hotline.alarms.SpokenLevels;
 import hotline.api.view.KeepOutViews.KeepOutLabel;
 import hotline.text.Sentence;
 import java.time.Instant;
@@ -13,15 +14,10 @@ public final class KeepOutCall {
 
   /** Returns the call, without the call sign. The period is rounded outward to minutes. */
   public static Sentence of(KeepOutLabel label, TimeInterval period, long nowUs) {
-    String[] levels = label.levels().split("–", 2);
     long startMinute = period.startUs() / MINUTE_US;
     return Sentence.of(
         "say.effective",
-        Sentence.of(
-            "say.keep-out",
-            label.where(),
-            AmendmentWording.speak(levels[0]),
-            AmendmentWording.speak(levels[1])),
+        SpokenLevels.stayClearOf(label),
         startMinute <= nowUs / MINUTE_US
             ? Sentence.of("say.effective.now")
             : Sentence.of("say.effective.from", Instant.ofEpochSecond(60 * startMinute)),

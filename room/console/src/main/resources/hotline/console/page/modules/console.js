@@ -55,7 +55,7 @@ const STREAM_HANDLERS = {
   alarms(data) {
     showUpdate(JSON.parse(data), nextUpdateNumber());
     // A new alert arrives without its advice, and a new keep-out without its affected flights.
-    if (document.querySelector("#todo [data-kept] > .note, #todo [data-encounter] [data-kept]"))
+    if (document.querySelector(".item [data-kept] > .note, #todo [data-encounter] [data-kept]"))
       refreshSoon();
   },
   change: (data) => onHeartbeat(JSON.parse(data).change),

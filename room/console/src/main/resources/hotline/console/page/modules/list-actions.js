@@ -1,30 +1,58 @@
 // The buttons of the to-do list and the key F2, which act without leaving the page.
-import { SOUNDING_STOP, onAcknowledged } from "./list-layout.js";
+import { keyOf, onAcknowledged } from "./list-layout.js";
 import { refreshSoon } from "./page-updates.js";
 
 const TIMEOUT_MS = 15_000; // A routine statement waits for the record.
 const IN_PLACE = "#todo, #todo-all, #alarm-banner, #side-view, #strips, .stopbox";
-const OPEN_ALARM = "#todo .item[data-state=unaccepted]:not([data-folded])";
-/** The order of F2. The banner, which stands for every STOP and DISTRESS, is above the list. */
-const SOUNDING = [".alarm-banner", OPEN_ALARM + SOUNDING_STOP, OPEN_ALARM];
+/** F2 takes these in the order of the page, in which the banner is above the list. */
+const SOUNDING = "#alarm-banner .item[data-state=unaccepted], #todo .item[data-state=unaccepted]";
+const FOLDED = "[data-folded]";
 const LIST_UPDATE_MS = 1_000; // The list shows an acknowledgement within this time.
 
 /**
  * The keys of the items that F2 has acknowledged, and that the list may still show as sounding.
  *
- * @type {Set<string | null>}
+ * @type {Set<string>}
  */
 const pendingKeys = new Set();
 
 /**
  * The keys of the items that were drawn when the latest series of quick presses of F2 began.
  *
- * @type {Set<string | null>}
+ * @type {Set<string>}
  */
 let drawnKeys = new Set();
 
 /** Counts the pages, because the same button on the next page is not a double press. */
 let pageNumber = 0;
+
+/** @param {Element} line */
+function isInView(line) {
+  const { x, y, width, height } = (line.querySelector("summary") ?? line).getBoundingClientRect();
+  return line.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+}
+
+/**
+ * Takes the lines that are covered or scrolled away out of a card's acknowledgement. They keep
+ * sounding, and are brought into view for the next press.
+ *
+ * @param {HTMLFormElement} form
+ * @param {URLSearchParams} fields
+ */
+function omitUnseenLines(form, fields) {
+  const keys = fields.get("joined")?.split(/\r?\n/) ?? [];
+  /** @type {(line: Element, key: string) => boolean} */
+  const shows = (line, key) => {
+    const name = line.getAttribute("data-joined");
+    return key === name || key.includes(`:${name}`); // A message's key contains its id.
+  };
+  const unseen = [...(form.closest("li")?.querySelectorAll("[data-joined]") ?? [])].filter(
+    (line) => keys.some((key) => shows(line, key)) && !isInView(line),
+  );
+  if (!unseen.length) return;
+  fields.set("joined", keys.filter((key) => !unseen.some((line) => shows(line, key))).join("\n"));
+  unseen[0].scrollIntoView({ block: "nearest" });
+}
 
 /**
  * Submits a form. The list shows the effect; a banner shows a refusal, or that nothing was sent.
@@ -39,6 +67,7 @@ export async function sendInPlace(form, button) {
   fields.append("draft", hotline.newName());
   const action = form.getAttribute("action") ?? "";
   const acknowledges = form.matches(".accept");
+  if (acknowledges) omitUnseenLines(form, fields);
   await hotline.sign?.(action, fields);
   const answer = await hotline.fetchNamed(action, {
     method: "POST",
@@ -84,15 +113,12 @@ function onKeyDown(event) {
   acknowledgeNext();
 }
 
-/** @param {Element} item */
-const keyOf = (item) => item.getAttribute("data-key");
-
 /**
  * Acknowledges the first open card that sounds, and that no earlier press has taken. A quick second
  * press takes only a card that was open at the first one, because the officer has read no other.
  */
 function acknowledgeNext() {
-  const items = SOUNDING.flatMap((selector) => [...document.querySelectorAll(selector)]);
+  const items = [...document.querySelectorAll(SOUNDING)].filter((each) => !each.matches(FOLDED));
   const isQuickPress = hotline.slips("F2");
   if (!isQuickPress) drawnKeys = new Set(items.map(keyOf));
   for (const item of items) {

@@ -1,16 +1,24 @@
 // Fits the to-do list into its column. The cards that the node has marked with data-pin stay at the
-// top while the rest scrolls, and cards for which there is no room are folded into rows.
+// top while the rest scrolls, and cards for which there is no room are folded into rows. The column
+// grows wider if the phrases for three aircraft would not fit otherwise.
 import { aimedItem } from "./steady-aim.js";
 
 const CARDS = "#todo .todo-cards > .item";
 const ROWS = "#todo .todo-rows > [data-encounter]";
+const HEADINGS =
+  "#todo-act-now > h2, #todo .profile-note, #todo > [role=alert]:has(+ #todo-list), #todo .clear-calls";
 const SOUNDING = "[data-state=unaccepted]";
-export const SOUNDING_STOP = `${SOUNDING}:is([data-key^=STOP-], [data-key^=DISTRESS-])`;
+const WARN = "> .do > form[action$='/warn']";
 /** These cards are folded only if the card that the officer needs next would not fit otherwise. */
-const ESSENTIAL = `[data-pin=danger], [data-pin]:has([action$='/warn']), [data-pin=stop]:has(.answer, .confirm), ${SOUNDING_STOP}, [data-key^=call-]:has(.call)`;
+const ESSENTIAL = `[data-pin=danger], [data-pin]:has(${WARN}), [data-pin=stop]:has(.answer, .confirm), [data-key^=call-]:has(.call)`;
 /** Pinned cards leave this much room, so that the other items can still be reached. */
 const SCROLLING_MIN_PX = 44;
 const STOP_ROW_PX = 48;
+const PHRASES_IN_VIEW = 3;
+/** The column does not grow for more than this much of an alarm that is not pinned. */
+const ALARM_ROOM_MAX_PX = 140;
+/** The values of data-room, which do-now.css defines. Each gives the phrases more room. */
+const ROOMS = ["", "wide", "wider", "bare"];
 
 const column = /** @type {HTMLElement} */ (document.getElementById("todo"));
 const phone = matchMedia("(max-width: 43.99rem)");
@@ -19,10 +27,12 @@ const phone = matchMedia("(max-width: 43.99rem)");
 let chosenId;
 /** Whether that item was pressed, and must therefore be open. */
 let isPressed = false;
-/** @type {string | null | undefined} */
+/** @type {string | undefined} */
 let alarmKey;
 /** Rows open again only when the situation changes, so that they do not flicker. */
 let previous = { situation: "", isTight: false, foldedIds: new Set() };
+/** The room shrinks only with the number of phrases, so that the map does not keep changing size. */
+let room = { index: 0, phrases: 0, windowSize: "" };
 
 /** @param {string} selector */
 const find = (selector) =>
@@ -32,6 +42,14 @@ const find = (selector) =>
 const fold = (item, isFolded = true) => {
   item.toggleAttribute("data-folded", isFolded);
 };
+
+/**
+ * Identifies what a press acknowledges, which changes when a further danger joins the card.
+ *
+ * @param {Element | undefined} item
+ */
+export const keyOf = (item) =>
+  `${item?.getAttribute("data-key")} ${item?.querySelector("[name=joined]")?.getAttribute("value")}`;
 
 /** @param {HTMLElement[]} items */
 const heightOf = (items) =>
@@ -53,9 +71,6 @@ function foldToFit(cards, required, frozen) {
   const foldable = cards
     .filter((card) => !required.includes(card) && !frozen.includes(card))
     .reverse();
-  const headings = find(
-    "#todo-act-now > h2, #todo .profile-note, #todo > [role=alert]:has(+ #todo-list), #todo .clear-calls",
-  );
   // Without a danger, a card is folded only to bring an alarm into view; the rest can be scrolled to.
   const hasDanger = cards[0]?.dataset.pin === "danger";
   const major = cards.slice(0, cards.findLastIndex((card) => !card.matches(".p3")) + 1);
@@ -64,10 +79,10 @@ function foldToFit(cards, required, frozen) {
     : cards.slice(
         0,
         cards.findLastIndex(
-          (card) => card.matches(SOUNDING) || (hasDanger && !card.matches(".p3")),
+          (card) => card.matches(`${SOUNDING}, :has(.phrase)`) || (hasDanger && !card.matches(".p3")),
         ) + 1,
       );
-  const overflows = (items = wanted) => heightOf([...headings, ...items]) > column.clientHeight;
+  const overflows = (items = wanted) => heightOf([...find(HEADINGS), ...items]) > column.clientHeight;
   /** @param {HTMLElement} card */
   const worth = (card) =>
     Number(card.dataset.id === chosenId) + 2 * Number(card.matches(`${SOUNDING}, :has(.answer)`));
@@ -87,9 +102,31 @@ function foldToFit(cards, required, frozen) {
   const needed = cards.filter((card) => card.dataset.pin || required.includes(card));
   // The row of a danger keeps its phrase, so it goes first, unless its WARNING is still to be sent.
   const pinned = foldable.filter((card) => card.dataset.pin).reverse();
-  const warning = pinned.filter((card) => card.querySelector("form[action$='/warn']"));
+  const warning = pinned.filter((card) => card.querySelector(`:scope ${WARN}`));
   for (const card of [...pinned.filter((each) => !warning.includes(each)), ...warning.toReversed()])
-    if (overflows(needed)) fold(card);
+    if (overflows(needed) || lacksRoom(cards, required)) fold(card);
+}
+
+/** @param {HTMLElement[]} cards */
+const pinnedPhrases = (cards) => cards.filter((card) => card.matches("[data-pin]:has(.phrase)"));
+
+/**
+ * Returns whether the first phrases, the cards above them and the next alarm do not all fit.
+ *
+ * @param {HTMLElement[]} cards
+ * @param {HTMLElement[]} required
+ */
+function lacksRoom(cards, required) {
+  const last = pinnedPhrases(cards).slice(0, phone.matches ? 1 : PHRASES_IN_VIEW).at(-1);
+  if (!last) return false;
+  const inView = cards.slice(0, cards.indexOf(last) + 1);
+  const alarmPx = heightOf(required.filter((card) => !inView.includes(card)));
+  const restPx = cards.length > inView.length ? SCROLLING_MIN_PX : 0;
+  return (
+    heightOf([...find(HEADINGS), ...inView]) +
+      Math.max(restPx, Math.min(alarmPx, ALARM_ROOM_MAX_PX)) >
+    column.clientHeight
+  );
 }
 
 /**
@@ -116,34 +153,38 @@ function stackPinned(cards) {
   column.style.setProperty("--pinned", `${topPx}px`);
 }
 
-const hasBanner = () => document.querySelector(".alarm-banner") !== null;
-
 /**
- * Returns the card that F2 acknowledges next.
+ * Returns the card that F2 acknowledges next, once the banner is silent.
  *
  * @param {HTMLElement[]} cards
  */
-const nextAlarm = (cards) =>
-  cards.find((card) => hasBanner() && card.matches(SOUNDING_STOP)) ??
-  cards.find((card) => card.matches(SOUNDING));
+const nextAlarm = (cards) => cards.find((card) => card.matches(SOUNDING));
+
+/** @param {number} index */
+function setRoom(index) {
+  room.index = index;
+  column.dataset.room = ROOMS[index];
+}
 
 /** Folds and pins the cards, and brings a new alarm into view. */
 export function arrangeList() {
   const cards = find(CARDS);
   const alarm = nextAlarm(cards);
-  const isNewAlarm = alarm !== undefined && alarm.dataset.key !== alarmKey;
+  const isNewAlarm = alarm !== undefined && keyOf(alarm) !== alarmKey;
   const aimed = aimedItem();
   if (isNewAlarm && !aimed && !column.querySelector(".confirm[open]")) isPressed = false;
+  const phrases = pinnedPhrases(cards).length;
+  const windowSize = `${innerWidth} ${innerHeight}`;
+  if (!aimed && (phrases < room.phrases || windowSize !== room.windowSize)) setRoom(0);
+  if (!aimed) room = { index: room.index, phrases, windowSize };
   const situation = JSON.stringify([
     cards.map(({ dataset }) => [dataset.key, dataset.state]),
+    find("#todo [data-joined]").map(({ dataset }) => dataset.joined),
     [chosenId, isPressed, innerWidth, column.clientHeight, column.closest(".frame")?.className],
   ]);
   const isSame = situation === previous.situation;
   const pressed = cards.find((card) => isPressed && card.dataset.id === chosenId);
-  // The banner stands in for a STOP while the officer has opened another card.
-  const required = cards.filter(
-    (card) => card === pressed || (card === alarm && !(hasBanner() && pressed)),
-  );
+  const required = cards.filter((card) => card === pressed || card === alarm);
   const frozen = cards.slice(0, cards.findIndex((card) => card === aimed) + 1);
   const scrolled = [column, ...cards].map((each) => ({ each, top: each.scrollTop }));
 
@@ -155,14 +196,22 @@ export function arrangeList() {
   }
   for (const row of find(ROWS)) fold(row, row.dataset.id !== chosenId);
   // A new alarm that is pinned must find room even if something has to move for it.
-  foldToFit(cards, required, isNewAlarm && alarm.dataset.pin ? [] : frozen);
+  const unmoved = isNewAlarm && alarm.dataset.pin ? [] : frozen;
+  foldToFit(cards, required, unmoved);
+  // What the officer has opened or is aiming at stays where it is.
+  const mayGrow = !pressed && !unmoved.length && !column.querySelector("details[open]");
+  while (mayGrow && room.index < ROOMS.length - 1 && lacksRoom(cards, required)) {
+    setRoom(room.index + 1);
+    for (const card of cards) fold(card, false);
+    foldToFit(cards, required, []);
+  }
   stackPinned(cards);
   for (const { each, top } of scrolled) if (each.scrollTop !== top) each.scrollTop = top;
 
   const foldedIds = new Set(find(`${CARDS}[data-folded]`).map((card) => card.dataset.id));
   previous = { situation, foldedIds, isTight: column.hasAttribute("data-tight") };
   if (isNewAlarm && aimed) return; // It is brought into view when the pointer has come to rest.
-  alarmKey = alarm?.dataset.key;
+  alarmKey = keyOf(alarm);
   if (isNewAlarm) reveal(alarm);
 }
 
@@ -190,7 +239,7 @@ function onClick({ target, isTrusted }) {
   chosenId = item.dataset.id;
   isPressed = !target.closest("form");
   if (!wasFolded) return;
-  alarmKey = nextAlarm(find(CARDS))?.dataset.key;
+  alarmKey = keyOf(nextAlarm(find(CARDS)));
   arrangeList();
   reveal(item);
   if (!isTrusted) return;

@@ -6,6 +6,7 @@ import { withSteadyAim } from "./steady-aim.js";
 /** Updates are delayed for up to this time during a press, so that its target does not move. */
 const PRESS_MS = 500;
 const RETRY_MS = 20;
+const ADVICE = ":is(#todo, #alarm-banner) [data-advice]";
 
 const ownVersion = hotline.version(document);
 
@@ -56,7 +57,7 @@ function patchRegions(fresh, number) {
   const placeOf = (advice) =>
     `${advice.closest("li")?.dataset.key} ${advice.getAttribute("data-advice")}`;
   const known = new Map(
-    [...document.querySelectorAll("#todo [data-advice]:not([data-kept])")].map((each) => [
+    [...document.querySelectorAll(`${ADVICE}:not([data-kept])`)].map((each) => [
       placeOf(each),
       each,
     ]),
@@ -68,7 +69,7 @@ function patchRegions(fresh, number) {
     if (!next.isEqualNode(region)) patch(region, next);
   }
   // A card that has only changed its place keeps its advice.
-  for (const empty of document.querySelectorAll("#todo [data-advice][data-kept]")) {
+  for (const empty of document.querySelectorAll(`${ADVICE}[data-kept]`)) {
     const advice = known.get(placeOf(empty));
     if (advice) patch(empty, advice);
   }

@@ -1,6 +1,8 @@
 // Keeps the page of an officer on watch from being closed by accident, and shows a desktop
 // notification for alarms while it is hidden. The operating system may store a notification or show
 // it on a locked screen, so its text is fixed.
+const SOUNDING =
+  ".alarm-banner, #todo :is([data-state=unaccepted], [data-sounds]), .frame[data-stale]";
 const NOTIFICATION_TAG = "hotline-alarm";
 const INTENDED_EXIT_MS = 1000;
 
@@ -27,9 +29,7 @@ function askBeforeClosing(event) {
 
 /** Returns the keys of everything that sounds, including the loss of the node. */
 const soundingKeys = () =>
-  [...document.querySelectorAll("#todo [data-state=unaccepted], .frame[data-stale]")].map(
-    (each) => each.getAttribute("data-key") ?? "",
-  );
+  [...document.querySelectorAll(SOUNDING)].map((each) => each.getAttribute("data-key") ?? "");
 
 function showNotification() {
   const options = {

@@ -1,7 +1,7 @@
 // Keeps the item under the pointer in its place while an officer is about to press it. Only a pinned
 // card can still displace it, and a click that was aimed before that happened is then dropped.
 
-const ITEMS = "#todo li[data-id], #strips li[data-id]";
+const ITEMS = ":is(#todo, #alarm-banner, #strips) li[data-id]";
 const CONTROLS = "button, summary, a[href]";
 /** A pointer that has not moved for this long is resting, and no longer aiming. */
 const AIM_MS = 4000;
@@ -98,7 +98,7 @@ function endAim() {
 function onMove({ target, clientX: x, clientY: y, pointerType }) {
   if (pointerType === "touch" || !(target instanceof Element)) return;
   const id = target.closest(ITEMS)?.getAttribute("data-id");
-  if (!target.closest("#todo, #strips")) endAim();
+  if (!target.closest("#todo, #alarm-banner, #strips")) endAim();
   if (!id) return;
   aim = { x, y, id };
   clearTimeout(timer);

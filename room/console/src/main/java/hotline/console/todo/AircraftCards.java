@@ -1,0 +1,199 @@
+package hotline.console.todo;
+
+import hotline.alarms.EndangeredAircraft;
+import hotline.alarms.Gravity;
+import hotline.alarms.PilotItems;
+import hotline.api.query.GuidanceApi.InstructionGroup;
+import hotline.api.query.GuidanceApi.PilotInstruction;
+import hotline.api.query.TodoItem;
+import hotline.api.view.MessagingViews.Message;
+import hotline.api.view.StripViews.AircraftStrip;
+import hotline.console.page.PageContext;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives each of this party's aircraft that is in danger one card, because an officer talks to one
+ * pilot at a time.
+ *
+ * <p>The dangers are taken from the worst to the least. Each opens a card for those of its aircraft
+ * that have none yet, and becomes a line on the cards of the others. Aircraft that fly together
+ * count as one. The WARNINGs and the instructions for pilots then join the card that they concern.
+ */
+final class AircraftCards {
+  /** A card that is being assembled. */
+  private static final class Draft {
+    final TodoItem item;
+    final List<TodoItem> joined = new ArrayList<>();
+    final Set<EndangeredAircraft> aircraft = new LinkedHashSet<>();
+    final List<PilotInstruction> instructions = new ArrayList<>();
+
+    Draft(TodoItem item) {
+      this.item = item;
+    }
+
+    Stream<TodoItem> dangers() {
+      return Stream.concat(Stream.of(item), joined.stream()).filter(TodoItem::isDanger);
+    }
+  }
+
+  private final PageContext page;
+  private final Map<String, Draft> draftsByKey = new LinkedHashMap<>();
+  private final Set<String> joinedKeys = new HashSet<>();
+  private @Nullable List<AircraftStrip> strips;
+
+  private AircraftCards(PageContext page) {
+    this.page = page;
+  }
+
+  /** Returns the cards in the order of the items. Every item is on at least one card. */
+  static List<Card> of(PageContext page, List<TodoItem> items) {
+    return new AircraftCards(page).assemble(items);
+  }
+
+  private List<Card> assemble(List<TodoItem> items) {
+    items.stream()
+        .filter(each -> each.isDanger() && each.rank() != TodoItem.Rank.PAST)
+        .sorted(Comparator.comparing(each -> !Gravity.isOpenDanger(each)))
+        .forEachOrdered(this::addDanger);
+    joinWarnings(items);
+    Map<String, Card> others = new HashMap<>();
+    for (TodoItem item : items) {
+      if (!draftsByKey.containsKey(item.key()) && !joinedKeys.contains(item.key())) {
+        joinInstructions(item).ifPresent(rest -> others.put(item.key(), Card.of(rest)));
+      }
+    }
+    return items.stream()
+        .flatMap(item -> {
+          Draft draft = draftsByKey.get(item.key());
+          return draft == null
+              ? Stream.ofNullable(others.get(item.key()))
+              : Stream.of(toCard(draft, items));
+        })
+        .toList();
+  }
+
+  private static Card toCard(Draft draft, List<TodoItem> items) {
+    List<EndangeredAircraft> aircraft = List.copyOf(draft.aircraft);
+    return new Card(
+        draft.item,
+        List.copyOf(draft.joined),
+        aircraft,
+        AreaCalls.of(draft.dangers().toList(), aircraft, draft.instructions, items));
+  }
+
+  private void addDanger(TodoItem danger) {
+    Draft opened = new Draft(danger);
+    Set<Draft> existing = new LinkedHashSet<>();
+    for (EndangeredAircraft aircraft : EndangeredAircraft.of(danger)) {
+      Optional<Draft> found = findCard(aircraft);
+      found.ifPresent(existing::add);
+      // A flight must not draw its other aircraft onto the card of one of them.
+      if (found.isEmpty() || aircraft.track() != null) {
+        found.orElse(opened).aircraft.add(aircraft);
+      }
+    }
+    existing.forEach(draft -> join(draft, danger));
+    if (existing.isEmpty() || !opened.aircraft.isEmpty()) {
+      draftsByKey.put(danger.key(), opened);
+    }
+  }
+
+  private void join(Draft draft, TodoItem item) {
+    draft.joined.add(item);
+    joinedKeys.add(item.key());
+  }
+
+  private Optional<Draft> findCard(EndangeredAircraft aircraft) {
+    return draftsByKey.values().stream()
+        .filter(draft -> draft.aircraft.stream().anyMatch(each -> shareACard(each, aircraft)))
+        .min(
+            Comparator.comparing(
+                draft -> draft.aircraft.stream().noneMatch(each -> isSameTrack(each, aircraft))));
+  }
+
+  private static boolean isSameTrack(EndangeredAircraft one, EndangeredAircraft other) {
+    return one.track() != null && one.track().equals(other.track());
+  }
+
+  private boolean shareACard(EndangeredAircraft one, EndangeredAircraft other) {
+    if (one.track() != null && other.track() != null) {
+      return isSameTrack(one, other)
+          || (one.formation() != null && one.formation().equals(other.formation()));
+    }
+    return one.name().equals(other.name())
+        || strips().stream().anyMatch(strip -> one.has(strip) && other.has(strip));
+  }
+
+  /** Without the strips, a flight merely keeps a card of its own. The list must not fail. */
+  private List<AircraftStrip> strips() {
+    if (strips == null) {
+      strips = ItemCard.orElse(page, () -> page.api().ownAircraft().strips(), List.of());
+    }
+    return strips;
+  }
+
+  private void joinWarnings(List<TodoItem> items) {
+    List<Draft> drafts = List.copyOf(draftsByKey.values());
+    var received =
+        new ReceivedWarnings(
+            page,
+            items.stream()
+                .filter(each -> Card.isOpenAlert(each) && !EndangeredAircraft.of(each).isEmpty())
+                .toList());
+    for (TodoItem item : drafts.isEmpty() ? List.<TodoItem>of() : items) {
+      if (item.flood() == null && item.subject() instanceof Message message) {
+        Optional<Draft> card =
+            message.own()
+                ? drafts.stream().filter(each -> hasSent(each, message)).findFirst()
+                : ItemCard.orElse(
+                        page, () -> received.aircraftOf(item), List.<EndangeredAircraft>of())
+                    .stream()
+                    .flatMap(each -> findCard(each).stream())
+                    .findFirst()
+                    .filter(each -> !hasWarningFrom(each, message.from()));
+        card.ifPresent(each -> join(each, item));
+      }
+    }
+  }
+
+  private static boolean hasSent(Draft draft, Message message) {
+    return draft
+        .dangers()
+        .filter(Card::isOpenAlert)
+        .flatMap(Card::alertsOf)
+        .anyMatch(each -> message.id().equals(each.life().warning()));
+  }
+
+  /** A card takes one WARNING of each party, so that no party can make it grow. */
+  private static boolean hasWarningFrom(Draft draft, String party) {
+    return draft.joined.stream()
+        .anyMatch(each -> each.isIncoming() && party.equals(each.facts().party()));
+  }
+
+  /** Moves an item's instructions to the cards of their pilots, and returns what remains of it. */
+  private Optional<TodoItem> joinInstructions(TodoItem item) {
+    if (!(item.subject() instanceof InstructionGroup(var instructions))) {
+      return Optional.of(item);
+    }
+    List<PilotInstruction> rest = new ArrayList<>();
+    for (PilotInstruction each : instructions) {
+      findCard(EndangeredAircraft.ofFlight(each.name()))
+          .filter(draft -> Gravity.isOpenDanger(draft.item))
+          .map(draft -> draft.instructions)
+          .orElse(rest)
+          .add(each);
+    }
+    return rest.isEmpty() ? Optional.empty() : Optional.of(PilotItems.withOnly(item, rest));
+  }
+}

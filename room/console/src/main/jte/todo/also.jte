@@ -1,0 +1,15 @@
+<%-- A further item on an aircraft's card: one line, which opens to its explanation and its buttons. --%>
+@import hotline.console.page.AlarmShapes
+@import hotline.console.todo.ItemCard
+@param hotline.console.page.PageContext page
+@param hotline.console.todo.Card line
+@param gg.jte.Content body
+!{var item = line.item();}
+<details class="whole also in-row" data-key="${item.key()}" data-joined="${item.key()}" data-sounds="${item.sounds()}">
+  <summary>
+    ${AlarmShapes.renderShape(line.isCollisionCourse() ? "p1" : AlarmShapes.priorityOf(item.severity()))}
+    <span role="${item.isAlarm() ? "alert" : null}">${ItemCard.title(page, line)}</span>
+    @if(item.time() != null && !hotline.console.todo.DangerTitles.hasPassed(page, item))<span class="timing" aria-live="off">@template.todo.timer(page, item)</span>@endif
+  </summary>
+  <div class="do">${body}</div>
+</details>

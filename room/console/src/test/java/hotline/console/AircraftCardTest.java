@@ -1,0 +1,226 @@
+package hotline.console;
+
+import static hotline.api.view.traffic.PredictedMiss.MissThreat.CLOSE_PASS;
+import static hotline.api.view.traffic.PredictedMiss.MissThreat.COLLISION_COURSE;
+import static hotline.console.ConsoleClient.countOccurrences;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.api.query.TodoApi;
+import hotline.api.view.StripViews.Concern;
+import hotline.api.view.traffic.TrafficViews.Aircraft;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests that each of this party's aircraft has one card, and that a STOP appears once. */
+class AircraftCardTest extends EncounterFixture {
+  private SampleDangers dangers;
+
+  @BeforeEach
+  void prepareTheDangers() {
+    dangers = new SampleDangers(line, "en");
+  }
+
+  /** Returns the markup of the banner's rows and of the list's items that contain a text. */
+  private List<String> itemsWith(String words) {
+    String page = list();
+    return Stream.of(
+            page.substring(0, page.indexOf("class=\"status-line\"")).split("<li class=\"item"))
+        .skip(1)
+        .filter(each -> text(each).contains(words))
+        .toList();
+  }
+
+  private String onlyItemWith(String words) {
+    List<String> found = itemsWith(words);
+    assertThat(found).as(words).hasSize(1);
+    return found.getFirst();
+  }
+
+  private void acknowledge(String card) {
+    Matcher item = Pattern.compile("name=\"item\" value=\"([^\"]*)").matcher(card);
+    Matcher joined = Pattern.compile("name=\"joined\" value=\"([^\"]*)").matcher(card);
+    assertThat(item.find()).isTrue();
+    String lines = joined.find() ? joined.group(1) : "";
+    var _ = screen.postForm("/act/todo/accept", "item=" + item.group(1) + "&joined=" + lines);
+  }
+
+  private List<String> soundingDangers() {
+    return line.todo().readList(TodoApi.Patience.LONG).items().stream()
+        .filter(each -> each.isDanger() && each.sounds())
+        .map(each -> each.key())
+        .toList();
+  }
+
+  @Test
+  void dangersOfOneAircraftShareACardWithOnePhraseAndRemainItemsOfTheApi() {
+    dangers.intruder(1);
+    dangers.danger(1, Concern.DEVIATION);
+    var _ = dangers.alert(1, CLOSE_PASS, 30, 0);
+    var _ = dangers.alert(1, COLLISION_COURSE, 70, 1);
+
+    String card = onlyItemWith("NOR1");
+    assertThat(text(card))
+        .containsSubsequence("Collision course: NOR1", "01:10", "NOR1, avoiding", "Close pass")
+        .contains("our flight PATROL1", "not flying as declared");
+    assertThat(countOccurrences(card, "class=\"phrase\"")).isOne();
+    assertThat(soundingDangers()).hasSize(4);
+  }
+
+  @Test
+  void acknowledgementCoversNeitherALaterDangerNorOneThatTheCardOmits() {
+    var _ = dangers.alert(1, COLLISION_COURSE, 70, 0);
+    for (int i = 0; i < 4; i++) {
+      dangers.intruder(1);
+    }
+    String seen = onlyItemWith("NOR1");
+    assertThat(text(seen)).contains("Show 1 more");
+    dangers.danger(1, Concern.EMERGENCY);
+
+    acknowledge(seen);
+    assertThat(soundingDangers()).containsExactly("aircraft-EMERGENCY:1.1", "proximity:105.2");
+    assertThat(onlyItemWith("NOR1")).contains("\"unaccepted\"");
+    acknowledge(onlyItemWith("NOR1"));
+    assertThat(soundingDangers()).isEmpty();
+  }
+
+  @Test
+  void aircraftThatFlyTogetherShareACardEvenInDifferentEncounters() {
+    for (int n = 1; n <= 2; n++) {
+      Aircraft member = with(dangers.ours(n), Map.of("formation", "NOR1"));
+      var _ = dangers.alert(member, new Aircraft("X" + n, null, 0, false), CLOSE_PASS, 40 + n, 0);
+    }
+    assertThat(text(onlyItemWith("NOR2"))).containsOnlyOnce("avoiding action");
+    assertThat(itemsWith("NOR1")).hasSize(1);
+  }
+
+  @Test
+  void alertBetweenTwoOfOursGivesEachPilotOnePhrase() {
+    var _ = dangers.alert(1, COLLISION_COURSE, 70, 0);
+    var _ = dangers.alert(dangers.ours(1), dangers.ours(2), CLOSE_PASS, 30, 0);
+    assertThat(text(onlyItemWith("NOR1, avoiding"))).contains("Collision course", "Close pass");
+    assertThat(text(onlyItemWith("NOR2, avoiding"))).doesNotContain("Collision course");
+  }
+
+  @Test
+  void keepOutGivesTheCallSignAndThePhraseOnTheCardOfTheAircraftThatEntersIt() {
+    dangers.keepOut(true);
+    dangers.entersKeepOut(3, true);
+    dangers.instruction(4);
+    assertThat(text(onlyItemWith("PATROL3")))
+        .containsSubsequence(
+            "Our NOR3 is about to enter keep-out 4536",
+            "00:40",
+            "PATROL3, stay clear",
+            "Pilot told")
+        .doesNotContain("PATROL4");
+    assertThat(text(onlyItemWith("PATROL4"))).contains("Tell PATROL4 to keep out");
+
+    line.pilotInstructions.clear();
+    assertThat(text(worstCard())).contains("NOR3, stay clear of the area", "flight level 150");
+  }
+
+  @Test
+  void keepOutCallWaitsBehindAnAvoidingActionOrAnAdvisory() {
+    dangers.keepOut(true);
+    dangers.entersKeepOut(1, true);
+    dangers.entersKeepOut(2, true);
+    var _ = dangers.alert(1, COLLISION_COURSE, 70, 0);
+    dangers.danger(2, Concern.ADVISORY);
+    assertThat(itemsWith("stay clear"))
+        .hasSize(2)
+        .allMatch(card -> card.indexOf("data-key=\"calls\"") < card.indexOf("stay clear"))
+        .allMatch(card -> card.contains("data-key=\"calls\""));
+  }
+
+  @Test
+  void generatedWarningJoinsItsEncounterWithItsAnswersAndOursIsNoLongerOffered() {
+    var _ = dangers.alert(1, COLLISION_COURSE, 70, 0);
+    var _ = dangers.alert(2, COLLISION_COURSE, 80, 0);
+    dangers.warning(2, SampleDangers.GENERATED_WARNING);
+    String card = onlyItemWith("WARNING from South");
+    assertThat(text(card))
+        .contains("NOR2", "WILCO", "UNABLE", "ROGER")
+        .doesNotContain("Warn South");
+    assertThat(text(onlyItemWith("NOR1"))).contains("Warn South");
+
+    acknowledge(card);
+    assertThat(line.receivedRequests).singleElement().asString().startsWith("Accept[");
+    var _ = screen.postForm("/act/messages/" + Samples.statementId(103) + "/answer", "word=WILCO");
+    assertThat(itemsWith("WARNING from South")).isEmpty();
+    assertThat(text(onlyItemWith("NOR2"))).doesNotContain("Warn South");
+  }
+
+  @Test
+  void warningWithOtherWordsOrAboutAnotherPlaceKeepsItsOwnCard() {
+    var _ = dangers.alert(1, COLLISION_COURSE, 70, 0);
+    dangers.warning(1, SampleDangers.GENERATED_WARNING + " Also, we are firing.");
+    dangers.warning(5, SampleDangers.GENERATED_WARNING);
+    assertThat(itemsWith("WARNING from South")).hasSize(2);
+    assertThat(text(onlyItemWith("NOR1"))).contains("Warn South").doesNotContain("WARNING");
+  }
+
+  @Test
+  void warningOnTheCardOfAReportedAlertIsOnlyThatOfALineFromOurOwnFeeds() {
+    dangers.reportedAlert(1, COLLISION_COURSE, 40);
+    assertThat(onlyItemWith("NOR1")).doesNotContain("/warn");
+    long seen = dangers.alert(1, CLOSE_PASS, 90, 0).number();
+    assertThat(onlyItemWith("NOR1"))
+        .containsOnlyOnce("Warn South")
+        .containsSubsequence("<details", "/alerts/" + seen + "/warn", "</details>");
+  }
+
+  @Test
+  void stopAndKeepOutAppearOnceWithTheirAnswersAndKeepTheirOrder() {
+    line.addMessage(SampleDangers.stop(61, 6));
+    dangers.keepOut(false);
+    assertThat(onlyItemWith("STOP from South")).contains("WILCO").doesNotContain("alarm-banner");
+    assertThat(onlyItemWith("Keep-out 4536")).contains("alarm-banner", "WILCO", "Tadmur");
+    assertThat(text(list())).containsSubsequence("STOP from South", "Keep-out 4536", "Act now");
+  }
+
+  @Test
+  void stopWithALongTextIsNotAnsweredUnread() {
+    line.addMessage(Samples.message(61, "STOP", "south", Samples.NOW, 4, "Stop. ".repeat(40)));
+    assertThat(onlyItemWith("STOP from South")).contains("Open and answer").doesNotContain("WILCO");
+    var _ = screen.postForm("/act/todo/accept", "item=message-" + Samples.statementId(61));
+    assertThat(onlyItemWith("STOP from South")).contains("Stop. ".repeat(39), "WILCO");
+  }
+
+  @Test
+  void cautionIsOutsideTheWordsToBeReadOut() {
+    var _ = dangers.alert(1, COLLISION_COURSE, 70, 2);
+    assertThat(worstCard())
+        .containsSubsequence("does not keep the minima", "TCAS RA", "class=\"pilot-call\"")
+        .containsPattern("class=\"pilot-call\"><p class=\"phrase\">[^<]*</p></div>");
+  }
+
+  @Test
+  void contingentIsReportedOnlyAfterAQuestionAndNonconformingAtOnce() {
+    dangers.danger(1, Concern.LOSS);
+    dangers.danger(2, Concern.DEVIATION);
+    String asks =
+        "(?s)data-key=\"contingent\">((?!</details>).)*undone((?!</details>).)*CONTINGENT";
+    assertThat(onlyItemWith("NOR1")).containsPattern(asks).containsOnlyOnce("\"CONTINGENT\"");
+    assertThat(onlyItemWith("NOR2")).contains("NONCONFORMING").doesNotContain("confirm");
+    assertThat(screen.fetchHtml("/notices/" + Samples.entityId(412))).containsPattern(asks);
+  }
+
+  @Test
+  void alertWhoseAircraftMoveApartNoLongerPredictsThatTheyWillBeTooClose() {
+    var alert = SampleTraffic.alert(7, "PREDICTED", "UNACCEPTED");
+    line.alerts.add(alert);
+    assertThat(text(worstCard())).contains("will be too close");
+
+    line.tracks = List.of(OURS, OTHER);
+    line.alertDetails.put(7L, with(SampleTraffic.alertDetail(alert), Map.of("second", OTHER)));
+    assertThat(text(worstCard())).contains("Pass no new manoeuvre").doesNotContain("too close");
+    assertThat(text(screen.fetchAlarmFragment())).contains("SWR12AB and 3c6444 are moving apart");
+  }
+}
