@@ -188,12 +188,14 @@ final class OfficerBrowser implements AutoCloseable {
   }
 
   Locator todoItem(String text) {
-    return page.locator(":is(#alarm-banner, #todo) .item:visible", new Page.LocatorOptions().setHasText(text));
+    return page.locator(
+        ":is(#alarm-banner, #todo) .item:visible", new Page.LocatorOptions().setHasText(text));
   }
 
   /** Waits until the to-do list has exactly these titles, in this order. */
   OfficerBrowser awaitTitles(String... titles) {
-    PlaywrightAssertions.assertThat(page.locator(":is(#alarm-banner, #todo) :is(h3, .calm strong):visible"))
+    PlaywrightAssertions.assertThat(
+            page.locator(":is(#alarm-banner, #todo) :is(h3, .calm strong):visible"))
         .hasText(titles, new LocatorAssertions.HasTextOptions().setTimeout(TIMEOUT_MS));
     return this;
   }

@@ -2,9 +2,9 @@ package hotline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.options.WaitForSelectorState;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.options.WaitForSelectorState;
 import hotline.testkit.InBrowser;
 import hotline.testkit.LongTest;
 import hotline.testkit.RealTime;
@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WorstMinuteBrowserTest {
   private static final String DANGER = "#todo [data-pin=danger]";
   private static final String STOP = ".item[data-key^=STOP-]";
+  private static final String LOST = "#todo .item:has([data-key^=release-])";
   private static final String QUESTION = "#todo [data-key^=QUERY]";
 
   @TempDir Path folder;
@@ -148,13 +149,13 @@ class WorstMinuteBrowserTest {
     north.pressKey("F2").locateAll(STOP + "[data-state=accepted]").waitFor();
     assertInView("first-f2", DANGER + " .phrase", STOP + " [value=WILCO]");
     acknowledge(DANGER);
-    assertInView("second-f2", DANGER + " .phrase", STOP + " [value=WILCO]", QUESTION + " .accept");
+    assertInView("second-f2", DANGER + " .phrase", STOP + " [value=WILCO]", LOST + " .accept");
     assertThat(north.countActions(() -> north.pressButton("STOP from South", "WILCO"))).isOne();
     north.awaitText(STOP, "still");
-    acknowledge(QUESTION);
+    acknowledge(LOST);
     assertInView(
         "third-f2", DANGER + " .phrase", STOP + " h3", "#todo [data-state=unaccepted] .accept");
-    acknowledge("#todo .item:has-text('NOR5 is no longer seen')");
+    acknowledge(QUESTION);
     assertInView("fourth-f2", DANGER + " .phrase", STOP + " h3", QUESTION + " [value=AFFIRM]");
     north.awaitText(DANGER + " .refusal", "South will NOT comply");
     north.locateAll("#todo").evaluate("list => list.scrollBy(0, 9999)");

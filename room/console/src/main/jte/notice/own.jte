@@ -36,7 +36,7 @@
         @if(notice.state() != NoticeStatus.NONCONFORMING)
           @template.notice.state(page, notice, NoticeStatus.NONCONFORMING, page.text("flight.report.nonconforming"), "btn big")
         @endif
-        @template.todo.contingent(page, form = @`@template.notice.state(page, notice, NoticeStatus.CONTINGENT, page.word("traffic.report", NoticeStatus.CONTINGENT), "btn big")`)
+        @template.part.contingent(page, form = @`@template.notice.state(page, notice, NoticeStatus.CONTINGENT, page.word("traffic.report", NoticeStatus.CONTINGENT), "btn big")`)
       </div>
     @endif
   @endif

@@ -6,7 +6,7 @@
 <p>${page.localise(danger.words())}</p>
 @if(danger.proposal() != null && danger.proposal() != NoticeStatus.ACTIVATED && !page.isReadOnly())
   @if(page.hasUrgentProfile())<p>${page.text("profile.deviation", page.line().urgentProfile().displayName())}</p>@endif
-  @template.todo.report(page, danger.flight(), danger.proposal())
+  @template.traffic.report(page, danger.flight(), danger.proposal())
 @endif
 @if(danger.concern() == StripViews.Concern.LOSS)@template.traffic.release(page, danger.aircraft(), "btn big")@endif
 <a href="${danger.concern() == StripViews.Concern.DEVIATION && danger.flight() != null ? page.noticeUrl(danger.flight()) : "/traffic#tsh"}">${page.text("todo.details")}</a>

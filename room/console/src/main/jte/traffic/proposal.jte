@@ -6,5 +6,5 @@
 @if(flight.proposal() != null && !page.isReadOnly()
     && (flight.proposal() != hotline.api.view.NoticeStatus.ACTIVATED || page.permissionsFor(flight.entity()).allows(LineAction.ACTIVATE)))
   @if(page.hasUrgentProfile())<p>${page.text("profile.deviation", page.line().urgentProfile().displayName())}</p>@endif
-  @template.todo.report(page, flight.entity(), flight.proposal())
+  @template.traffic.report(page, flight.entity(), flight.proposal())
 @endif

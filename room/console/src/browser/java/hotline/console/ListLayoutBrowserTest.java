@@ -46,7 +46,8 @@ class ListLayoutBrowserTest extends BrowserTest {
   @Test
   void longTextsAndScrollingHideNeitherThePhraseNorTheStop() {
     // A long text leaves the banner when it is acknowledged.
-    line.addMessage(Samples.message(60, "DISTRESS", "south", Samples.NOW, 6, "Engine failure. ".repeat(100)));
+    line.addMessage(
+        Samples.message(60, "DISTRESS", "south", Samples.NOW, 6, "Engine failure. ".repeat(100)));
     page.locator("#todo [data-key^=DISTRESS] h3").click();
     receive(61, "WARNING", "Missile test. ".repeat(100));
     for (int top : new int[] {9_999, 0}) {

@@ -8,8 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.query.TodoApi;
 import hotline.api.view.StripViews.Concern;
 import hotline.api.view.traffic.TrafficViews.Aircraft;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;

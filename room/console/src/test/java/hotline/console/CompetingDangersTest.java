@@ -181,7 +181,8 @@ class CompetingDangersTest extends EncounterFixture {
     line.addMessage(answered(stop, AnswerWord.WILCO));
     line.addMessage(
         with(keepOut, Map.of("understood", with(keepOut.understood(), Map.of("keepOut", area)))));
-    assertThat(list()).containsSubsequence("alarm-banner\" data-state", keepOut.id(), stop.id() + "\" data-pin");
+    assertThat(list())
+        .containsSubsequence("alarm-banner\" data-state", keepOut.id(), stop.id() + "\" data-pin");
   }
 
   @Test

@@ -31,7 +31,8 @@ class EncounterCardTest extends EncounterFixture {
   void joinedAreaWarningSoundsOnTheCardAndThatOfAnotherFlightStaysApart() {
     line.alerts.add(alert(7, MissThreat.COLLISION_COURSE, false));
     var _ = screen.postForm("/act/todo/accept", "item=traffic:7");
-    line.proximityWarnings.addAll(List.of(with(areaWarning(1, 1), Map.of("label", "SWR12AB")), areaWarning(2, 3)));
+    line.proximityWarnings.addAll(
+        List.of(with(areaWarning(1, 1), Map.of("label", "SWR12AB")), areaWarning(2, 3)));
     assertThat(worstCard()).contains("\"unaccepted\"", "name=\"joined\" value=\"proximity:1.2\"");
 
     var _ = screen.postForm("/act/todo/accept", "item=traffic:7&joined=proximity:1.2");

@@ -254,6 +254,9 @@ class LapsedSignInTest {
             new SignInOptions(false, false));
     assertThat(textOf(page))
         .contains(
-            "alarm-banner\" data-state", "value=\"STOP\"", "name=\"password\"", "target=\"_blank\"");
+            "alarm-banner\" data-state",
+            "value=\"STOP\"",
+            "name=\"password\"",
+            "target=\"_blank\"");
   }
 }

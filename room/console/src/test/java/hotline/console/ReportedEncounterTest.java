@@ -93,7 +93,10 @@ class ReportedEncounterTest extends EncounterFixture {
 
   @Test
   void areaWarningSharesTheCardOnlyIfItConcernsTheSameAircraft() {
-    receive(report(LEADER, MissThreat.COLLISION_COURSE, false), intrusion(287), with(intrusion(288), Map.of("airspace", "EAGLE")));
+    receive(
+        report(LEADER, MissThreat.COLLISION_COURSE, false),
+        intrusion(287),
+        with(intrusion(288), Map.of("airspace", "EAGLE")));
     assertThat(worstCard())
         .contains("name=\"joined\" value=\"reported-south:area-287.1\"")
         .doesNotContain("area-288");

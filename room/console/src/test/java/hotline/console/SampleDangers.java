@@ -79,7 +79,8 @@ final class SampleDangers {
     }
     int count = 3 + random.nextInt(2);
     for (int n = 1; n <= count; n++) {
-      MissThreat threat = List.of(MissThreat.values()).get(random.nextInt(MissThreat.values().length));
+      MissThreat threat =
+          List.of(MissThreat.values()).get(random.nextInt(MissThreat.values().length));
       int kind = random.nextInt(4);
       if (kind == 0 && hasKeepOut) {
         entersKeepOut(n, random.nextBoolean());
@@ -303,7 +304,9 @@ final class SampleDangers {
             Samples.NOW,
             message,
             area,
-            List.of(Samples.quadrilateralVolume(0, 47, 8, 0.2, area.band(), area.start(), Samples.NOW.plusSeconds(1_800))),
+            List.of(
+                Samples.quadrilateralVolume(
+                    0, 47, 8, 0.2, area.band(), area.start(), Samples.NOW.plusSeconds(1_800))),
             KeepOutViews.KeepOutPeriod.CURRENT,
             KeepOutViews.KeepOutCheck.CHECKED,
             null,

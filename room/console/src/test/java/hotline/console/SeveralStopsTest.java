@@ -20,7 +20,7 @@ class SeveralStopsTest extends EncounterFixture {
   }
 
   private static Message message(int number, String kind, String from) {
-    return Samples.message(number, kind, from, Samples.NOW, 4, "Now.");
+    return Samples.message(number, kind, from, Samples.NOW.minusSeconds(70 - number), 4, "Now.");
   }
 
   private static Message answered(Message message, String party, AnswerWord word) {

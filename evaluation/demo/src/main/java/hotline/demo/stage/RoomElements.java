@@ -25,9 +25,9 @@ public final class RoomElements {
 
   private RoomElements() {}
 
-  /** Returns the card, or the row of the banner, whose key contains {@code keyPart}. */
+  /** Returns the card, line or row of the banner whose key contains {@code keyPart}. */
   public static String card(String keyPart) {
-    return ":is(#todo, #alarm-banner) .item[data-key*='%s']".formatted(keyPart);
+    return ":is(#todo, #alarm-banner) :is(.item, .also)[data-key*='%s']".formatted(keyPart);
   }
 
   public static String messageCard(String id) {

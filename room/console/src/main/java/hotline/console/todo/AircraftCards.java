@@ -132,7 +132,8 @@ final class AircraftCards {
           || (one.formation() != null && one.formation().equals(other.formation()));
     }
     return one.name().equals(other.name())
-        || strips().stream().anyMatch(strip -> one.has(strip) && other.has(strip));
+        || ((one.track() != null || other.track() != null)
+            && strips().stream().anyMatch(strip -> one.has(strip) && other.has(strip)));
   }
 
   /** Without the strips, a flight merely keeps a card of its own. The list must not fail. */

@@ -1,8 +1,5 @@
 package hotline.console.watch;
 
-import java.io.UncheckedIOException;
-import java.util.stream.Collectors;
-import hotline.console.traffic.AfterThePass;
 import hotline.alarms.Gravity;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
@@ -20,8 +17,10 @@ import hotline.api.view.traffic.TrafficViews.ContactLoss;
 import hotline.api.view.traffic.TrafficViews.Track;
 import hotline.console.page.PageContext;
 import hotline.console.todo.TodoList;
+import hotline.console.traffic.AfterThePass;
 import hotline.console.traffic.PredictedPass;
 import hotline.console.traffic.TrafficText;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,6 @@ package hotline.console.todo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.console.page.Html;
 import hotline.alarms.AcknowledgedItems;
 import hotline.alarms.TodoService;
 import hotline.api.Reply;
@@ -22,6 +21,7 @@ import hotline.console.FakeLine;
 import hotline.console.SampleMessages;
 import hotline.console.SampleStrips;
 import hotline.console.Samples;
+import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.page.ScreenState;
 import hotline.text.Sentence;

@@ -8,9 +8,10 @@ const ROWS = "#todo .todo-rows > [data-encounter]";
 const HEADINGS =
   "#todo-act-now > h2, #todo .profile-note, #todo > [role=alert]:has(+ #todo-list), #todo .clear-calls";
 const SOUNDING = "[data-state=unaccepted]";
+const CALL = "[data-key^=call-]:has(.call)";
 const WARN = "> .do > form[action$='/warn']";
 /** These cards are folded only if the card that the officer needs next would not fit otherwise. */
-const ESSENTIAL = `[data-pin=danger], [data-pin]:has(${WARN}), [data-pin=stop]:has(.answer, .confirm), [data-key^=call-]:has(.call)`;
+const ESSENTIAL = `[data-pin=danger], [data-pin]:has(${WARN}), [data-pin=stop]:has(.answer, .confirm), ${CALL}`;
 /** Pinned cards leave this much room, so that the other items can still be reached. */
 const SCROLLING_MIN_PX = 44;
 const STOP_ROW_PX = 48;
@@ -79,16 +80,19 @@ function foldToFit(cards, required, frozen) {
     : cards.slice(
         0,
         cards.findLastIndex(
-          (card) => card.matches(`${SOUNDING}, :has(.phrase)`) || (hasDanger && !card.matches(".p3")),
+          (card) =>
+            card.matches(`${SOUNDING}, :has(.phrase)`) || (hasDanger && !card.matches(".p3")),
         ) + 1,
       );
-  const overflows = (items = wanted) => heightOf([...find(HEADINGS), ...items]) > column.clientHeight;
+  const overflows = (items = wanted) =>
+    heightOf([...find(HEADINGS), ...items]) > column.clientHeight;
   /** @param {HTMLElement} card */
   const worth = (card) =>
     Number(card.dataset.id === chosenId) + 2 * Number(card.matches(`${SOUNDING}, :has(.answer)`));
 
-  // Above another page, a phone has room for little more than the rows.
-  if (phone.matches && !column.closest(".list-view")) foldable.forEach((card) => fold(card));
+  // Above another page, a phone has room for little more than the rows and a call.
+  if (phone.matches && !column.closest(".list-view"))
+    foldable.filter((card) => !card.matches(CALL)).forEach((card) => fold(card));
   for (const card of foldable.toSorted((a, b) => worth(a) - worth(b))) {
     if (worth(card) > 0 && !frozen.length && overflows())
       column.toggleAttribute("data-tight", true);
@@ -117,7 +121,9 @@ const pinnedPhrases = (cards) => cards.filter((card) => card.matches("[data-pin]
  * @param {HTMLElement[]} required
  */
 function lacksRoom(cards, required) {
-  const last = pinnedPhrases(cards).slice(0, phone.matches ? 1 : PHRASES_IN_VIEW).at(-1);
+  const last = pinnedPhrases(cards)
+    .slice(0, phone.matches ? 1 : PHRASES_IN_VIEW)
+    .at(-1);
   if (!last) return false;
   const inView = cards.slice(0, cards.indexOf(last) + 1);
   const alarmPx = heightOf(required.filter((card) => !inView.includes(card)));

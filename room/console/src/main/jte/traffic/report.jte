@@ -10,4 +10,4 @@
     @template.part.button(form, "state", state, page.word("traffic.report", state))
   `)
 `;}
-@if(state == NoticeStatus.CONTINGENT)@template.todo.contingent(page, report)@else${report}@endif
+@if(state == NoticeStatus.CONTINGENT)@template.part.contingent(page, report)@else${report}@endif
