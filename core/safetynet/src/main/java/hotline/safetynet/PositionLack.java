@@ -1,6 +1,8 @@
 package hotline.safetynet;
 
 import hotline.line.base.EntityId;
+import hotline.safetynet.danger.Ration;
+import hotline.safetynet.danger.SoundRations;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,17 +21,18 @@ public final class PositionLack {
   /** How long positions may be lacking before that sounds. Time with positions makes up for it. */
   private static final long LACK_MAX_US = 15_000_000;
 
-  private static final long SOUND_SPACING_US = 60_000_000;
+  private static final Ration RATION = new Ration(Ration.Kind.POSITION_LACK, "");
 
   /** The most that one update counts for, since a party is not to blame for this node's pauses. */
   private static final long STEP_MAX_US = 2_000_000;
 
+  private final SoundRations rations = new SoundRations();
   private final Set<EntityId> droppedOut = new TreeSet<>();
   private Set<EntityId> arriving = Set.of();
   private Set<EntityId> announced = Set.of();
   private long lackUs;
   private long lastJudgedUs;
-  private long lastSoundUs;
+
   private @Nullable Long soundedUs;
 
   /**
@@ -58,10 +61,9 @@ public final class PositionLack {
       soundedUs = null;
     } else if ((soundedUs == null || !announced.containsAll(droppedOut))
         && lackUs == LACK_MAX_US
-        && nowUs - lastSoundUs >= SOUND_SPACING_US) {
+        && rations.tryTake(RATION, nowUs)) {
       announced = Set.copyOf(droppedOut);
       soundedUs = utcUs;
-      lastSoundUs = nowUs;
     }
   }
 

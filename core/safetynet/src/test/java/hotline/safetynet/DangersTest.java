@@ -14,6 +14,7 @@ import hotline.safetynet.danger.DangerRegister;
 import hotline.safetynet.danger.Dangers;
 import hotline.safetynet.danger.Evidence;
 import hotline.safetynet.danger.Finding;
+import hotline.safetynet.danger.Ration;
 import hotline.traffic.track.Contacts;
 import hotline.traffic.track.LostContact;
 import java.util.HashMap;
@@ -43,7 +44,7 @@ class DangersTest {
     return new Answer.Clear(danger.facts(), Evidence.SEEN_CLEAR);
   }
 
-  private static Finding finding(String name, String ration) {
+  private static Finding finding(String name, Ration ration) {
     var aircraft = new DangerFacts.Involved(name, name, true, false);
     return new Finding(DangerFacts.of(new AircraftCondition(name, "", 0), aircraft, null))
         .with(new Aspect(DangerEvent.Type.RAISED, "", 0), ration);
@@ -59,7 +60,7 @@ class DangersTest {
     Function<Danger, Answer> unknown =
         each -> new Answer.Unknown(each.facts(), new LostContact(List.of("A"), "feed", 0), false);
     long shiftS = Contacts.LOST_RETENTION_US / SECOND_US;
-    update(dangers, 0, List.of(finding("A", "")), unknown);
+    update(dangers, 0, List.of(finding("A", Ration.NONE)), unknown);
     update(dangers, 1, List.of(), unknown);
     update(dangers, shiftS, List.of(), unknown);
     assertThat(dangers.list())
@@ -73,9 +74,9 @@ class DangersTest {
 
   @Test
   void endIsRecordedWithItsEvidenceAndAReturnSoundsAgain() {
-    update(dangers, 0, List.of(finding("A", "")), DangersTest::clear);
+    update(dangers, 0, List.of(finding("A", Ration.NONE)), DangersTest::clear);
     update(dangers, 1, List.of(), DangersTest::clear);
-    update(dangers, 2, List.of(finding("A", "")), DangersTest::clear);
+    update(dangers, 2, List.of(finding("A", Ration.NONE)), DangersTest::clear);
     assertThat(dangers.list().getFirst().events())
         .extracting(each -> each.type() + " " + each.revision() + " " + each.detail())
         .containsExactly("RAISED 1 ", "ENDED 1 SEEN_CLEAR", "RAISED 2 ");
@@ -95,7 +96,9 @@ class DangersTest {
         update(
             each,
             second,
-            arises ? List.of(finding("A" + second, "flood")) : List.of(),
+            arises
+                ? List.of(finding("A" + second, new Ration(Ration.Kind.SPOOFING, "")))
+                : List.of(),
             DangersTest::clear);
       }
       int now = second;

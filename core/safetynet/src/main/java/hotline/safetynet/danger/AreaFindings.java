@@ -193,7 +193,10 @@ public final class AreaFindings implements Check {
         isOwnKeepOut ? Set.of() : Objects.requireNonNull(areas.find(warning.area())).members();
     for (Intrusion each : warning.intrusions()) {
       String id = each.track();
-      String ration = isOwnKeepOut ? warning.area() : traffic.rationOf(id, displaced);
+      Ration ration =
+          isOwnKeepOut
+              ? new Ration(Ration.Kind.KEEP_OUT_APPROACH, warning.area())
+              : traffic.rationOf(id, displaced);
       if (lost.contains(id)) {
         if (each.exact()) {
           found.withIf(sounds, new Aspect(DangerEvent.Type.CONTACT_LOST, id, 0), ration);
@@ -202,11 +205,11 @@ public final class AreaFindings implements Check {
         // An alert with the aircraft that flies in the area is the same encounter.
         boolean isAlerted =
             !Collections.disjoint(occupants, alertedWith.getOrDefault(id, Set.of()));
-        BiConsumer<Aspect, String> add =
+        BiConsumer<Aspect, Ration> add =
             isAlerted
-                ? (aspect, _) -> found.withCovered(aspect)
-                : (aspect, name) ->
-                    found.withIf(sounds && !areas.isRepeated(warning.area(), each), aspect, name);
+                ? (aspect, _) -> found.with(aspect, Treatment.Quiet.COVERED)
+                : (aspect, shared) ->
+                    found.withIf(sounds && !areas.isRepeated(warning.area(), each), aspect, shared);
         // An exact volume is worse than a coarse extent, and includes it. A landed aircraft
         // has only the lower degree, so that its take-off sounds.
         for (int degree = 0; degree <= (each.exact() && !areas.hasLanded(id) ? 1 : 0); degree++) {
@@ -215,12 +218,12 @@ public final class AreaFindings implements Check {
             // Aircraft that merely approach must not use up the sound for one that has entered.
             add.accept(
                 new Aspect(DangerEvent.Type.INFRINGED, id, degree),
-                isOwnKeepOut ? ration + "/inside" : ration);
+                isOwnKeepOut ? new Ration(Ration.Kind.KEEP_OUT_ENTRY, warning.area()) : ration);
           }
         }
       } else if (!sounds) {
         // This only lists the danger, and leaves the sound for the first arrival.
-        found.withCovered(new Aspect(DangerEvent.Type.RAISED, "", 0));
+        found.with(new Aspect(DangerEvent.Type.RAISED, "", 0), Treatment.Quiet.COVERED);
       }
     }
     return found;

@@ -23,8 +23,6 @@ public final class CheckedTraffic {
   /** More strangers with false positions than a formation can have members are a flood. */
   private static final int DISPLACED_MAX = 16;
 
-  static final String SPOOFING = "spoofing";
-
   final IndexedTracks tracks;
   final Scene scene;
   final long nowUs;
@@ -89,15 +87,17 @@ public final class CheckedTraffic {
   }
 
   /** Returns the ration for an aircraft of a danger in which so many strangers are displaced. */
-  String rationOf(String id, long displaced) {
+  Ration rationOf(String id, long displaced) {
     Track track = tracks.find(id);
     if (track == null || !isDisplacedStranger(track)) {
-      return "";
+      return Ration.NONE;
     }
     if (ReportedTracks.isReported(id)) {
-      return "reports-" + track.source();
+      return new Ration(Ration.Kind.REPORTS, track.source());
     }
-    return displaced > 1 || displacedCount > DISPLACED_MAX ? SPOOFING : "";
+    return displaced > 1 || displacedCount > DISPLACED_MAX
+        ? new Ration(Ration.Kind.SPOOFING, "")
+        : Ration.NONE;
   }
 
   long countDisplaced(List<String> ids) {

@@ -16,7 +16,19 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The changing state of one danger. This is the only place that decides when a danger sounds. */
+/**
+ * The changing state of one danger. This is the only place that decides when a danger sounds.
+ *
+ * <p>A danger is a set of {@linkplain Aspect aspects}, such as "predicted" and "on a collision
+ * course". In each update, its check gives every aspect a {@link Treatment}, and {@link #apply}
+ * compares them with the aspects that the danger already has. A new aspect that must sound is put
+ * on a waiting list. {@link #endUpdate} then sounds once for the whole list, as soon as the {@link
+ * Ration} of any entry allows. A sound begins a new revision, and an acknowledgement covers one
+ * revision. An aspect that has been absent for {@linkplain Aspect#holdUs a while} is forgotten, so
+ * that its return is new again.
+ *
+ * <p>This class is not thread-safe.
+ */
 final class DangerLife {
   private static final int EVENTS_MAX = 100;
 
@@ -31,7 +43,7 @@ final class DangerLife {
    * @param name the name of its aircraft, which may have left by the time of the sound
    * @param detail the detail of its event
    */
-  private record Waiting(String ration, long sinceUs, String name, String detail) {}
+  private record Waiting(Ration ration, long sinceUs, String name, String detail) {}
 
   DangerFacts facts;
 
@@ -51,7 +63,7 @@ final class DangerLife {
   /** The silent aspects that are new in this update, and are not in the history yet. */
   private final List<Aspect> unrecorded = new ArrayList<>();
 
-  private Set<Aspect> foreseen = Set.of();
+  private final List<Aspect> foreseen = new ArrayList<>();
 
   /**
    * Whether the danger has begun or returned in this update, and so needs a revision even in
@@ -62,7 +74,7 @@ final class DangerLife {
   private Danger.Sounds sounds = new Danger.Sounds(0, 0);
 
   /** The ration under which each subject was last found. The loss of that subject shares it. */
-  private final Map<String, String> rationsBySubject = new HashMap<>();
+  private final Map<String, Ration> rationsBySubject = new HashMap<>();
 
   private List<DangerEvent> events = List.of();
   private int revision;
@@ -102,24 +114,16 @@ final class DangerLife {
 
   /** Takes over an answer, and notes the aspects of which the officer has not been told. */
   void apply(Answer answer, long nowUs, long utcUs) {
-    foreseen = Set.of();
+    foreseen.clear();
     switch (answer) {
       case Finding found -> {
         hasBegun = revision == 0 || facts.state() == Situation.State.PAST;
-        foreseen = found.foreseen;
         setFacts(found.facts);
         lastUs = nowUs;
         lastPresentUs.replaceAll((each, seenUs) -> found.keeps(each) ? nowUs : seenUs);
         lastPresentUs.entrySet().removeIf(each -> nowUs - each.getValue() > each.getKey().holdUs());
         unannounced.retainAll(lastPresentUs.keySet());
-        found.silent.forEach(each -> noteSilently(each, nowUs));
-        unannounced.removeAll(found.covered);
-        found.rations.forEach((each, ration) -> {
-          note(each, ration, "", nowUs);
-          if (each.type() == DangerEvent.Type.RAISED) {
-            rationsBySubject.put(each.subject(), ration);
-          }
-        });
+        found.treatments.forEach((each, treatment) -> treat(each, treatment, nowUs));
         if (rationsBySubject.size() > facts.aircraft().size() + 1) {
           rationsBySubject.keySet().retainAll(facts.subjects());
         }
@@ -135,10 +139,9 @@ final class DangerLife {
         String detail = isOutage ? "" : "lost-" + loss.tracks() + loss.sinceUs() / 1_000_000;
         for (Aspect each : lost) {
           if (soundsFor(loss) && !isCovered) {
-            note(each, rationsBySubject.getOrDefault(each.subject(), ""), detail, nowUs);
+            note(each, rationsBySubject.getOrDefault(each.subject(), Ration.NONE), detail, nowUs);
           } else {
-            noteSilently(each, nowUs);
-            unannounced.remove(each);
+            treat(each, Treatment.Quiet.COVERED, nowUs);
           }
         }
       }
@@ -156,6 +159,24 @@ final class DangerLife {
     }
   }
 
+  private void treat(Aspect aspect, Treatment treatment, long nowUs) {
+    switch (treatment) {
+      case Treatment.Sound(Ration ration) -> {
+        note(aspect, ration, "", nowUs);
+        if (aspect.type() == DangerEvent.Type.RAISED) {
+          rationsBySubject.put(aspect.subject(), ration);
+        }
+      }
+      case Treatment.Quiet.SILENT -> noteSilently(aspect, nowUs);
+      case Treatment.Quiet.COVERED -> {
+        noteSilently(aspect, nowUs);
+        unannounced.remove(aspect);
+      }
+      case Treatment.Quiet.FORESEEN -> foreseen.add(aspect);
+      case Treatment.Quiet.UNREFUTED -> {}
+    }
+  }
+
   /** An area loses each of its aircraft separately, whereas any other danger is lost as a whole. */
   private List<Aspect> aspectsOf(LostContact loss) {
     return (facts.area() == null ? List.of("") : loss.tracks())
@@ -169,13 +190,13 @@ final class DangerLife {
     }
   }
 
-  private void note(Aspect aspect, String ration, String detail, long nowUs) {
+  private void note(Aspect aspect, Ration ration, String detail, long nowUs) {
     Waiting known = waiting.get(aspect);
     boolean wasSilent = unannounced.remove(aspect);
     boolean isNew = lastPresentUs.putIfAbsent(aspect, nowUs) == null || wasSilent;
     if (known != null && !known.ration.equals(ration)) {
       waiting.put(aspect, new Waiting(ration, nowUs, known.name, known.detail));
-    } else if (isNew && known == null && (waiting.size() < WAITING_MAX || ration.isEmpty())) {
+    } else if (isNew && known == null && (waiting.size() < WAITING_MAX || !ration.delays())) {
       String name = aspect.subject().isEmpty() ? "" : nameOf(aspect.subject());
       waiting.put(aspect, new Waiting(ration, nowUs, name, detail));
       hasChanged = true;
@@ -222,7 +243,7 @@ final class DangerLife {
    */
   private void soundIfDue(SoundRations rations, long nowUs, long utcUs) {
     SoundRations.Turn turn =
-        waiting.values().stream().anyMatch(each -> each.ration.isEmpty())
+        waiting.values().stream().anyMatch(each -> !each.ration.delays())
             ? null
             : waiting.values().stream()
                 .map(each -> rations.take(each.ration, each.sinceUs, nowUs))

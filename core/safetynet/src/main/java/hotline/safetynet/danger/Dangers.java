@@ -93,7 +93,7 @@ public final class Dangers {
       DangerLife known = notFound.remove(each.facts.key());
       if (known != null) {
         known.apply(each, nowUs, utcUs);
-      } else if (!each.rations.isEmpty() || !each.silent.isEmpty()) {
+      } else if (each.hasPresentAspect()) {
         added.add(each);
       }
     }

@@ -8,7 +8,6 @@ import hotline.traffic.watch.Course.Threat;
 import hotline.traffic.watch.Formations;
 import hotline.traffic.watch.LiveWatch;
 import hotline.traffic.watch.Situation;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -172,14 +171,16 @@ public final class PairFindings implements Check {
     SoundTable row = rowOf(course, ids, mark != null);
 
     long displaced = traffic.countDisplaced(ids);
-    String ration =
-        Collections.max(ids.stream().map(id -> traffic.rationOf(id, displaced)).toList());
+    Ration ration =
+        traffic
+            .rationOf(pair.first(), displaced)
+            .combinedWith(traffic.rationOf(pair.second(), displaced));
     boolean isOnlyDeclared =
-        mark != null
-            && !mark.equals(ForeignAircraft.OBSERVED)
+        !ForeignAircraft.OBSERVED.equals(mark)
             && rowOf(course, ids, false) == SoundTable.OWN
             && !course.has(Threat.CLOSE_PASS, Stage.PRESENT);
-    String lossRation = isOnlyDeclared ? "declared-" + mark : ration;
+    Ration lossRation =
+        mark != null && isOnlyDeclared ? new Ration(Ration.Kind.DECLARED, mark) : ration;
     var found = new Finding(factsOf(pair));
     found.withIf(
         row.soundsForPredictedLoss(), new Aspect(DangerEvent.Type.RAISED, "", 0), lossRation);
@@ -195,7 +196,7 @@ public final class PairFindings implements Check {
         course,
         row,
         !own.isEmpty(),
-        ration.equals(CheckedTraffic.SPOOFING) ? ration + own : ration,
+        ration.kind() == Ration.Kind.SPOOFING ? new Ration(Ration.Kind.SPOOFING, own) : ration,
         found);
     return found;
   }
@@ -216,22 +217,17 @@ public final class PairFindings implements Check {
       Course course,
       SoundTable row,
       boolean involvesOwn,
-      String ration,
+      Ration ration,
       Finding found) {
-    List<Threat> threats = List.of(Threat.values());
-    for (Threat threat : threats) {
+    for (Threat threat : Threat.values()) {
       if (!row.soundsFor(threat, involvesOwn) || !course.has(threat, Stage.NEAR)) {
         continue;
       }
       boolean isPass = threat == Threat.CLOSE_PASS;
-      var aspect =
-          new Aspect(
-              isPass ? DangerEvent.Type.RAISED : DangerEvent.Type.COLLISION_COURSE,
-              "",
-              1 + threats.indexOf(threat));
+      Aspect aspect = Aspect.of(threat);
       // A threat to one aircraft of a formation announces those that are foreseen for the others.
       boolean soundsEarly =
-          threat.compareTo(Threat.IMMINENT_COLLISION) < 0
+          SoundTable.maySoundEarly(threat)
               && (row == SoundTable.EVERY_ALERT
                   || siblingsOf(pair)
                       .flatMap(each -> Stream.ofNullable(courses.get(each.number())))
@@ -239,7 +235,7 @@ public final class PairFindings implements Check {
       if (course.has(threat, soundsEarly ? Stage.FORESEEN : Stage.PRESENT)) {
         found.with(aspect, ration);
       } else if (course.has(threat, isPass ? Stage.FORESEEN : Stage.UNCONFIRMED)) {
-        found.withForeseen(aspect);
+        found.with(aspect, Treatment.Quiet.FORESEEN);
       } else {
         found.withUnrefuted(aspect);
       }

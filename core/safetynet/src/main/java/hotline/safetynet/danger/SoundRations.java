@@ -8,7 +8,7 @@ import java.util.Map;
  * listed at once, and sounds at the next turn, even if it is over by then. This class is
  * thread-safe.
  */
-final class SoundRations {
+public final class SoundRations {
   private static final long PERIOD_US = 60_000_000;
 
   /**
@@ -20,19 +20,30 @@ final class SoundRations {
   /** The cause that names the latest sound of a ration, and whether a danger may still join it. */
   record Turn(String cause, boolean isOpen) {}
 
-  private final Map<String, Long> turnStartsUs = new HashMap<>();
+  private final Map<Ration, Long> turnStartsUs = new HashMap<>();
 
   /**
    * Begins a turn if one is due, and returns the latest. A check that was too slow for the turn for
    * which it waited gets another, because that sound may have been acknowledged.
    */
-  synchronized Turn take(String ration, long waitingSinceUs, long nowUs) {
+  synchronized Turn take(Ration ration, long waitingSinceUs, long nowUs) {
     turnStartsUs.values().removeIf(each -> nowUs - each >= PERIOD_US);
     long startUs = turnStartsUs.computeIfAbsent(ration, _ -> nowUs);
     if (startUs > waitingSinceUs && nowUs - startUs > TURN_US) {
       startUs = nowUs;
       turnStartsUs.put(ration, startUs);
     }
-    return new Turn(ration + "-" + startUs, nowUs - startUs <= TURN_US);
+    return new Turn(ration.causeAt(startUs), nowUs - startUs <= TURN_US);
+  }
+
+  /** Begins a turn if one is due, and returns whether it was. */
+  public synchronized boolean tryTake(Ration ration, long nowUs) {
+    turnStartsUs.values().removeIf(each -> nowUs - each >= PERIOD_US);
+    return turnStartsUs.putIfAbsent(ration, nowUs) == null;
+  }
+
+  /** Begins a turn whether or not one is due. */
+  public synchronized void takeEarly(Ration ration, long nowUs) {
+    turnStartsUs.put(ration, nowUs);
   }
 }

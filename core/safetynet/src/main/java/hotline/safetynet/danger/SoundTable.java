@@ -68,6 +68,14 @@ enum SoundTable {
     };
   }
 
+  /** Returns whether a threat lies far enough ahead to be announced before it is present. */
+  static boolean maySoundEarly(Threat threat) {
+    return switch (threat) {
+      case CLOSE_PASS, COLLISION_COURSE, FAST_COLLISION_COURSE -> true;
+      case IMMINENT_COLLISION, FAST_IMMINENT_COLLISION, FORMATION_COLLISION -> false;
+    };
+  }
+
   /**
    * Returns whether it sounds when an alert loses contact. In a silent alert, the loss of this
    * party's aircraft is left to its strip.

@@ -1,5 +1,7 @@
 package hotline.safetynet.picture;
 
+import hotline.safetynet.danger.Ration;
+import hotline.safetynet.danger.SoundRations;
 import hotline.safetynet.flight.LastSeen;
 import hotline.safetynet.flight.Strip;
 import hotline.safetynet.flight.Strips;
@@ -45,6 +47,8 @@ public final class UnreliableTracks {
   /** With more affected aircraft than this, further ones count as new at most once a minute. */
   private static final int SINGLY_REPORTED_MAX = 4;
 
+  private static final Ration RATION = new Ration(Ration.Kind.UNRELIABLE_TRACKS, "");
+
   /** Why an aircraft is not reliably checked. */
   public enum Shortfall {
     DOUBT,
@@ -83,10 +87,10 @@ public final class UnreliableTracks {
   }
 
   private final UncheckedAircraft uncheckedAircraft = new UncheckedAircraft();
+  private final SoundRations rations = new SoundRations();
   private final Map<String, Long> lastAffectedUsById = new HashMap<>();
   private final Map<String, Long> lastJammedUsById = new HashMap<>();
   private Map<String, Long> unlocatedSinceUsById = Map.of();
-  private long lastNewUs;
   private long lastNewUtcUs;
   private boolean hasNew;
 
@@ -224,9 +228,9 @@ public final class UnreliableTracks {
       boolean isJammedAgain = each.isJammed() && lastJammedUsById.put(each.id(), nowUs) != null;
       hasNew |= lastAffectedUsById.put(each.id(), nowUs) == null && !isJammedAgain;
     }
-    if (hasNew && (affected.size() <= SINGLY_REPORTED_MAX || nowUs - lastNewUs >= REMEMBERED_US)) {
+    if (hasNew && (affected.size() <= SINGLY_REPORTED_MAX || rations.tryTake(RATION, nowUs))) {
       hasNew = false;
-      lastNewUs = nowUs;
+      rations.takeEarly(RATION, nowUs);
       lastNewUtcUs = picture.utcUs();
     }
   }

@@ -15,6 +15,7 @@ class DangerLifeTest {
   private static final long SECOND_US = 1_000_000;
   private static final Aspect PREDICTED = new Aspect(DangerEvent.Type.RAISED, "", 0);
   private static final Aspect INFRINGED = new Aspect(DangerEvent.Type.INFRINGED, "", 0);
+  private static final Ration FLOOD = new Ration(Ration.Kind.SPOOFING, "");
   private static final LostContact LOSS = new LostContact(List.of("b"), "feed", 0);
   private static final DangerFacts FACTS =
       new DangerFacts(
@@ -38,9 +39,7 @@ class DangerLifeTest {
   }
 
   private static Finding silent(Aspect aspect) {
-    var found = present();
-    found.withIf(false, aspect, "");
-    return found;
+    return present().with(aspect, Treatment.Quiet.SILENT);
   }
 
   /** Applies an answer, and returns the danger. */
@@ -105,18 +104,14 @@ class DangerLifeTest {
 
   @Test
   void coveredAspectNeverSounds() {
-    Finding covered = present();
-    covered.withCovered(PREDICTED);
-    at(0, covered);
+    at(0, present().with(PREDICTED, Treatment.Quiet.COVERED));
 
     assertThat(soundsAt(1, present(PREDICTED))).isZero();
   }
 
   @Test
   void soundAnnouncesAForeseenAspect() {
-    Finding found = present(PREDICTED);
-    found.withForeseen(INFRINGED);
-    at(0, found);
+    at(0, present(PREDICTED).with(INFRINGED, Treatment.Quiet.FORESEEN));
 
     assertThat(soundsAt(1, present(PREDICTED, INFRINGED))).isEqualTo(1);
   }
@@ -149,12 +144,10 @@ class DangerLifeTest {
 
   @Test
   void rationedAspectWaitsForItsTurn() {
-    at(0, present().with(PREDICTED, "flood"));
+    at(0, present().with(PREDICTED, FLOOD));
 
-    assertThat(soundsAt(59, present().with(PREDICTED, "flood").with(INFRINGED, "flood")))
-        .isEqualTo(1);
-    assertThat(soundsAt(60, present().with(PREDICTED, "flood").with(INFRINGED, "flood")))
-        .isEqualTo(2);
+    assertThat(soundsAt(59, present().with(PREDICTED, FLOOD).with(INFRINGED, FLOOD))).isEqualTo(1);
+    assertThat(soundsAt(60, present().with(PREDICTED, FLOOD).with(INFRINGED, FLOOD))).isEqualTo(2);
   }
 
   @Test

@@ -68,7 +68,8 @@ final class CourseTracker {
     double firstS = Double.POSITIVE_INFINITY;
     for (RelativePath path : paths) {
       ThreatLimits widest = ThreatLimits.of(Threat.CLOSE_PASS, involvesOwn);
-      if (path.entryS(widest.clearM() + error.metres(), widest.clearFt() + error.feet())
+      if (path.entryS(
+              widest.clear().metres() + error.metres(), widest.clear().feet() + error.feet())
           <= FORESIGHT_S) {
         for (Threat threat : THREATS) {
           firstS =
@@ -100,12 +101,12 @@ final class CourseTracker {
         };
     double entryS =
         limits.isClosing(motion, 1)
-            ? path.entryS(limits.metres() + errorM, limits.feet() + error.feet())
+            ? path.entryS(limits.miss().metres() + errorM, limits.miss().feet() + error.feet())
             : Double.POSITIVE_INFINITY;
     if (entryS <= FORESIGHT_S) {
       lastForeseenUs.put(threat, updateUs);
-      boolean isAtOneLevel = motion.vertical(0) < limits.feet() + error.feet();
-      if (entryS <= Math.min(limits.seconds(), path.horizonS())
+      boolean isAtOneLevel = motion.vertical(0) < limits.miss().feet() + error.feet();
+      if (entryS <= Math.min(limits.horizonS(), path.horizonS())
           && (isAtOneLevel || entryS <= RelativePath.MANOEUVRE_HORIZON_S)) {
         raise(threat, confirm(threat, entryS));
         noteMiss(path.closest(updateUs));
@@ -114,7 +115,8 @@ final class CourseTracker {
       raise(threat, Stage.FORESEEN);
     } else if (lastForeseenUs.getOrDefault(threat, Long.MIN_VALUE) >= updateUs - NEAR_HOLD_US
         && limits.isClosing(motion, 0.5)
-        && path.entryS(limits.clearM() + errorM, limits.clearFt() + error.feet()) <= FORESIGHT_S) {
+        && path.entryS(limits.clear().metres() + errorM, limits.clear().feet() + error.feet())
+            <= FORESIGHT_S) {
       raise(threat, Stage.NEAR);
     }
     return Double.POSITIVE_INFINITY;
