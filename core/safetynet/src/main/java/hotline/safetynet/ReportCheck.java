@@ -45,7 +45,7 @@ public final class ReportCheck {
   private final AlertAdvisor advisor;
   private final LiveWatch pairWatch =
       new LiveWatch(WatchSettings.DEFAULT_MINIMA, WatchSettings.DEFAULT.lookAheadS());
-  private final Sightings pairSightings = new Sightings();
+  private final PairFindings.Memory pairMemory = new PairFindings.Memory();
   private final Sightings areaSightings = new Sightings();
   private final AreaWatch areaWatch = new AreaWatch();
   private final ReportWatch watch = new ReportWatch(pairWatch, areaWatch);
@@ -127,7 +127,7 @@ public final class ReportCheck {
             Set.of(),
             each -> !distinct.contains(each.number()),
             alerts.list(),
-            pairSightings),
+            pairMemory),
         own.nowUs(),
         utcUs);
     Map<String, ProtectedArea> areas = new HashMap<>();

@@ -11,7 +11,6 @@ import hotline.safetynet.danger.DangerRegister;
 import hotline.safetynet.danger.Dangers;
 import hotline.safetynet.danger.ForeignAircraft;
 import hotline.safetynet.danger.PairFindings;
-import hotline.safetynet.danger.Sightings;
 import hotline.safetynet.flight.AircraftChecks;
 import hotline.safetynet.flight.Airfields;
 import hotline.safetynet.flight.DeclaredPlans;
@@ -70,7 +69,7 @@ public final class SafetyNet {
 
   private final UnreliableTracks unreliableTracks = new UnreliableTracks();
   private final ForeignAircraft foreign = new ForeignAircraft();
-  private final Sightings sightings = new Sightings();
+  private final PairFindings.Memory pairMemory = new PairFindings.Memory();
   private final AdviceMemory adviceMemory = new AdviceMemory();
   private final Map<String, ReportCheck> reportsByParty = new HashMap<>();
   private final DangerRegister dangers;
@@ -183,7 +182,7 @@ public final class SafetyNet {
             pairWatch.trustedSituations(),
             _ -> false,
             alerts().list(),
-            sightings);
+            pairMemory);
     alerts().update(findings, nowUs, picture.utcUs());
     new AircraftChecks(flights, dangers, outages, nowUs, clockOffsetUs).run();
     reviewDoubts();
@@ -279,7 +278,8 @@ public final class SafetyNet {
 
   /** Returns what decides whether an alert sounds under the given settings. */
   public PairFindings.Context soundContext(WatchSettings settings) {
-    return new PairFindings.Context(settings.soundsAll(), foreign, airfields::isLanding);
+    return new PairFindings.Context(
+        settings.soundsAll(), foreign, airfields::isLanding, airfields::isInCircuit);
   }
 
   public ForeignAircraft foreignAircraft() {

@@ -151,7 +151,7 @@ class ReportCheckTest {
         own,
         FeedOutages.NONE,
         0,
-        new PairFindings.Context(false, new ForeignAircraft(), _ -> false));
+        new PairFindings.Context(false, new ForeignAircraft(), _ -> false, _ -> false));
     check.advise(own.ownTrackIds()::contains, Surroundings.UNKNOWN, own.nowUs());
     return check.alerts().list();
   }

@@ -50,6 +50,11 @@ public final class AreaFindings implements Check {
       return false;
     }
 
+    /** Returns whether an entry joins the sound of its approach while that is unacknowledged. */
+    default boolean joinsSteps() {
+      return true;
+    }
+
     /** Returns whether an intruder is on the ground. */
     default boolean hasLanded(String track) {
       return false;
@@ -184,6 +189,7 @@ public final class AreaFindings implements Check {
 
   private Finding judge(AreaWarning warning) {
     var found = new Finding(factsOf(warning));
+    found.joinsSound = areas.joinsSteps();
     AreaTitle title = found.facts.title();
     boolean isOwnKeepOut = title != null && title.forStrangers();
     Set<String> lost = watch.lostIntrudersOf(warning);

@@ -124,7 +124,7 @@ public final class CheckedTraffic {
     return track.hasLanded() ? Evidence.LANDED : Evidence.SEEN_CLEAR;
   }
 
-  Answer unknown(DangerFacts facts, LostContact loss) {
+  Answer.Unknown unknown(DangerFacts facts, LostContact loss) {
     return new Answer.Unknown(
         facts,
         loss,

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * revision. An aspect that has been absent for {@linkplain Aspect#holdUs a while} is forgotten, so
  * that its return is new again.
  *
+ * <p>While a sound is unacknowledged, a further step of the same aircraft <em>joins</em> it: the
+ * step enters the history, but begins no revision, and so is neither paged nor counted again.
+ *
  * <p>This class is not thread-safe.
  */
 final class DangerLife {
@@ -36,6 +40,12 @@ final class DangerLife {
 
   /** Further aspects that must wait are covered by the sound, but are not named by it. */
   private static final int WAITING_MAX = 1_000;
+
+  /**
+   * How long a screen may take to show a step. An acknowledgement within this time does not cover a
+   * step that has joined its sound, unless the sound is as new as the step.
+   */
+  private static final long DISPLAY_US = 1_000_000;
 
   /**
    * An aspect of which the officer has not been told yet.
@@ -71,6 +81,13 @@ final class DangerLife {
    */
   private boolean hasBegun;
 
+  private boolean joinsSound;
+
+  /** The step that has just joined the latest sound, and that the officer may not have seen. */
+  private @Nullable DangerEvent joined;
+
+  private long joinedUs;
+  private long revisedUs;
   private Danger.Sounds sounds = new Danger.Sounds(0, 0);
 
   /** The ration under which each subject was last found. The loss of that subject shares it. */
@@ -118,6 +135,7 @@ final class DangerLife {
     switch (answer) {
       case Finding found -> {
         hasBegun = revision == 0 || facts.state() == Situation.State.PAST;
+        joinsSound = found.joinsSound;
         setFacts(found.facts);
         lastUs = nowUs;
         lastPresentUs.replaceAll((each, seenUs) -> found.keeps(each) ? nowUs : seenUs);
@@ -210,8 +228,19 @@ final class DangerLife {
   }
 
   /** Ends an update, by sounding if that is due and by recording what has happened in silence. */
-  void endUpdate(SoundRations rations, long nowUs, long utcUs) {
-    if (!waiting.isEmpty()) {
+  void endUpdate(SoundRations rations, BooleanSupplier isAcknowledged, long nowUs, long utcUs) {
+    if (joined != null && waiting.isEmpty() && mayJoin() && isAcknowledged.getAsBoolean()) {
+      DangerEvent step = joined;
+      beginRevision(true, utcUs);
+      record(new DangerEvent(step.type(), utcUs, revision, step.name(), ""));
+    } else if (nowUs - joinedUs >= DISPLAY_US) {
+      joined = null;
+    }
+    if (!waiting.isEmpty() && mayJoin() && areStepsWaiting() && !isAcknowledged.getAsBoolean()) {
+      announceWaiting(true, nowUs, utcUs);
+      join(events.getLast());
+      waiting.clear();
+    } else if (!waiting.isEmpty()) {
       soundIfDue(rations, nowUs, utcUs);
     } else if (hasBegun && !unrecorded.isEmpty()) {
       beginRevision(false, utcUs);
@@ -227,8 +256,36 @@ final class DangerLife {
     hasBegun = false;
   }
 
+  /** Returns whether the danger has been open since a sound that it shares with no other. */
+  private boolean mayJoin() {
+    return joinsSound
+        && !hasBegun
+        && facts.state() != Situation.State.PAST
+        && !facts.isQuiet()
+        && cause == null;
+  }
+
+  /** Returns whether all waiting aspects are further steps of the aircraft of the latest sound. */
+  private boolean areStepsWaiting() {
+    return waiting.keySet().stream()
+        .allMatch(aspect ->
+            aspect.type() != DangerEvent.Type.CONTACT_LOST
+                && (aspect.subject().isEmpty()
+                    || events.stream()
+                        .anyMatch(each ->
+                            each.revision() == revision && each.name().equals(aspect.subject()))));
+  }
+
+  private void join(DangerEvent step) {
+    joined = lastUs - revisedUs > DISPLAY_US ? step : null;
+    joinedUs = lastUs;
+    unannounced.clear();
+  }
+
   private void beginRevision(boolean isAudible, long utcUs) {
     revision++;
+    revisedUs = lastUs;
+    joined = null;
     facts = facts.withQuiet(!isAudible);
     if (isAudible) {
       sounds =
@@ -255,7 +312,15 @@ final class DangerLife {
     }
     beginRevision(true, utcUs);
     cause = turn == null ? null : turn.cause();
-    if (turn == null) {
+    announceWaiting(turn == null, nowUs, utcUs);
+    if (isDue) {
+      waiting.clear();
+    }
+  }
+
+  /** Records the waiting aspects under the latest sound. */
+  private void announceWaiting(boolean includesForeseen, long nowUs, long utcUs) {
+    if (includesForeseen) {
       foreseen.stream()
           .filter(each -> lastPresentUs.putIfAbsent(each, nowUs) == null)
           .forEach(unrecorded::add);
@@ -270,9 +335,6 @@ final class DangerLife {
         record(new DangerEvent(aspect.type(), utcUs, revision, aspect.subject(), detail));
       }
     });
-    if (isDue) {
-      waiting.clear();
-    }
   }
 
   private void setFacts(DangerFacts next) {
@@ -301,10 +363,17 @@ final class DangerLife {
    * Sounds because advice must be cancelled, unless the alert is silent. The dangers of a flood
    * share that sound.
    */
-  void soundForAdvice(String aircraft, long sinceUs) {
-    beginRevision(!facts.isQuiet(), sinceUs);
-    cause = cause == null ? null : "advice-" + sinceUs;
-    record(new DangerEvent(DangerEvent.Type.ADVICE_CHANGED, sinceUs, revision, aircraft, ""));
+  void soundForAdvice(String aircraft, long sinceUs, BooleanSupplier isAcknowledged) {
+    boolean joins = mayJoin() && !isAcknowledged.getAsBoolean();
+    if (!joins) {
+      beginRevision(!facts.isQuiet(), sinceUs);
+      cause = cause == null ? null : "advice-" + sinceUs;
+    }
+    var step = new DangerEvent(DangerEvent.Type.ADVICE_CHANGED, sinceUs, revision, aircraft, "");
+    record(step);
+    if (joins) {
+      join(step);
+    }
   }
 
   /**

@@ -3,6 +3,7 @@ package hotline.safetynet.danger;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Holds the dangers of all checks. This class is thread-safe. */
@@ -10,6 +11,7 @@ public final class DangerRegister {
   private final Map<String, Dangers> byCheck = new TreeMap<>();
   private final SoundRations rations = new SoundRations();
   private final Runnable onChange;
+  private volatile Predicate<Danger> acknowledgements = _ -> true;
 
   /** Creates an empty register. The listener runs whenever a danger changes, and must not block. */
   public DangerRegister(Runnable onChange) {
@@ -21,7 +23,16 @@ public final class DangerRegister {
    */
   public synchronized Dangers of(DangerKind kind, String party) {
     return byCheck.computeIfAbsent(
-        kind + " " + party, _ -> new Dangers(kind, party, rations, onChange));
+        kind + " " + party,
+        _ -> new Dangers(kind, party, rations, each -> acknowledgements.test(each), onChange));
+  }
+
+  /**
+   * Sets the test of whether the latest sound of a danger has been acknowledged, which must not
+   * wait for a disk. Until then, every sound counts as acknowledged at once.
+   */
+  public void setAcknowledgements(Predicate<Danger> isAcknowledged) {
+    acknowledgements = isAcknowledged;
   }
 
   public synchronized List<Dangers> all() {

@@ -14,6 +14,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * The dangers of one check. A danger ends only when its check {@linkplain Answer.Clear answers that
@@ -37,6 +39,7 @@ public final class Dangers {
   private final DangerKind kind;
   private final String party;
   private final SoundRations rations;
+  private final Predicate<Danger> isAcknowledged;
   private final Runnable onChange;
 
   private final NavigableMap<Long, DangerLife> lives = new TreeMap<>();
@@ -45,10 +48,16 @@ public final class Dangers {
   private long lastStoredUs;
   private volatile List<Danger> listed = List.of();
 
-  Dangers(DangerKind kind, String party, SoundRations rations, Runnable onChange) {
+  Dangers(
+      DangerKind kind,
+      String party,
+      SoundRations rations,
+      Predicate<Danger> isAcknowledged,
+      Runnable onChange) {
     this.kind = kind;
     this.party = party;
     this.rations = rations;
+    this.isAcknowledged = isAcknowledged;
     this.onChange = onChange;
   }
 
@@ -103,7 +112,7 @@ public final class Dangers {
         apply(each, check.answerFor(toDanger(each)), nowUs, utcUs);
       }
     }
-    lives.values().forEach(each -> each.endUpdate(rations, nowUs, utcUs));
+    lives.values().forEach(each -> each.endUpdate(rations, acknowledgementOf(each), nowUs, utcUs));
     expire(nowUs, utcUs);
     boolean storesOpen = nowUs - lastStoredUs >= STORE_INTERVAL_US;
     lastStoredUs = storesOpen ? nowUs : lastStoredUs;
@@ -200,7 +209,7 @@ public final class Dangers {
   /** Makes a danger sound again, because the advice for one of its aircraft must be cancelled. */
   public synchronized void soundForAdvice(long number, String aircraft, long sinceUs) {
     Optional.ofNullable(lives.get(number))
-        .ifPresent(each -> each.soundForAdvice(aircraft, sinceUs));
+        .ifPresent(each -> each.soundForAdvice(aircraft, sinceUs, acknowledgementOf(each)));
     publish(false);
   }
 
@@ -208,6 +217,10 @@ public final class Dangers {
   public synchronized void soundForWarning(long number, long utcUs) {
     Optional.ofNullable(lives.get(number)).ifPresent(each -> each.soundForWarning(utcUs));
     publish(false);
+  }
+
+  private BooleanSupplier acknowledgementOf(DangerLife life) {
+    return () -> isAcknowledged.test(toDanger(life));
   }
 
   private Danger toDanger(DangerLife life) {

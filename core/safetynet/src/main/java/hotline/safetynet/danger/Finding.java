@@ -1,6 +1,7 @@
 package hotline.safetynet.danger;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -11,6 +12,9 @@ public final class Finding implements Answer {
   final DangerFacts facts;
 
   final Map<Aspect, Treatment> treatments = new LinkedHashMap<>();
+
+  /** Whether a new aspect joins the danger's latest sound while that is unacknowledged. */
+  boolean joinsSound;
 
   private boolean isUnchanged;
 
@@ -53,6 +57,13 @@ public final class Finding implements Answer {
   public Finding withUnrefuted(Aspect aspect) {
     treatments.putIfAbsent(aspect, Treatment.Quiet.UNREFUTED);
     return this;
+  }
+
+  List<Aspect> soundingAspects() {
+    return treatments.entrySet().stream()
+        .filter(each -> each.getValue() instanceof Treatment.Sound)
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   boolean hasPresentAspect() {

@@ -8,6 +8,7 @@ import hotline.traffic.watch.Course.Threat;
 import hotline.traffic.watch.Formations;
 import hotline.traffic.watch.LiveWatch;
 import hotline.traffic.watch.Situation;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +27,20 @@ public final class PairFindings implements Check {
    *
    * @param soundsAll whether the settings make every alert sound
    * @param isLanding tests whether an aircraft is about to land
+   * @param isInCircuit tests whether an aircraft is slow and low at an airfield
    */
-  public record Context(boolean soundsAll, ForeignAircraft foreign, Predicate<Track> isLanding) {}
+  public record Context(
+      boolean soundsAll,
+      ForeignAircraft foreign,
+      Predicate<Track> isLanding,
+      Predicate<Track> isInCircuit) {}
+
+  /** What one check remembers of its pairs from one update to the next. */
+  public static final class Memory {
+    private final Sightings sightings = new Sightings();
+    private final StrangerPairs strangers = new StrangerPairs();
+    private final RepeatedLaps laps = new RepeatedLaps();
+  }
 
   private static final long SIGHTING_US = 3_000_000;
 
@@ -41,7 +54,7 @@ public final class PairFindings implements Check {
   private final Map<Set<String>, List<Situation>> byFormations;
 
   private final CheckedTraffic traffic;
-  private final Sightings sightings;
+  private final Memory memory;
   private final Set<Long> trusted;
   private final Predicate<Situation> isMistaken;
   private final Map<Long, Situation> situations = new TreeMap<>();
@@ -60,14 +73,16 @@ public final class PairFindings implements Check {
       Set<Long> trusted,
       Predicate<Situation> isMistaken,
       List<Danger> known,
-      Sightings sightings) {
+      Memory memory) {
     this.traffic = traffic;
     this.context = context;
     courses = watch.courses();
     List<Situation> all = watch.situations();
     this.trusted = trusted;
     this.isMistaken = isMistaken;
-    this.sightings = sightings;
+    this.memory = memory;
+    memory.strangers.expire(traffic.nowUs);
+    memory.laps.expire(traffic.nowUs);
     all.forEach(each -> situations.put(each.number(), each));
     List<Danger> open = known.stream().filter(each -> !each.hasEnded()).toList();
     open.forEach(each -> earlier.put(each.situation().number(), each.facts()));
@@ -76,7 +91,7 @@ public final class PairFindings implements Check {
             .filter(each -> each.state() != Situation.State.PAST && !isMistaken.test(each))
             .collect(Collectors.groupingBy(this::formationsOf));
 
-    sightings.follow(
+    memory.sightings.follow(
         open.stream().filter(each -> !situations.containsKey(each.situation().number())).toList(),
         traffic);
   }
@@ -93,14 +108,29 @@ public final class PairFindings implements Check {
   public Answer answerFor(Danger danger) {
     Situation pair = situations.get(danger.situation().number());
     if (pair == null) {
-      return sightings.answerFor(danger, Set.of(), traffic);
+      return memory.sightings.answerFor(danger, Set.of(), traffic);
     }
     DangerFacts facts = factsOf(pair).withNamesOf(danger.facts());
     if (isMistaken.test(pair)) {
       return new Answer.Clear(facts, Evidence.MISTAKEN);
     }
     LostContact loss = pair.lostContact();
-    return loss == null ? traffic.clear(facts) : traffic.unknown(facts, loss);
+    if (loss == null) {
+      return traffic.clear(facts);
+    }
+    Answer.Unknown unknown = traffic.unknown(facts, loss);
+    if (!unknown.isOutage()
+        && !loss.tracks().isEmpty()
+        && facts.aircraft().stream().noneMatch(DangerFacts.Involved::own)
+        && loss.tracks().stream()
+            .allMatch(id -> memory.strangers.wasLanding(traffic.tracks.find(id)))) {
+      return new Answer.Clear(facts, Evidence.LANDED);
+    }
+    if (!danger.facts().isQuiet()) {
+      memory.strangers.forget(danger.trackIds().toList());
+    }
+    memory.laps.forget(danger.trackIds().toList());
+    return unknown;
   }
 
   private DangerFacts factsOf(Situation pair) {
@@ -198,7 +228,28 @@ public final class PairFindings implements Check {
         !own.isEmpty(),
         ration.kind() == Ration.Kind.SPOOFING ? new Ration(Ration.Kind.SPOOFING, own) : ration,
         found);
+    if (row != SoundTable.EVERY_ALERT) {
+      found.joinsSound = true;
+      repeatedAspects(ids, found.soundingAspects(), course, row)
+          .forEach(each -> found.with(each, Treatment.Quiet.SILENT));
+    }
     return found;
+  }
+
+  /** Returns those of a pair's sounding aspects that would tell the officer nothing new. */
+  private Collection<Aspect> repeatedAspects(
+      List<String> ids, List<Aspect> sounding, Course course, SoundTable row) {
+    if (!row.isForStrangers()) {
+      return memory.laps.update(ids, sounding, course, traffic).stream()
+          .filter(sounding::contains)
+          .toList();
+    }
+    traffic.tracksOf(ids).stream()
+        .filter(context.isLanding())
+        .forEach(memory.strangers::noteLanding);
+    return !sounding.isEmpty() && memory.strangers.noteThreat(ids, traffic.nowUs)
+        ? sounding
+        : List.of();
   }
 
   private SoundTable rowOf(Course course, List<String> ids, boolean mayBeForeign) {
@@ -209,7 +260,8 @@ public final class PairFindings implements Check {
             course.areMembers(),
             ids.stream().anyMatch(traffic::isOwn),
             mayBeForeign,
-            traffic.tracksOf(ids));
+            traffic.tracksOf(ids),
+            context.isInCircuit());
   }
 
   private void judgeCourse(
@@ -219,6 +271,10 @@ public final class PairFindings implements Check {
       boolean involvesOwn,
       Ration ration,
       Finding found) {
+    if (row == SoundTable.STRANGERS_IN_CIRCUIT
+        && course.has(Threat.COLLISION_COURSE, Stage.PRESENT)) {
+      found.with(Aspect.of(Threat.COLLISION_COURSE), Treatment.Quiet.SILENT);
+    }
     for (Threat threat : Threat.values()) {
       if (!row.soundsFor(threat, involvesOwn) || !course.has(threat, Stage.NEAR)) {
         continue;

@@ -2,7 +2,10 @@ package hotline.safetynet.danger;
 
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.Course.Threat;
+import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides what makes the alert of a pair sound, and so be paged. Each constant is a row of the
@@ -23,18 +26,27 @@ enum SoundTable {
   /** This party's aircraft and any other, at a level at which controllers keep the full minima. */
   OWN_AT_HEIGHT,
   OWN,
+  /** Two strangers in an airfield's circuit, whose courses cross in every turn. */
+  STRANGERS_IN_CIRCUIT,
   STRANGERS;
 
   private static final int UPPER_AIRSPACE_FT = 19_500;
 
+  /** A pair that is shown this far apart in height can be in conflict only by a garbled height. */
+  private static final int GARBLED_FT = 10_000;
+
   /** Returns the first row that fits a pair. */
   static SoundTable rowOf(
-      boolean areMembers, boolean involvesOwn, boolean mayBeForeign, List<Track> tracks) {
+      boolean areMembers,
+      boolean involvesOwn,
+      boolean mayBeForeign,
+      List<Track> tracks,
+      Predicate<Track> isInCircuit) {
     if (areMembers) {
       return MEMBERS;
     }
     if (!involvesOwn) {
-      return STRANGERS;
+      return areInCircuit(tracks, isInCircuit) ? STRANGERS_IN_CIRCUIT : STRANGERS;
     }
     if (mayBeForeign) {
       return OWN_AND_FOREIGN;
@@ -46,13 +58,27 @@ enum SoundTable {
     return tracks.stream().anyMatch(SoundTable::isHigh) ? OWN_AT_HEIGHT : OWN;
   }
 
+  private static boolean areInCircuit(List<Track> tracks, Predicate<Track> isInCircuit) {
+    long count = tracks.stream().filter(isInCircuit).count();
+    IntSummaryStatistics feet =
+        tracks.stream()
+            .flatMap(each -> Stream.ofNullable(each.pressureFt()))
+            .mapToInt(Integer::intValue)
+            .summaryStatistics();
+    return count == 2 || (count == 1 && (long) feet.getMax() - feet.getMin() > GARBLED_FT);
+  }
+
   private static boolean isHigh(Track track) {
     Integer feet = track.pressureFt() == null ? track.geometricFt() : track.pressureFt();
     return feet != null && feet >= UPPER_AIRSPACE_FT;
   }
 
   boolean soundsForPredictedLoss() {
-    return this != MEMBERS && this != OWN && this != STRANGERS;
+    return this != MEMBERS && this != OWN && !isForStrangers();
+  }
+
+  boolean isForStrangers() {
+    return this == STRANGERS || this == STRANGERS_IN_CIRCUIT;
   }
 
   boolean soundsForLoss(boolean hasSounded) {
@@ -62,9 +88,11 @@ enum SoundTable {
   boolean soundsFor(Threat threat, boolean involvesOwn) {
     return switch (threat) {
       case FORMATION_COLLISION -> this == MEMBERS;
-      case COLLISION_COURSE, FAST_COLLISION_COURSE -> this != MEMBERS;
-      case CLOSE_PASS, IMMINENT_COLLISION, FAST_IMMINENT_COLLISION ->
-          this != MEMBERS && involvesOwn;
+      case COLLISION_COURSE, FAST_COLLISION_COURSE ->
+          this != MEMBERS && this != STRANGERS_IN_CIRCUIT;
+      case CLOSE_PASS -> this != MEMBERS && involvesOwn;
+      case IMMINENT_COLLISION, FAST_IMMINENT_COLLISION ->
+          this == STRANGERS_IN_CIRCUIT || (this != MEMBERS && involvesOwn);
     };
   }
 

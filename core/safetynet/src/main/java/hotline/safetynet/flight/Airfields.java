@@ -19,4 +19,11 @@ public interface Airfields {
   default boolean isLanding(Track track) {
     return ExpectedLosses.isLanding(track, this);
   }
+
+  /**
+   * Returns whether a trusted track is as slow, as low and as near to an airfield as its circuit.
+   */
+  default boolean isInCircuit(Track track) {
+    return ExpectedLosses.isInCircuit(track, this);
+  }
 }

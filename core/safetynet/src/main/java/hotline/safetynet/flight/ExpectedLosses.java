@@ -61,6 +61,13 @@ final class ExpectedLosses {
         && heightAboveAirfieldFt(fix, AIRFIELD_RANGE_NM, null, airfields) <= APPROACH_HEIGHT_MAX_FT;
   }
 
+  static boolean isInCircuit(Track track, Airfields airfields) {
+    PositionFix fix = track.isDoubtful() ? null : PositionFix.of(track);
+    return fix != null
+        && fix.isSlowerThan(APPROACH_SPEED_MAX_KNOTS)
+        && heightAboveAirfieldFt(fix, AIRFIELD_RANGE_NM, null, airfields) <= APPROACH_HEIGHT_MAX_FT;
+  }
+
   /** Returns why the loss of a strip's track is expected, or null if it is not. */
   static @Nullable ExpectedLoss of(Strip strip, Airfields airfields, long clockOffsetUs) {
     LastSeen seen = strip.seen();

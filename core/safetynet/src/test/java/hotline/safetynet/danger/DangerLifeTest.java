@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.traffic.track.LostContact;
 import hotline.traffic.watch.Cause;
+import hotline.traffic.watch.Course;
 import hotline.traffic.watch.Situation;
 import java.util.List;
 import java.util.stream.Stream;
@@ -148,6 +149,46 @@ class DangerLifeTest {
 
     assertThat(soundsAt(59, present().with(PREDICTED, FLOOD).with(INFRINGED, FLOOD))).isEqualTo(1);
     assertThat(soundsAt(60, present().with(PREDICTED, FLOOD).with(INFRINGED, FLOOD))).isEqualTo(2);
+  }
+
+  private static Finding step(Aspect... aspects) {
+    Finding found = present(aspects);
+    found.joinsSound = true;
+    return found;
+  }
+
+  @Test
+  void stepJoinsItsSoundOnlyWhileThatIsUnacknowledged() {
+    register.setAcknowledgements(_ -> false);
+    long number = at(0, step(PREDICTED)).number();
+    dangers.soundForAdvice(number, "a", 0);
+    Danger joined = at(10, step(PREDICTED, INFRINGED));
+    assertThat(joined).returns(1, Danger::revision).returns(1, Danger::soundCount);
+    assertThat(joined.has(DangerEvent.Type.INFRINGED, 1)).isTrue();
+
+    at(11, step(PREDICTED, INFRINGED));
+    register.setAcknowledgements(_ -> true);
+    assertThat(soundsAt(12, step(PREDICTED, INFRINGED))).isEqualTo(1);
+    assertThat(soundsAt(13, step(PREDICTED, INFRINGED, Aspect.of(Course.Threat.COLLISION_COURSE))))
+        .isEqualTo(2);
+  }
+
+  @Test
+  void acknowledgementThatCrossesAStepDoesNotCoverIt() {
+    register.setAcknowledgements(_ -> false);
+    at(0, step(PREDICTED));
+    at(10, step(PREDICTED, INFRINGED));
+    register.setAcknowledgements(each -> each.revision() == 1);
+
+    assertThat(soundsAt(11, step(PREDICTED, INFRINGED))).isEqualTo(2);
+  }
+
+  @Test
+  void lostContactJoinsNoSound() {
+    register.setAcknowledgements(_ -> false);
+    at(0, step(PREDICTED));
+
+    assertThat(soundsAt(10, new Answer.Unknown(FACTS, LOSS, false))).isEqualTo(2);
   }
 
   @Test

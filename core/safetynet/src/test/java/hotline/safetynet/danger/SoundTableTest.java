@@ -8,6 +8,7 @@ import hotline.traffic.track.Track;
 import hotline.traffic.track.TrackAssessment;
 import hotline.traffic.watch.Course.Threat;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,8 @@ class SoundTableTest {
   void firstRowThatFitsApplies(
       boolean areMembers, boolean involvesOwn, boolean mayBeForeign, int feet, SoundTable row) {
     assertThat(
-            SoundTable.rowOf(areMembers, involvesOwn, mayBeForeign, List.of(at(19_000), at(feet))))
+            SoundTable.rowOf(
+                areMembers, involvesOwn, mayBeForeign, List.of(at(19_000), at(feet)), _ -> false))
         .isEqualTo(row);
   }
 
@@ -57,8 +59,23 @@ class SoundTableTest {
   void aircraftThatHasJumpedIsUncertain() {
     Track jumped = at(5_000).withAssessment(TrackAssessment.of(Doubt.JUMP));
 
-    assertThat(SoundTable.rowOf(false, true, false, List.of(at(5_000), jumped)))
+    assertThat(SoundTable.rowOf(false, true, false, List.of(at(5_000), jumped), _ -> false))
         .isEqualTo(SoundTable.OWN_AND_UNCERTAIN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000, STRANGERS_IN_CIRCUIT", "2500, STRANGERS", "38000, STRANGERS_IN_CIRCUIT"})
+  void strangersAreInACircuitIfBothAreOrIfAHeightIsGarbled(int feet, SoundTable row) {
+    List<Track> pair = List.of(at(1_700), at(feet));
+
+    assertThat(
+            SoundTable.rowOf(
+                false,
+                false,
+                false,
+                pair,
+                each -> Objects.requireNonNull(each.pressureFt()) < 2_000))
+        .isEqualTo(row);
   }
 
   /** An x stands for a sound. The threats are in the order of their declaration. */
@@ -76,6 +93,7 @@ class SoundTableTest {
           OWN_AT_HEIGHT     | true  | xxx | xxxxx-
           OWN               | true  | --x | xxxxx-
           STRANGERS         | false | --- | -xx---
+          STRANGERS_IN_CIRCUIT | false | --- | ---xx-
           """)
   void rowSoundsForItsLossesAndThreats(
       SoundTable row, boolean involvesOwn, String losses, String threats) {

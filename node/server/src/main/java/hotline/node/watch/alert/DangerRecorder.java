@@ -91,6 +91,7 @@ public final class DangerRecorder implements Closeable {
     net = traffic.net();
     feeds = traffic.feeds();
     items = new DangerItems(todo, net.dangers(), clock);
+    net.dangers().setAcknowledgements(each -> items.acknowledgementOf(each).isPresent());
     loop = threads.newDiskWriterLoop("dangers", Duration.ZERO, this::writePeriodically);
     requestWriter = threads.newDiskThread("actions on dangers");
     inventory = new WatchInventory(data, clock, warnings);
