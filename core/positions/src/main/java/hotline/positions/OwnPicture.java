@@ -1,6 +1,5 @@
 package hotline.positions;
 
-import hotline.traffic.area.ProtectedArea;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.Situation;
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.Set;
  * @param tracks the tracks of its own feeds
  * @param ownTrackIds those that are its own aircraft
  * @param alerts the alerts between those tracks, including the recently ended ones
- * @param areas its declared airspace, which a reported aircraft should not enter
  * @param formations the tracks of the members of each of its flights that has several aircraft
  */
 public record OwnPicture(
@@ -21,7 +19,6 @@ public record OwnPicture(
     List<Track> tracks,
     Set<String> ownTrackIds,
     List<Situation> alerts,
-    List<ProtectedArea> areas,
     long datumMarginFt,
     List<Set<String>> formations) {
   /** Creates a picture in which each of the receiver's flights has one aircraft. */
@@ -30,8 +27,7 @@ public record OwnPicture(
       List<Track> tracks,
       Set<String> ownTrackIds,
       List<Situation> alerts,
-      List<ProtectedArea> areas,
       long datumMarginFt) {
-    this(nowUs, tracks, ownTrackIds, alerts, areas, datumMarginFt, List.of());
+    this(nowUs, tracks, ownTrackIds, alerts, datumMarginFt, List.of());
   }
 }

@@ -2,7 +2,6 @@ package hotline.positions;
 
 import static hotline.positions.ReportedTracks.isReported;
 
-import hotline.traffic.area.AreaWatch;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Doubt;
 import hotline.traffic.track.IdentityMatcher;
@@ -19,8 +18,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks one party's reported aircraft against the receiver's own tracks and declared airspace. It
- * uses the same prediction as the receiver's own watch, but is separate from it.
+ * Checks one party's reported aircraft against the receiver's own tracks. It uses the same
+ * prediction as the receiver's own watch, but is separate from it.
  *
  * <p>Two reported aircraft are not checked against each other, because their party's node does
  * that. A reported aircraft that a feed shows too raises no alert against itself, and does not
@@ -48,16 +47,15 @@ public final class ReportWatch {
   public record Result(List<Situation> alerts, List<Track> tracks) {}
 
   private final LiveWatch watch;
-  private final AreaWatch areaWatch;
+  private final Companions companions = new Companions();
   private final IdentityMatcher twins = new IdentityMatcher();
 
   /** Compares the reports with the places at which seen aircraft are if their feed is late. */
   private final IdentityMatcher lateTwins = new IdentityMatcher();
 
-  /** Creates a check that runs the given watches, whose settings remain the caller's concern. */
-  public ReportWatch(LiveWatch watch, AreaWatch areaWatch) {
+  /** Creates a check that runs the given watch, whose settings remain the caller's concern. */
+  public ReportWatch(LiveWatch watch) {
     this.watch = watch;
-    this.areaWatch = areaWatch;
   }
 
   /** Checks the reported tracks, at a time that is later than that of the previous update. */
@@ -72,6 +70,7 @@ public final class ReportWatch {
                 || (!reported.isEmpty() && !seen.assessment().alternatives().isEmpty())
                 || reported.stream().anyMatch(each -> isWithinReach(each, seen)))
         .forEach(all::add);
+    companions.expire(own.nowUs());
     twins.beginUpdate(own.nowUs());
     lateTwins.beginUpdate(own.nowUs());
     Map<String, Long> delaysUs = new HashMap<>();
@@ -87,16 +86,6 @@ public final class ReportWatch {
     watch.setOwnFlights(own.formations());
     watch.update(own.nowUs(), all, track -> own.ownTrackIds().contains(track.id()));
 
-    List<AircraftState> checked =
-        watch.scene().states().stream().filter(each -> isReported(each.id())).toList();
-
-    // The receiver's own area proximity warning covers an aircraft that a feed shows.
-    List<AircraftState> unseen =
-        checked.stream().filter(each -> twinsOf(each.id()).isEmpty()).toList();
-    areaWatch.update(
-        new AreaWatch.Observation(own.nowUs(), unseen, Set.of(), Set.of(), List.copyOf(reported)),
-        own.areas(),
-        own.datumMarginFt());
     return new Result(collectAlerts(own), all);
   }
 
@@ -118,7 +107,8 @@ public final class ReportWatch {
                 seen.id(),
                 seen.toMotion().after(delayUs / 1e6),
                 marginFt);
-    return !matchesAsShown && !matchesIfLate;
+    boolean areTogether = companions.areTogether(reported, seen, own.nowUs());
+    return !matchesAsShown && !matchesIfLate && !areTogether;
   }
 
   /** A track whose feed is known to be late already shows the extrapolated position. */

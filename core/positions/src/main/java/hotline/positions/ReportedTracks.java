@@ -13,6 +13,7 @@ import hotline.traffic.track.TrackAssessment;
 import hotline.traffic.track.Tracks;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -55,6 +56,10 @@ public final class ReportedTracks {
 
   private static final double JUMP_MIN_FT = 1_000;
   private static final double CLIMB_MAX_FPS = 300;
+  private static final int DESCENT_MIN_FPM = 200;
+
+  /** A sender repeats the last position of an aircraft that it has lost, until that is older. */
+  private static final long FRESH_US = 5_000_000;
 
   /** What became of a batch or of a single position. */
   public enum Result {
@@ -84,14 +89,24 @@ public final class ReportedTracks {
   /** The latest batch that was accepted. */
   public record LastBatch(Arrival arrival, PositionBatch.Status status) {}
 
-  private record Received(Report report, long placeUs, long arrivedUs, long doubtedUntilUs) {
+  private record Received(
+      Report report, long placeUs, long arrivedUs, long doubtedUntilUs, long descendedUs) {
+    /** Returns when an aircraft has last descended once the given report follows this one. */
+    long descentAfter(Report next, long nextUs) {
+      return next.climbFpm().orElse(0) <= -DESCENT_MIN_FPM || climbFt(next) < 0
+          ? nextUs
+          : descendedUs;
+    }
+
+    private int climbFt(Report next) {
+      return report.pressureFt().flatMap(from -> next.pressureFt().map(to -> to - from)).orElse(0);
+    }
+
     /** Returns until when a track is doubtful once the given report follows this one. */
     long doubtAfter(Report next, long nextUs) {
       double seconds = (nextUs - placeUs) / 1e6;
-      int feet =
-          report.pressureFt().flatMap(from -> next.pressureFt().map(to -> to - from)).orElse(0);
       boolean hasJumped =
-          Math.abs(feet) > JUMP_MIN_FT + CLIMB_MAX_FPS * seconds
+          Math.abs(climbFt(next)) > JUMP_MIN_FT + CLIMB_MAX_FPS * seconds
               || report.position().distanceMm(next.position()) / 1e3
                   > JUMP_MIN_M + AircraftLimits.FASTEST_MPS * seconds;
       return hasJumped ? nextUs + RETAINED_US : doubtedUntilUs;
@@ -100,6 +115,7 @@ public final class ReportedTracks {
 
   private final String party;
   private final Map<EntityId, Received> receivedByFlight = new LinkedHashMap<>();
+  private final Set<EntityId> withdrawn = new HashSet<>();
   private final Deque<Arrival> recentArrivals = new ArrayDeque<>();
   private @Nullable LastBatch lastBatch;
   private Set<EntityId> flightsInLastBatch = Set.of();
@@ -147,12 +163,17 @@ public final class ReportedTracks {
     }
     batchesInInterval++;
     lastBatch = new LastBatch(arrival, batch.status());
+    if (batch.status() == PositionBatch.Status.COMPLETE) {
+      // A flight that is in this batch too is removed again when its position is added.
+      withdrawn.addAll(flightsInLastBatch);
+    }
     flightsInLastBatch =
         batch.reports().stream().map(Report::flight).collect(Collectors.toUnmodifiableSet());
     long signedUs = signingTimeOnTrafficClock(arrival);
     batch.reports().stream()
         .filter(each -> isSendersFlight.test(each.flight()))
         .forEach(each -> put(each, signedUs, arrival));
+    withdrawn.retainAll(receivedByFlight.keySet());
     return Result.ACCEPTED;
   }
 
@@ -206,6 +227,7 @@ public final class ReportedTracks {
   private void put(Report report, long signedUs, Arrival arrival) {
     long placeUs = signedUs - report.ageMs() * 1_000L;
     Received known = receivedByFlight.remove(report.flight());
+    withdrawn.remove(report.flight());
     // A slow feed's position is sent repeatedly, and must not look like an aircraft that stands.
     boolean isNew =
         known == null
@@ -219,9 +241,14 @@ public final class ReportedTracks {
                 report,
                 placeUs,
                 arrival.trafficUs(),
-                known == null ? 0 : known.doubtAfter(report, placeUs))
+                known == null ? 0 : known.doubtAfter(report, placeUs),
+                known == null ? 0 : known.descentAfter(report, placeUs))
             : new Received(
-                known.report(), known.placeUs(), arrival.trafficUs(), known.doubtedUntilUs()));
+                known.report(),
+                known.placeUs(),
+                arrival.trafficUs(),
+                known.doubtedUntilUs(),
+                known.descendedUs()));
     if (receivedByFlight.size() > TRACKS_MAX) {
       receivedByFlight.remove(receivedByFlight.keySet().iterator().next());
     }
@@ -260,6 +287,19 @@ public final class ReportedTracks {
         TrackAssessment.of(nowUs < received.doubtedUntilUs() ? Doubt.JUMP : null));
   }
 
+  /**
+   * Returns whether a track has left the batches as a landed aircraft does. It was descending in
+   * its last minute, the sender still saw it, and the batch that omitted it was complete.
+   */
+  public synchronized boolean hasLeftAfterDescent(String trackId) {
+    EntityId flight = flightOf(trackId);
+    Received last = receivedByFlight.get(flight);
+    return last != null
+        && withdrawn.contains(flight)
+        && last.arrivedUs() - last.placeUs() <= FRESH_US
+        && last.placeUs() - last.descendedUs() <= RETAINED_US;
+  }
+
   public synchronized Optional<LastBatch> lastBatch() {
     return Optional.ofNullable(lastBatch);
   }
@@ -271,6 +311,7 @@ public final class ReportedTracks {
   /** Forgets everything that the party has reported. */
   public synchronized void clear() {
     receivedByFlight.clear();
+    withdrawn.clear();
     recentArrivals.clear();
     lastBatch = null;
     flightsInLastBatch = Set.of();

@@ -19,7 +19,6 @@ import hotline.testkit.ProjectRoot;
 import hotline.traffic.RecordedTrack;
 import hotline.traffic.RecordedTraffic;
 import hotline.traffic.TrackPoint;
-import hotline.traffic.area.AreaWatch;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.LiveWatch;
@@ -111,8 +110,8 @@ class SwissSharingTest {
   private void flyOneHour(List<RecordedTrack> north, List<RecordedTrack> south) {
     ReportedTracks received = new ReportedTracks("south");
     LiveWatch everything = new LiveWatch(MINIMA, 120);
-    ReportWatch sharing = new ReportWatch(new LiveWatch(MINIMA, 120), new AreaWatch());
-    ReportWatch withTwins = new ReportWatch(new LiveWatch(MINIMA, 120), new AreaWatch());
+    ReportWatch sharing = new ReportWatch(new LiveWatch(MINIMA, 120));
+    ReportWatch withTwins = new ReportWatch(new LiveWatch(MINIMA, 120));
     Map<Long, Set<String>> referenceAlerts = new HashMap<>();
     Map<Long, Set<String>> sharedAlerts = new HashMap<>();
     Map<String, Long> lossStarts = new HashMap<>();
@@ -152,7 +151,7 @@ class SwissSharingTest {
   }
 
   private static OwnPicture picture(long nowUs, List<Track> tracks) {
-    return new OwnPicture(nowUs, tracks, Set.of(), List.of(), List.of(), 3_000);
+    return new OwnPicture(nowUs, tracks, Set.of(), List.of(), 3_000);
   }
 
   private static boolean isOpen(Situation situation) {

@@ -1,35 +1,39 @@
 package hotline.safetynet;
 
+import hotline.line.notice.Notice;
 import hotline.positions.OwnPicture;
 import hotline.positions.ReportWatch;
 import hotline.positions.ReportedTracks;
 import hotline.safetynet.advice.AdviceMemory;
 import hotline.safetynet.advice.AlertAdvisor;
-import hotline.safetynet.danger.AreaFindings;
+import hotline.safetynet.area.AreaWarnings;
 import hotline.safetynet.danger.CheckedTraffic;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerKind;
 import hotline.safetynet.danger.DangerRegister;
 import hotline.safetynet.danger.Dangers;
 import hotline.safetynet.danger.PairFindings;
-import hotline.safetynet.danger.Sightings;
+import hotline.safetynet.flight.Airfields;
+import hotline.safetynet.picture.TrafficPicture;
 import hotline.safetynet.picture.WatchSettings;
-import hotline.traffic.area.AreaWatch;
-import hotline.traffic.area.ProtectedArea;
 import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.AircraftAdvice;
+import hotline.traffic.watch.AircraftState;
+import hotline.traffic.watch.Formations;
 import hotline.traffic.watch.LiveWatch;
 import hotline.traffic.watch.Situation;
 import hotline.traffic.watch.Surroundings;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -46,22 +50,25 @@ public final class ReportCheck {
   private final LiveWatch pairWatch =
       new LiveWatch(WatchSettings.DEFAULT_MINIMA, WatchSettings.DEFAULT.lookAheadS());
   private final PairFindings.Memory pairMemory = new PairFindings.Memory();
-  private final Sightings areaSightings = new Sightings();
-  private final AreaWatch areaWatch = new AreaWatch();
-  private final ReportWatch watch = new ReportWatch(pairWatch, areaWatch);
+  private final ReportWatch watch = new ReportWatch(pairWatch);
+  private final AreaWarnings areaWarnings;
+  private final Airfields airfields;
+  private final Meetings meetings = new Meetings();
 
   /** When the last of the party's reports became too old, in µs since 1970 UTC. */
   private @Nullable Long silentSinceUs;
 
   private final PositionLack lack = new PositionLack();
 
-  ReportCheck(String party, DangerRegister dangers, AdviceMemory memory) {
+  ReportCheck(String party, DangerRegister dangers, AdviceMemory memory, Airfields airfields) {
     this.party = party;
+    this.airfields = airfields;
     tracks = new ReportedTracks(party);
     pairWatch.checkCourses();
     alerts = dangers.of(DangerKind.REPORTED_ALERT, party);
     intrusions = dangers.of(DangerKind.REPORTED_AREA, party);
     advisor = new AlertAdvisor(alerts, memory);
+    areaWarnings = new AreaWarnings(intrusions, alerts, true);
   }
 
   public ReportedTracks tracks() {
@@ -92,36 +99,46 @@ public final class ReportCheck {
     return pairWatch;
   }
 
+  /**
+   * What this node knows without any reports.
+   *
+   * @param own the tracks of {@code picture}, at the time of the check
+   * @param clockOffsetUs what must be added to that time to obtain UTC
+   */
+  public record Known(
+      OwnPicture own, TrafficPicture picture, AreaWarnings.Airspace airspace, long clockOffsetUs) {
+    long utcUs() {
+      return own.nowUs() + clockOffsetUs;
+    }
+  }
+
   /** Checks the reported tracks against what this node knows without them. */
-  public void update(
-      Collection<Track> reported,
-      OwnPicture own,
-      FeedOutages ofFeeds,
-      long clockOffsetUs,
-      PairFindings.Context context) {
-    long utcUs = own.nowUs() + clockOffsetUs;
-    FeedOutages outages = withSilence(ofFeeds, reported, utcUs);
+  public void update(Collection<Track> received, Known known, PairFindings.Context context) {
+    List<Track> reported = received.stream().map(this::withLanding).toList();
+    OwnPicture own = known.own;
+    long clockOffsetUs = known.clockOffsetUs;
+    long utcUs = known.utcUs();
+    FeedOutages outages = withSilence(known.picture.outages(), reported, utcUs);
     pairWatch.setOutages(outages);
     pairWatch.setInheritedAlerts(alerts.inherited());
-    areaWatch.setOutages(outages);
+
     pairWatch.setClockOffsetUs(clockOffsetUs);
-    areaWatch.setClockOffsetUs(clockOffsetUs);
+
     ReportWatch.Result result = watch.update(reported, own);
     reported.forEach(each -> watch.twinsOf(each.id()).forEach(context.foreign()::mark));
-    Function<Boolean, CheckedTraffic> traffic =
-        isComplete ->
-            new CheckedTraffic(
-                own.nowUs(),
-                pairWatch.scene(),
-                result.tracks(),
-                own.ownTrackIds(),
-                outages,
-                isComplete);
+    var traffic =
+        new CheckedTraffic(
+            own.nowUs(),
+            pairWatch.scene(),
+            result.tracks(),
+            own.ownTrackIds(),
+            outages,
+            pairWatch.isWhole());
     Set<Long> distinct =
         result.alerts().stream().map(Situation::number).collect(Collectors.toSet());
     alerts.update(
         new PairFindings(
-            traffic.apply(pairWatch.isWhole()),
+            traffic,
             pairWatch,
             context,
             Set.of(),
@@ -130,18 +147,88 @@ public final class ReportCheck {
             pairMemory),
         own.nowUs(),
         utcUs);
-    Map<String, ProtectedArea> areas = new HashMap<>();
-    own.areas().forEach(each -> areas.put(each.id(), each));
-    intrusions.update(
-        new AreaFindings(
-            traffic.apply(areaWatch.isComplete()),
-            areaWatch,
-            areas::get,
-            intrusions.list(),
-            alerts.list(),
-            areaSightings),
-        own.nowUs(),
-        utcUs);
+    areaWarnings.update(
+        new TrafficPicture(
+            own.nowUs(),
+            clockOffsetUs,
+            result.tracks(),
+            pairWatch.scene(),
+            List.of(),
+            Formations.NONE,
+            known.picture.flights(),
+            outages,
+            known.picture.totals()),
+        withoutSeenAircraft(known.airspace, reported, result.tracks()));
+  }
+
+  /** Puts an aircraft on the ground if its reports have ended in a landing. */
+  private Track withLanding(Track last) {
+    if (!tracks.hasLeftAfterDescent(last.id()) || !airfields.mayBeTouchingDown(last)) {
+      return last;
+    }
+    return new Track(
+        last.id(),
+        null,
+        null,
+        party,
+        last.state(),
+        last.lastUs(),
+        last.place(),
+        last.placeUs(),
+        null,
+        null,
+        null,
+        0,
+        null,
+        null,
+        true,
+        0,
+        0);
+  }
+
+  /**
+   * Lets the reported aircraft that a feed shows with a height belong in every area, because the
+   * feeds' own check covers them.
+   */
+  private AreaWarnings.Airspace withoutSeenAircraft(
+      AreaWarnings.Airspace airspace, List<Track> reported, List<Track> all) {
+    Set<String> withHeight =
+        all.stream().filter(Track::hasHeight).map(Track::id).collect(Collectors.toSet());
+    List<String> seen =
+        reported.stream()
+            .map(Track::id)
+            .filter(id -> !Collections.disjoint(withHeight, watch.twinsOf(id)))
+            .toList();
+    return new AreaWarnings.Airspace(
+        airspace.areas().stream().map(each -> each.withMembers(seen)).toList(),
+        airspace.inSight(),
+        airspace.datumMarginFt(),
+        airspace.soundsAll());
+  }
+
+  /**
+   * Decides whether a lack of the party's positions sounds.
+   *
+   * @param theirFlights supplies the active flights whose positions the party owes
+   */
+  public void judgeLack(
+      PositionLack.State state, Known known, Supplier<List<Notice>> theirFlights) {
+    Map<Meetings.Meeting, String> found = Map.of();
+    if (state.degree() == PositionLack.Degree.INCOMPLETE) {
+      List<AircraftState> reported =
+          pairWatch.scene().possibleStates().stream()
+              .filter(each -> ReportedTracks.isReported(each.id()))
+              .toList();
+      found =
+          meetings.find(
+              known.picture,
+              known.airspace,
+              reported,
+              theirFlights.get(),
+              known.own.nowUs(),
+              known.utcUs());
+    }
+    lack.update(state, found, known.own.nowUs(), known.utcUs());
   }
 
   /** Adds the party to the outages if all of its reports have ceased. */
@@ -158,7 +245,7 @@ public final class ReportCheck {
 
   /** Returns false if the last update reached a limit, so that dangers may be missing. */
   public boolean isComplete() {
-    return pairWatch.isWhole() && areaWatch.isComplete();
+    return pairWatch.isWhole() && areaWarnings.isComplete();
   }
 
   public PositionLack lack() {

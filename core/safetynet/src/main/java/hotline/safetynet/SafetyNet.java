@@ -261,7 +261,7 @@ public final class SafetyNet {
 
   public synchronized ReportCheck reportsOf(String party) {
     return reportsByParty.computeIfAbsent(
-        party, _ -> new ReportCheck(party, dangers, adviceMemory));
+        party, _ -> new ReportCheck(party, dangers, adviceMemory, airfields));
   }
 
   /** Forgets a party's reports, and ends the dangers that rest on them. */

@@ -8,11 +8,13 @@ import hotline.line.base.EntityId;
 import hotline.positions.OwnPicture;
 import hotline.positions.ReportWatch;
 import hotline.positions.ReportedTracks;
+import hotline.safetynet.area.AreaWarnings;
+import hotline.safetynet.area.FlightsInSight;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.ForeignAircraft;
 import hotline.safetynet.danger.PairFindings;
+import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.report.Place;
-import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.LostContact;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.LiveWatch;
@@ -64,8 +66,7 @@ class ReportCheckTest {
       long nowUs = START_US + second * 1_000_000L;
       ownWatch.update(nowUs, feed.apply(second), _ -> false);
       OwnPicture own =
-          new OwnPicture(
-              nowUs, feed.apply(second), Set.of("4b0001"), ownWatch.situations(), List.of(), 3_000);
+          new OwnPicture(nowUs, feed.apply(second), Set.of("4b0001"), ownWatch.situations(), 3_000);
       alerts = update(List.of(flying(REPORTED, 8.5, 270, second)), own);
     }
     return alerts;
@@ -106,8 +107,7 @@ class ReportCheckTest {
       List<Track> seen =
           IntStream.range(0, 7).mapToObj(i -> flying("4b000" + i, 8 + i * 0.01, 90, now)).toList();
       Set<String> ids = seen.stream().map(Track::id).collect(Collectors.toSet());
-      var own =
-          new OwnPicture(START_US + second * 1_000_000L, seen, ids, List.of(), List.of(), 3_000);
+      var own = new OwnPicture(START_US + second * 1_000_000L, seen, ids, List.of(), 3_000);
       alerts = update(List.of(flying(REPORTED, 8.5, 270, second)), own);
     }
     assertThat(alerts).hasSize(7).allMatch(each -> isAdvised(each));
@@ -122,7 +122,6 @@ class ReportCheckTest {
             START_US + 10_000_000,
             List.of(flying("4b0001", 8, 90, 10)),
             Set.of(),
-            List.of(),
             List.of(),
             3_000);
     Danger alert = update(List.of(), own).getFirst();
@@ -148,9 +147,11 @@ class ReportCheckTest {
   private List<Danger> update(List<Track> reported, OwnPicture own) {
     check.update(
         reported,
-        own,
-        FeedOutages.NONE,
-        0,
+        new ReportCheck.Known(
+            own,
+            TrafficPicture.EMPTY,
+            new AreaWarnings.Airspace(List.of(), FlightsInSight.NONE, 3_000, false),
+            0),
         new PairFindings.Context(false, new ForeignAircraft(), _ -> false, _ -> false));
     check.advise(own.ownTrackIds()::contains, Surroundings.UNKNOWN, own.nowUs());
     return check.alerts().list();

@@ -60,6 +60,17 @@ public final class PositionItems {
             new TitleNames.Identifier(TitleNames.flightCode(alert.reference())), alert.party());
     TrafficViews.Aircraft aircraft = alert.aircraft();
     TrafficViews.ContactLoss loss = alert.contactLost();
+    if (aircraft == null && ReportedAlert.KEEP_OUT.equals(alert.airspace())) {
+      Sentence keepOut = Sentence.of("obstacle.keep-out.own");
+      return switch (alert.state()) {
+        case PREDICTED -> Sentence.of("proximity.strangers.predicted", reported);
+        case CURRENT -> Sentence.of("proximity.strangers.current", reported);
+        case PAST ->
+            loss == null
+                ? Sentence.of("proximity.past", keepOut)
+                : Sentence.of("todo.contact-lost.area", reported, keepOut);
+      };
+    }
     if (aircraft == null) {
       var flight = new TitleNames.Identifier(String.valueOf(alert.airspace()));
       return switch (alert.state()) {
@@ -97,6 +108,9 @@ public final class PositionItems {
               title,
               ContactLossItems.names(
                   link.droppedOut().stream().map(TitleNames::flightCode).toList()));
+    }
+    if (!link.endangered().isEmpty()) {
+      title = Sentence.of("positions.endangered", title, ContactLossItems.names(link.endangered()));
     }
     // A change of the party's state alone does not sound again.
     Object stage = Objects.requireNonNullElse(link.missedSince(), link.state());

@@ -49,7 +49,7 @@ public final class AgreedLineAreas {
   }
 
   /** Returns the areas that have an intrusion or a danger, with their intrusions by track. */
-  List<AreaCheck.Searched> update(
+  List<AreaWarnings.Searched> update(
       TrafficPicture picture,
       List<IdentifiedFlight> flights,
       Watch watch,
@@ -61,7 +61,7 @@ public final class AgreedLineAreas {
     Map<String, AreaTitle> withoutFlight = new LinkedHashMap<>();
     Map<String, BoundaryCheck.OwnAircraft> own =
         lines.isEmpty() ? Map.of() : ownAircraft(picture, flights, watch.party(), withoutFlight);
-    List<AreaCheck.Searched> areas = new ArrayList<>();
+    List<AreaWarnings.Searched> areas = new ArrayList<>();
     for (AgreedLine line : lines) {
       String suffix = "/line/" + line.name();
       List<Danger> known =
@@ -88,7 +88,7 @@ public final class AgreedLineAreas {
         Map<String, Intrusion> found = byFlight.get(entity);
         if (found != null) {
           areas.add(
-              new AreaCheck.Searched(
+              new AreaWarnings.Searched(
                   entity + suffix,
                   watch.titles().apply(flight.notice()).forLine(line.title()),
                   Set.of(),
@@ -104,7 +104,7 @@ public final class AgreedLineAreas {
         Map<String, Intrusion> found = byFlight.get(entity);
         if (found != null) {
           areas.add(
-              new AreaCheck.Searched(
+              new AreaWarnings.Searched(
                   entity + suffix,
                   title.forLine(line.title()),
                   Set.of(),

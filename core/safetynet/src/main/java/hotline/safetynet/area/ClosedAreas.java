@@ -3,6 +3,7 @@ package hotline.safetynet.area;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.area.AreaWatch;
 import hotline.traffic.area.Intrusion;
+import hotline.traffic.watch.AircraftState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,10 +29,22 @@ final class ClosedAreas {
   /** The aircraft that have arrived, which a new version of a keep-out must not silence. */
   private Set<String> arrivals = Set.of();
 
+  private final boolean isPreviewed;
   private boolean hasRun;
 
-  List<AreaCheck.Searched> update(
-      TrafficPicture picture, List<DeclaredArea> areas, Landings landings, long datumMarginFt) {
+  /**
+   * Creates the check of aircraft that a keep-out's preview shows, or of those that it does not.
+   */
+  ClosedAreas(boolean isPreviewed) {
+    this.isPreviewed = isPreviewed;
+  }
+
+  List<AreaWarnings.Searched> update(
+      TrafficPicture picture,
+      List<AircraftState> states,
+      List<DeclaredArea> areas,
+      Landings landings,
+      long datumMarginFt) {
     long nowUs = picture.nowUs();
     finder.setClockOffsetUs(picture.clockOffsetUs());
     var found =
@@ -39,20 +52,18 @@ final class ClosedAreas {
             nowUs,
             areas.isEmpty()
                 ? List.of()
-                : picture.scene().possibleStates().stream()
-                    .filter(each -> !picture.isOwn(each.id()))
-                    .toList(),
+                : states.stream().filter(each -> !picture.isOwn(each.id())).toList(),
             areas.stream().map(DeclaredArea::area).toList(),
             datumMarginFt);
 
     Map<String, Map<String, Long>> nextResidents = new HashMap<>();
     Set<String> nextArrivals = new HashSet<>();
-    List<AreaCheck.Searched> searched = new ArrayList<>();
+    List<AreaWarnings.Searched> searched = new ArrayList<>();
     for (DeclaredArea each : areas) {
       String id = each.area().id();
       Map<String, Long> there = residents.getOrDefault(id, new HashMap<>());
       // After a restart, it is unknown since when an aircraft has been inside.
-      boolean isJustSent = hasRun && !residents.containsKey(id);
+      boolean isJustSent = isPreviewed && hasRun && !residents.containsKey(id);
       Map<String, Intrusion> intrusions = new HashMap<>(found.getOrDefault(id, Map.of()));
       landings.intrusionsIn(each, picture).forEach(intrusions::putIfAbsent);
       intrusions.forEach((track, intrusion) -> {
@@ -69,9 +80,10 @@ final class ClosedAreas {
         }
       });
       nextResidents.put(id, there);
+      Set<String> members = new HashSet<>(each.area().members());
+      members.addAll(picture.flights().trackIds());
       searched.add(
-          new AreaCheck.Searched(
-              id, each.title(), picture.flights().trackIds(), each.area().enabled(), intrusions));
+          new AreaWarnings.Searched(id, each.title(), members, each.area().enabled(), intrusions));
     }
     residents = nextResidents;
     arrivals = nextArrivals;

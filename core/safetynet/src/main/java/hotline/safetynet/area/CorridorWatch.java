@@ -4,6 +4,8 @@ import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.notice.Notice;
 import hotline.safetynet.flight.IdentifiedFlight;
+import hotline.safetynet.flight.Strip;
+import hotline.safetynet.flight.Strips;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.area.AreaWarning;
 import hotline.traffic.area.AreaWatch;
@@ -12,6 +14,7 @@ import hotline.traffic.watch.AircraftState;
 import hotline.traffic.watch.Scene;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +39,7 @@ final class CorridorWatch {
 
   private final Map<EntityId, Long> offPathSinceUs = new HashMap<>();
   private final Set<EntityId> flightsInSight = new HashSet<>();
+  private Set<String> withUnseen = Set.of();
   private Scene scene = Scene.EMPTY;
 
   private List<AircraftState> foreignAircraft = List.of();
@@ -65,7 +69,7 @@ final class CorridorWatch {
             seen.add(id);
           }
         });
-    Set<String> withUnseen =
+    withUnseen =
         picture
             .unseenAircraft()
             .filter(each -> each.seen() == null || !seen.contains(each.seen().track()))
@@ -112,11 +116,26 @@ final class CorridorWatch {
         && !followersOf(corridor, foreignAircraft, RECOGNITION_US).isEmpty();
   }
 
-  /**
-   * Returns whether an area is a corridor of this party whose aircraft are all seen on its path or
-   * on the ground. The alerts between pairs then cover whatever endangers them.
-   */
-  boolean isFlownInSight(DeclaredArea area, CorridorSource source) {
+  /** Returns what the last update has found out about the flights of this party's areas. */
+  FlightsInSight findFlightsInSight(
+      TrafficPicture picture, List<DeclaredArea> areas, CorridorSource source) {
+    Strips strips = picture.flights().strips();
+    Set<EntityId> accountedFor = new HashSet<>(flightsInSight);
+    strips.all().stream()
+        .map(Strips.Followed::strip)
+        .filter(each -> each.state() == Strip.State.LANDED)
+        .flatMap(strips::flightsOf)
+        .filter(each -> !withUnseen.contains(each))
+        .forEach(each -> accountedFor.add(new EntityId(HexFormat.of().parseHex(each))));
+    Set<EntityId> onTheirPaths =
+        areas.stream()
+            .filter(each -> isFlownInSight(each, source))
+            .map(each -> each.title().flight())
+            .collect(Collectors.toSet());
+    return new FlightsInSight(picture.nowUs(), accountedFor, onTheirPaths);
+  }
+
+  private boolean isFlownInSight(DeclaredArea area, CorridorSource source) {
     Notice notice = area.notice();
     if (notice == null
         || !area.area().own()

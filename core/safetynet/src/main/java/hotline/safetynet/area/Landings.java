@@ -28,7 +28,8 @@ final class Landings {
   void update(TrafficPicture picture, List<Danger> dangers) {
     Set<String> inside =
         dangers.stream()
-            .filter(each -> !each.hasEnded() && each.title().isKeepOut())
+            .filter(each ->
+                !each.hasEnded() && each.facts().title() != null && each.title().isKeepOut())
             .flatMap(each -> each.warning().intrusions().stream())
             .filter(Intrusion::inside)
             .map(Intrusion::track)

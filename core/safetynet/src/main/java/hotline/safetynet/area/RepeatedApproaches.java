@@ -1,57 +1,74 @@
 package hotline.safetynet.area;
 
 import hotline.safetynet.picture.TrafficPicture;
+import hotline.traffic.area.AreaWarning;
+import hotline.traffic.area.AreaWatch;
+import hotline.traffic.area.Intrusion;
+import hotline.traffic.watch.Situation;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognises an orbit that points at an agreed line on every lap. A lap is silent until it comes
- * clearly nearer to a crossing than the last one that sounded, or until the aircraft flies straight
- * at the line and is about to cross it. This class is not thread-safe.
+ * Recognises an orbit that points at an area or an agreed line on every lap. A lap is silent until
+ * it comes clearly nearer to an entry than the last one that sounded, or until the aircraft flies
+ * straight on and is about to enter. This class is not thread-safe.
  */
 final class RepeatedApproaches {
   /** The longest lap. A later approach is news again. */
   private static final long LAP_MAX_US = 600_000_000;
 
-  /** The interruption that ends one approach. */
+  /** The interruption of a warning that ends one approach. */
   private static final long GAP_US = 5_000_000;
 
-  /** The share of the announced time to the line below which a lap sounds. */
+  /** The share of the announced time to the entry below which a lap sounds. */
   private static final double NEARER_SHARE = 0.75;
 
   /** The least warning for an aircraft that is not turning, however near an earlier lap came. */
   private static final long STRAIGHT_WARNING_US = 35_000_000;
 
   /**
-   * The approaches of one aircraft to one line.
+   * The approaches of one aircraft to one area.
    *
-   * @param leastUs the least time to the line during the last approach that sounded
+   * @param leastUs the least time to the entry during the last approach that sounded
    */
   private record Laps(long lastUs, long leastUs, boolean isRepeated) {}
 
-  private final Map<List<String>, Laps> lapsByAreaAndTrack = new HashMap<>();
+  /** An approach to a coarse extent does not announce one to an exact volume. */
+  private record Approach(String area, String track, boolean isExact) {
+    Approach(String area, Intrusion intrusion) {
+      this(area, intrusion.track(), intrusion.exact());
+    }
+  }
 
-  void update(List<AreaCheck.Searched> lines, TrafficPicture picture) {
+  private final Map<Approach, Laps> lapsByApproach = new HashMap<>();
+
+  /**
+   * Follows the open warnings of a watch, and forgets the approaches of those that do not sound.
+   */
+  void update(AreaWatch watch, Predicate<AreaWarning> sounds, TrafficPicture picture) {
     long nowUs = picture.nowUs();
-    lapsByAreaAndTrack.values().removeIf(each -> nowUs - each.lastUs > LAP_MAX_US);
-    for (AreaCheck.Searched line : lines) {
-      line.intrusions()
-          .forEach((track, each) -> {
-            List<String> key = List.of(line.id(), track);
-            if (each.inside() || !line.isEnabled()) {
-              lapsByAreaAndTrack.remove(key);
-            } else {
-              lapsByAreaAndTrack.put(
-                  key,
-                  next(
-                      lapsByAreaAndTrack.get(key),
-                      each.entryUs() - nowUs,
-                      picture.scene().isTurning(track),
-                      nowUs));
-            }
-          });
+    lapsByApproach.values().removeIf(each -> nowUs - each.lastUs > LAP_MAX_US);
+    for (AreaWarning warning : watch.warnings()) {
+      Set<String> lost = watch.lostIntrudersOf(warning);
+      boolean isOpen = warning.state() != Situation.State.PAST;
+      boolean isSilent = isOpen && !sounds.test(warning);
+      for (Intrusion each : warning.intrusions()) {
+        var key = new Approach(warning.area(), each);
+        if (isSilent || each.inside() || lost.contains(each.track())) {
+          lapsByApproach.remove(key);
+        } else if (isOpen) {
+          lapsByApproach.put(
+              key,
+              next(
+                  lapsByApproach.get(key),
+                  each.entryUs() - nowUs,
+                  picture.scene().isTurning(each.track()),
+                  nowUs));
+        }
+      }
     }
   }
 
@@ -67,8 +84,8 @@ final class RepeatedApproaches {
         nowUs, isRepeated ? known.leastUs : Math.min(known.leastUs, aheadUs), isRepeated);
   }
 
-  boolean isRepeated(String area, String track) {
-    Laps known = lapsByAreaAndTrack.get(List.of(area, track));
+  boolean isRepeated(String area, Intrusion intrusion) {
+    Laps known = lapsByApproach.get(new Approach(area, intrusion));
     return known != null && known.isRepeated;
   }
 }

@@ -21,49 +21,32 @@ import org.jspecify.annotations.Nullable;
 /** Answers for the warnings of areas after an update of their watch. It is not thread-safe. */
 public final class AreaFindings implements Check {
   /** What the check knows about its areas. */
-  @FunctionalInterface
   public interface Areas {
     /** Returns an area that is checked now, or null if there is none with this ID. */
     @Nullable ProtectedArea find(String id);
 
     /** Returns the new version that has taken the place of a danger's area, if there is one. */
-    default @Nullable AreaTitle successorOf(Danger danger) {
-      return null;
-    }
+    @Nullable AreaTitle successorOf(Danger danger);
 
-    default @Nullable AreaTitle titleOf(AreaWarning warning) {
-      return null;
-    }
+    AreaTitle titleOf(AreaWarning warning);
 
     /** Returns whether a warning is listed without a sound. */
-    default boolean isQuiet(AreaWarning warning) {
-      return false;
-    }
+    boolean isQuiet(AreaWarning warning);
 
     /** Returns whether an aircraft approaches no more closely than it did when it last sounded. */
-    default boolean isRepeated(String area, Intrusion intrusion) {
-      return false;
-    }
+    boolean isRepeated(String area, Intrusion intrusion);
 
     /** Returns whether the alerts between pairs cover every aircraft that an area protects. */
-    default boolean isLeftToAlerts(String area) {
-      return false;
-    }
+    boolean isLeftToAlerts(String area);
 
     /** Returns whether an entry joins the sound of its approach while that is unacknowledged. */
-    default boolean joinsSteps() {
-      return true;
-    }
+    boolean joinsSteps();
 
     /** Returns whether an intruder is on the ground. */
-    default boolean hasLanded(String track) {
-      return false;
-    }
+    boolean hasLanded(String track);
 
     /** Returns whether an aircraft has been in this party's keep-out since that was sent. */
-    default boolean wasThereWhenSent(String area, String track) {
-      return false;
-    }
+    boolean wasThereWhenSent(String area, String track);
   }
 
   /**

@@ -26,4 +26,11 @@ public interface Airfields {
   default boolean isInCircuit(Track track) {
     return ExpectedLosses.isInCircuit(track, this);
   }
+
+  /**
+   * Returns whether a trusted track is slow enough to land, and is either low or almost hovering.
+   */
+  default boolean mayBeTouchingDown(Track track) {
+    return ExpectedLosses.mayBeTouchingDown(track, this);
+  }
 }

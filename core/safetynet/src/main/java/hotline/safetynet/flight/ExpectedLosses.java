@@ -61,6 +61,13 @@ final class ExpectedLosses {
         && heightAboveAirfieldFt(fix, AIRFIELD_RANGE_NM, null, airfields) <= APPROACH_HEIGHT_MAX_FT;
   }
 
+  static boolean mayBeTouchingDown(Track track, Airfields airfields) {
+    PositionFix fix = track.isDoubtful() ? null : PositionFix.of(track);
+    return fix != null
+        && hasApproachMotion(fix)
+        && (fix.isSlowerThan(OpenStrip.FLYING_KNOTS) || isLow(fix, null, airfields));
+  }
+
   static boolean isInCircuit(Track track, Airfields airfields) {
     PositionFix fix = track.isDoubtful() ? null : PositionFix.of(track);
     return fix != null

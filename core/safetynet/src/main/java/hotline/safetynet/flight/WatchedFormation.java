@@ -62,6 +62,7 @@ final class WatchedFormation {
     splitOff.clear();
     ConformanceStatus worst = ofLeader;
     String deviating = null;
+    boolean hasUnrepresented = false;
     Map<Long, Deviation> together = new LinkedHashMap<>();
     List<Deviation> deviations = new ArrayList<>();
     deviationOfLeader.ifPresent(each -> together.put(each.strip(), each));
@@ -76,6 +77,7 @@ final class WatchedFormation {
         splitOff.add(name);
       }
       if (!matcher.leadsAnotherActiveFlight(each.getValue(), notice)) {
+        hasUnrepresented |= !isRepresented(each.getValue(), state, ofLeader.track(), nowUs);
         WatchedNotice watched = watchedByName.computeIfAbsent(name, _ -> new WatchedNotice(nowUs));
         ConformanceStatus status = watched.updateConformance(notice, each.getValue(), check);
         watched
@@ -93,9 +95,36 @@ final class WatchedFormation {
     var _ = watchedByName.keySet().retainAll(matches.keySet());
     deviations.addAll(withCommonCause(together.values(), notice, nowUs));
     return new Result(
-        new FormationStatus(notice.notice(), ofLeader.track(), List.copyOf(members), deviating),
+        new FormationStatus(
+            notice.notice(), ofLeader.track(), List.copyOf(members), deviating, hasUnrepresented),
         worst.withAircraftOf(ofLeader),
         deviations);
+  }
+
+  /**
+   * Returns whether the leader's position stands for a member. The members between the two do not
+   * count, because nobody else learns of them.
+   */
+  private static boolean isRepresented(
+      Match member, MemberPlace state, @Nullable Track leader, long nowUs) {
+    Track track = member.track();
+    Strip strip = member.strip();
+    boolean isLeaderFlying =
+        leader != null && leader.state() == Track.State.LIVE && !leader.onGround();
+    return switch (state) {
+      case ON_GROUND, OWN_FLIGHT -> true;
+      case SPLIT_OFF -> false;
+      case TOGETHER ->
+          isLeaderFlying
+              && leader != null
+              && track != null
+              && isLocated(leader)
+              && areClose(track, leader, false, nowUs);
+      case NOT_SEEN ->
+          (strip != null && strip.state() == Strip.State.NOT_SEEN)
+              ? (!strip.isMissing() || strip.isReleased())
+              : !isLeaderFlying;
+    };
   }
 
   /** A formation that leaves its flight as a whole needs one sound for each report that is due. */

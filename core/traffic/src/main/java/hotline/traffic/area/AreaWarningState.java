@@ -38,6 +38,12 @@ final class AreaWarningState {
   private final Map<String, Long> unresolvedSinceUs = new HashMap<>();
 
   private final Map<String, LostContact> lossesByTrack = new TreeMap<>();
+
+  /**
+   * The intruders that were last found without a height, so that their position alone clears them.
+   */
+  private final Set<String> foundWithoutHeight = new HashSet<>();
+
   private boolean wasContactLost;
   private long lastLossUs = Long.MIN_VALUE;
   private long lastUs;
@@ -61,14 +67,15 @@ final class AreaWarningState {
     lossesByTrack.values().removeIf(contacts::isRegained);
     lossesByTrack
         .keySet()
-        .removeIf(
-            track -> atEveryLevel && contacts.horizontalStatusOf(track, lastLossUs) == Status.SEEN);
+        .removeIf(track ->
+            (atEveryLevel || foundWithoutHeight.contains(track))
+                && contacts.horizontalStatusOf(track, lastLossUs) == Status.SEEN);
     unresolvedSinceUs.keySet().removeAll(found);
     Set<String> overdue = new HashSet<>();
     Map.copyOf(unresolvedSinceUs)
         .forEach((track, sinceUs) -> {
           Status status =
-              atEveryLevel
+              atEveryLevel || foundWithoutHeight.contains(track)
                   ? contacts.horizontalStatusOf(track, sinceUs)
                   : contacts.statusOf(track, sinceUs);
           if (status == Status.OVERDUE) {
@@ -82,6 +89,13 @@ final class AreaWarningState {
           }
         });
     return overdue;
+  }
+
+  /** Notes which of the intruders that an update has found have no height. */
+  void noteHeights(Set<String> found, Set<String> withoutHeight) {
+    foundWithoutHeight.removeIf(
+        each -> found.contains(each) || !intrusionsByTrack.containsKey(each));
+    found.stream().filter(withoutHeight::contains).forEach(foundWithoutHeight::add);
   }
 
   /** Stops following the intruders, because the area no longer exists. */

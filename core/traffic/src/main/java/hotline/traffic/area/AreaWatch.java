@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,8 @@ public final class AreaWatch {
   private final Map<String, AreaWarningState> warningsByArea = new HashMap<>();
   private final Contacts contacts = new Contacts();
   private Optional<AreaIndex> index = Optional.empty();
+  private Function<AircraftState, Set<String>> areasAtEveryLevel = _ -> Set.of();
+
   private long clockOffsetUs;
   private long lastUpdateUs;
   private long raisedWarningCount;
@@ -89,6 +92,14 @@ public final class AreaWatch {
   }
 
   /**
+   * Selects the IDs of this party's areas against which an aircraft without a height is checked,
+   * although it is not this party's. By default, there are none.
+   */
+  public void setAreasAtEveryLevel(Function<AircraftState, Set<String>> selector) {
+    areasAtEveryLevel = selector;
+  }
+
+  /**
    * Checks all aircraft at a time that is later than that of the previous update. It is fastest if
    * unchanged volumes and extents are the same objects as in the previous update.
    *
@@ -113,14 +124,18 @@ public final class AreaWatch {
     long nowUs = traffic.nowUs();
     AreaIndex current = new AreaIndex(areas, nowUs + clockOffsetUs, index);
     index = Optional.of(current);
-    IntrusionSearch search = new IntrusionSearch(current, nowUs, datumMarginFt);
+    IntrusionSearch search = new IntrusionSearch(current, nowUs, datumMarginFt, areasAtEveryLevel);
     // Check this party's aircraft first, so that they are covered even if the search reaches its
     // limits.
     List<String> searchedIds = new ArrayList<>();
+    Set<String> withoutHeight = new HashSet<>();
     for (boolean own : new boolean[] {true, false}) {
       for (AircraftState each : traffic.aircraft()) {
         if (traffic.own().contains(each.id()) == own) {
           search.checkAircraft(each, own);
+          if (Double.isNaN(each.pressureFt()) && Double.isNaN(each.geometricFt())) {
+            withoutHeight.add(each.id());
+          }
           if (search.isComplete()) {
             searchedIds.add(each.id());
           }
@@ -160,6 +175,7 @@ public final class AreaWatch {
                   area != null && area.volumes().isEmpty() && searched.containsKey(each.getKey())),
               lastUpdateUs,
               nowUs);
+          warning.noteHeights(intrusions.keySet(), withoutHeight);
           return nowUs - warning.lastUs()
               > (warning.hasLostContact() ? Contacts.LOST_RETENTION_US : PAST_WARNING_RETENTION_US);
         });
@@ -173,6 +189,7 @@ public final class AreaWatch {
       for (String id : added.subList(0, Math.min(room, added.size()))) {
         AreaWarningState warning = new AreaWarningState(++raisedWarningCount, own, nowUs);
         warning.update(found.getOrDefault(id, Map.of()).values(), Set.of(), nowUs, nowUs);
+        warning.noteHeights(found.getOrDefault(id, Map.of()).keySet(), withoutHeight);
         warningsByArea.put(id, warning);
       }
     }
@@ -189,7 +206,8 @@ public final class AreaWatch {
       Collection<ProtectedArea> areas,
       long datumMarginFt) {
     index = Optional.of(new AreaIndex(areas, nowUs + clockOffsetUs, index));
-    IntrusionSearch search = new IntrusionSearch(index.get(), nowUs, datumMarginFt);
+    IntrusionSearch search =
+        new IntrusionSearch(index.get(), nowUs, datumMarginFt, areasAtEveryLevel);
     aircraft.forEach(each -> search.checkAircraft(each, true));
     lastUpdateComplete = search.isComplete();
     return search.intrusionsByArea();

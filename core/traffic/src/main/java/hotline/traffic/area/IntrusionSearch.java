@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 
 /** Finds the intrusions of one instant, with a bounded amount of work. Not thread-safe. */
 final class IntrusionSearch {
@@ -21,12 +23,18 @@ final class IntrusionSearch {
   private final AreaIndex index;
   private final long nowUs;
   private final long datumMarginFt;
+  private final Function<AircraftState, Set<String>> areasAtEveryLevel;
   private final Map<String, Map<String, Intrusion>> intrusionsByArea = new HashMap<>();
   private int shapeTestCount;
   private int intrusionCount;
   private boolean complete = true;
 
-  IntrusionSearch(AreaIndex index, long nowUs, long datumMarginFt) {
+  IntrusionSearch(
+      AreaIndex index,
+      long nowUs,
+      long datumMarginFt,
+      Function<AircraftState, Set<String>> areasAtEveryLevel) {
+    this.areasAtEveryLevel = areasAtEveryLevel;
     this.index = index;
     this.nowUs = nowUs;
     this.datumMarginFt = datumMarginFt;
@@ -38,14 +46,17 @@ final class IntrusionSearch {
       return;
     }
     Trajectory trajectory = new Trajectory(aircraft);
-    if (!own && trajectory.hasNoHeight()) {
-      // Every primary radar track under a volume would otherwise raise its warning.
+    // Every primary radar track under a volume would raise its warning if all areas applied.
+    Set<String> onlyAreas =
+        !own && trajectory.hasNoHeight() ? areasAtEveryLevel.apply(aircraft) : null;
+    if (onlyAreas != null && onlyAreas.isEmpty()) {
       return;
     }
     List<Interval> declared = null;
     for (AreaIndex.AreaPart part : index.partsNear(trajectory, own)) {
       shapeTestCount++;
-      if (part.area().members().contains(aircraft.id())) {
+      if (part.area().members().contains(aircraft.id())
+          || (onlyAreas != null && !onlyAreas.contains(part.area().id()))) {
         continue;
       }
       List<Interval> entered = part.intervalsInside(trajectory, datumMarginFt);

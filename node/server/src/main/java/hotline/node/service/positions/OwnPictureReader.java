@@ -1,20 +1,27 @@
 package hotline.node.service.positions;
 
-import hotline.airspace.Volume;
 import hotline.line.base.EntityId;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.node.watch.KnownFlights;
+import hotline.node.watch.keepout.KeepOutObstacle;
 import hotline.positions.OwnPicture;
+import hotline.safetynet.ReportCheck;
+import hotline.safetynet.area.AreaWarnings;
+import hotline.safetynet.area.DeclaredArea;
+import hotline.safetynet.danger.AreaTitle;
 import hotline.safetynet.picture.TermsMinima;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.area.AreaWatch;
 import hotline.traffic.area.ProtectedArea;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.UUID;
 
 /** Reads the tracks, alerts and airspace against which reports are checked. Not thread-safe. */
 final class OwnPictureReader {
@@ -24,26 +31,34 @@ final class OwnPictureReader {
 
   private final SharingContext context;
 
-  private List<ProtectedArea> areas = List.of();
+  private List<DeclaredArea> areas = List.of();
   private long areasReadUs;
 
   OwnPictureReader(SharingContext context) {
     this.context = context;
   }
 
-  OwnPicture read(TrafficPicture snapshot, long nowUs, long utcUs) {
+  ReportCheck.Known read(TrafficPicture snapshot, long nowUs, long utcUs) {
     if (Math.abs(nowUs - areasReadUs) >= AREA_REFRESH_INTERVAL_US) {
       areas = readAreas(snapshot, utcUs);
       areasReadUs = nowUs;
     }
-    return new OwnPicture(
-        nowUs,
-        snapshot.tracks(),
-        snapshot.flights().trackIds(),
-        snapshot.situations(),
-        areas,
-        TermsMinima.datumMarginFt(context.node().terms()),
-        snapshot.flights().formationTrackIds());
+    long marginFt = TermsMinima.datumMarginFt(context.node().terms());
+    return new ReportCheck.Known(
+        new OwnPicture(
+            nowUs,
+            snapshot.tracks(),
+            snapshot.flights().trackIds(),
+            snapshot.situations(),
+            marginFt,
+            snapshot.flights().formationTrackIds()),
+        snapshot,
+        new AreaWarnings.Airspace(
+            areas,
+            context.traffic().net().areaCheck().flightsInSight(nowUs),
+            marginFt,
+            context.node().config().traffic().toWatchSettings().soundsAll()),
+        utcUs - nowUs);
   }
 
   /** Returns the flight to which an area belongs. */
@@ -51,11 +66,8 @@ final class OwnPictureReader {
     return new EntityId(HexFormat.of().parseHex(areaId));
   }
 
-  /**
-   * Returns one area for each present flight. A corridor is omitted while its aircraft is seen,
-   * because the separation alert is then the more precise one.
-   */
-  private List<ProtectedArea> readAreas(TrafficPicture picture, long nowUs) {
+  /** Returns one area for each of this party's present flights and keep-outs. */
+  private List<DeclaredArea> readAreas(TrafficPicture picture, long nowUs) {
     KnownFlights known = context.node().flights();
     List<Notice> present =
         known
@@ -63,39 +75,60 @@ final class OwnPictureReader {
             .filter(each -> each.mode() == context.node().config().mode())
             .filter(each -> each.startUs() <= nowUs + AREA_HORIZON_US && each.endUs() > nowUs)
             .toList();
-    Set<EntityId> seen =
-        picture.flights().statuses().stream()
-            .filter(picture::sees)
-            .map(each -> each.notice().entity())
-            .collect(Collectors.toSet());
-
-    List<ProtectedArea> found = new ArrayList<>();
+    Map<EntityId, Set<String>> tracksByFlight = new HashMap<>();
+    picture
+        .flights()
+        .statuses()
+        .forEach(each ->
+            tracksByFlight.put(each.notice().entity(), picture.flights().tracksOf(each).keySet()));
+    List<DeclaredArea> found = new ArrayList<>();
     for (Notice notice : present) {
       List<ExactVolume> exact = known.volumesOf(notice.versionRef());
 
-      List<Volume> volumes =
-          exact.stream()
-              .filter(each -> each.path() == null || !seen.contains(notice.entity()))
-              .map(ExactVolume::volume)
-              .toList();
-      boolean enabled =
-          context
-              .proximity()
-              .exclusionStore()
-              .filter(store -> store.isExcluded(notice, true))
-              .isEmpty();
-      if (exact.isEmpty() || !volumes.isEmpty()) {
-        found.add(
-            new ProtectedArea(
-                notice.entity().hex(),
-                true,
-                volumes,
-                exact.isEmpty() ? notice.extents() : List.of(),
-                Set.of(),
-                enabled));
-      }
+      String id = notice.entity().hex();
+      var title =
+          new AreaTitle(
+              id,
+              notice.party(),
+              notice.category(),
+              context.nameOf(notice.entity()),
+              0,
+              null,
+              false);
+      var area =
+          new ProtectedArea(
+              id,
+              true,
+              exact.stream().map(ExactVolume::volume).toList(),
+              exact.isEmpty() ? notice.extents() : List.of(),
+              tracksByFlight.getOrDefault(notice.entity(), Set.of()),
+              isEnabled(title));
+      found.add(new DeclaredArea(notice, title, area));
     }
-
+    context.node().keepOuts().obstacles().stream()
+        .filter(KeepOutObstacle::own)
+        .forEach(each -> found.add(areaOf(each)));
     return found;
+  }
+
+  /** Release 0.7.0 reads the ID of a stored area as that of a flight, so it must have that form. */
+  private DeclaredArea areaOf(KeepOutObstacle keepOut) {
+    AreaTitle title = AreaTitle.ofKeepOut(keepOut.id(), keepOut.replaces(), keepOut.party(), true);
+    String id =
+        UUID.nameUUIDFromBytes(keepOut.id().getBytes(StandardCharsets.UTF_8))
+            .toString()
+            .replace("-", "");
+    return new DeclaredArea(
+        null,
+        title,
+        new ProtectedArea(id, false, keepOut.volumes(), List.of(), Set.of(), isEnabled(title)));
+  }
+
+  private boolean isEnabled(AreaTitle area) {
+    return context
+        .proximity()
+        .exclusionStore()
+        .filter(store -> store.isExcluded(area, true))
+        .isEmpty();
   }
 }

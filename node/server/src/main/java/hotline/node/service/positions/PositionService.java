@@ -300,7 +300,8 @@ public final class PositionService implements PositionApi, Closeable {
             .orElse(null),
         receiver.skipped(party),
         received.missedSince(),
-        received.droppedOut());
+        received.droppedOut(),
+        received.endangered());
   }
 
   @Override

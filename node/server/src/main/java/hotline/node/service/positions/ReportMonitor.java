@@ -9,12 +9,13 @@ import hotline.line.disclosure.PositionBatch;
 import hotline.node.base.Micros;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.traffic.NodeSurroundings;
-import hotline.positions.OwnPicture;
 import hotline.positions.ReportedTracks;
 import hotline.positions.SharingPlan;
 import hotline.safetynet.PositionLack;
 import hotline.safetynet.ReportCheck;
 import hotline.safetynet.SafetyNet;
+import hotline.safetynet.flight.Strip;
+import hotline.safetynet.flight.Strips;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.safetynet.picture.WatchSettings;
 import hotline.traffic.track.Track;
@@ -48,9 +49,10 @@ final class ReportMonitor {
       List<ReportedTrack> tracks,
       List<ReportedAlert> alerts,
       @Nullable Instant missedSince,
-      List<String> droppedOut) {
+      List<String> droppedOut,
+      List<String> endangered) {
     static final PartyResult NONE =
-        new PartyResult(SharingState.IDLE, List.of(), List.of(), null, List.of());
+        new PartyResult(SharingState.IDLE, List.of(), List.of(), null, List.of(), List.of());
   }
 
   private final SharingContext context;
@@ -80,7 +82,8 @@ final class ReportMonitor {
     PartyResult result = resultsByParty.getOrDefault(party, PartyResult.NONE);
     boolean stalled = context.node().threads().nanoTime() - checkedNs > Tracks.HELD_US * 1_000;
     return stalled && resultsByParty.containsKey(party)
-        ? new PartyResult(SharingState.INCOMPLETE, List.of(), result.alerts(), checkedAt, List.of())
+        ? new PartyResult(
+            SharingState.INCOMPLETE, List.of(), result.alerts(), checkedAt, List.of(), List.of())
         : result;
   }
 
@@ -94,7 +97,7 @@ final class ReportMonitor {
     SafetyNet net = context.traffic().net();
     TrafficPicture picture = net.picture();
     long offsetUs = context.traffic().feeds().clockOffsetUs();
-    OwnPicture own = pictureReader.read(picture, nowUs, nowUs + offsetUs);
+    ReportCheck.Known known = pictureReader.read(picture, nowUs, nowUs + offsetUs);
     Map<String, PartyResult> results = new TreeMap<>();
     for (String party : context.node().line().currentAndFormerParties()) {
       if (!switches.isReceiving(party) || !context.node().line().parties().contains(party)) {
@@ -106,12 +109,12 @@ final class ReportMonitor {
         reported.keySet().retainAll(receiver.liveFlightsOf(party, reported.keySet()));
         WatchSettings settings = context.node().config().traffic().toWatchSettings();
         settings.applyTo(check.pairWatch(), context.node().terms());
-        check.update(
-            reported.values(), own, picture.outages(), offsetUs, net.soundContext(settings));
+        check.update(reported.values(), known, net.soundContext(settings));
         Set<String> contested = net.alertedApartFrom(party);
         if (context.node().config().traffic().alerts().advises()) {
           check.advise(id -> picture.isOwn(id) && !contested.contains(id), surroundings, nowUs);
         }
+        judgeLack(party, check, known);
         results.put(party, describe(party, reported, nowUs));
       }
     }
@@ -136,43 +139,58 @@ final class ReportMonitor {
     return !results.isEmpty();
   }
 
-  private PartyResult describe(String party, Map<EntityId, Track> reported, long nowUs) {
-    ReportCheck check = context.traffic().net().reportsOf(party);
-    SharingState state = stateOf(party, check, nowUs);
-    boolean isLacking =
-        (state == SharingState.INCOMPLETE
-                || state == SharingState.WITHHELD
-                || state == SharingState.INTERRUPTED)
-            && hasActiveFlight();
+  private void judgeLack(String party, ReportCheck check, ReportCheck.Known known) {
+    SharingState state = stateOf(party, check, known.own().nowUs());
+    PositionLack.Degree degree =
+        switch (state) {
+          case INCOMPLETE ->
+              check.isComplete() ? PositionLack.Degree.INCOMPLETE : PositionLack.Degree.TOTAL;
+          case WITHHELD, INTERRUPTED -> PositionLack.Degree.TOTAL;
+          case IDLE, RUNNING, PAUSED, SWITCHED_OFF -> PositionLack.Degree.NONE;
+        };
     // An interruption is only recognised when it has already lasted for a while.
     long lastedUs = state == SharingState.INTERRUPTED ? 2 * SILENCE_TOLERANCE_US : 0;
-    Set<EntityId> arriving =
-        state == SharingState.INTERRUPTED ? Set.of() : check.tracks().flightsInLastBatch();
+    check.judgeLack(
+        new PositionLack.State(
+            mayBeFlying() ? degree : PositionLack.Degree.NONE,
+            lastedUs,
+            state == SharingState.INTERRUPTED ? Set.of() : check.tracks().flightsInLastBatch(),
+            flight -> !receiver.liveFlightsOf(party, Set.of(flight)).isEmpty()),
+        known,
+        () ->
+            context.expectedFrom(party).stream()
+                .flatMap(plan -> plan.flights().stream())
+                .flatMap(each -> context.node().notices().find(each).stream())
+                .toList());
+  }
+
+  private PartyResult describe(String party, Map<EntityId, Track> reported, long nowUs) {
+    ReportCheck check = context.traffic().net().reportsOf(party);
     PositionLack lack = check.lack();
-    lack.update(
-        isLacking,
-        lastedUs,
-        arriving,
-        flight -> !receiver.liveFlightsOf(party, Set.of(flight)).isEmpty(),
-        nowUs,
-        context.nowUs());
     Long missedUs = lack.soundedUs();
     ReportViews views = new ReportViews(context, surroundings, party, reported);
     return new PartyResult(
-        state,
+        stateOf(party, check, nowUs),
         views.tracks(nowUs),
         views.alerts(),
         missedUs == null ? null : Micros.toInstant(missedUs),
-        lack.droppedOut().stream().map(NoticeText::shortReference).toList());
+        lack.droppedOut().stream().map(NoticeText::shortReference).toList(),
+        lack.endangered());
   }
 
-  private boolean hasActiveFlight() {
-    return context
-        .node()
-        .flights()
-        .ownNotices()
-        .anyMatch(each ->
-            each.mode() == context.node().config().mode() && each.state() != NoticeState.ACCEPTED);
+  /** Returns whether this party has an aircraft in the air, or an active flight. */
+  private boolean mayBeFlying() {
+    return context.traffic().net().strips().all().stream()
+            .map(Strips.Followed::strip)
+            .anyMatch(each ->
+                each.state() == Strip.State.AIRBORNE || (each.isMissing() && !each.isReleased()))
+        || context
+            .node()
+            .flights()
+            .ownNotices()
+            .anyMatch(each ->
+                each.mode() == context.node().config().mode()
+                    && each.state() != NoticeState.ACCEPTED);
   }
 
   private SharingState stateOf(String party, ReportCheck check, long nowUs) {
@@ -209,7 +227,8 @@ final class ReportMonitor {
     resultsByParty = results;
     List<Object> summary = new ArrayList<>();
     for (PartyResult result : results.values()) {
-      summary.add(result.state() + " " + result.missedSince() + result.droppedOut());
+      summary.add(
+          result.state() + " " + result.missedSince() + result.droppedOut() + result.endangered());
       result.tracks().forEach(each -> summary.add(List.of(each.entity(), each.checked())));
       result
           .alerts()

@@ -19,6 +19,7 @@ import hotline.positions.ReportWatch;
 import hotline.positions.ReportedTracks;
 import hotline.safetynet.ReportCheck;
 import hotline.safetynet.SafetyNet;
+import hotline.safetynet.danger.AreaTitle;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerFacts;
 import hotline.safetynet.danger.Dangers;
@@ -246,6 +247,7 @@ final class ReportViews {
             .orElse(warning.intrusions().getFirst());
     EntityId flight = ReportedTracks.flightOf(first.track());
     int count = warning.intrusions().size();
+    AreaTitle title = danger.facts().title();
     return new ReportedAlert(
         DangerItems.reportedIdOf(danger, danger.revision()),
         AlertState.valueOf(warning.state().name()),
@@ -253,7 +255,9 @@ final class ReportViews {
         flight.hex(),
         NoticeText.shortReference(flight),
         null,
-        context.nameOf(OwnPictureReader.flightOf(warning.area())),
+        title != null && title.isKeepOut()
+            ? ReportedAlert.KEEP_OUT
+            : context.nameOf(OwnPictureReader.flightOf(warning.area())),
         Micros.toInstant(danger.raisedUs()),
         Micros.toInstant(first.entryUs()),
         count > 1 ? Sentence.of("positions.alert.several", count) : null,

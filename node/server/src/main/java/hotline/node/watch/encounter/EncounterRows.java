@@ -199,10 +199,10 @@ public final class EncounterRows {
   }
 
   private static @Nullable String areaOf(Danger danger) {
-    if (danger.kind() == DangerKind.REPORTED_AREA) {
+    AreaTitle title = danger.facts().title();
+    if (danger.kind() == DangerKind.REPORTED_AREA && (title == null || !title.isKeepOut())) {
       return Reference.ofNotice(new EntityId(HexFormat.of().parseHex(danger.warning().area())));
     }
-    AreaTitle title = danger.facts().title();
     if (title == null) {
       return null;
     }

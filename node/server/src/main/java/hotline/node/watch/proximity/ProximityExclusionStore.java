@@ -113,7 +113,8 @@ public final class ProximityExclusionStore implements Closeable {
     return isExcluded(notice.entity().hex(), notice.category(), isOwnNotice);
   }
 
-  boolean isExcluded(AreaTitle area, boolean isOwn) {
+  /** Returns whether the warning for an area of any kind is switched off. */
+  public boolean isExcluded(AreaTitle area, boolean isOwn) {
     if (area.line() != null || area.forStrangers()) {
       return contains(
           new Subject(

@@ -117,7 +117,7 @@ public final class ProximityMonitor implements Closeable {
   private void check(TrafficPicture picture, DeclaredAreas source) {
     List<IdentifiedFlight> flights = picture.flights().identified().get();
     List<AircraftState> own =
-        flights.isEmpty()
+        picture.flights().trackIds().isEmpty()
             ? List.of()
             : picture.scene().possibleStates().stream()
                 .filter(each -> picture.isOwn(each.id()))
@@ -131,11 +131,12 @@ public final class ProximityMonitor implements Closeable {
             .toList();
     List<DeclaredArea> areas = source.areasAt(picture.utcUs(), flights, own, endangered);
     long marginFt = TermsMinima.datumMarginFt(context.terms());
+    boolean soundsAll = context.config().traffic().toWatchSettings().soundsAll();
     AreaCheck.Result result =
         traffic
             .net()
             .areaCheck()
-            .update(picture, flights, areas, source.lineWatch(), corridors, marginFt);
+            .update(picture, flights, areas, source.lineWatch(), corridors, marginFt, soundsAll);
     nodeWarnings.set(
         WarningKind.PROXIMITY_INCOMPLETE,
         !result.isComplete() || !source.hasIncludedAllForeignNotices(),

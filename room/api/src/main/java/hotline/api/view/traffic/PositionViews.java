@@ -57,6 +57,7 @@ public final class PositionViews {
    * @param skipped the number of the other party's reports that were stale, too frequent or invalid
    * @param missedSince when the lack of the other party's positions last sounded; otherwise null
    * @param droppedOut the references of the flights whose positions have ceased during that lack
+   * @param endangered this party's aircraft and flights that an omitted aircraft could meet now
    */
   public record SharingLink(
       String party,
@@ -67,7 +68,32 @@ public final class PositionViews {
       @Nullable Instant lastBatch,
       long skipped,
       @Nullable Instant missedSince,
-      List<String> droppedOut) {}
+      List<String> droppedOut,
+      List<String> endangered) {
+    /** Creates a link whose state endangers no aircraft. */
+    public SharingLink(
+        String party,
+        boolean outgoing,
+        SharingState state,
+        Sentence agreement,
+        List<SentFlight> flights,
+        @Nullable Instant lastBatch,
+        long skipped,
+        @Nullable Instant missedSince,
+        List<String> droppedOut) {
+      this(
+          party,
+          outgoing,
+          state,
+          agreement,
+          flights,
+          lastBatch,
+          skipped,
+          missedSince,
+          droppedOut,
+          List.of());
+    }
+  }
 
   /**
    * One of this party's flights whose position is being sent.
@@ -93,7 +119,8 @@ public final class PositionViews {
    * @param entity the flight whose position was reported
    * @param aircraft the aircraft of this node's feeds that it is too close to; null if it enters
    *     airspace instead
-   * @param airspace the name of this party's flight whose airspace it enters, or null
+   * @param airspace the name of this party's flight whose airspace it enters, {@link #KEEP_OUT}, or
+   *     null
    * @param advice the advice for this party's aircraft, or null if there is none
    * @param closestApproach when the aircraft are predicted to be closest; null unless they converge
    * @param contactLost null unless the alert is {@code PAST} because sight of an aircraft was lost
@@ -118,5 +145,8 @@ public final class PositionViews {
       @Nullable String formation,
       @Nullable DangerOccurrence occurrence,
       @Nullable PilotCall call)
-      implements SharedPositionAccess.Restricted {}
+      implements SharedPositionAccess.Restricted {
+    /** The airspace of an alert for one of this party's keep-outs. */
+    public static final String KEEP_OUT = "KEEP OUT";
+  }
 }
