@@ -164,7 +164,7 @@ public final class AlertCommand {
   private static String sideEffects(AlertViews.Advice advice) {
     return String.join(
         ", ",
-        Stream.of(advice.aircraftMet(), advice.notices(), advice.possibleNotices())
+        Stream.of(advice.aircraftMet(), advice.notices(), advice.possibleNotices(), advice.lines())
             .flatMap(List::stream)
             .toList());
   }

@@ -2,9 +2,12 @@ package hotline.safetynet.boundary;
 
 import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
+import hotline.airspace.Position;
+import hotline.safetynet.flight.PositionFix;
 import hotline.traffic.report.Ellipsoid;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
+import hotline.traffic.watch.Advice;
 import hotline.traffic.watch.AircraftState;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +19,25 @@ record PathFix(long timeUs, SpherePoint point, double pressureFt, double geometr
         SpherePoint.of(place.latNanodegrees() / 1e9, place.lngNanodegrees() / 1e9),
         orNaN(track.pressureFt()),
         orNaN(track.geometricFt()));
+  }
+
+  /** Converts a point of a manoeuvre, whose time is in UTC. */
+  static PathFix of(Advice.Point point, boolean isGeometric) {
+    Place place = point.place();
+    return new PathFix(
+        point.timeUs(),
+        SpherePoint.of(place.latNanodegrees() / 1e9, place.lngNanodegrees() / 1e9),
+        isGeometric ? Double.NaN : point.heightFt(),
+        isGeometric ? point.heightFt() : Double.NaN);
+  }
+
+  static PathFix of(PositionFix fix) {
+    Position at = fix.position();
+    return new PathFix(
+        fix.atUs(),
+        SpherePoint.of(at.latNanodegrees() / 1e9, at.lngNanodegrees() / 1e9),
+        orNaN(fix.heightFt()),
+        Double.NaN);
   }
 
   /** Returns where an aircraft will be if it flies straight on. */

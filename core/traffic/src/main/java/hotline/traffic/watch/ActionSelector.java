@@ -221,7 +221,7 @@ final class ActionSelector {
         bestAnywhere = action;
         bestAnywhereRank = rank;
       }
-      if (surroundings.entersProtectedAirspace(outcome(action, typicalPath(action)))) {
+      if (trespasses(action)) {
         rank -= PROTECTED_AIRSPACE_PENALTY;
       }
       if (rank > bestRank) {
@@ -232,6 +232,12 @@ final class ActionSelector {
     return best != null && bestAnywhere != null && costsSeparation(best, bestAnywhere)
         ? bestAnywhere
         : best;
+  }
+
+  private boolean trespasses(AvoidingAction action) {
+    Advice outcome = outcome(action, typicalPath(action));
+    return surroundings.entersProtectedAirspace(outcome)
+        || !surroundings.crossedLines(outcome).isEmpty();
   }
 
   /**
@@ -260,7 +266,7 @@ final class ActionSelector {
       double together = clearanceWithLikelyTurns(turn);
       boolean hasPriority = isPreferred && geometry.hasPriority(turn);
       double rank = alone + (hasPriority ? alone : together) + (isPreferred ? CLEARANCE_GAIN : 0);
-      if (surroundings.entersProtectedAirspace(outcome(turn, typicalPath(turn)))) {
+      if (trespasses(turn)) {
         rank -= PairGeometry.TOLERANCE;
       }
       if (rank > bestRank

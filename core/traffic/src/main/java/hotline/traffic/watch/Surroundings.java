@@ -36,6 +36,11 @@ public interface Surroundings {
     return false;
   }
 
+  /** Returns the titles of the agreed lines that the aircraft must not cross, but would. */
+  default List<String> crossedLines(Advice manoeuvre) {
+    return List.of();
+  }
+
   /**
    * Returns whether the manoeuvre enters a keep-out, which is a reason to revise earlier advice.
    */

@@ -232,6 +232,7 @@ public final class TrafficText {
     advice
         .possibleNotices()
         .forEach(notice -> all.add(Sentence.of("traffic.may-enter", displayFlight(notice))));
+    advice.lines().forEach(line -> all.add(Sentence.of("traffic.advice.crosses", line)));
     return all;
   }
 

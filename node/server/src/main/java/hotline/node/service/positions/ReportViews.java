@@ -232,6 +232,9 @@ final class ReportViews {
     if (caution != null) {
       text = text.followedBy(caution);
     }
+    for (String line : surroundings.crossedLines(outcome)) {
+      text = text.followedBy(AdviceText.describeCrossing(line));
+    }
     if (outcome.effect() != Advice.Effect.SOLVES) {
       text = text.followedBy(Sentence.of("traffic.advice.partial"));
     }

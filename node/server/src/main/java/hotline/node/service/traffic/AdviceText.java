@@ -1,5 +1,6 @@
 package hotline.node.service.traffic;
 
+import hotline.alarms.TitleNames;
 import hotline.node.service.common.AircraftText;
 import hotline.safetynet.picture.UnreliableTracks;
 import hotline.text.Sentence;
@@ -26,6 +27,9 @@ public final class AdviceText {
 
   private static final int HEIGHT_STEP_FT = 100;
   private static final int TURN_STEP_DEGREES = 5;
+
+  /** The vertical rate below which a call treats an aircraft as level. */
+  static final int LEVEL_FPM = 300;
 
   private AdviceText() {}
 
@@ -91,6 +95,11 @@ public final class AdviceText {
     return text == null ? unreachable : text.followedBy(unreachable);
   }
 
+  /** Returns the caution for a manoeuvre that crosses the agreed line with the given title. */
+  public static Sentence describeCrossing(String line) {
+    return Sentence.of("traffic.advice.crosses", new TitleNames.Identifier(line));
+  }
+
   private static Sentence markIfBlind(Sentence words, Advice advice, Surroundings surroundings) {
     return surroundings.isBlindDescent(advice) ? Sentence.of("advice.blind-descent", words) : words;
   }
@@ -112,10 +121,15 @@ public final class AdviceText {
   }
 
   private static Sentence describe(AvoidingAction action, int remaining) {
-    return wordingOf(action, remaining).written();
+    return wordingOf(action, remaining, 0).written();
   }
 
-  static Wording wordingOf(AvoidingAction action, int remaining) {
+  /**
+   * Words an action. A call avoids "level off", which is also a resolution advisory of TCAS.
+   *
+   * @param climbFpm the aircraft's vertical rate, or 0 if that is unknown
+   */
+  static Wording wordingOf(AvoidingAction action, int remaining, int climbFpm) {
     if (action.isTurn()) {
       int degrees = roundTo(TURN_STEP_DEGREES, remaining);
       String track = AircraftText.formatDirection(action.target());
@@ -127,6 +141,8 @@ public final class AdviceText {
           : new Wording(Sentence.of("advice.right-by", degrees, track), "right", degrees);
     }
     int feet = roundTo(HEIGHT_STEP_FT, remaining);
+    String stop =
+        Math.abs(climbFpm) < LEVEL_FPM ? "level-off" : climbFpm > 0 ? "stop-climb" : "stop-descent";
     boolean startsBelow =
         action.manoeuvre() == Manoeuvre.CLIMB
             && action.target() - feet < LOCAL_PRESSURE_BELOW_FT - HEIGHT_STEP_FT;
@@ -137,7 +153,7 @@ public final class AdviceText {
             case MAINTAIN -> "hold-level";
             case CLIMB -> "climb";
             case DESCEND -> "descend";
-            default -> "level-off";
+            default -> stop;
           };
       return new Wording(
           AlertText.describeAction(action),
@@ -150,8 +166,7 @@ public final class AdviceText {
     return switch (action.manoeuvre()) {
       case CLIMB -> new Wording(Sentence.of("advice.climb-by", feet), "climb-by", feet);
       case DESCEND -> new Wording(Sentence.of("advice.descend-by", feet), "descend-by", feet);
-      default ->
-          new Wording(Sentence.of("advice.level-off-within", feet), "level-off-within", feet);
+      default -> new Wording(Sentence.of("advice.level-off-within", feet), stop + "-within", feet);
     };
   }
 

@@ -360,7 +360,8 @@ public final class AlertService implements AlertApi {
                 found.notices().stream(),
                 found.keepOuts().stream().map(each -> each.party() + " KEEP OUT").distinct())
             .toList(),
-        found.possible());
+        found.possible(),
+        surroundings.crossedLines(advice));
   }
 
   @Override

@@ -1,14 +1,20 @@
 package hotline.node.service.traffic;
 
 import hotline.airspace.typed.EarthSurface;
+import hotline.line.terms.Terms;
 import hotline.node.watch.WatchContext;
 import hotline.node.watch.feed.LiveTraffic;
+import hotline.safetynet.boundary.ManoeuvreCrossings;
+import hotline.safetynet.picture.TermsMinima;
 import hotline.text.BadInput;
 import hotline.traffic.watch.Advice;
 import hotline.traffic.watch.Surroundings;
+import java.util.List;
 import java.util.stream.Stream;
 
-/** Gives the advice access to this node's terrain and to the other parties' notices. */
+/**
+ * Gives the advice access to this node's terrain, the other parties' notices and the agreed lines.
+ */
 public final class NodeSurroundings implements Surroundings {
   /** No ground is near an aircraft above this height, so no terrain file is read for it. */
   private static final int ABOVE_ALL_TERRAIN_FT = 32_000;
@@ -18,6 +24,7 @@ public final class NodeSurroundings implements Surroundings {
   private final WatchContext context;
   private final LiveTraffic traffic;
   private final ManoeuvreNoticeFinder noticeFinder;
+  private final ManoeuvreCrossings crossings;
 
   public NodeSurroundings(WatchContext context, LiveTraffic traffic) {
     this(context, traffic, new ManoeuvreNoticeFinder(context));
@@ -27,6 +34,7 @@ public final class NodeSurroundings implements Surroundings {
     this.context = context;
     this.traffic = traffic;
     this.noticeFinder = noticeFinder;
+    crossings = new ManoeuvreCrossings(context.party());
   }
 
   @Override
@@ -50,6 +58,15 @@ public final class NodeSurroundings implements Surroundings {
     return !found.keepOuts().isEmpty()
         || Stream.concat(found.notices().stream(), found.possible().stream())
             .anyMatch(name -> !name.startsWith(context.party() + " "));
+  }
+
+  @Override
+  public List<String> crossedLines(Advice manoeuvre) {
+    return crossings.find(
+        manoeuvre,
+        context.terms().map(Terms::agreedLines).orElse(List.of()),
+        traffic.picture(),
+        TermsMinima.datumMarginFt(context.terms()));
   }
 
   @Override

@@ -13,12 +13,14 @@ import hotline.traffic.watch.Scene;
 import hotline.traffic.watch.Surroundings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Words an avoiding action as a radio call. A turn follows the phraseology of ICAO Doc 4444, and a
- * change of level that of the UK's CAP 413. A turn is always given in degrees, because the feeds do
- * not show an aircraft's heading.
+ * change of level and the traffic's direction and level that of the UK's CAP 413. A turn is always
+ * given in degrees, because the feeds do not show an aircraft's heading.
  */
 public final class PilotCalls {
   /** An older position is not extrapolated, so that no pilot is told to look the wrong way. */
@@ -26,6 +28,13 @@ public final class PilotCalls {
 
   private static final double NM_PER_NANODEGREE = 60 / 1e9;
   private static final int DEGREES_PER_HOUR = 30;
+  private static final int HEIGHT_STEP_FT = 100;
+
+  /** Below this speed, the direction of the traffic means nothing. */
+  private static final int SLOW_KNOTS = 30;
+
+  /** Tracks that differ by no more than this are the same, and likewise for opposite ones. */
+  private static final int PARALLEL_DEGREES = 45;
 
   private PilotCalls() {}
 
@@ -55,6 +64,7 @@ public final class PilotCalls {
     if (action == null || outcome == null) {
       return null;
     }
+    int climbFpm = own == null ? 0 : Objects.requireNonNullElse(own.climbFpm(), 0);
     List<Sentence> cautions = new ArrayList<>();
     AvoidingAction withdrawn = advice.withdrawn();
     if (withdrawn != null) {
@@ -62,7 +72,7 @@ public final class PilotCalls {
           Sentence.of(
               "traffic.advice.changed",
               Micros.toInstant(advice.sinceUs()),
-              AdviceText.wordingOf(withdrawn, advice.withdrawnSize()).plain(),
+              AdviceText.wordingOf(withdrawn, advice.withdrawnSize(), climbFpm).plain(),
               AdviceText.describeChange(advice)));
     }
     if (caution != null) {
@@ -71,10 +81,13 @@ public final class PilotCalls {
     if (outcome.effect() != Advice.Effect.SOLVES) {
       cautions.add(Sentence.of("traffic.advice.partial"));
     }
+    surroundings
+        .crossedLines(outcome)
+        .forEach(each -> cautions.add(AdviceText.describeCrossing(each)));
     if (surroundings.isBlindDescent(outcome)) {
       cautions.add(Sentence.of("say.blind"));
     }
-    AdviceText.Wording wording = AdviceText.wordingOf(action, advice.remaining());
+    AdviceText.Wording wording = AdviceText.wordingOf(action, advice.remaining(), climbFpm);
     String name = (own == null || own.callsign() == null) ? advice.aircraft() : own.callsign();
     return new PilotCall(
         cautions,
@@ -86,13 +99,16 @@ public final class PilotCalls {
         wording.plain());
   }
 
-  /** Gives the position of the traffic by the clock code, relative to the aircraft's own track. */
+  /**
+   * Gives the traffic's position by the clock code, its direction and its level, all relative to
+   * the aircraft.
+   */
   static Sentence describeTraffic(
       TrafficViews.@Nullable Track own, TrafficViews.@Nullable Track traffic) {
     Long origin = own == null ? null : own.lngNanodegrees();
     Long latitude = own == null ? null : own.latNanodegrees();
     Integer track = own == null ? null : own.trackDegrees();
-    if (origin == null || latitude == null || track == null) {
+    if (own == null || traffic == null || origin == null || latitude == null || track == null) {
       return Sentence.of("say.traffic.unknown");
     }
     Offset from = presentOffset(own, latitude, origin);
@@ -109,9 +125,55 @@ public final class PilotCalls {
                 12)
             + 1L;
     double miles = Math.hypot(east, north);
-    return miles < 1
-        ? Sentence.of("say.traffic.close", hour)
-        : Sentence.of("say.traffic", hour, Math.round(miles));
+    Sentence position =
+        miles < 1
+            ? Sentence.of("say.traffic.close", hour)
+            : Sentence.of("say.traffic", hour, Math.round(miles));
+    return Stream.of(
+            describeDirection(track, traffic), describeLevel(own, traffic), describeClimb(traffic))
+        .flatMap(Stream::ofNullable)
+        .reduce(position, (text, part) -> Sentence.of("say.traffic.and", text, part));
+  }
+
+  private static @Nullable Sentence describeDirection(int ownDegrees, TrafficViews.Track traffic) {
+    Integer degrees = traffic.trackDegrees();
+    Integer knots = traffic.speedKnots();
+    if (knots != null && knots < SLOW_KNOTS) {
+      return Sentence.of("say.traffic.slow");
+    }
+    if (degrees == null) {
+      return null;
+    }
+    double rightDegrees = Math.IEEEremainder(degrees - ownDegrees, 360);
+    if (Math.abs(rightDegrees) <= PARALLEL_DEGREES) {
+      return Sentence.of("say.traffic.same-direction");
+    }
+    if (Math.abs(rightDegrees) >= 180 - PARALLEL_DEGREES) {
+      return Sentence.of("say.traffic.opposite");
+    }
+    return Sentence.of(
+        rightDegrees > 0 ? "say.traffic.left-to-right" : "say.traffic.right-to-left");
+  }
+
+  /** Gives a difference of levels, which means the same on any setting of an altimeter. */
+  private static Sentence describeLevel(TrafficViews.Track own, TrafficViews.Track traffic) {
+    boolean byPressure = own.pressureFt() != null && traffic.pressureFt() != null;
+    Integer ownFt = byPressure ? own.pressureFt() : own.geometricFt();
+    Integer trafficFt = byPressure ? traffic.pressureFt() : traffic.geometricFt();
+    if (ownFt == null || trafficFt == null) {
+      return Sentence.of("say.traffic.level-unknown");
+    }
+    int feet = (Math.abs(trafficFt - ownFt) + HEIGHT_STEP_FT / 2) / HEIGHT_STEP_FT * HEIGHT_STEP_FT;
+    return feet == 0
+        ? Sentence.of("say.traffic.same-level")
+        : Sentence.of(trafficFt > ownFt ? "say.traffic.above" : "say.traffic.below", feet);
+  }
+
+  private static @Nullable Sentence describeClimb(TrafficViews.Track traffic) {
+    int climbFpm = Objects.requireNonNullElse(traffic.climbFpm(), 0);
+    return Math.abs(climbFpm) < AdviceText.LEVEL_FPM
+        ? null
+        : Sentence.of(climbFpm > 0 ? "say.traffic.climbing" : "say.traffic.descending");
   }
 
   private record Offset(double eastNm, double northNm) {}

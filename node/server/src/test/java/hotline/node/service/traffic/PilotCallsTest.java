@@ -14,6 +14,7 @@ import hotline.traffic.watch.Manoeuvre;
 import hotline.traffic.watch.Surroundings;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,11 +31,46 @@ class PilotCallsTest {
           CLIMB | 21000 | 1000 | avoiding action, climb immediately to flight level 210,
           CLIMB | 3000 | 780 | avoiding action, climb immediately, gain 800 feet from present level,
           DESCEND | 17000 | 900 | avoiding action, descend immediately, lose 900 feet from present level,
-          STOP_CLIMB_OR_DESCENT | 24000 | 300 | avoiding action, level off immediately at flight level 240,
+          STOP_CLIMB_OR_DESCENT | 24000 | 300 | avoiding action, stop climb or descent immediately at flight level 240,
           """)
   void phraseCanBeReadOutAsItStands(Manoeuvre manoeuvre, int target, int remaining, String action) {
     assertThat(call(manoeuvre, target, remaining).phrase())
-        .hasToString("NOR2, " + action + " traffic at 2 o'clock, 8 miles");
+        .hasToString(
+            "NOR2, "
+                + action
+                + " traffic at 2 o'clock, 8 miles, crossing right to left, same level");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          20  | 300 | 20440 | -900 | same direction, 400 feet above, descending
+          90  | 300 | 19000 | 1500 | crossing left to right, 1000 feet below, climbing
+          200 | 300 | 20025 | 100  | opposite direction, same level
+          270 | 10  |       | 0    | slow moving, level unknown
+          """)
+  void trafficHasItsDirectionAndLevel(
+      int degrees, int knots, @Nullable Integer feet, int climbFpm, String words) {
+    assertThat(
+            PilotCalls.describeTraffic(
+                track(0, 0, 350, 0), track(0.1, 0, degrees, 0, knots, feet, climbFpm)))
+        .hasToString("traffic at 12 o'clock, 6 miles, " + words);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          24000 | 2000  | stop climb immediately at flight level 240
+          9000  | -2000 | stop descent immediately, within 300 feet of present level
+          """)
+  void stopNamesTheClimbOrTheDescent(int target, int climbFpm, String words) {
+    var action = new AvoidingAction(Manoeuvre.STOP_CLIMB_OR_DESCENT, target);
+
+    assertThat(AdviceText.wordingOf(action, 300, climbFpm).spoken()).hasToString(words);
   }
 
   @Test
@@ -47,13 +83,14 @@ class PilotCallsTest {
   @CsvSource({"0, 3", "90, 12", "180, 9", "270, 6", "359, 3", "61, 1"})
   void clockCodeIsRelativeToTheOwnTrackAcrossTheAntimeridian(int track, int hour) {
     assertThat(PilotCalls.describeTraffic(track(60, 179.9, track, 0), track(60, -179.9, 0, 0)))
-        .hasToString("traffic at " + hour + " o'clock, 6 miles");
+        .asString()
+        .startsWith("traffic at " + hour + " o'clock, 6 miles");
   }
 
   @Test
   void recentPositionIsAdvancedAndAnOldOneIsNotStated() {
     assertThat(PilotCalls.describeTraffic(track(0, 0, 0, 0), track(0.1, 0, 180, 20_000)))
-        .hasToString("traffic at 12 o'clock, 4 miles");
+        .hasToString("traffic at 12 o'clock, 4 miles, opposite direction, same level");
     assertThat(PilotCalls.describeTraffic(track(0, 0, 0, 0), track(0.1, 0, 180, 21_000)))
         .hasToString("traffic, position uncertain");
   }
@@ -76,6 +113,17 @@ class PilotCallsTest {
   }
 
   private static TrafficViews.Track track(double lat, double lng, int degrees, long ageMs) {
+    return track(lat, lng, degrees, ageMs, 360, 20_000, 0);
+  }
+
+  private static TrafficViews.Track track(
+      double lat,
+      double lng,
+      int degrees,
+      long ageMs,
+      int knots,
+      @Nullable Integer feet,
+      int climbFpm) {
     return new TrafficViews.Track(
         "a",
         "NOR2",
@@ -86,12 +134,12 @@ class PilotCallsTest {
         Math.round(lat * 1e9),
         Math.round(lng * 1e9),
         ageMs,
-        20_000,
+        feet,
         null,
         null,
-        360,
+        knots,
         degrees,
-        0,
+        climbFpm,
         false,
         0,
         0,

@@ -95,6 +95,7 @@ public final class AlertViews {
    * @param notices the notices whose volumes the aircraft would enter
    * @param possibleNotices other parties' notices whose approximate extents the aircraft would
    *     enter, and whose exact volumes this node does not know
+   * @param lines the titles of the agreed lines that the aircraft would cross
    */
   public record Advice(
       String aircraft,
@@ -102,13 +103,31 @@ public final class AlertViews {
       AdviceEffect effect,
       List<String> aircraftMet,
       List<String> notices,
-      List<String> possibleNotices) {
+      List<String> possibleNotices,
+      List<String> lines) {
+    /** Accepts the answer of an earlier release, which names no lines. */
+    public Advice {
+      lines = Objects.requireNonNullElse(lines, List.of());
+    }
+
+    /** Creates a manoeuvre that crosses no line. */
+    public Advice(
+        String aircraft,
+        Sentence words,
+        AdviceEffect effect,
+        List<String> aircraftMet,
+        List<String> notices,
+        List<String> possibleNotices) {
+      this(aircraft, words, effect, aircraftMet, notices, possibleNotices, List.of());
+    }
+
     /** Returns whether the manoeuvre solves the conflict without causing another one. */
     public boolean solvesWithoutSideEffects() {
       return effect == AdviceEffect.SOLVES
           && aircraftMet.isEmpty()
           && notices.isEmpty()
-          && possibleNotices.isEmpty();
+          && possibleNotices.isEmpty()
+          && lines.isEmpty();
     }
   }
 
