@@ -9,9 +9,12 @@ import hotline.safetynet.danger.AreaTitle;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.flight.IdentifiedFlight;
 import hotline.safetynet.flight.LastSeen;
+import hotline.safetynet.flight.PositionFix;
+import hotline.safetynet.flight.Strip;
 import hotline.safetynet.flight.Strips;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.area.Intrusion;
+import hotline.traffic.track.Track;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,7 +22,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -41,11 +46,42 @@ public final class AgreedLineAreas {
       Function<Notice, AreaTitle> titles,
       Predicate<String> isEnabled) {}
 
+  /** After a longer outage, an aircraft may have landed and be on another sortie. */
+  private static final long OUTAGE_MAX_US = 3_600_000_000L;
+
   private final CrossingLog log;
+
+  /** The last position before a restart of each strip that has not been seen since. */
+  private final Map<Long, PositionFix> storedFixes = new ConcurrentHashMap<>();
+
   private final Map<AgreedLine, BoundaryCheck> checks = new HashMap<>();
 
   AgreedLineAreas(CrossingLog log) {
     this.log = log;
+  }
+
+  /** Notes where the airborne aircraft were before a restart. Any thread may call this method. */
+  void resumeFrom(List<Strip> stored) {
+    for (Strip each : stored) {
+      LastSeen seen = each.seen();
+      if (each.state().mayBeFlying() && seen != null && seen.fix() != null) {
+        storedFixes.put(each.number(), seen.fix());
+      }
+    }
+  }
+
+  /** Returns the stored positions of the aircraft that have now been seen again, by track. */
+  private Map<String, PositionFix> takeResumed(TrafficPicture picture) {
+    storedFixes.values().removeIf(each -> picture.nowUs() - each.atUs() > OUTAGE_MAX_US);
+    Map<String, PositionFix> resumed = new HashMap<>();
+    for (Strips.Followed each : picture.flights().strips().all()) {
+      Track track = each.track();
+      if (track != null && track.place() != null) {
+        Optional.ofNullable(storedFixes.remove(each.strip().number()))
+            .ifPresent(fix -> resumed.put(track.id(), fix));
+      }
+    }
+    return resumed;
   }
 
   /** Returns the areas that have an intrusion or a danger, with their intrusions by track. */
@@ -61,6 +97,7 @@ public final class AgreedLineAreas {
     Map<String, AreaTitle> withoutFlight = new LinkedHashMap<>();
     Map<String, BoundaryCheck.OwnAircraft> own =
         lines.isEmpty() ? Map.of() : ownAircraft(picture, flights, watch.party(), withoutFlight);
+    Map<String, PositionFix> resumed = takeResumed(picture);
     List<AreaWarnings.Searched> areas = new ArrayList<>();
     for (AgreedLine line : lines) {
       String suffix = "/line/" + line.name();
@@ -75,8 +112,10 @@ public final class AgreedLineAreas {
               .collect(Collectors.toSet());
       Map<String, Map<String, Intrusion>> byFlight = new HashMap<>();
       known.forEach(each -> byFlight.put(each.title().entity(), new HashMap<>()));
-      checks
-          .computeIfAbsent(line, _ -> new BoundaryCheck(line, watch.party(), log))
+      BoundaryCheck check =
+          checks.computeIfAbsent(line, _ -> new BoundaryCheck(line, watch.party(), log));
+      check.resume(resumed);
+      check
           .update(picture, own, wereAcross, datumMarginFt)
           .forEach((id, found) ->
               byFlight

@@ -4,6 +4,7 @@ import hotline.line.base.EntityId;
 import hotline.safetynet.boundary.CrossingLog;
 import hotline.safetynet.danger.Dangers;
 import hotline.safetynet.flight.IdentifiedFlight;
+import hotline.safetynet.flight.Strip;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.area.AreaWarning;
 import hotline.traffic.area.AreaWatch;
@@ -57,6 +58,14 @@ public final class AreaCheck {
         lines.update(picture, flights, lineWatch, dangers.list(), datumMarginFt),
         (area, warning) -> corridors.isSeparatedFromIntruders(area, warning, source));
     return new Result(offTheirPaths, warnings.isComplete());
+  }
+
+  /**
+   * Continues the paths of the strips from before a restart, so that a line which an aircraft has
+   * crossed meanwhile is noticed. Any thread may call this method.
+   */
+  public void resumeFrom(List<Strip> stored) {
+    lines.resumeFrom(stored);
   }
 
   /** Returns the flights that the feeds show at a time. Any thread may call this method. */

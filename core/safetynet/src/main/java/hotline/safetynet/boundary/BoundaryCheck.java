@@ -3,6 +3,7 @@ package hotline.safetynet.boundary;
 import hotline.airspace.Position;
 import hotline.airspace.Volume;
 import hotline.line.terms.AgreedLine;
+import hotline.safetynet.flight.PositionFix;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.area.AreaWatch;
 import hotline.traffic.area.Intrusion;
@@ -56,6 +57,9 @@ public final class BoundaryCheck {
   private final CrossingLog log;
   private Map<String, Follower> followers = new LinkedHashMap<>();
 
+  /** Where this party's aircraft that appear in the next update were before a restart. */
+  private Map<String, PositionFix> resumed = Map.of();
+
   // The input of the current update.
   private TrafficPicture picture = TrafficPicture.EMPTY;
   private Map<String, OwnAircraft> own = Map.of();
@@ -64,6 +68,11 @@ public final class BoundaryCheck {
   public BoundaryCheck(AgreedLine line, String party, CrossingLog log) {
     this.line = new WatchedLine(line, party);
     this.log = log;
+  }
+
+  /** Makes the paths of tracks that appear in the next update begin at earlier positions. */
+  public void resume(Map<String, PositionFix> fixesByTrack) {
+    resumed = fixesByTrack;
   }
 
   /**
@@ -113,6 +122,11 @@ public final class BoundaryCheck {
       Follower part = followers.remove(merged);
       known = known == null ? part : known;
     }
+    PositionFix earlier = resumed.get(track.id());
+    if (known == null && earlier != null && !wasAcross && !hasCrossedSince(track, earlier)) {
+      known = new Follower(new LinePassage(line, PathFix.of(earlier)), track);
+      known.doubtedUs = track.placeUs();
+    }
     long gapUs = known == null ? 0 : track.placeUs() - known.passage.last().timeUs();
     if (known == null) {
       var added = new Follower(new LinePassage(line, PathFix.of(track, place)), track);
@@ -138,6 +152,15 @@ public final class BoundaryCheck {
       known.passage = new LinePassage(line, known.passage.last());
     }
     return known;
+  }
+
+  /** A position is stored less often than a crossing, which must not be logged twice. */
+  private boolean hasCrossedSince(Track track, PositionFix fix) {
+    return log.list(picture.utcUs()).stream()
+        .anyMatch(each ->
+            each.track().equals(track.id())
+                && each.line().equals(line.agreed.name())
+                && each.atUs() >= fix.atUs() + picture.clockOffsetUs());
   }
 
   private void note(Follower follower, LinePassage.@Nullable Edge edge) {

@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.EncounterViews.EncounterKind;
 import hotline.testkit.GateTest;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scenes at keep-outs and agreed lines. */
 @GateTest
@@ -68,6 +72,23 @@ class AreaScenesTest {
     scene.restartNorth();
     scene.playUntil(470);
     scene.mustList("has crossed River");
+  }
+
+  /** The aircraft crosses at 96 s, and its warning begins at 36 s. The feed returns at 130 s. */
+  @ParameterizedTest
+  @ValueSource(ints = {25, 80})
+  void crossingDuringARestartSoundsAndIsLogged(int restartS) {
+    scene.agreeOnRiver();
+    scene.set("aircraft", Map.of("ours", List.of("HAWK1")));
+    scene.aircraft("HAWK1", -4, 0).flies(90, 150, 15_000);
+    scene.playUntil(restartS);
+
+    scene.restartNorth();
+    scene.playWithout(SceneFeed.ADSB, 130);
+    scene.playUntil(145);
+
+    scene.mustHaveSounded(130, 145, "has crossed River");
+    assertThat(scene.log(EncounterKind.CROSSING)).hasSize(1);
   }
 
   @Test

@@ -136,6 +136,7 @@ final class DangerStore implements Closeable {
   void restore(SafetyNet net, long nowUs) throws IOException {
     restoreNumbers(net.dangers());
     strips.restore(net.stripBoard(), nowUs);
+    net.areaCheck().resumeFrom(net.stripBoard().stored().strips());
     net.crossings()
         .restore(
             read(
