@@ -178,6 +178,9 @@ final class ReportViews {
     if (surroundings.entersProtectedAirspace(outcome)) {
       all.add(Sentence.of("positions.advice.enters"));
     }
+    surroundings
+        .crossedLines(outcome)
+        .forEach(each -> all.add(Sentence.of("traffic.advice.crosses", each)));
     return all;
   }
 
@@ -232,9 +235,7 @@ final class ReportViews {
     if (caution != null) {
       text = text.followedBy(caution);
     }
-    for (String line : surroundings.crossedLines(outcome)) {
-      text = text.followedBy(AdviceText.describeCrossing(line));
-    }
+
     if (outcome.effect() != Advice.Effect.SOLVES) {
       text = text.followedBy(Sentence.of("traffic.advice.partial"));
     }

@@ -1,6 +1,5 @@
 package hotline.node.service.traffic;
 
-import hotline.alarms.TitleNames;
 import hotline.node.service.common.AircraftText;
 import hotline.safetynet.picture.UnreliableTracks;
 import hotline.text.Sentence;
@@ -93,11 +92,6 @@ public final class AdviceText {
     }
     Sentence unreachable = Sentence.of("traffic.advice.unreachable", name);
     return text == null ? unreachable : text.followedBy(unreachable);
-  }
-
-  /** Returns the caution for a manoeuvre that crosses the agreed line with the given title. */
-  public static Sentence describeCrossing(String line) {
-    return Sentence.of("traffic.advice.crosses", new TitleNames.Identifier(line));
   }
 
   private static Sentence markIfBlind(Sentence words, Advice advice, Surroundings surroundings) {

@@ -81,9 +81,7 @@ public final class PilotCalls {
     if (outcome.effect() != Advice.Effect.SOLVES) {
       cautions.add(Sentence.of("traffic.advice.partial"));
     }
-    surroundings
-        .crossedLines(outcome)
-        .forEach(each -> cautions.add(AdviceText.describeCrossing(each)));
+
     if (surroundings.isBlindDescent(outcome)) {
       cautions.add(Sentence.of("say.blind"));
     }
