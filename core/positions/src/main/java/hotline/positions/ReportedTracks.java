@@ -91,6 +91,10 @@ public final class ReportedTracks {
 
   private record Received(
       Report report, long placeUs, long arrivedUs, long doubtedUntilUs, long descendedUs) {
+    boolean wasFresh() {
+      return arrivedUs - placeUs <= FRESH_US;
+    }
+
     /** Returns when an aircraft has last descended once the given report follows this one. */
     long descentAfter(Report next, long nextUs) {
       return next.climbFpm().orElse(0) <= -DESCENT_MIN_FPM || climbFt(next) < 0
@@ -296,8 +300,21 @@ public final class ReportedTracks {
     Received last = receivedByFlight.get(flight);
     return last != null
         && withdrawn.contains(flight)
-        && last.arrivedUs() - last.placeUs() <= FRESH_US
+        && last.wasFresh()
         && last.placeUs() - last.descendedUs() <= RETAINED_US;
+  }
+
+  /**
+   * Returns the flights that a complete batch has omitted in the last minute, because the sender no
+   * longer saw them. It may yet find that one is missing, or that its feed has failed.
+   */
+  public synchronized Set<EntityId> flightsThatFadedOut() {
+    return withdrawn.stream()
+        .filter(each ->
+            Optional.ofNullable(receivedByFlight.get(each))
+                .filter(last -> !last.wasFresh())
+                .isPresent())
+        .collect(Collectors.toSet());
   }
 
   public synchronized Optional<LastBatch> lastBatch() {

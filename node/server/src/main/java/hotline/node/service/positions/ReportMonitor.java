@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -150,11 +151,18 @@ final class ReportMonitor {
         };
     // An interruption is only recognised when it has already lasted for a while.
     long lastedUs = state == SharingState.INTERRUPTED ? 2 * SILENCE_TOLERANCE_US : 0;
+    Set<EntityId> arriving =
+        new HashSet<>(
+            state == SharingState.INTERRUPTED ? Set.of() : check.tracks().flightsInLastBatch());
+    if (degree == PositionLack.Degree.NONE) {
+      // These drop out only if a lack follows, and have landed otherwise.
+      arriving.addAll(check.tracks().flightsThatFadedOut());
+    }
     check.judgeLack(
         new PositionLack.State(
             mayBeFlying() ? degree : PositionLack.Degree.NONE,
             lastedUs,
-            state == SharingState.INTERRUPTED ? Set.of() : check.tracks().flightsInLastBatch(),
+            arriving,
             flight -> !receiver.liveFlightsOf(party, Set.of(flight)).isEmpty()),
         known,
         () ->
