@@ -111,6 +111,8 @@ interface MapAircraft {
   doubtful?: boolean;
   /** Whether it is drawn over the hatching of a keep-out. */
   hatched?: boolean;
+  /** Names the flights of other parties that it is inside. */
+  inside?: string;
   askable?: boolean;
   /** The feed that supplied its position. Only a selected aircraft has this and a trail. */
   feed?: string;

@@ -210,6 +210,11 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
     return proximityExclusions;
   }
 
+  @Override
+  public Map<String, Sentence> surroundingFlights() {
+    return Map.of();
+  }
+
   /** The result of each search for the moves of a flight. */
   public volatile FlightMoves movesToFind =
       new FlightMoves(

@@ -72,6 +72,22 @@ class OtherPartyScenesTest {
     assertThat(whatSouthKnowsWhenAskedAbout(theirs)).contains("OTHER");
   }
 
+  @Test
+  void trackNamesTheFlightOfSouthsThatItIsInsideUntilItLeaves() {
+    var passing = scene.aircraft("OTHER", 0, 0).flies(0, 900, 15_000);
+    scene.aircraft("ABOVE", 0, 0).flies(180, 100, 25_000);
+    scene.south.declares(
+        circle(1).between(14_000, 16_000), scene.aircraft("BEAR1", 0, 0).vanishes());
+
+    scene.playUntil(5);
+    assertThat(scene.north.api().proximity().surroundingFlights())
+        .containsOnlyKeys(passing.address())
+        .allSatisfy((_, words) -> assertThat(words.toString()).contains("in or near", "South"));
+
+    scene.playUntil(50);
+    assertThat(scene.north.api().proximity().surroundingFlights()).isEmpty();
+  }
+
   /** South never sends such a position, so North can learn only that one is missing. */
   @Test
   void reportedAircraftThatNeverHadIntegritySounds() {

@@ -155,6 +155,7 @@ class ApiContractTest {
               "readLineFile",
               "recentAlarms",
               "ownTrackIds",
+              "surroundingFlights",
               "updateReply"));
       reached.addAll(
           List.of("onLine", "forFlight", "ifSuspended", "responsesTo", "departedParties"));

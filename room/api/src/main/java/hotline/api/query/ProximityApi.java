@@ -1,7 +1,9 @@
 package hotline.api.query;
 
 import hotline.api.view.traffic.ProximityViews;
+import hotline.text.Sentence;
 import java.util.List;
+import java.util.Map;
 
 /** Queries for area proximity warnings. None of this data is sent to another party. */
 public interface ProximityApi {
@@ -27,4 +29,10 @@ public interface ProximityApi {
       urgent = true,
       summary = "Categories and flights for which the area proximity warning is switched off")
   List<ProximityViews.Exclusion> proximityExclusions();
+
+  /**
+   * Returns which flights of other parties each track is inside, by the track's ID. A track that is
+   * absent may still be another party's aircraft. Only the node's own pages use this method.
+   */
+  Map<String, Sentence> surroundingFlights();
 }

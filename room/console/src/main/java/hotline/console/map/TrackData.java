@@ -33,9 +33,14 @@ import tools.jackson.databind.json.JsonMapper;
  * @param taken the time of this picture in milliseconds since 1970; null in a replay of an instant
  *     for which no traffic is stored
  * @param own the ids of this party's tracks; empty in a replay
+ * @param inside the flights of other parties that a track is inside, in words, by the track's id
  */
 public record TrackData(
-    @Nullable Long taken, List<AircraftMarker> tracks, List<AlertMarker> alerts, Set<String> own) {
+    @Nullable Long taken,
+    List<AircraftMarker> tracks,
+    List<AlertMarker> alerts,
+    Set<String> own,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> inside) {
   /** The path that the page's script polls. */
   public static final String TRACK_DATA_PATH = "tracks.json";
 
@@ -134,9 +139,19 @@ public record TrackData(
                         data.taken,
                         data.tracks,
                         data.alerts,
-                        page.api().boundaries().ownTrackIds()))
-            .orElse(new TrackData(null, List.of(), List.of(), Set.of()));
+                        page.api().boundaries().ownTrackIds(),
+                        surroundingFlights(page)))
+            .orElse(new TrackData(null, List.of(), List.of(), Set.of(), Map.of()));
     return page.sharedTraffic().map(shared -> seen.with(shared, page)).orElse(seen);
+  }
+
+  private static Map<String, String> surroundingFlights(PageContext page) {
+    Map<String, String> words = new HashMap<>();
+    page.api()
+        .proximity()
+        .surroundingFlights()
+        .forEach((id, text) -> words.put(id, MapData.displayText(text)));
+    return words;
   }
 
   /** Returns the present by the clock of the tracks, which a recording can set to any time. */
@@ -191,7 +206,11 @@ public record TrackData(
       }
     }
     return new TrackData(
-        Objects.requireNonNullElse(taken, shared.at().toEpochMilli()), allTracks, allAlerts, own);
+        Objects.requireNonNullElse(taken, shared.at().toEpochMilli()),
+        allTracks,
+        allAlerts,
+        own,
+        inside);
   }
 
   static TrackData of(Past.Traffic traffic, List<TrafficViews.Feed> feeds, Instant now) {
@@ -208,7 +227,8 @@ public record TrackData(
                     null))
             .toList(),
         traffic.alerts().stream().map(alert -> toAlertMarker(alert, now)).toList(),
-        Set.of());
+        Set.of(),
+        Map.of());
   }
 
   private static AircraftMarker toAircraftMarker(

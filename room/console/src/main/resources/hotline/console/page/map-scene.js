@@ -71,6 +71,7 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
       own: !track.report && (Boolean(flight) || ownTracks.has(track.id)),
       report: track.report,
       feed: track.feed ?? "",
+      inside: mode === "live" ? traffic.inside?.[track.id] : undefined,
       askable: mode === "live" && !track.report && !flight && !ownTracks.has(track.id),
       doubtful: track.doubtful, delayMs: track.delayMs,
       alert: alert?.state, hasPassed: alert?.passed,

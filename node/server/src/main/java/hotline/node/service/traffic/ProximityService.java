@@ -182,6 +182,11 @@ public final class ProximityService implements ProximityApi {
   }
 
   @Override
+  public Map<String, Sentence> surroundingFlights() {
+    return proximityMonitor.surroundingFlights();
+  }
+
+  @Override
   public List<ProximityViews.Exclusion> proximityExclusions() {
     return proximityMonitor.exclusionStore().stream()
         .flatMap(exclusionStore -> exclusionStore.allExclusions().stream())

@@ -8,20 +8,27 @@ import hotline.airspace.HeightBand;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
+import hotline.alarms.TitleNames;
+import hotline.line.base.Reference;
 import hotline.line.notice.Notice;
 import hotline.node.watch.WatchContext;
 import hotline.node.watch.keepout.KeepOutObstacle;
 import hotline.safetynet.danger.ForeignAircraft;
 import hotline.safetynet.picture.TrafficPicture;
+import hotline.text.Sentence;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the strangers that fly in another party's declared airspace. Each call examines a limited
- * number of tracks, and the next call continues after them. This class is not thread-safe.
+ * Finds the aircraft that fly in another party's declared airspace. Each call examines a limited
+ * number of tracks, and the next call continues after them. Only {@link #descriptions} may be
+ * called by several threads.
  */
 final class DeclaredStrangers {
   private static final int TRACKS_PER_CALL_MAX = 500;
@@ -32,7 +39,10 @@ final class DeclaredStrangers {
    */
   private static final int CALLS_PER_ROUND = 4;
 
+  private static final int FLIGHTS_NAMED_MAX = 3;
+
   private final WatchContext context;
+  private final Map<String, Sentence> descriptionsById = new ConcurrentHashMap<>();
   private int next;
 
   DeclaredStrangers(WatchContext context) {
@@ -45,53 +55,87 @@ final class DeclaredStrangers {
         left > 0;
         left--) {
       next = (next + 1) % tracks.size();
-      Track track = tracks.get(next);
-      Place place = track.place();
-      Integer heightFt = track.pressureFt() == null ? track.geometricFt() : track.pressureFt();
-      if (place != null
-          && heightFt != null
-          && track.state() == Track.State.LIVE
-          && !track.onGround()
-          && !picture.isOwn(track.id())
-          && !foreign.isMarked(track.mainId())) {
-        long marginFt = track.pressureFt() == null ? datumMarginFt : 0;
-        Datum datum = Datum.STANDARD_PRESSURE;
-        var around =
-            new Volume(
-                new Circle(new Position(place.latNanodegrees(), place.lngNanodegrees()), 1_000),
-                new HeightBand(
-                    datum,
-                    Math.clamp(heightFt - marginFt - 1, datum.least(), datum.most() - 1),
-                    Math.clamp(heightFt + marginFt + 1, datum.least() + 1, datum.most())),
-                new TimeInterval(picture.utcUs(), picture.utcUs() + 1));
-        partyAt(around, datumMarginFt)
-            .ifPresent(party -> foreign.markDeclared(track.mainId(), party));
-      }
+      examine(tracks.get(next), picture, foreign, datumMarginFt);
+    }
+    descriptionsById.keySet().retainAll(picture.find(descriptionsById.keySet().stream()).keySet());
+  }
+
+  /** Returns, for each track that is in the airspace of other parties' flights, which these are. */
+  Map<String, Sentence> descriptions() {
+    return Map.copyOf(descriptionsById);
+  }
+
+  private void examine(
+      Track track, TrafficPicture picture, ForeignAircraft foreign, long datumMarginFt) {
+    Place place = track.place();
+    if (place == null || track.state() != Track.State.LIVE || track.onGround()) {
+      descriptionsById.remove(track.id());
+      return;
+    }
+    var around =
+        new Volume(
+            new Circle(new Position(place.latNanodegrees(), place.lngNanodegrees()), 1_000),
+            heightsOf(track, datumMarginFt),
+            new TimeInterval(picture.utcUs(), picture.utcUs() + 1));
+    var extent =
+        new Extent(
+            Cells.covering(around.footprint(), Cells.LEVEL_MAX, Cells.COVERING_LEAST),
+            around.heights(),
+            around.times());
+    List<Notice> flights =
+        context.notices().findOverlapping(extent, datumMarginFt, /* includeOwn= */ false);
+    descriptionsById.compute(track.id(), (_, _) -> describe(flights, track, around, datumMarginFt));
+    if (track.hasHeight() && !picture.isOwn(track.id()) && !foreign.isMarked(track.mainId())) {
+      Stream.concat(
+              flights.stream().map(Notice::party),
+              context.keepOuts().obstacles().stream()
+                  .filter(each ->
+                      !each.own()
+                          && each.volumes().stream()
+                              .anyMatch(volume -> volume.overlaps(around, datumMarginFt)))
+                  .map(KeepOutObstacle::party))
+          .findFirst()
+          .ifPresent(party -> foreign.markDeclared(track.mainId(), party));
     }
   }
 
+  private static HeightBand heightsOf(Track track, long datumMarginFt) {
+    Datum datum = Datum.STANDARD_PRESSURE;
+    Integer heightFt = track.pressureFt() == null ? track.geometricFt() : track.pressureFt();
+    if (heightFt == null) {
+      return new HeightBand(datum, datum.least(), datum.most());
+    }
+    long marginFt = track.pressureFt() == null ? datumMarginFt : 0;
+    return new HeightBand(
+        datum,
+        Math.clamp(heightFt - marginFt - 1, datum.least(), datum.most() - 1),
+        Math.clamp(heightFt + marginFt + 1, datum.least() + 1, datum.most()));
+  }
+
   /**
-   * Returns a party whose flight or keep-out covers a place. The exact volumes of most flights are
-   * unknown.
+   * Names the flights whose disclosed volumes hold a track, or else those whose extents do. The
+   * exact volumes of most flights are unknown.
    */
-  private Optional<String> partyAt(Volume place, long datumMarginFt) {
-    var extent =
-        new Extent(
-            Cells.covering(place.footprint(), Cells.LEVEL_MAX, Cells.COVERING_LEAST),
-            place.heights(),
-            place.times());
-    return Stream.concat(
-            context
-                .notices()
-                .findOverlapping(extent, datumMarginFt, /* includeOwn= */ false)
-                .stream()
-                .map(Notice::party),
-            context.keepOuts().obstacles().stream()
-                .filter(each ->
-                    !each.own()
-                        && each.volumes().stream()
-                            .anyMatch(volume -> volume.overlaps(place, datumMarginFt)))
-                .map(KeepOutObstacle::party))
-        .findFirst();
+  private @Nullable Sentence describe(
+      List<Notice> flights, Track track, Volume place, long datumMarginFt) {
+    if (flights.isEmpty()) {
+      return null;
+    }
+    List<Notice> exact =
+        flights.stream()
+            .filter(_ -> track.hasHeight())
+            .filter(each ->
+                context.flights().volumesOf(each.versionRef()).stream()
+                    .anyMatch(known -> known.volume().overlaps(place, datumMarginFt)))
+            .toList();
+    List<Notice> named = exact.isEmpty() ? flights : exact;
+    String names =
+        named.stream()
+            .limit(FLIGHTS_NAMED_MAX)
+            .map(each -> TitleNames.flightOf(each.party(), Reference.ofNotice(each.entity())))
+            .collect(Collectors.joining(", ", "", named.size() > FLIGHTS_NAMED_MAX ? ", …" : ""));
+    return Sentence.of(
+        exact.isEmpty() ? "traffic.track.in-or-near" : "traffic.track.inside",
+        new TitleNames.Identifier(names));
   }
 }

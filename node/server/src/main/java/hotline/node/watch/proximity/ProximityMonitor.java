@@ -22,6 +22,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +88,11 @@ public final class ProximityMonitor implements Closeable {
       lastCheckNs = threads.nanoTime();
       checkLoop.start();
     }
+  }
+
+  /** Returns, for each track that is in the airspace of other parties' flights, which these are. */
+  public Map<String, Sentence> surroundingFlights() {
+    return strangers.descriptions();
   }
 
   /** Returns the flights in a conflict of margins whose aircraft have left their paths. */

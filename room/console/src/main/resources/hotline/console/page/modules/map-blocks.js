@@ -109,6 +109,7 @@ export function describe(aircraft) {
     age(aircraft),
     ...reliability(aircraft),
     alertText(aircraft),
+    aircraft.inside,
   ];
   return {
     key,
