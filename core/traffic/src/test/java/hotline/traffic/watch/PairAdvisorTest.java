@@ -143,6 +143,21 @@ class PairAdvisorTest {
   }
 
   @Test
+  void agreedLineIsAvoidedLikeProtectedAirspace() {
+    advisor =
+        new PairAdvisor(
+            new Surroundings() {
+              @Override
+              public List<String> crossedLines(Advice manoeuvre) {
+                return manoeuvre.levelFt() < 29_500 ? List.of("River") : List.of();
+              }
+            });
+
+    assertThat(manoeuvre(advise(0, NORTHBOUND, SOUTHBOUND).getFirst()))
+        .isEqualTo(Manoeuvre.TURN_RIGHT);
+  }
+
+  @Test
   void protectedAirspaceIsNeverAvoidedAtTheCostOfSeparation() {
     Surroundings protectsEverySolution =
         new Surroundings() {
