@@ -306,7 +306,7 @@ public final class ReportedTracks {
 
   /**
    * Returns the flights that a complete batch has omitted in the last minute, because the sender no
-   * longer saw them. It may yet find that one is missing, or that its feed has failed.
+   * longer saw them. It may yet find that its feed has failed.
    */
   public synchronized Set<EntityId> flightsThatFadedOut() {
     return withdrawn.stream()

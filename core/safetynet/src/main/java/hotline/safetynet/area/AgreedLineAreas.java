@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -52,7 +51,7 @@ public final class AgreedLineAreas {
   private final CrossingLog log;
 
   /** The last position before a restart of each strip that has not been seen since. */
-  private final Map<Long, PositionFix> storedFixes = new ConcurrentHashMap<>();
+  private final Map<Long, PositionFix> storedFixes = new HashMap<>();
 
   private final Map<AgreedLine, BoundaryCheck> checks = new HashMap<>();
 
@@ -61,7 +60,7 @@ public final class AgreedLineAreas {
   }
 
   /** Notes where the airborne aircraft were before a restart. Any thread may call this method. */
-  void resumeFrom(List<Strip> stored) {
+  synchronized void resumeFrom(List<Strip> stored) {
     for (Strip each : stored) {
       LastSeen seen = each.seen();
       if (each.state().mayBeFlying() && seen != null && seen.fix() != null) {
@@ -71,7 +70,7 @@ public final class AgreedLineAreas {
   }
 
   /** Returns the stored positions of the aircraft that have now been seen again, by track. */
-  private Map<String, PositionFix> takeResumed(TrafficPicture picture) {
+  private synchronized Map<String, PositionFix> takeResumed(TrafficPicture picture) {
     storedFixes.values().removeIf(each -> picture.nowUs() - each.atUs() > OUTAGE_MAX_US);
     Map<String, PositionFix> resumed = new HashMap<>();
     for (Strips.Followed each : picture.flights().strips().all()) {

@@ -22,10 +22,7 @@ public record FlightsInSight(long atUs, Set<EntityId> accountedFor, Set<EntityId
     return nowUs - atUs > Tracks.HELD_US ? NONE : this;
   }
 
-  /**
-   * Returns whether an area belongs to an active flight of ours whose aircraft may be anywhere in
-   * it.
-   */
+  /** Returns whether an area is that of an active flight of ours that has an unseen aircraft. */
   public boolean hidesAircraft(DeclaredArea area) {
     Notice notice = area.notice();
     return notice != null

@@ -13,7 +13,6 @@ import hotline.positions.PositionSelector;
 import hotline.positions.SharingPlan;
 import hotline.safetynet.flight.ConformanceStatus;
 import hotline.safetynet.flight.FormationStatus;
-import hotline.safetynet.flight.Strips;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.track.Track;
 import java.io.IOException;
@@ -132,13 +131,7 @@ final class PositionSender {
         return true;
       }
     }
-    Set<String> shared = plan.flights().stream().map(EntityId::hex).collect(Collectors.toSet());
-    Strips strips = picture.flights().strips();
-    return strips.all().stream()
-        .map(Strips.Followed::strip)
-        .filter(each -> each.isMissing() && !each.isReleased())
-        .flatMap(strips::flightsOf)
-        .anyMatch(shared::contains);
+    return false;
   }
 
   private Map<EntityId, Track> ownTracks() {

@@ -155,7 +155,7 @@ final class ReportMonitor {
         new HashSet<>(
             state == SharingState.INTERRUPTED ? Set.of() : check.tracks().flightsInLastBatch());
     if (degree == PositionLack.Degree.NONE) {
-      // These drop out only if a lack follows, and have landed otherwise.
+      // These count as having dropped out if a lack follows.
       arriving.addAll(check.tracks().flightsThatFadedOut());
     }
     check.judgeLack(
