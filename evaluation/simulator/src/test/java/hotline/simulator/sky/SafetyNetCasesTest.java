@@ -159,7 +159,7 @@ class SafetyNetCasesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"spoofed", "jammed", "flagged", "gone"})
-  void badFeedAtTheSenderSoundsOnceButAnAircraftThatHasLeftDoesNot(String fate) {
+  void badFeedAtTheSenderSoundsOnceIfItHidesAnAircraftThatHasNotLeft(String fate) {
     SkyAircraft theirs = aircraft(2, SkyFeed.SOUTH, MEETING.moved(0, 100), 0);
     SkyAircraft bystander = aircraft(3, SkyFeed.SOUTH, MEETING.moved(180, 100), 0);
     switch (fate) {
@@ -178,7 +178,11 @@ class SafetyNetCasesTest {
             flight("north", ours),
             flight("south", theirs))) {
       Predicate<TodoItem> isMissing = item -> item.kind() == ItemKind.POSITIONS_MISSING;
-      assertThat(sky.soundsUntil(70, isMissing)).hasSize(fate.equals("gone") ? 0 : 1);
+      // The flagged aircraft is still reported, and is 100 NM from ours, so the lack is only
+      // listed.
+      assertThat(sky.soundsUntil(70, isMissing))
+          .hasSize((fate.equals("gone") || fate.equals("flagged")) ? 0 : 1);
+      assertThat(sky.northsList()).filteredOn(isMissing).hasSize(fate.equals("gone") ? 0 : 1);
       sky.disturb(Disturbance.RELOAD);
       assertThat(sky.soundsUntil(150, isMissing)).isEmpty();
     }
