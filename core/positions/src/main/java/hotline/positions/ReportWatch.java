@@ -77,6 +77,7 @@ public final class ReportWatch {
     all.stream()
         .filter(each -> each.assessment().delayUs() > 0)
         .forEach(each -> delaysUs.put(each.id(), remainingDelayUs(each)));
+    watch.setKnownAircraft(track -> isReported(track.id()));
     watch.setDatumMarginFt(own.datumMarginFt());
     watch.setPairFilter((one, other) ->
         isReported(one.id()) != isReported(other.id())

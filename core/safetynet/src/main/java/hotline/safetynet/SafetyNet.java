@@ -15,6 +15,7 @@ import hotline.safetynet.flight.AircraftChecks;
 import hotline.safetynet.flight.Airfields;
 import hotline.safetynet.flight.DeclaredPlans;
 import hotline.safetynet.flight.FlightWatch;
+import hotline.safetynet.flight.Hovers;
 import hotline.safetynet.flight.MatchedFlights;
 import hotline.safetynet.flight.StripBoard;
 import hotline.safetynet.flight.Strips;
@@ -98,6 +99,7 @@ public final class SafetyNet {
   public SafetyNet(Runnable onChange, Airfields airfields) {
     this.onChange = onChange;
     this.airfields = airfields;
+    pairWatch.setKnownAircraft(track -> Hovers.isAircraft(track, airfields));
     dangers = new DangerRegister(onChange);
     advisor = new AlertAdvisor(dangers.of(DangerKind.ALERT, ""), adviceMemory);
     crossings =
@@ -148,7 +150,9 @@ public final class SafetyNet {
       onFailure.accept(e);
     }
     flights = flights.withStrips(strips);
-    var all = IndexedTracks.of(strips.withSuccessions(reported));
+    var all =
+        IndexedTracks.of(
+            Hovers.withoutFalseFlags(strips.withSuccessions(reported), strips, airfields));
     Set<String> ownIds = flights.trackIds();
     pairWatch.setClockOffsetUs(clockOffsetUs);
     pairWatch.declarations(flights.declarations());

@@ -82,7 +82,7 @@ public record Strips(
             .toList();
   }
 
-  private static Track withoutGroundFlag(Track track) {
+  static Track withoutGroundFlag(Track track) {
     return new Track(
         track.id(),
         track.callsign(),

@@ -1,6 +1,7 @@
 package hotline.traffic.track;
 
 import hotline.traffic.report.AircraftLimits;
+import hotline.traffic.report.Place;
 import hotline.traffic.report.TargetReport;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,11 @@ final class ReportedValues {
   private long callsignChangedUs;
   private int callsignReturns;
 
+  /** The last reported position, and whether the latest report has merely repeated it. */
+  private @Nullable Place lastPlace;
+
+  private boolean isRepetition;
+
   private double lastReportedFt = Double.NaN;
   private int pressureJumps;
   private int geometricJumps;
@@ -66,7 +72,12 @@ final class ReportedValues {
   void update(TargetReport report) {
     long timeUs = report.timeUs();
     lastReportUs = Math.max(lastReportUs, timeUs);
+    isRepetition =
+        report.place() != null
+            && report.place().equals(lastPlace)
+            && knots(timeUs) >= GroundStatus.TAXI_MAX_KNOTS;
     if (report.place() != null) {
+      lastPlace = report.place();
       positionCallsign = report.callsign();
       positionFt = report.pressureFt() == null ? Double.NaN : report.pressureFt();
       positionUs = timeUs;
@@ -144,10 +155,16 @@ final class ReportedValues {
       discardedHeights++;
       return jumps;
     }
+    // A receiver repeats its last values after a landing, so a repetition confirms no jump.
+    long judgedUs = isRepetition ? height.timeUs() : timeUs;
     boolean isJump =
-        height.isFresh(timeUs)
-            && Math.abs(feet - height.orNaN(timeUs))
+        height.isFresh(judgedUs)
+            && Math.abs(feet - height.orNaN(judgedUs))
                 > HEIGHT_TOLERANCE_FT + steepestFps(report) * (timeUs - height.timeUs()) / 1e6;
+    if (isJump && isRepetition) {
+      discardedHeights++;
+      return jumps;
+    }
     if (isJump && jumps + 1 < JUMP_CONFIRMATIONS_NEEDED) {
       discardedHeights++;
       return jumps + 1;

@@ -1,9 +1,11 @@
 package hotline.traffic.watch;
 
 import hotline.traffic.separation.RelativeMotion;
+import hotline.traffic.track.Track;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -11,7 +13,7 @@ import java.util.stream.IntStream;
  * any level, so only a threat to one of this party's aircraft counts.
  */
 final class HeightlessPairs {
-  /** The least speed of a stranger, about 30 kt. A slower target is a vehicle or clutter. */
+  /** The least speed of a stranger, about 30 kt, unless it is known to be an aircraft. */
   private static final double MOVING_MPS = 15;
 
   private static final int LOOK_AHEAD_MAX_S = 90;
@@ -28,24 +30,29 @@ final class HeightlessPairs {
 
   /** Adds the pairs to those of the readings with a height. */
   static CandidatePairFinder.CandidatePairs addTo(
-      CandidatePairFinder.CandidatePairs others, Readings readings) {
+      CandidatePairFinder.CandidatePairs others,
+      Readings readings,
+      Predicate<Track> isKnownAircraft) {
     int firstIndex = readings.statesWithHeight.size();
     if (firstIndex == readings.size()) {
       return others;
     }
-    int[] all = IntStream.range(0, readings.size()).toArray();
-    int[] ours = IntStream.of(all).filter(readings::isOwn).toArray();
+    int[] ours = IntStream.range(0, readings.size()).filter(readings::isOwn).toArray();
+    if (ours.length == 0) {
+      return others;
+    }
+    int[] all =
+        IntStream.range(0, readings.size())
+            .filter(i -> readings.isOwn(i) || isAircraft(readings.get(i), isKnownAircraft))
+            .toArray();
     List<int[]> pairs = new ArrayList<>(others.indexPairs());
     int limit = pairs.size() + PAIRS_MAX;
-    for (int i = firstIndex; i < readings.size() && pairs.size() < limit; i++) {
-      Reading one = readings.get(i);
-      boolean isOwn = readings.isOwn(i);
-      if (!isAircraft(one, isOwn)) {
+    for (int i : all) {
+      if (i < firstIndex || pairs.size() >= limit) {
         continue;
       }
-      for (int j : isOwn ? all : ours) {
-        Reading other = readings.get(j);
-        if (isAircraft(other, readings.isOwn(j)) && mayBeThreat(one, other)) {
+      for (int j : readings.isOwn(i) ? all : ours) {
+        if (mayBeThreat(readings.get(i), readings.get(j))) {
           pairs.add(new int[] {i, j});
         }
       }
@@ -54,8 +61,10 @@ final class HeightlessPairs {
         pairs, others.isComplete() && pairs.size() < limit);
   }
 
-  private static boolean isAircraft(Reading reading, boolean isOwn) {
-    return isOwn || !reading.state().hasNoHeight() || reading.state().speedMps() >= MOVING_MPS;
+  private static boolean isAircraft(Reading reading, Predicate<Track> isKnownAircraft) {
+    return !reading.state().hasNoHeight()
+        || reading.state().speedMps() >= MOVING_MPS
+        || isKnownAircraft.test(reading.track());
   }
 
   /** Returns whether a pair is near enough to keep its alert, or any path may lead to a threat. */

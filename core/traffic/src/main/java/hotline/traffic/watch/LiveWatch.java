@@ -90,6 +90,7 @@ public final class LiveWatch {
   private Minima largestMinima;
   private Declarations declarations = Declarations.NONE;
   private @Nullable BiPredicate<AircraftState, AircraftState> pairFilter;
+  private Predicate<Track> isKnownAircraft = _ -> false;
 
   /**
    * Creates a watch with no tracks.
@@ -242,6 +243,14 @@ public final class LiveWatch {
   }
 
   /**
+   * Sets the test for tracks that are certainly aircraft. Any other stranger that is slow and has
+   * no height is taken for a vehicle or clutter.
+   */
+  public void setKnownAircraft(Predicate<Track> test) {
+    isKnownAircraft = test;
+  }
+
+  /**
    * Sets the alerts that were open before a restart, for the next updates. Alerts have hysteresis:
    * a pair must be further apart to end one than to raise one. These pairs are checked against the
    * limits for ending an alert, so that a restart does not end it early.
@@ -280,7 +289,7 @@ public final class LiveWatch {
             datumMarginFt,
             readings::largestUncertainty,
             i -> checksCourses && readings.isOwn(i));
-    pairs = HeightlessPairs.addTo(pairs, readings);
+    pairs = HeightlessPairs.addTo(pairs, readings, isKnownAircraft);
     pairs = AlertedPairs.addTo(pairs, readings, openSituations);
     lastUpdateComplete &= pairs.isComplete();
     Formations formations = findFormations(readings, pairs, nowUs);

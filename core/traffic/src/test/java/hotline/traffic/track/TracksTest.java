@@ -202,6 +202,17 @@ class TracksTest {
     assertThat(firstTrackAt(6).leftOut()).isEqualTo(3);
   }
 
+  /** A receiver repeats the last state of an airliner that has landed, with one garbled height. */
+  @Test
+  void repetitionsOfOneStateConfirmNoJumpInHeight() {
+    reportNorthboundFlight(0, 3);
+    for (int second = 3; second < 40; second++) {
+      var repetition = reportAt(second).place(positionAt(2)).motion(486, 0);
+      tracks.hear("a", repetition.pressureFt(250).build());
+      assertThat(firstTrackAt(second).pressureFt()).isIn(30_000, null);
+    }
+  }
+
   @Test
   void repeatedPositionIsIgnoredOnlyWhileMoving() {
     reportNorthboundFlight(0, 3);
