@@ -150,6 +150,29 @@ class ArchitectureTest {
         .check(MAIN_CLASSES);
   }
 
+  /** The backstop is a second opinion only while it shares no code with the main watch. */
+  @Test
+  void backstopAndMainWatchAreIndependent() {
+    String backstop = "hotline.safetynet.backstop";
+    noClasses()
+        .that()
+        .resideInAPackage(backstop)
+        .should()
+        .dependOnClassesThat(
+            resideInAPackage("hotline..")
+                .and(
+                    resideOutsideOfPackages(
+                        backstop, "hotline.traffic.report", "hotline.airspace")))
+        .check(MAIN_CLASSES);
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(backstop, "hotline.node.watch.backstop")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(backstop)
+        .check(MAIN_CLASSES);
+  }
+
   @Test
   void pureModulesUseNoIoClockOrThreads() {
     noClasses()

@@ -112,6 +112,23 @@ class FeedReplayTest {
   }
 
   @Test
+  void hoverWithAFalseGroundFlagSoundsThroughTheBackstop() throws IOException {
+    String hover =
+        "{\"hex\":\"000009\",\"lat\":0,\"lon\":10,\"alt_baro\":\"ground\",\"gs\":0,\"seen\":0}";
+    String ours =
+        "{\"hex\":\"000003\",\"flight\":\"TEST3\",\"lat\":%.4f,\"lon\":10,\"alt_baro\":900,"
+            + "\"gs\":216,\"track\":0,\"seen\":0}";
+    String file = "{\"now\":%d,\"aircraft\":[" + hover + "," + ours + "]}";
+    JsonNode result =
+        replay(
+            IntStream.range(0, 60)
+                .mapToObj(t -> String.format(Locale.ROOT, file, START_S + t, (t - 50) * 0.001))
+                .toList());
+    assertThat(causes(result, "sounds")).containsExactly("BACKSTOP 000003");
+    assertThat(result.at("/sounds/0/atS").asDouble()).isBetween(10.0, 20.0);
+  }
+
+  @Test
   void aircraftThatTheDecoderDropsIsListedAsNotChecked() throws IOException {
     JsonNode result =
         replay(

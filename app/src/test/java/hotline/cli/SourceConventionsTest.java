@@ -70,6 +70,18 @@ class SourceConventionsTest {
   }
 
   @Test
+  void wholeBackstopFitsTheLimitOfOneFile() throws IOException {
+    long lines = 0;
+    Path folder = PROJECT_ROOT.resolve("core/safetynet/src/main/java/hotline/safetynet/backstop");
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path file : files.toList()) {
+        lines += linesOfCode(Files.readAllLines(file), "java");
+      }
+    }
+    assertThat(lines).isBetween(1L, (long) CODE_LINES_PER_FILE_MAX);
+  }
+
+  @Test
   void commentsBlankLinesAndImportsDoNotCountAsCode() {
     String java =
         """

@@ -15,6 +15,9 @@
     page.text("encounters.warning.note", view.seconds(totals.warning().leastS()), totals.warning().count()))
   @template.part.figure("enl", page.text("encounters.response"), view.seconds(totals.acknowledgement().medianS()),
     page.text("encounters.response.note", view.seconds(totals.acknowledgement().mostS()), totals.unacknowledged()))
+  @if(totals.missed() != null && totals.missed() > 0)
+    @template.part.figure("enl", page.text("encounters.missed"), totals.missed(), page.text("encounters.missed.note"))
+  @endif
 </ul>
 @if(view.log().periods().stream().anyMatch(SoundChart::hasRate))@template.encounter.chart(page, view)@endif
 @if(!clusters.isEmpty())

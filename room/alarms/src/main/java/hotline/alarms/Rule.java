@@ -25,6 +25,7 @@ enum Rule {
   FORMATIONS(PagingTopic.OTHER),
   UNRELIABLE(PagingTopic.FAULT),
   TRAFFIC(PagingTopic.TRAFFIC),
+  BACKSTOP(PagingTopic.TRAFFIC),
   PROXIMITY(PagingTopic.PROXIMITY),
   CROSSINGS(PagingTopic.OTHER),
   LATE_CROSSINGS(PagingTopic.OTHER),
@@ -66,6 +67,7 @@ enum Rule {
       case FORMATIONS -> FlightItems.splitFormationItems(context);
       case UNRELIABLE -> UnreliableTrafficItems.of(context.api().traffic().unreliableTraffic());
       case TRAFFIC -> FlightItems.alertItems(context);
+      case BACKSTOP -> BackstopItems.of(context);
       case PROXIMITY -> ProximityItems.of(context);
       case CROSSINGS -> CrossingItems.seen(context);
       case LATE_CROSSINGS -> CrossingItems.declared(context);
@@ -96,6 +98,7 @@ enum Rule {
   private boolean watchesTraffic() {
     return switch (this) {
       case OWN_AIRCRAFT, FORMATIONS, UNRELIABLE, TRAFFIC, PROXIMITY, CROSSINGS, POSITIONS -> true;
+      case BACKSTOP -> true;
       default -> false;
     };
   }
@@ -106,6 +109,7 @@ enum Rule {
         || this == ROUTINE_MESSAGES
         || this == CALLS
         || this == TRAFFIC
+        || this == BACKSTOP
         || this == POSITIONS;
   }
 }

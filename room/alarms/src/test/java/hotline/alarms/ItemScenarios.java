@@ -33,6 +33,7 @@ import hotline.api.view.Understood;
 import hotline.api.view.UnrecordedState;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.BackstopFinding;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrackEmergency;
@@ -126,6 +127,8 @@ final class ItemScenarios {
                   AlertState.PAST,
                   "contactLost",
                   LOSS));
+      case BACKSTOP -> listing("backstopFindings", sample(BackstopFinding.class, "collision", NOW));
+      case PAST_BACKSTOP -> listing("backstopFindings", sample(BackstopFinding.class));
       case PROXIMITY -> proximity("state", AlertState.CURRENT);
       case PAST_PROXIMITY -> proximity("state", AlertState.PAST);
       case PROXIMITY_CONTACT_LOST ->

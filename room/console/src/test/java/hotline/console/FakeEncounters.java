@@ -72,6 +72,7 @@ final class FakeEncounters implements EncounterApi {
             1,
             1,
             0,
+            0L,
             new EncounterTimes(1, 95L, 95L, 95L),
             new EncounterTimes(1, 4L, 4L, 4L));
     return new EncounterLog(

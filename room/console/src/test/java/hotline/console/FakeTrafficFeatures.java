@@ -27,6 +27,7 @@ import hotline.api.view.PlanViews;
 import hotline.api.view.StripViews;
 import hotline.api.view.TermsViews;
 import hotline.api.view.traffic.AlertViews;
+import hotline.api.view.traffic.BackstopFinding;
 import hotline.api.view.traffic.FlightCoverage;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
@@ -386,5 +387,10 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   @Override
   public List<TrafficViews.Track> ownEmergencies() {
     return ownEmergencies;
+  }
+
+  @Override
+  public List<BackstopFinding> backstopFindings() {
+    return List.of();
   }
 }

@@ -118,10 +118,11 @@ public final class FeedReplay {
 
   private void observe(SafetyNet net, List<Views.Trouble> warnings) {
     observer.observe(net, warnings, clock.elapsedUs() / 1e6);
+    observer.observeBackstop(node.backstop().views());
     observer.observeDrops(node.droppedAircraft());
     if (options.encounters() != null) {
       // A spreadsheet would read the sign of an elapsed time as the start of a formula.
-      encounters.observe(net, () -> formatTime().replace("+", ""));
+      encounters.observe(net, node.backstop(), () -> formatTime().replace("+", ""));
     }
     net.strips()
         .claims()

@@ -8,8 +8,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** The simulated time of a replay, which runs the traffic loop on the caller's thread. */
+/** The simulated time of a replay, which runs the loops of the checks on the caller's thread. */
 final class ReplayClock implements InstantSource, Threads {
   /** Only this much of a gap is played, because every track has been lost by then. */
   private static final long GAP_PLAYED_US = 900_000_000;
@@ -29,11 +30,9 @@ final class ReplayClock implements InstantSource, Threads {
    */
   boolean moveTo(long timeUs) {
     long untilUs = elapsedUs + Math.clamp(timeUs - recordedUs, 0, GAP_PLAYED_US);
-    for (ManualLoop loop : loops) {
-      while (loop.dueUs < untilUs) {
-        elapseUntil(loop.dueUs);
-        loop.run();
-      }
+    for (ManualLoop loop = nextLoop(untilUs); loop != null; loop = nextLoop(untilUs)) {
+      elapseUntil(loop.dueUs);
+      loop.run();
     }
     elapseUntil(untilUs);
     if (timeUs == recordedUs) {
@@ -42,6 +41,15 @@ final class ReplayClock implements InstantSource, Threads {
     jumps++;
     recordedUs = timeUs;
     return false;
+  }
+
+  /** Returns the loop that is due first, or null if none is due before the given time. */
+  private @Nullable ManualLoop nextLoop(long untilUs) {
+    ManualLoop next = null;
+    for (ManualLoop each : loops) {
+      next = each.dueUs < (next == null ? untilUs : next.dueUs) ? each : next;
+    }
+    return next;
   }
 
   private void elapseUntil(long untilUs) {
@@ -101,9 +109,6 @@ final class ReplayClock implements InstantSource, Threads {
 
     @Override
     public void start() {
-      if (!loops.isEmpty()) {
-        throw new IllegalStateException("a replay runs only one loop");
-      }
       loops.add(this);
       wake();
     }

@@ -4,6 +4,7 @@ import hotline.api.query.TodoItem;
 import hotline.api.view.StripViews;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.BackstopFinding;
 import hotline.api.view.traffic.TrackDoubt;
 import hotline.api.view.traffic.TrackEmergency;
 import hotline.api.view.traffic.TrafficViews;
@@ -51,6 +52,7 @@ final class ReplayObserver {
   private final Set<String> namedIds = new HashSet<>();
 
   private Set<String> listedKeys = Set.of();
+  private Set<String> backstopKeys = Set.of();
   private Set<String> trackIds = Set.of();
   private TrafficPicture picture = TrafficPicture.EMPTY;
   private double nowS;
@@ -96,6 +98,30 @@ final class ReplayObserver {
     listedKeys = items.stream().map(TodoItem::key).collect(Collectors.toSet());
     closePeriods(openSilent, silent, 0, report.silent());
     observeTracks(net.unreliable().doubtful());
+  }
+
+  /** Lists each new finding of the backstop as a sound. */
+  void observeBackstop(List<BackstopFinding> findings) {
+    for (BackstopFinding each : findings) {
+      if (!backstopKeys.contains(each.key())) {
+        Sentence title = Sentence.of("backstop.title", each.ownName(), each.trafficName());
+        List<String> ids = List.of(each.ownTrack(), each.trafficTrack());
+        String words = title + "; only the backstop found this";
+        report
+            .sounds()
+            .add(
+                new ReplayFinding(
+                    nowS,
+                    time.get(),
+                    null,
+                    "BACKSTOP",
+                    ids,
+                    true,
+                    words,
+                    each.phrase().toString()));
+      }
+    }
+    backstopKeys = findings.stream().map(BackstopFinding::key).collect(Collectors.toSet());
   }
 
   /** Forgets the acknowledgements, because new checks number their dangers afresh. */

@@ -9,6 +9,7 @@ import hotline.node.config.AlertConfig;
 import hotline.node.config.ConformanceConfig;
 import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
+import hotline.node.watch.backstop.BackstopMonitor;
 import hotline.node.watch.feed.DroppedAircraft;
 import hotline.node.watch.feed.FeedDriver;
 import hotline.node.watch.feed.Feeds;
@@ -82,6 +83,10 @@ final class ReplayedNode {
     return configs.stream()
         .flatMap(each -> traffic.feeds().droppedAircraft(each.name()).stream())
         .toList();
+  }
+
+  BackstopMonitor backstop() {
+    return traffic.backstop();
   }
 
   SafetyNet net() {

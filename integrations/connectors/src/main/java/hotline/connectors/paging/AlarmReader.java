@@ -15,6 +15,7 @@ import hotline.api.view.SignedBy;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.AlertAlarm;
 import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.BackstopFinding;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews;
@@ -207,6 +208,13 @@ final class AlarmReader {
                   .toList());
       // A page never contains what another party has reported, even if details are allowed.
       case PositionViews.ReportedAlert _ -> toTrafficAlarm(item, "/todo", List.of());
+      case BackstopFinding finding ->
+          toTrafficAlarm(
+              item,
+              "/todo",
+              finding.reportedBy() == null
+                  ? List.of(finding.ownName() + ", " + finding.trafficName())
+                  : List.of());
       case null, default -> toListAlarm(item);
     };
   }
@@ -256,7 +264,16 @@ final class AlarmReader {
         path,
         1,
         details,
-        CONTACT_LOST_KINDS.contains(item.kind()) ? Sentence.of("paging.alarm.contact-lost") : null);
+        trafficHeadlineOf(item));
+  }
+
+  private static @Nullable Sentence trafficHeadlineOf(TodoItem item) {
+    if (item.kind() == ItemKind.BACKSTOP) {
+      return Sentence.of("paging.alarm.backstop");
+    }
+    return CONTACT_LOST_KINDS.contains(item.kind())
+        ? Sentence.of("paging.alarm.contact-lost")
+        : null;
   }
 
   /** Converts an item that is acknowledged in the list itself. A fault is named by its title. */
@@ -321,7 +338,8 @@ final class AlarmReader {
               .filter(each -> TodoItem.idOf(each).equals(id))
               .map(TrafficViews.Alert::life)
               .findAny()
-              .flatMap(life -> outcomeOf(life.alarm(), life.acceptedBy(), life.accepted()));
+              .flatMap(life -> outcomeOf(life.alarm(), life.acceptedBy(), life.accepted()))
+              .or(() -> findListOutcome(id));
       case PROXIMITY ->
           api.proximity().proximityWarnings(true).stream()
               .filter(each -> TodoItem.idOf(each).equals(id))

@@ -3,6 +3,8 @@ package hotline.connectors.paging;
 import static hotline.connectors.paging.SampleAlarms.START_TIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
+import hotline.api.view.traffic.BackstopFinding;
 import hotline.api.query.ItemKind;
 import hotline.api.query.LineApi;
 import hotline.api.query.TodoApi;
@@ -81,6 +83,22 @@ class AlarmReaderTest {
         .isEqualTo("Loss of separation predicted (from positions reported by south)");
     assertThat(alarm.details()).isEmpty();
     assertThat(alarm.groupId()).isEqualTo("flood-traffic-south");
+  }
+
+  @Test
+  void findingOfTheBackstopIsPagedWithoutWhatAPartyHasReported() {
+    for (String party : Arrays.asList(null, "south")) {
+      var finding =
+          new BackstopFinding(
+              "backstop:1", party, "a", "NORTH1", "b", "HIP1", START_TIME, START_TIME, SECRET, null);
+      TodoItem item =
+          TodoItem.of(ItemKind.BACKSTOP, finding.key(), finding, SECRET)
+              .withParty(party)
+              .withRaised(START_TIME);
+      PagedAlarm alarm = read(EnumSet.of(PagedKind.TRAFFIC), item).getFirst();
+      assertThat(titleOf(alarm)).startsWith("Our aircraft is about to collide");
+      assertThat(alarm.details()).isEqualTo(party == null ? List.of("NORTH1, HIP1") : List.of());
+    }
   }
 
   @Test

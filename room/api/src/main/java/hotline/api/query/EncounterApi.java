@@ -11,7 +11,7 @@ public interface EncounterApi {
   String FROM =
       "The first day or instant in UTC, such as 2027-03-04 (default: 30 days before the end)";
   String TO = "The last day, or the instant at which the period ends (default: now)";
-  String KIND = "Only this kind: alert, area, reported-alert, reported-area or crossing";
+  String KIND = "Only this kind: alert, area, reported-alert, reported-area, crossing or backstop";
   String OWN = "Only what concerns this party's aircraft or airspace";
   String CELL = "Only the cluster that has this cell";
 

@@ -38,6 +38,7 @@ import hotline.api.view.Views.Offer;
 import hotline.api.view.Views.Outbox;
 import hotline.api.view.Views.PartyStatus;
 import hotline.api.view.Views.Trouble;
+import hotline.api.view.traffic.BackstopFinding;
 import hotline.api.view.traffic.FlightCoverage;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews.Warning;
@@ -78,6 +79,9 @@ public enum ItemKind {
 
   /** An alert that ended because sight of an aircraft was lost. The danger may still exist. */
   CONTACT_LOST(Alert.class, PagingTopic.TRAFFIC, IMMEDIATE, MAJOR, UNACCEPTED, ACKNOWLEDGEMENT),
+  /** An imminent collision of our aircraft, for which no alert has sounded as a threat. */
+  BACKSTOP(BackstopFinding.class, PagingTopic.TRAFFIC, IMMEDIATE, CRITICAL, UNACCEPTED, CAUSE_GONE),
+  PAST_BACKSTOP(BackstopFinding.class, PagingTopic.TRAFFIC, PAST, MINOR, UNSEEN, ACKNOWLEDGEMENT),
   /**
    * An alert that rests on another party's report. It ranks below those of this node's feeds. If it
    * concerns airspace, it is ranked and paged like an area proximity warning.

@@ -1,5 +1,6 @@
 package hotline.api.query;
 
+import hotline.api.view.traffic.BackstopFinding;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.api.view.traffic.UnreliableTraffic;
 import java.util.List;
@@ -42,4 +43,7 @@ public interface TrafficApi {
   /** Returns this party's aircraft that report an emergency. */
   @Query(value = "/emergencies", urgent = true, summary = "Our aircraft that report an emergency")
   List<TrafficViews.Track> ownEmergencies();
+
+  /** Returns the backstop's recent findings. Clients learn of them through the to-do list. */
+  List<BackstopFinding> backstopFindings();
 }

@@ -17,6 +17,7 @@ import hotline.api.view.OpenItems;
 import hotline.api.view.StripViews;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.BackstopFinding;
 import hotline.api.view.traffic.PositionViews;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews;
@@ -169,6 +170,7 @@ public final class ItemCard {
           Template.of("todo/traffic", page, "alerts", Card.alertsOf(item).toList());
       case PROXIMITY, PAST_PROXIMITY, PROXIMITY_CONTACT_LOST ->
           ofSubject(page, item, "todo/proximity", "warning");
+      case BACKSTOP, PAST_BACKSTOP -> ofSubject(page, item, "todo/backstop", "finding");
       case CONFLICT, DISTANT_CONFLICT -> ofSubject(page, item, "todo/conflict", "conflict");
       case CROSSINGS -> ofSubject(page, item, "boundary/count", "count");
       case CROSSING_TO_US -> ofSubject(page, item, "boundary/crossing", "crossing");
@@ -381,6 +383,7 @@ public final class ItemCard {
               .collect(Collectors.joining("\n"));
       case PositionViews.ReportedAlert alert when alert.aircraft() != null -> alert.aircraft().id();
       case BoundaryViews.TrackCrossing crossing -> crossing.track();
+      case BackstopFinding finding -> finding.ownTrack();
       case TrafficViews.Track track -> track.id();
       case null, default -> "";
     };

@@ -49,6 +49,7 @@ public enum TimerLabel {
     }
     return switch (item.kind()) {
       case PREDICTED_SEPARATION_LOSS, SEPARATION_LOSS -> LOSS;
+      case BACKSTOP -> PASS;
       case PROXIMITY ->
           item.subjectAs(ProximityViews.Warning.class).line() == null ? ENTRY : CROSSING;
       case KEEP_OUT ->

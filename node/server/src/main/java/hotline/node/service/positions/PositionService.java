@@ -32,6 +32,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +84,18 @@ public final class PositionService implements PositionApi, Closeable {
     history = new PositionHistory(context.node(), opener);
     receiver = new PositionReceiver(context, switches, this::onAccepted);
     monitor = new ReportMonitor(context, switches, receiver);
+    context.traffic().backstop().setSharedPositions(this::receivedPositions);
+  }
+
+  /** Returns the latest positions of each party whose positions are not ignored. */
+  private Map<String, Collection<Track>> receivedPositions() {
+    Map<String, Collection<Track>> byParty = new LinkedHashMap<>();
+    for (String party : otherParties()) {
+      if (switches.isReceiving(party)) {
+        byParty.put(party, receiver.tracksOf(party).tracksAt(context.trafficUs()).values());
+      }
+    }
+    return byParty;
   }
 
   /** Connects an open record, and starts the threads that its terms require. */

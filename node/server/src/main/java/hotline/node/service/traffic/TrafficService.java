@@ -3,6 +3,7 @@ package hotline.node.service.traffic;
 import hotline.api.Reply;
 import hotline.api.query.TrafficApi;
 import hotline.api.request.TrafficRequest;
+import hotline.api.view.traffic.BackstopFinding;
 import hotline.api.view.traffic.TrackDoubt;
 import hotline.api.view.traffic.TrackEmergency;
 import hotline.api.view.traffic.TrackState;
@@ -97,6 +98,11 @@ public final class TrafficService implements TrafficApi {
     return picture.ownEmergencies().stream()
         .map(each -> toTrackView(each, picture.nowUs()))
         .toList();
+  }
+
+  @Override
+  public List<BackstopFinding> backstopFindings() {
+    return traffic.backstop().views();
   }
 
   /** Returns the view of a track, with its ages as of the given time. */

@@ -12,6 +12,7 @@ import hotline.node.base.Micros;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
 import hotline.node.store.NodeDatabase;
+import hotline.node.watch.backstop.BackstopLog;
 import hotline.node.watch.encounter.EncounterStore;
 import hotline.node.watch.feed.Feeds;
 import hotline.node.watch.feed.LiveTraffic;
@@ -54,6 +55,7 @@ public final class DangerRecorder implements Closeable {
   private final SafetyNet net;
   private final Feeds feeds;
   private final DangerItems items;
+  private final BackstopLog backstopLog;
   private final WatchInventory inventory;
   private final Loop loop;
   private final DiskThread requestWriter;
@@ -95,6 +97,7 @@ public final class DangerRecorder implements Closeable {
     loop = threads.newDiskWriterLoop("dangers", Duration.ZERO, this::writePeriodically);
     requestWriter = threads.newDiskThread("actions on dangers");
     inventory = new WatchInventory(data, clock, warnings);
+    backstopLog = new BackstopLog(traffic.backstop(), todo);
   }
 
   public DangerItems items() {
@@ -201,6 +204,7 @@ public final class DangerRecorder implements Closeable {
           each.onSaved(changed);
         }
       }
+      backstopLog.saveTo(opened.encounters(), mustStoreAll);
       mustStoreAll = false;
       opened.save(net.crossings(), nowUs, feeds::toNodeTime);
       TrafficPicture picture = net.picture();

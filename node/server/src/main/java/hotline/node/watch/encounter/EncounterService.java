@@ -19,7 +19,7 @@ import tools.jackson.core.JacksonException;
 public final class EncounterService implements EncounterApi {
   private static final EncounterTimes NO_TIMES = new EncounterTimes(0, null, null, null);
   private static final EncounterTotals NO_TOTALS =
-      new EncounterTotals(0, 0, 0, 0, 0, 0, 0, NO_TIMES, NO_TIMES);
+      new EncounterTotals(0, 0, 0, 0, 0, 0, 0, 0L, NO_TIMES, NO_TIMES);
 
   /** Provides the stored log. */
   @FunctionalInterface

@@ -47,13 +47,18 @@ public final class EncounterStore {
           CREATE INDEX IF NOT EXISTS encounter_by_time ON encounter (at_us, kind, party, number, own, cell,
             lat, lng, alarms, nuisance, warning_s, acknowledged_s)
           """,
+          // Release 0.7.0 cannot read the kind BACKSTOP, so those rows have a table of their own.
+          "CREATE TABLE IF NOT EXISTS backstop_encounter AS SELECT * FROM encounter WHERE 0",
+          "CREATE UNIQUE INDEX IF NOT EXISTS backstop_key ON backstop_encounter (raised_us, number)",
           "CREATE TABLE IF NOT EXISTS encounter_gap (until_us INTEGER) STRICT",
           "CREATE TABLE IF NOT EXISTS watched (from_us INTEGER PRIMARY KEY, to_us INTEGER, speed INTEGER) STRICT");
 
   private static final String SELECTED =
-      " FROM encounter WHERE at_us >= ?1 AND at_us < ?2"
+      " FROM (SELECT * FROM encounter UNION ALL SELECT * FROM backstop_encounter)"
+          + " WHERE at_us >= ?1 AND at_us < ?2"
           + " AND (?3 IS NULL OR kind = ?3) AND own >= ?4 AND (?5 IS NULL OR cell = ?5)"
           + " AND (?6 OR party = '') ";
+  private static final int BACKSTOP_ROWS_PER_SOURCE_MAX = 10_000;
   private static final int CLUSTERS_MAX = 200;
   private static final int PERIODS_MAX = 48;
   private static final long HOUR_US = 3_600_000_000L;
@@ -94,10 +99,16 @@ public final class EncounterStore {
     put(EncounterRows.of(crossing, at), crossing.atUs());
   }
 
+  /** Adds or updates the row of one of the backstop's findings. */
+  public void save(LoggedEncounter finding) throws IOException {
+    put(finding, Micros.fromInstant(finding.at()));
+  }
+
   private void put(LoggedEncounter row, long raisedUs) throws IOException {
     EncounterPlace place = row.place();
     database.executeUpdate(
-        "REPLACE INTO encounter VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+        "REPLACE INTO %s VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
+            .formatted(row.kind() == EncounterKind.BACKSTOP ? "backstop_encounter" : "encounter"),
         row.kind().name(),
         Objects.requireNonNullElse(row.reportedBy(), ""),
         row.number(),
@@ -169,6 +180,14 @@ public final class EncounterStore {
    */
   public void prune(long expiryUs, int rowsMax) throws IOException {
     database.executeUpdate("DELETE FROM encounter WHERE at_us < ?", expiryUs);
+    database.executeUpdate(
+        """
+        DELETE FROM backstop_encounter WHERE at_us < ? OR rowid IN (SELECT id FROM
+          (SELECT rowid AS id, ROW_NUMBER() OVER (PARTITION BY party ORDER BY at_us DESC) AS n
+            FROM backstop_encounter) WHERE n > ?)
+        """,
+        expiryUs,
+        BACKSTOP_ROWS_PER_SOURCE_MAX);
     // Hours whose alarms have expired would make the rate of alarms seem lower.
     saveWatchedPeriod();
     WatchedPeriod last = watched;
@@ -273,7 +292,7 @@ public final class EncounterStore {
     return select(
             selection,
             "SELECT COUNT(*), SUM(alarms), SUM(kind = 'ALERT'), SUM(nuisance),"
-                + " SUM(alarms > 0 AND acknowledged_s IS NULL)"
+                + " SUM(alarms > 0 AND acknowledged_s IS NULL), SUM(kind = 'BACKSTOP')"
                 + SELECTED,
             row ->
                 new EncounterTotals(
@@ -284,6 +303,7 @@ public final class EncounterStore {
                     row.getLong(3),
                     row.getLong(4),
                     row.getLong(5),
+                    row.getLong(6),
                     warning,
                     acknowledgement))
         .getFirst();

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -248,6 +249,10 @@ public final class Feed implements Closeable {
             .map(each -> each.withQuality(each.quality().withSensor(Sensor.INDEPENDENT)))
             .toList()
         : reports;
+  }
+
+  Collection<TargetReport> drainForBackstop() {
+    return queue.drainForBackstop();
   }
 
   List<DroppedAircraft.Drop> droppedAircraft() {

@@ -6,6 +6,7 @@ import hotline.traffic.report.Reason;
 import hotline.traffic.report.TargetReport;
 import hotline.traffic.track.Tracks;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -80,6 +81,9 @@ public final class FeedQueue {
    * guarded by this object's lock.
    */
   private ArrayDeque<TargetReport> queuedReports = new ArrayDeque<>();
+
+  /** The same reports for the backstop, which drains them by itself; null if there is none. */
+  private @Nullable ArrayDeque<TargetReport> backstopReports;
 
   private final Map<String, Long> rejectCountsByReason = new TreeMap<>();
   private final long[] reportCountsPerSecond = new long[RATE_WINDOW_S];
@@ -221,6 +225,12 @@ public final class FeedQueue {
       droppedReportCount++;
     }
     queuedReports.addLast(report);
+    if (backstopReports != null) {
+      if (backstopReports.size() == QUEUED_REPORTS_MAX) {
+        backstopReports.removeFirst();
+      }
+      backstopReports.addLast(report);
+    }
     if (report.endsTrack()) {
       return; // The decoder has already counted this report.
     }
@@ -335,6 +345,15 @@ public final class FeedQueue {
       queuedReports = new ArrayDeque<>();
     }
     return List.copyOf(drained);
+  }
+
+  /**
+   * Removes and returns the backstop's copies of the reports. The first call starts the copying.
+   */
+  synchronized Collection<TargetReport> drainForBackstop() {
+    Collection<TargetReport> drained = backstopReports == null ? List.of() : backstopReports;
+    backstopReports = new ArrayDeque<>(drained.size());
+    return drained;
   }
 
   synchronized Statistics statistics() {

@@ -8,6 +8,7 @@ import hotline.connectors.spi.TrackRelay;
 import hotline.node.base.Micros;
 import hotline.node.base.Threads;
 import hotline.node.config.FeedConfig;
+import hotline.node.watch.backstop.BackstopMonitor;
 import hotline.text.Sentence;
 import hotline.traffic.report.TargetReport;
 import hotline.traffic.track.FeedOutages;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +30,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** Manages all traffic feeds of a node. This class is thread-safe. */
-public final class Feeds implements Closeable {
+public final class Feeds implements Closeable, BackstopMonitor.Input {
   private final InstantSource clock;
   private final TrafficClock trafficClock;
   private final FeedDriver driver;
@@ -153,6 +155,7 @@ public final class Feeds implements Closeable {
    * Returns the speed at which a recording is replayed, as a multiple of real time. It is 1 for
    * live feeds.
    */
+  @Override
   public int playbackSpeed() {
     return trafficClock.playbackSpeed();
   }
@@ -167,6 +170,7 @@ public final class Feeds implements Closeable {
    * Converts a recent UTC time of the traffic to the node's clock. They differ while a recording is
    * played at increased speed.
    */
+  @Override
   public Instant toNodeTime(long utcUs) {
     int speed = playbackSpeed();
     long agoUs = nowUs() + trafficClock.offsetFromMonotonicUs() - utcUs;
@@ -189,11 +193,13 @@ public final class Feeds implements Closeable {
   }
 
   /** Returns the monotonic time of the {@link TrafficClock}, by which the tracks are dated. */
+  @Override
   public long nowUs() {
     return trafficClock.monotonicUs();
   }
 
   /** Returns what must be added to {@link #nowUs} to obtain UTC. */
+  @Override
   public long clockOffsetUs() {
     if (isEmpty()) {
       // Without a feed, there is no traffic thread that would follow the node's clock.
@@ -206,6 +212,11 @@ public final class Feeds implements Closeable {
   public void drainReports(BiConsumer<String, TargetReport> consumer) {
     feedsByName.forEach((feedName, feed) ->
         feed.drainReports().forEach(report -> consumer.accept(feedName, report)));
+  }
+
+  @Override
+  public void drainForBackstop(BiConsumer<String, Collection<TargetReport>> consumer) {
+    feedsByName.forEach((feedName, feed) -> consumer.accept(feedName, feed.drainForBackstop()));
   }
 
   /** Tells each feed whether the tracks have shown it to be late, or to have a wrong clock. */

@@ -12,6 +12,7 @@ import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
 import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
+import hotline.node.watch.backstop.BackstopMonitor;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.flight.DeclaredPlans;
 import hotline.safetynet.picture.TrafficPicture;
@@ -41,6 +42,7 @@ public final class LiveTraffic implements Closeable {
   private final Feeds feeds;
   private final SafetyNet net;
 
+  private final BackstopMonitor backstop;
   private final Warnings warnings;
   private final Runnable changeListener;
   private final Loop loop;
@@ -72,6 +74,7 @@ public final class LiveTraffic implements Closeable {
     this.warnings = warnings;
     this.changeListener = changeListener;
     net = new SafetyNet(changeListener, WorldGazetteer::airportElevationFtNear);
+    backstop = new BackstopMonitor(feeds, net, threads, changeListener);
     outageTracker = new OutageTracker(clock);
     // This loop is CPU-bound. On a virtual thread it would starve the other virtual threads.
     loop = threads.newDiskWriterLoop("traffic", Duration.ZERO, this::poll);
@@ -84,6 +87,7 @@ public final class LiveTraffic implements Closeable {
   public synchronized void configure(TrafficConfig config) {
     isConfigured = true;
     settings = config.toWatchSettings();
+    backstop.setStandingList(settings.ours());
     for (FeedConfig closed : feeds.configure(config.feeds())) {
       if (!config.feeds().contains(closed)) {
         warnings.clear(WarningKind.FEED_FAULT.about(closed.name()));
@@ -99,17 +103,20 @@ public final class LiveTraffic implements Closeable {
       isStarted = true;
       WorldGazetteer.load();
       loop.start();
+      backstop.start();
     }
   }
 
   /**
-   * Connects the source of the plans and the listener. Both functions run on the traffic thread.
+   * Connects the source of the plans and the listener. Both functions run on the traffic thread,
+   * and the source also on that of the backstop.
    *
    * @param source returns the plans at a time in µs since 1970 UTC
    * @param listener runs after each update, and must not block
    */
   public synchronized void attach(LongFunction<DeclaredPlans> source, Runnable listener) {
     planSource = source;
+    backstop.setPlanSource(source);
     updateListener = listener;
   }
 
@@ -179,7 +186,9 @@ public final class LiveTraffic implements Closeable {
       warnings.clear(WarningKind.TRAFFIC_CLOCK_STEP);
     }
     warnings.set(
-        WarningKind.TRAFFIC_CROWDED, !picture.totals().isComplete(), Sentence.of("feed.crowded"));
+        WarningKind.TRAFFIC_CROWDED,
+        !picture.totals().isComplete() || backstop.isOverloaded(),
+        Sentence.of("feed.crowded"));
     for (TrafficViews.Feed feed : feedStates) {
       WarningId warning = WarningKind.FEED_FAULT.about(feed.name());
       if (feed.trouble() != null) {
@@ -217,12 +226,17 @@ public final class LiveTraffic implements Closeable {
     return net;
   }
 
+  public BackstopMonitor backstop() {
+    return backstop;
+  }
+
   public TrafficPicture picture() {
     return net.picture();
   }
 
   @Override
   public void close() {
+    backstop.close();
     loop.close();
     feeds.close();
   }

@@ -186,6 +186,7 @@ class EncounterStoreTest {
                 3,
                 1,
                 1,
+                0L,
                 new EncounterTimes(2, 0L, 45L, 90L),
                 new EncounterTimes(2, 4L, 7L, 10L)));
     assertThat(log.clusters()).extracting(EncounterCluster::count).containsExactly(3L, 1L);

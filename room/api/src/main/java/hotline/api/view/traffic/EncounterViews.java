@@ -34,7 +34,9 @@ public final class EncounterViews {
     AREA,
     REPORTED_ALERT,
     REPORTED_AREA,
-    CROSSING
+    CROSSING,
+    /** An imminent collision that only the backstop found. */
+    BACKSTOP
   }
 
   /** A notable fact about an encounter. */
@@ -140,6 +142,7 @@ public final class EncounterViews {
    * @param watchedS for how long a feed was working, in the time of the traffic
    * @param alerts the number of encounters that can be marked as a nuisance
    * @param unacknowledged the number of encounters that sounded and were never acknowledged
+   * @param missed the number of the backstop's findings; null from a node of release 0.7.0
    */
   public record EncounterTotals(
       long encounters,
@@ -149,6 +152,7 @@ public final class EncounterViews {
       long alerts,
       long nuisances,
       long unacknowledged,
+      @Nullable Long missed,
       EncounterTimes warning,
       EncounterTimes acknowledgement) {
     /** Returns the alarms for each hour of traffic, or a dash if too little has been watched. */
