@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The aircraft appear at second 0, and what the officers do before the first {@link #playUntil}
  * happens before that. North's officer reads the list every second, and acknowledges whatever
  * sounds. Every feed also shows a distant airliner, so that it never falls silent.
+ *
+ * <p>The officer does not see the backstop's items unless the scene {@linkplain #includeBackstop
+ * includes them}, so all other scenes prove the main watch alone.
  *
  * <p>A pattern is a regular expression that is searched in an item's kind, its title and the names
  * of its aircraft.
@@ -75,13 +79,33 @@ final class Scene implements AutoCloseable {
   private final Set<SceneFeed> failedFeeds = EnumSet.noneOf(SceneFeed.class);
   private final List<Item> sounds = new ArrayList<>();
   private @Nullable SimulatedSky sky;
+  private boolean includesBackstop;
   private Instant zero = Instant.EPOCH;
   private int second = -PREPARATION_S;
 
   /** Adds an aircraft at a place, in NM east and north of the origin. */
   SceneAircraft aircraft(String callsign, double x, double y) {
-    aircraft.add(new SceneAircraft(aircraft.size() + 1, callsign, x, y));
+    add(new SceneAircraft(aircraft.size() + 1, callsign, x, y));
     return aircraft.getLast();
+  }
+
+  /** Adds an aircraft whose number the caller has chosen. */
+  void add(SceneAircraft numbered) {
+    aircraft.add(numbered);
+  }
+
+  /** Adds an aircraft whose script brings it to the given place at the given second. */
+  SceneAircraft reaching(
+      String callsign, double x, double y, int atS, Consumer<SceneAircraft> script) {
+    double[] start = SceneAircraft.startOf(x, y, atS, script);
+    SceneAircraft added = aircraft(callsign, start[0], start[1]);
+    script.accept(added);
+    return added.at(0);
+  }
+
+  /** Adds the backstop's items to North's list. Call this before any officer acts. */
+  void includeBackstop() {
+    includesBackstop = true;
   }
 
   /** Sets one of North's settings. Call this before any officer acts. */
@@ -115,6 +139,7 @@ final class Scene implements AutoCloseable {
       sky =
           Simulator.withLoggingDisabled(
               () -> new SimulatedSky(1, List.of(), List.of(), settings, lines));
+      sky.includesBackstop = includesBackstop;
       Instant now = sky.machine("north").clock().instant();
       zero = now.plusSeconds(PREPARATION_S).truncatedTo(ChronoUnit.SECONDS);
     }

@@ -114,6 +114,14 @@ final class SceneAircraft {
     start.trackNumber = number;
   }
 
+  /** Returns where an aircraft must start, so that its script leads to a place at a second. */
+  static double[] startOf(double x, double y, int atS, Consumer<SceneAircraft> script) {
+    var trial = new SceneAircraft(0, "TRIAL", 0, 0);
+    script.accept(trial);
+    State end = trial.stateAt(atS);
+    return new double[] {x - end.x, y - end.y};
+  }
+
   /** Returns the address, which is also the id of the aircraft's track in ADS-B. */
   String address() {
     return HexFormat.of().toHexDigits(address, 6);
@@ -213,6 +221,12 @@ final class SceneAircraft {
 
   SceneAircraft hasTrackNumber(int number) {
     return change(state -> state.trackNumber = number);
+  }
+
+  /** Makes the radars' noise independent of the aircraft's number. */
+  SceneAircraft hasNoiseSeed(long seed) {
+    noise.setSeed(seed);
+    return this;
   }
 
   SceneAircraft hasRadarError(double nm) {

@@ -10,6 +10,7 @@ import hotline.api.request.Request;
 import hotline.api.request.TodoRequest;
 import hotline.api.request.TrafficRequest;
 import hotline.api.view.NoticeStatus;
+import hotline.api.view.traffic.BackstopFinding;
 import hotline.line.body.Kind;
 import hotline.line.terms.AgreedLine;
 import hotline.line.terms.Clauses;
@@ -63,6 +64,11 @@ final class SimulatedSky implements AutoCloseable {
 
   /** Each aircraft has its own noise, so that it does not depend on the rest of the sky. */
   private final Map<SkyAircraft, SplittableRandom> noise = new HashMap<>();
+
+  /**
+   * Whether {@link #northsList} has the backstop's items. Without them, it tests the main watch.
+   */
+  boolean includesBackstop;
 
   private long startNs;
   private int tick;
@@ -315,7 +321,9 @@ final class SimulatedSky implements AutoCloseable {
   }
 
   List<TodoItem> northsList() {
-    return north().todo().readList(TodoApi.Patience.LONG).items();
+    return north().todo().readList(TodoApi.Patience.LONG).items().stream()
+        .filter(each -> includesBackstop || !(each.subject() instanceof BackstopFinding))
+        .toList();
   }
 
   SkyAircraft aircraftOf(String flightId) {

@@ -36,6 +36,6 @@
  *
  * <p>{@code StripOracleTest} adds take-offs, landings, and an officer who changes the flights at
  * any moment. One seed has 10 aircraft. The tests named {@code …ScenesTest} each play a scripted
- * {@code Scene}.
+ * {@code Scene}. Only {@code RandomCollisionTest} and the scenes that ask for it see the backstop.
  */
 package hotline.simulator.sky;
