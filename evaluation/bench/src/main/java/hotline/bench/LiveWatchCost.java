@@ -1,6 +1,7 @@
 package hotline.bench;
 
 import hotline.safetynet.SafetyNet;
+import hotline.safetynet.backstop.Backstop;
 import hotline.safetynet.flight.DeclaredPlans;
 import hotline.safetynet.picture.WatchSettings;
 import hotline.traffic.report.Place;
@@ -15,16 +16,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the processor time from reports to dangers with that of another release, from 0.6.0 on.
+ * Compares the processor time from reports to dangers with that of another release, from 0.7.0 on.
  * Both versions run in one process, each in its own class loader, and take turns with the same
  * traffic.
  *
  * <p>Each aircraft is reported once a second by every feed, and the watch runs twice a second, as
- * in a node. The aircraft fly in all directions, at 20 levels over an area of the size of Europe.
+ * in a node. The backstop runs once a second if the version has one, and every 200th aircraft is
+ * ours. The aircraft fly in all directions, at 20 levels over an area of the size of Europe.
  */
 public final class LiveWatchCost {
   private static final int WARM_UP_S = 60;
@@ -79,25 +86,50 @@ public final class LiveWatchCost {
     for (String each : paths) {
       urls.add(Path.of(each).toUri().toURL());
     }
+    boolean hasBackstop = first.isEmpty() || containsBackstop(urls.subList(0, first.size()));
     return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())
         .loadClass(Workload.class.getName())
         .asSubclass(IntSupplier.class)
-        .getConstructor(int.class, int.class)
-        .newInstance(tracks, feeds);
+        .getConstructor(int.class, int.class, boolean.class)
+        .newInstance(tracks, feeds, hasBackstop);
   }
 
-  /** Plays the traffic second by second. It uses only what every release since 0.6.0 has. */
+  private static boolean containsBackstop(List<URL> libraries) throws IOException {
+    try (var loader = new URLClassLoader(libraries.toArray(URL[]::new), null)) {
+      return loader.findResource(Backstop.class.getName().replace('.', '/') + ".class") != null;
+    }
+  }
+
+  /** Plays the traffic second by second. Of the main watch, it uses only what 0.7.0 has. */
   public static final class Workload implements IntSupplier {
+    private static final int OWN_EVERY = 200;
     private static final double KNOTS = 450;
     private static final double DEGREES_PER_S = KNOTS / 3_600 / 60;
 
     private final SafetyNet net = new SafetyNet(() -> {});
     private final int trackCount;
     private final String[] feeds;
+    private final @Nullable Backstop backstop;
+    private final Map<String, String> ours = new TreeMap<>();
+    private final WatchSettings settings;
     private int second;
 
     /** Creates the traffic of the given number of aircraft and feeds. */
-    public Workload(int trackCount, int feedCount) {
+    public Workload(int trackCount, int feedCount, boolean hasBackstop) {
+      backstop = hasBackstop ? new Backstop((_, _) -> OptionalInt.empty()) : null;
+      for (int i = 0; i < trackCount; i += OWN_EVERY) {
+        ours.put(TargetReport.hex(i + 1), TargetReport.hex(i + 1));
+      }
+      WatchSettings usual = WatchSettings.DEFAULT;
+      settings =
+          new WatchSettings(
+              null,
+              usual.jitterFt(),
+              usual.lookAheadS(),
+              usual.conformance(),
+              Map.of(),
+              List.copyOf(ours.keySet()),
+              false);
       this.trackCount = trackCount;
       feeds = new String[feedCount];
       Arrays.setAll(feeds, i -> "feed" + i);
@@ -107,11 +139,16 @@ public final class LiveWatchCost {
     @Override
     public int getAsInt() {
       long nowUs = 1_800_000_000_000_000L + ++second * 1_000_000L;
-      for (int i = 0; i < trackCount; i++) {
-        TargetReport report = report(i, nowUs);
-        for (String feed : feeds) {
-          net.tracks().hear(feed, report);
+      List<TargetReport> reports =
+          IntStream.range(0, trackCount).mapToObj(i -> report(i, nowUs)).toList();
+      for (String feed : feeds) {
+        reports.forEach(each -> net.tracks().hear(feed, each));
+        if (backstop != null) {
+          backstop.hear(new Backstop.Source(feed, false), reports);
         }
+      }
+      if (backstop != null) {
+        var _ = backstop.check(nowUs, ours);
       }
       int _ = check(nowUs);
       return check(nowUs + 500_000);
@@ -121,7 +158,7 @@ public final class LiveWatchCost {
       net.update(
           nowUs,
           0,
-          WatchSettings.DEFAULT,
+          settings,
           DeclaredPlans.NONE,
           FeedOutages.NONE,
           failure -> {
