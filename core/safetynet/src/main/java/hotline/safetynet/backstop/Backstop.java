@@ -96,7 +96,9 @@ public final class Backstop {
     while (index >= 0 && !namesakes.get(index).reaches(report)) {
       index--;
     }
-    namesakes.add(index < 0 ? new RawTrack(source, report) : namesakes.remove(index));
+    if (index < 0 || index < namesakes.size() - 1) {
+      namesakes.add(index < 0 ? new RawTrack(source, report) : namesakes.remove(index));
+    }
     namesakes.getLast().update(report);
     if (namesakes.size() > NAMESAKES_MAX) {
       namesakes.removeFirst();

@@ -70,10 +70,13 @@ final class RawTrack {
   boolean reaches(TargetReport report) {
     Place place = report.place();
     double reachNm = 1 + Math.abs(report.timeUs() / 1e6 - placeS) / 3;
-    return place == null
-        || Double.isNaN(placeS)
-        || (Math.abs(place.latNanodegrees() / 1e9 - lat) * 60 <= reachNm
-            && Math.abs(eastNmTo(place.lngNanodegrees() / 1e9)) <= reachNm);
+    if (place == null || Double.isNaN(placeS)) {
+      return true;
+    }
+    // The first test of the longitude nearly always saves the cosine of the second.
+    double nextLng = place.lngNanodegrees() / 1e9;
+    return Math.abs(place.latNanodegrees() / 1e9 - lat) * 60 <= reachNm
+        && (Math.abs(nextLng - lng) * 60 <= reachNm || Math.abs(eastNmTo(nextLng)) <= reachNm);
   }
 
   void update(TargetReport report) {
