@@ -3,14 +3,13 @@ package hotline.connectors.paging;
 import static hotline.connectors.paging.SampleAlarms.START_TIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Arrays;
-import hotline.api.view.traffic.BackstopFinding;
 import hotline.api.query.ItemKind;
 import hotline.api.query.LineApi;
 import hotline.api.query.TodoApi;
 import hotline.api.query.TodoItem;
 import hotline.api.view.LineMode;
 import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.BackstopFinding;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.connectors.paging.PagerMessage.EventType;
@@ -18,6 +17,7 @@ import hotline.testkit.GateTest;
 import hotline.text.Languages;
 import hotline.text.Sentence;
 import java.lang.reflect.Proxy;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -90,7 +90,16 @@ class AlarmReaderTest {
     for (String party : Arrays.asList(null, "south")) {
       var finding =
           new BackstopFinding(
-              "backstop:1", party, "a", "NORTH1", "b", "HIP1", START_TIME, START_TIME, SECRET, null);
+              "backstop:1",
+              party,
+              "a",
+              "NORTH1",
+              "b",
+              "HIP1",
+              START_TIME,
+              START_TIME,
+              SECRET,
+              null);
       TodoItem item =
           TodoItem.of(ItemKind.BACKSTOP, finding.key(), finding, SECRET)
               .withParty(party)
