@@ -76,6 +76,7 @@ public enum Gravity {
               alert.contactLost() != null);
       case null, default ->
           switch (item.kind()) {
+            case BACKSTOP -> OUR_IMMINENT_COLLISION;
             case PROXIMITY -> ofArea(item.subjectAs(ProximityViews.Warning.class));
             case OWN_AIRCRAFT_ADVISORY -> OUR_RESOLUTION_ADVISORY;
             case OWN_AIRCRAFT_EMERGENCY -> OUR_EMERGENCY;

@@ -4,6 +4,7 @@ import hotline.api.alarm.Severity;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.query.TodoItem.Rank;
+import hotline.api.view.traffic.BackstopFinding;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.TrafficViews.Alert;
 import java.time.Instant;
@@ -74,6 +75,7 @@ public final class UrgencyOrder {
             switch (part.subject()) {
               case Alert alert -> Stream.ofNullable(alert.closestApproach());
               case ReportedAlert alert -> Stream.ofNullable(alert.closestApproach());
+              case BackstopFinding finding -> Stream.ofNullable(finding.collision());
               case null, default -> Stream.<Instant>empty();
             })
         .min(Comparator.naturalOrder())
