@@ -39,8 +39,8 @@ class EncounterPageTest {
   @Test
   void rateNeedsAnHourOfTrafficAndTheNuisanceShareAMark() {
     var times = new EncounterTimes(0, null, null, null);
-    var early = new EncounterTotals(3, 11, 1_200, 6, 3, 0, 1, times, times);
-    var later = new EncounterTotals(4, 11, 7_200, 6, 4, 1, 1, times, times);
+    var early = new EncounterTotals(3, 11, 1_200, 6, 3, 0, 1, 0L, times, times);
+    var later = new EncounterTotals(4, 11, 7_200, 6, 4, 1, 1, 0L, times, times);
 
     assertThat(List.of(early.formatAlarmRate(), early.formatNuisanceShare())).containsOnly("–");
     assertThat(later.formatAlarmRate()).isEqualTo("5.50");
