@@ -74,7 +74,8 @@ public enum Gravity {
               alert.closestApproach(),
               alert.occurrence(),
               alert.contactLost() != null);
-      case null, default ->
+      case ReportedAlert area when ReportedAlert.KEEP_OUT.equals(area.airspace()) -> IN_A_KEEP_OUT;
+case null, default ->
           switch (item.kind()) {
             case BACKSTOP -> OUR_IMMINENT_COLLISION;
             case PROXIMITY -> ofArea(item.subjectAs(ProximityViews.Warning.class));

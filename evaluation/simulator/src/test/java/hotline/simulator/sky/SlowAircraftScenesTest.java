@@ -194,4 +194,16 @@ class SlowAircraftScenesTest extends TwoPartyScenes {
     var log = scene.north.api().encounters().encounterLog("", "", "", false, "", 0, 10);
     return Objects.requireNonNull(log.totals().missed());
   }
+
+  /** Two members work a fire. One lifts its load at 40 kt through the other's hover at 150 s. */
+  @Test
+  void memberWithABucketDriftsIntoAHoveringMember() {
+    scene.includeBackstop();
+    var one = scene.aircraft("HELI1", 0, 0).flies(0, 0, 900);
+    var two = meeting("HELI2", 150, a -> a.flies(90, 45, 900));
+    scene.north.launches(SceneArea.circle(5).between(0, 3_000), one, two);
+    mustSound(1, 135, "HELI1.*HELI2|HELI2.*HELI1");
+  }
+
+
 }
