@@ -162,8 +162,8 @@ public final class CheckRunner {
     if (!config.traffic().feeds().isEmpty()) {
       findings.add(ServiceChecks.describeAircraft(config));
       findings.add(ServiceChecks.describeSound(config));
-      }
- findings.add(ServiceChecks.describeDisclosure(config));
+    }
+    findings.add(ServiceChecks.describeDisclosure(config));
     findings.add(ServiceChecks.checkMode(config));
   }
 

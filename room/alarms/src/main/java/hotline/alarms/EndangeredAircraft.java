@@ -1,9 +1,9 @@
 package hotline.alarms;
 
-import hotline.api.view.traffic.BackstopFinding;
 import hotline.api.query.TodoItem;
 import hotline.api.view.StripViews.AircraftDanger;
 import hotline.api.view.StripViews.AircraftStrip;
+import hotline.api.view.traffic.BackstopFinding;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews.Aircraft;
@@ -46,8 +46,11 @@ public record EndangeredAircraft(String name, @Nullable String track, @Nullable 
       case Alert alert -> ours(Stream.of(alert.first(), alert.second()));
       case ReportedAlert alert when alert.aircraft() != null -> ours(Stream.of(alert.aircraft()));
       case ReportedAlert area ->
-          Stream.ofNullable(area.airspace()).filter(each -> !each.equals(ReportedAlert.KEEP_OUT)).map(EndangeredAircraft::ofFlight);
-      case BackstopFinding finding -> Stream.of(new EndangeredAircraft(finding.ownName(), finding.ownTrack(), null));
+          Stream.ofNullable(area.airspace())
+              .filter(each -> !each.equals(ReportedAlert.KEEP_OUT))
+              .map(EndangeredAircraft::ofFlight);
+      case BackstopFinding finding ->
+          Stream.of(new EndangeredAircraft(finding.ownName(), finding.ownTrack(), null));
       case ProximityViews.Warning area ->
           Stream.concat(
               ours(area.aircraft().stream().map(ProximityViews.Intruder::aircraft)),

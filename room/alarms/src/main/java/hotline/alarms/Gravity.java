@@ -75,7 +75,7 @@ public enum Gravity {
               alert.occurrence(),
               alert.contactLost() != null);
       case ReportedAlert area when ReportedAlert.KEEP_OUT.equals(area.airspace()) -> IN_A_KEEP_OUT;
-case null, default ->
+      case null, default ->
           switch (item.kind()) {
             case BACKSTOP -> OUR_IMMINENT_COLLISION;
             case PROXIMITY -> ofArea(item.subjectAs(ProximityViews.Warning.class));

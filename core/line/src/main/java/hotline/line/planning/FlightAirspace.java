@@ -54,7 +54,8 @@ public record FlightAirspace(List<ExactVolume> declared, boolean isBroad, List<E
 
   /**
    * Returns the broad flight that replaces this one when an officer enters these volumes. A client
-   * that only restates the route or the blocks changes neither. If it gives the blocks other heights or times, the route is no longer known.
+   * that only restates the route or the blocks changes neither. If it gives the blocks other
+   * heights or times, the route is no longer known.
    */
   public FlightAirspace amendedBroadly(List<ExactVolume> entered) {
     if (!isBroad) {
@@ -63,8 +64,11 @@ public record FlightAirspace(List<ExactVolume> declared, boolean isBroad, List<E
     if (entered.equals(route) || entered.equals(declared)) {
       return this;
     }
-    boolean changesOnlyBlocks = footprintsOf(entered).equals(footprintsOf(declared)) && !footprintsOf(entered).equals(footprintsOf(route));
-    return new FlightAirspace(GridBlocks.around(entered, declared), true, changesOnlyBlocks ? List.of() : entered);
+    boolean changesOnlyBlocks =
+        footprintsOf(entered).equals(footprintsOf(declared))
+            && !footprintsOf(entered).equals(footprintsOf(route));
+    return new FlightAirspace(
+        GridBlocks.around(entered, declared), true, changesOnlyBlocks ? List.of() : entered);
   }
 
   private static List<Footprint> footprintsOf(List<ExactVolume> volumes) {

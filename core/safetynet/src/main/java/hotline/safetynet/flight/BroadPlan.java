@@ -20,7 +20,9 @@ import java.util.List;
  * @param doneUs when the aircraft can have completed its route, however early it may be
  */
 public record BroadPlan(List<Volume> blocks, TimeInterval routeTimes, long dueUs, long doneUs) {
-  /** Describes a broad flight. If its route is lost, that may begin anywhere within the rounding. */
+  /**
+   * Describes a broad flight. If its route is lost, that may begin anywhere within the rounding.
+   */
   static BroadPlan of(FlightAirspace airspace, long timeBufferUs) {
     TimeInterval times = GridBlocks.spanOf(airspace.flown());
     long marginUs = 2 * timeBufferUs;

@@ -77,9 +77,13 @@ public record OwnNotice(
     return new OwnNotice(notice, flownBy, plan.blocks(), List.of(), members, null, null);
   }
 
-  /** Orders the active flights first, unless only their blocks still run, and then the nearest in time. */
+  /**
+   * Orders the active flights first, unless only their blocks still run, and then the nearest in
+   * time.
+   */
   static Comparator<OwnNotice> byRelevance(long utcUs) {
-    return Comparator.comparing((OwnNotice each) -> !each.isFlying() || (each.broad != null && utcUs >= each.broad.routeTimes().endUs()))
+    return Comparator.comparing((OwnNotice each) ->
+            !each.isFlying() || (each.broad != null && utcUs >= each.broad.routeTimes().endUs()))
         .thenComparingLong(each -> each.timeOutsideSpanUs(utcUs))
         .thenComparing(each -> each.notice().entity());
   }

@@ -44,9 +44,10 @@ final class WatchedNotice {
   private boolean seemedInside;
   private boolean hasEntered;
 
-  // Whether the latest position that could be judged was inside, and whether the aircraft then left a
-  // broad flight's route at its end. The clock alone would also excuse one that is late or astray.
-  private boolean wasLastInside;
+  // Whether the aircraft of a broad flight has been on its route since before that was due to end,
+  // and whether it then left it at its end. The clock alone would excuse one that is late or
+  // astray.
+  private boolean isOnRoute;
   private boolean hasFlownRoute;
 
   private @Nullable Deviation deviation;
@@ -81,7 +82,7 @@ final class WatchedNotice {
         || !match.mayBeFlying()
         || (deviation != null && deviation.strip() != strip.number())) {
       wasInside = false;
-      wasLastInside = false;
+      isOnRoute = false;
       forgetDoubtfulPositions();
     }
     if (noticeVersion != notice.notice().version()
@@ -157,15 +158,15 @@ final class WatchedNotice {
   private boolean isBeforeOrAfterRoute(
       OwnNotice notice, BroadPlan broad, Observation observation, FlightCheckContext check) {
     if (isInside(observation.state)) {
-      wasLastInside = true;
+      isOnRoute |= check.nowUs() + check.clockOffsetUs() < broad.doneUs();
       hasFlownRoute = false;
     }
     if (observation.state != PlanAdherence.OUTSIDE || observation.sinceUs == null) {
       return false;
     }
     boolean isRouteOver = observation.sinceUs + check.clockOffsetUs() >= broad.doneUs();
-    hasFlownRoute = isRouteOver && (hasFlownRoute || wasLastInside);
-    wasLastInside = false;
+    hasFlownRoute = isRouteOver && (hasFlownRoute || isOnRoute);
+    isOnRoute = false;
     boolean lingers =
         notice.ways().isEmpty()
             && observation.fit != null

@@ -204,6 +204,4 @@ class SlowAircraftScenesTest extends TwoPartyScenes {
     scene.north.launches(SceneArea.circle(5).between(0, 3_000), one, two);
     mustSound(1, 135, "HELI1.*HELI2|HELI2.*HELI1");
   }
-
-
 }

@@ -134,14 +134,18 @@ public final class GivenVolumeIndex {
   public List<GivenVolumes> findByFlight(EntityId flight) throws IOException {
     return database.read(
         "SELECT peer, basis, version, volumes, (SELECT count(*) FROM own_volume"
-            + " WHERE entity = given.entity AND version = given.version), first_us, last_us," + " (SELECT typed ->> 'broad' FROM own_notice" + " WHERE entity = given.entity AND version = given.version AND json_valid(typed))" + " FROM given WHERE entity = ? ORDER BY version DESC, peer, basis DESC",
+            + " WHERE entity = given.entity AND version = given.version), first_us, last_us,"
+            + " (SELECT typed ->> 'broad' FROM own_notice"
+            + " WHERE entity = given.entity AND version = given.version AND json_valid(typed))"
+            + " FROM given WHERE entity = ? ORDER BY version DESC, peer, basis DESC",
         row ->
             new GivenVolumes(
                 row.getString(1),
                 DisclosureBasis.valueOf(row.getString(2)),
                 row.getLong(3),
                 row.getInt(4),
-                row.getInt(5) == 0 ? null : row.getInt(5), row.getBoolean(8),
+                row.getInt(5) == 0 ? null : row.getInt(5),
+                row.getBoolean(8),
                 Micros.toInstant(row.getLong(6)),
                 Micros.toInstant(row.getLong(7))),
         flight.bytes());

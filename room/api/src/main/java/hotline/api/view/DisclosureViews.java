@@ -30,7 +30,8 @@ public final class DisclosureViews {
       DisclosureBasis basis,
       long version,
       int volumes,
-      @Nullable Integer totalVolumes, boolean broad,
+      @Nullable Integer totalVolumes,
+      boolean broad,
       Instant first,
       Instant last) {}
 

@@ -144,7 +144,8 @@ public final class NoticeForm {
     if (fieldLines(fields, "disclosure").isEmpty()) {
       Optional<Boolean> isBroad =
           repeated == null
-              ? IfRecordOpen.queryOrEmpty(() -> Optional.of(context.api().noticePreviews().isBroadUnlessChosen(null)))
+              ? IfRecordOpen.queryOrEmpty(
+                  () -> Optional.of(context.api().noticePreviews().isBroadUnlessChosen(null)))
               : Optional.of(repeated.broad() != null);
       isBroad.ifPresent(each -> fields.put("disclosure", List.of(BroadText.choice(each))));
     }

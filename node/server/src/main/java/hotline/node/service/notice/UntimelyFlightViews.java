@@ -1,9 +1,8 @@
 package hotline.node.service.notice;
 
-import java.util.function.Supplier;
-import hotline.api.view.traffic.FlightCoverage;
 import hotline.airspace.Extent;
 import hotline.api.query.FlightAttentionApi.OutOfTimeFlight;
+import hotline.api.view.traffic.FlightCoverage;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
@@ -23,6 +22,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Lists this party's {@linkplain UntimelyFlight untimely flights}, and those of other parties that
@@ -40,12 +40,12 @@ final class UntimelyFlightViews {
 
   private final ViewContext context;
   private final PrivateStore store;
- private final Supplier<FlightCoverage> coverage;
+  private final Supplier<FlightCoverage> coverage;
   private final Map<SurroundingsKey, Extent> cachedSurroundings =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_SURROUNDINGS_MAX));
 
   UntimelyFlightViews(ViewContext context, PrivateStore store, Supplier<FlightCoverage> coverage) {
- this.coverage = coverage;
+    this.coverage = coverage;
     this.context = context;
     this.store = store;
   }
@@ -137,11 +137,18 @@ final class UntimelyFlightViews {
     }
   }
 
-  /** A broad flight is not ended before its time, and sounds anyway if its aircraft is seen to linger. */
+  /**
+   * A broad flight is not ended before its time, and sounds anyway if its aircraft is seen to
+   * linger.
+   */
   private boolean isWatchedBroadFlight(Notice notice) {
     try {
-      return isOwn(notice) && store.ownAirspace(notice.versionRef()).isBroad()
-          && coverage.get().flights().stream().anyMatch(each -> each.entity().equals(notice.entity().hex()) && each.sighting() == FlightCoverage.FlightSighting.SEEN);
+      return isOwn(notice)
+          && store.ownAirspace(notice.versionRef()).isBroad()
+          && coverage.get().flights().stream()
+              .anyMatch(each ->
+                  each.entity().equals(notice.entity().hex())
+                      && each.sighting() == FlightCoverage.FlightSighting.SEEN);
     } catch (IOException unreadable) {
       return false;
     }

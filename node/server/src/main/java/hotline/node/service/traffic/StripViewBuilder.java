@@ -115,13 +115,17 @@ final class StripViewBuilder {
    */
   private boolean followsItsBlocks(Notice flight) {
     KnownFlights.OwnFlight known = context.flights().own().get(flight.entity());
-    return known != null && known.plan().broad() != null && !(flight.state().isDeviating() && flight.endUs() <= utcUs);
+    return known != null
+        && known.plan().broad() != null
+        && !(flight.state().isDeviating() && flight.endUs() <= utcUs);
   }
 
   /** The end is offered once all aircraft of the flight that took off have landed. */
   private @Nullable NoticeStatus offerOf(Strip strip, Notice flight) {
     String id = flight.entity().hex();
-    if (strip.isReleased() || followsItsBlocks(flight) || strips.flightsOf(strip).noneMatch(id::equals)) {
+    if (strip.isReleased()
+        || followsItsBlocks(flight)
+        || strips.flightsOf(strip).noneMatch(id::equals)) {
       return null;
     }
     if (strip.state() == Strip.State.AIRBORNE) {

@@ -3,13 +3,13 @@ package hotline.node.scenario.notice;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.api.view.DisclosureViews;
 import hotline.api.query.FlightCheck;
 import hotline.api.query.LineApi;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.PlanRequest;
 import hotline.api.view.BroadViews;
 import hotline.api.view.Certainty;
+import hotline.api.view.DisclosureViews;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.node.config.Disclosure;
@@ -72,7 +72,9 @@ class BroadFlightsTest {
           assertThat(block.path()).isNull();
         });
     assertThat(own.flownVolumes()).hasSizeGreaterThan(1).allMatch(each -> each.path() != null);
-    assertThat(line.north().disclosures().givenVolumes(flight)).singleElement().matches(DisclosureViews.GivenVolumes::broad);
+    assertThat(line.north().disclosures().givenVolumes(flight))
+        .singleElement()
+        .matches(DisclosureViews.GivenVolumes::broad);
   }
 
   @Test
