@@ -18,6 +18,7 @@
     <dependency><groupId>hotline</groupId><artifactId>hotline-planner</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-traffic</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-server</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-simulator</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel</artifactId></dependency>
     <!-- Links measures through its simulated link. -->

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.zip.GZIPInputStream;
 
@@ -52,11 +53,20 @@ public final class Privacy {
   private Privacy() {}
 
   /**
-   * Runs the benchmark. Usage: {@code Privacy FILE}, where FILE is a traffic recording in the
-   * demo's csv.gz format.
+   * Runs the benchmark. Usage: {@code Privacy FILE [TEMPO]...}, where FILE is a traffic recording
+   * in the demo's csv.gz format. With tempos, in flights an hour for each party, it measures
+   * {@linkplain BroadDays broad flights} instead.
    */
   public static void main(String[] args) throws IOException {
     List<DeclaredFlight> flights = readFlights(Path.of(args[0]));
+    if (args.length > 1) {
+      List<RecordedTrack> tracks = flights.stream().map(DeclaredFlight::track).toList();
+      for (String tempo : List.of(args).subList(1, args.length)) {
+        BroadDays.measure(tracks, Integer.parseInt(tempo), true);
+        BroadDays.measure(tracks, Integer.parseInt(tempo), false);
+      }
+      return;
+    }
     System.out.printf(
         Locale.ROOT,
         "%d flights, from two recorded hours shifted to the same start time%n",
@@ -116,16 +126,21 @@ public final class Privacy {
   private static void addDeclaredFlights(
       List<DeclaredFlight> flights, boolean belongsToNorth, List<RecordedTrack> tracks) {
     for (RecordedTrack track : tracks) {
-      FlightPathConverter.toFlightPath(track)
-          .map(path ->
-              FlightPathConverter.toVolumes(
-                  path, TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS))
-          .ifPresent(result -> {
-            if (result instanceof FlightPathConverter.Result.Volumes(List<ExactVolume> volumes)) {
-              flights.add(new DeclaredFlight(belongsToNorth, track, volumes));
-            }
-          });
+      volumesOf(track)
+          .ifPresent(volumes -> flights.add(new DeclaredFlight(belongsToNorth, track, volumes)));
     }
+  }
+
+  /** Returns the volumes that a node would declare for a track under the default terms. */
+  static Optional<List<ExactVolume>> volumesOf(RecordedTrack track) {
+    return FlightPathConverter.toFlightPath(track)
+        .map(path ->
+            FlightPathConverter.toVolumes(
+                path, TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS))
+        .map(result ->
+            result instanceof FlightPathConverter.Result.Volumes(List<ExactVolume> volumes)
+                ? volumes
+                : null);
   }
 
   /**
@@ -218,7 +233,7 @@ public final class Privacy {
     return 2.0 * pairs / flights.size();
   }
 
-  private static double quantile(List<Double> values, double fraction) {
+  static double quantile(List<Double> values, double fraction) {
     List<Double> sorted = values.stream().sorted().toList();
     return sorted.get((int) Math.min(sorted.size() - 1L, Math.round(fraction * sorted.size())));
   }
