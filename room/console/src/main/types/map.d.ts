@@ -76,7 +76,6 @@ interface MapShape {
   style:
     | "selected"
     | "planned"
-    | "track"
     | "route"
     | "active"
     | "soon"

@@ -159,7 +159,7 @@ function paintShapes(pen, screen, shapes, dimmed) {
   const areas = shapes.filter(({ style }) => style === "active" || style === "soon");
   for (const area of areas) paintArea(pen, area, { dimmed, crowded: areas.length > CROWD });
   for (const route of groupsOf("route").flat()) paintCentreLine(pen, screen, route, 0.85);
-  for (const route of [...groupsOf("planned"), ...groupsOf("track")].flat()) {
+  for (const route of groupsOf("planned").flat()) {
     paintCentreLine(pen, screen, route, dimmed ? DIMMED : 1);
     pen.beginPath();
     pen.arc(route.pixels[0][0], route.pixels[0][1], DEPARTURE_RADIUS_PX, 0, 2 * Math.PI);

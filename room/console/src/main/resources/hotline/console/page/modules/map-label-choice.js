@@ -92,7 +92,7 @@ function flightLabels(shapes, scene, full) {
       ...linesOf("title", scene.isUnseen(flight) && unseen),
     ];
     const pixel =
-      style === "planned" || style === "track"
+      style === "planned"
         ? pixels[0]
         : pixels.reduce((top, each) => (each[1] < top[1] ? each : top));
     /** @type {typeof FULL} */
