@@ -32,6 +32,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -205,13 +206,19 @@ final class ItemReview {
         null);
   }
 
-  /** Returns whether the item imports a broad flight again, or is a further period of one. */
+  /**
+   * Returns whether the item imports a broad flight again, or is a further period of one. The
+   * flight may have been moved or renamed since, so any two of its label, time and place suffice.
+   */
   private boolean replacesBroadFlight(String label) {
-    return Stream.concat(
-            supersededNotices(context, item).stream(),
-            context.ownNoticesByLabel().getOrDefault(label, List.of()).stream()
-                .filter(each -> isLikelyDuplicateOf(each, label)))
-        .anyMatch(each -> each.broad() != null);
+    return supersededNotices(context, item).stream().anyMatch(each -> each.broad() != null)
+        || context.ownNoticesByLabel().values().stream()
+            .flatMap(List::stream)
+            .filter(each -> each.broad() != null && isComparableWith(each))
+            .anyMatch(each ->
+                label.equals(Objects.requireNonNullElse(each.label(), ""))
+                    ? isLikelyDuplicateOf(each, label) || beginsAtSameCorner(each)
+                    : overlapsInTime(each) && beginsAtSameCorner(each));
   }
 
   private Sentence describeHeights() {
@@ -229,19 +236,30 @@ final class ItemReview {
    * corner.
    */
   private boolean isLikelyDuplicateOf(FlightViews.Notice notice, String label) {
-    if (itemInterval == null || volumes.isEmpty() || notice.flownVolumes().isEmpty()) {
-      return false;
-    }
-    List<Long> corners = notice.flownVolumes().getFirst().outlineLatLngNanodegrees();
-    String first = QuantityFormat.formatPosition(new Position(corners.get(0), corners.get(1)));
-    return itemInterval.overlaps(
+    return isComparableWith(notice)
+        && overlapsInTime(notice)
+        && (!label.isEmpty() || beginsAtSameCorner(notice));
+  }
+
+  private boolean isComparableWith(FlightViews.Notice notice) {
+    return !volumes.isEmpty() && !notice.flownVolumes().isEmpty();
+  }
+
+  private boolean overlapsInTime(FlightViews.Notice notice) {
+    return itemInterval != null
+        && itemInterval.overlaps(
             new TimeInterval(
                 Micros.fromInstant(notice.flownVolumes().getFirst().start()),
                 notice.flownVolumes().stream()
                     .mapToLong(volume -> Micros.fromInstant(volume.end()))
                     .max()
-                    .orElseThrow()))
-        && (!label.isEmpty() || volumes.iterator().next().outline().getFirst().equals(first));
+                    .orElseThrow()));
+  }
+
+  private boolean beginsAtSameCorner(FlightViews.Notice notice) {
+    List<Long> corners = notice.flownVolumes().getFirst().outlineLatLngNanodegrees();
+    String first = QuantityFormat.formatPosition(new Position(corners.get(0), corners.get(1)));
+    return volumes.iterator().next().outline().getFirst().equals(first);
   }
 
   private static String validateRadius(String text) {
