@@ -43,9 +43,10 @@
     @else
       @if(pass != null)<p class="miss in-row" data-key="miss">${page.text("todo.traffic.miss", hotline.console.page.Format.isolateValue(pass.distances()))}</p>@endif
       @if(!brief)
+        @if(entry.isFinding())${list.renderBody(page, item)}@endif
         ${entry.renderPhrase(page, list.adviceMode())}
         @template.todo.warn(page, entry)
-        ${list.renderBody(page, item)}${entry.renderJoined(page, list)}
+        @if(!entry.isFinding())${list.renderBody(page, item)}@endif${entry.renderJoined(page, list)}
       @endif
       @if(item.isAlarm())
         @template.todo.acceptAlarm(page, item)

@@ -7,7 +7,7 @@
 !{var warnings = card.sentWarnings(page);}
 @for(var line : card.lines())
   @template.todo.also(page, line, body = @`
-    @if(!card.isAdvised(line.item()))@template.todo.warn(page, line)@endif
+    @if(!card.offersWarningOf(line.item()))@template.todo.warn(page, line)@endif
     ${list.renderBody(page, line.item())}
   `)
 @endfor

@@ -10,6 +10,9 @@
 @param AdviceMode advice
 !{var alerts = card.advisedAlerts();}
 !{var reports = card.advisedReports();}
+@if(card.isFinding() && card.advised().isPresent())
+  <p class="advice" data-key="advised"><b>${hotline.console.todo.ItemCard.title(page, card.advised().get())}</b></p>
+@endif
 @if(!alerts.isEmpty())
   !{var first = alerts.getFirst();}
   !{var elsewhere = card.tracksOnOtherCards();}

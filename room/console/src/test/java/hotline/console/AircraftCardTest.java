@@ -175,6 +175,25 @@ class AircraftCardTest extends EncounterFixture {
   }
 
   @Test
+  void findingHasTheFirstPhraseAndOffersNoWarningAboutOtherTraffic() {
+    long lesser = dangers.alert(1, CLOSE_PASS, 80, 0).number();
+    dangers.finding(1, "S-0281", "south");
+    String card = onlyItemWith("NOR1");
+    assertThat(text(card))
+        .containsSubsequence(
+            "about to collide", "traffic at 2 o", "Close pass: NOR1", "NOR1, avoiding action");
+    assertThat(card)
+        .containsOnlyOnce("Warn South")
+        .containsSubsequence("<details", "/alerts/" + lesser + "/warn", "</details>");
+
+    line.backstopFindings.clear();
+    dangers.finding(1, "UNK" + lesser, null);
+    assertThat(onlyItemWith("NOR1"))
+        .containsOnlyOnce("Warn South")
+        .containsSubsequence("/alerts/" + lesser + "/warn", "<details");
+  }
+
+  @Test
   void stopAndKeepOutAppearOnceWithTheirAnswersAndKeepTheirOrder() {
     line.addMessage(SampleDangers.stop(61, 6));
     dangers.keepOut(false);

@@ -389,8 +389,10 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
     return ownEmergencies;
   }
 
+  final List<BackstopFinding> backstopFindings = new CopyOnWriteArrayList<>();
+
   @Override
   public List<BackstopFinding> backstopFindings() {
-    return List.of();
+    return backstopFindings;
   }
 }

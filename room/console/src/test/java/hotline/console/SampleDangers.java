@@ -14,6 +14,7 @@ import hotline.api.view.StripViews;
 import hotline.api.view.traffic.AlertAlarm;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.AlertViews;
+import hotline.api.view.traffic.BackstopFinding;
 import hotline.api.view.traffic.DangerOccurrence;
 import hotline.api.view.traffic.PilotCall;
 import hotline.api.view.traffic.PositionViews;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stages dangers for the aircraft NOR1 to NOR9 on a fake line. Each flies a flight with another
@@ -235,6 +237,30 @@ final class SampleDangers {
             call);
     line.sharedTraffic =
         with(line.sharedTraffic, Map.of("alerts", append(line.sharedTraffic.alerts(), alert)));
+  }
+
+  /** Adds a finding of the backstop, which rests on the feeds unless a party is given. */
+  void finding(int n, String traffic, @Nullable String party) {
+    String name = ours(n).id();
+    Sentence phrase =
+        Sentence.of(
+            "backstop.say",
+            name,
+            Sentence.of("backstop.say.clock", 2),
+            Sentence.of("backstop.say.miles", 3),
+            Sentence.of("backstop.say.same-level"));
+    line.backstopFindings.add(
+        new BackstopFinding(
+            "backstop:" + ++number,
+            party,
+            name,
+            name,
+            traffic,
+            traffic,
+            Samples.NOW,
+            Samples.NOW.plusSeconds(25),
+            phrase,
+            null));
   }
 
   /** Adds South's WARNING about the place of NORn. */

@@ -7,6 +7,7 @@ import hotline.api.alarm.TodoSection;
 import hotline.api.query.TodoItem;
 import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.BackstopFinding;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.TrafficViews.Alert;
 import hotline.console.page.Html;
@@ -103,12 +104,30 @@ public record Card(
         .toList();
   }
 
+  /** Returns whether the title is that of a finding of the backstop, which has its own phrase. */
+  public boolean isFinding() {
+    return item.subject() instanceof BackstopFinding;
+  }
+
+  /**
+   * Returns whether the card itself offers the WARNING about an alert. Under the title of a
+   * finding, a WARNING about other traffic would mislead, so the alert's line offers it.
+   */
+  public boolean offersWarningOf(TodoItem alert) {
+    return isAdvised(alert)
+        && (!(item.subject() instanceof BackstopFinding finding)
+            || alertsOf(alert)
+                .flatMap(each -> Stream.of(each.first(), each.second()))
+                .anyMatch(each -> each.id().equals(finding.trafficTrack())));
+  }
+
   /**
    * Returns the alert about which the card offers a WARNING. There is none if the advised alert
    * rests on a shared position, or if either side has already warned the other.
    */
   public Optional<Alert> alertToWarnOf(PageContext page) {
-    List<Alert> alerts = advised().stream().flatMap(Card::alertsOf).toList();
+    List<Alert> alerts =
+        advised().filter(this::offersWarningOf).stream().flatMap(Card::alertsOf).toList();
     return TrafficText.warningTime(alerts) != null || ReceivedWarnings.haveAllWarned(page, alerts)
         ? Optional.empty()
         : alerts.stream().findFirst();
@@ -127,7 +146,7 @@ public record Card(
     return joined.stream().filter(chosen::contains).map(Card::of).toList();
   }
 
-  public boolean isAdvised(TodoItem other) {
+  private boolean isAdvised(TodoItem other) {
     return advised().filter(other::equals).isPresent();
   }
 
