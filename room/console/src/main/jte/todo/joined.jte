@@ -6,7 +6,9 @@
 !{var warned = card.warningTime().orElse(null);}
 !{var warnings = card.sentWarnings(page);}
 @for(var line : card.lines())
+  !{var waiting = card.calls().mustWait() ? card.calls().phrases().get(line.item().key()) : null;}
   @template.todo.also(page, line, body = @`
+    @if(waiting != null)@template.part.say(page, page.text("say.label.planned"), java.util.List.of(), waiting)@endif
     @if(!card.offersWarningOf(line.item()))@template.todo.warn(page, line)@endif
     ${list.renderBody(page, line.item())}
   `)

@@ -34,10 +34,10 @@
 @endif
 !{var calls = card.calls();}
 !{gg.jte.Content words = @`
-  @for(var phrase : calls.phrases())@template.part.say(page, page.text("say.label.planned"), java.util.List.of(), phrase)@endfor
   @if(!calls.instructions().isEmpty())@template.todo.pilots(page, new hotline.api.query.GuidanceApi.InstructionGroup(calls.instructions()), linked = false)@endif
 `;}
 @if(!calls.mustWait())
+  @for(var phrase : calls.phrases().values())@template.part.say(page, page.text("say.label.planned"), java.util.List.of(), phrase)@endfor
   ${words}
 @elseif(!calls.instructions().isEmpty())
   !{var instruction = calls.instructions().getFirst();}

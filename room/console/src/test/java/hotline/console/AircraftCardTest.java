@@ -194,6 +194,16 @@ class AircraftCardTest extends EncounterFixture {
   }
 
   @Test
+  void keepOutCallThatWaitsIsOnTheLineOfItsDangerEvenWithoutAnInstruction() {
+    dangers.keepOut(true);
+    dangers.entersKeepOut(1, false);
+    var _ = dangers.alert(1, CLOSE_PASS, 100, 0);
+    assertThat(onlyItemWith("NOR1"))
+        .containsOnlyOnce("stay clear")
+        .containsSubsequence("avoiding action", "<details", "stay clear", "</details>");
+  }
+
+  @Test
   void stopAndKeepOutAppearOnceWithTheirAnswersAndKeepTheirOrder() {
     line.addMessage(SampleDangers.stop(61, 6));
     dangers.keepOut(false);

@@ -10,7 +10,9 @@ import hotline.api.query.TodoItem;
 import hotline.api.view.KeepOutViews.KeepOutLabel;
 import hotline.api.view.traffic.ProximityViews.Warning;
 import hotline.text.Sentence;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -19,13 +21,14 @@ import java.util.stream.Stream;
  *
  * @param instructions those that an officer has yet to confirm
  * @param phrases the calls for the keep-outs that the aircraft are entering without such an
- *     instruction, because it has been confirmed or because their flights avoid the area
+ *     instruction, because it has been confirmed or because their flights avoid the area; each is
+ *     under the key of its danger
  * @param mustWait whether an avoiding action or a resolution advisory takes precedence, so that the
  *     calls open only on a press
  */
 public record AreaCalls(
-    List<PilotInstruction> instructions, List<Sentence> phrases, boolean mustWait) {
-  static final AreaCalls NONE = new AreaCalls(List.of(), List.of(), false);
+    List<PilotInstruction> instructions, Map<String, Sentence> phrases, boolean mustWait) {
+  static final AreaCalls NONE = new AreaCalls(List.of(), Map.of(), false);
 
   private static final int PHRASES_MAX = 2;
 
@@ -40,17 +43,15 @@ public record AreaCalls(
       List<EndangeredAircraft> aircraft,
       List<PilotInstruction> instructions,
       List<TodoItem> items) {
-    List<Sentence> phrases =
-        dangers.stream()
-            .filter(AreaCalls::entersKeepOut)
-            .flatMap(danger -> {
-              String id = danger.subjectAs(Warning.class).entity();
-              return instructions.stream().anyMatch(each -> id.equals(each.keepOut()))
-                  ? Stream.empty()
-                  : findLabel(id, items).stream().map(label -> call(danger, aircraft, label));
-            })
-            .limit(PHRASES_MAX)
-            .toList();
+    Map<String, Sentence> phrases = new LinkedHashMap<>();
+    for (TodoItem danger : dangers.stream().filter(AreaCalls::entersKeepOut).toList()) {
+      String id = danger.subjectAs(Warning.class).entity();
+      if (phrases.size() < PHRASES_MAX
+          && instructions.stream().noneMatch(each -> id.equals(each.keepOut()))) {
+        findLabel(id, items)
+            .ifPresent(label -> phrases.put(danger.key(), call(danger, aircraft, label)));
+      }
+    }
     boolean mustWait =
         dangers.stream().anyMatch(each -> each.kind() == ItemKind.OWN_AIRCRAFT_ADVISORY)
             || dangers.stream()
