@@ -74,6 +74,17 @@ class AircraftListsTest {
   }
 
   @Test
+  void findingOfTheBackstopIsOnTheStripsAndInTheHandover() {
+    var dangers = new SampleDangers(line, "en");
+    var _ = dangers.ours(2);
+    dangers.finding(1, "NOR2", null);
+
+    assertThat(textOf("/", "strip-rows", "</li>")).contains("NOR1", "Collision course");
+    assertThat(textOf("/watch", "briefing-", "</ul>"))
+        .containsSubsequence("NOR1", "Collision course", "NOR2", "Collision course");
+  }
+
+  @Test
   void stripFlightAndTrackOfOneAircraftShareOneRow() {
     fly(TrackState.LIVE, 400);
 

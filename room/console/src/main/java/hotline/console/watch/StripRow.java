@@ -1,12 +1,14 @@
 package hotline.console.watch;
 
 import hotline.alarms.Gravity;
+import hotline.api.query.ItemKind;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.StripViews;
 import hotline.api.view.StripViews.AircraftStrip;
 import hotline.api.view.StripViews.StripState;
 import hotline.api.view.traffic.AlertState;
+import hotline.api.view.traffic.BackstopFinding;
 import hotline.api.view.traffic.DangerOccurrence;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.PositionViews.SharedTraffic;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,6 +101,8 @@ public record StripRow(
     List<ReportedAlert> reported =
         page.sharedTraffic().map(SharedTraffic::alerts).orElse(List.of());
     Map<String, Set<Concern>> concerns = concernsByTrack(page, areas, reported);
+    TodoList list = TodoList.of(page);
+    addFindings(concerns, list);
     List<StripViews.AircraftDanger> dangers =
         page.api().ownAircraft().stripsNeedingAttention().dangers();
     Map<String, FlightViews.Notice> notices = new HashMap<>();
@@ -136,7 +141,6 @@ public record StripRow(
               all.stream().distinct().sorted().toList(),
               flight == null ? null : notices.get(flight.entity())));
     }
-    TodoList list = TodoList.of(page);
     Map<Long, Integer> places = new HashMap<>();
     strips.forEach(each -> places.put(each.number(), list.placeOf(each)));
     rows.sort(
@@ -239,6 +243,18 @@ public record StripRow(
           area.aircraft().forEach(each -> add(concerns, each.aircraft(), concern));
         });
     return concerns;
+  }
+
+  /** Marks both aircraft of each open finding of the backstop, because both may be ours. */
+  private static void addFindings(Map<String, Set<Concern>> concerns, TodoList list) {
+    list.items().stream()
+        .filter(item -> item.kind() == ItemKind.BACKSTOP)
+        .map(item -> item.subjectAs(BackstopFinding.class))
+        .flatMap(finding -> Stream.of(finding.ownTrack(), finding.trafficTrack()))
+        .forEach(id ->
+            concerns
+                .computeIfAbsent(id, _ -> EnumSet.noneOf(Concern.class))
+                .add(Concern.COLLISION));
   }
 
   /** Returns what an alert means for its aircraft, or null if it no longer concerns them. */
