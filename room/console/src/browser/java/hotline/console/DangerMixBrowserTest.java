@@ -150,6 +150,26 @@ class DangerMixBrowserTest extends BrowserTest {
   }
 
   @Test
+  void listLeavesTheTabsOfAShortPhoneFreeUnderATallBanner() {
+    Page page = openWatchPage("ru");
+    var dangers = new SampleDangers(line, "ru");
+    line.addMessage(SampleDangers.stop(61, 4));
+    dangers.keepOut(false);
+    dangers.finding(1, "UNK9", null);
+    var _ = dangers.alert(1, MissThreat.CLOSE_PASS, 80, 2);
+    dangers.finding(2, "UNK8", null);
+    var _ = dangers.alert(3, MissThreat.COLLISION_COURSE, 50, 2);
+    page.setViewportSize(390, 768);
+    navigateTo(page, "/menu");
+    page.locator(".frame[data-fresh]").waitFor();
+
+    var list = page.locator("#todo").boundingBox();
+    assertThat(list.y + list.height).isLessThanOrEqualTo(page.locator(".tab-bar").boundingBox().y);
+    assertThat(page.locator("#todo .phrase").first().boundingBox())
+        .satisfies(box -> assertThat(box.y + box.height).isLessThan(list.y + list.height));
+  }
+
+  @Test
   void lineThatIsOutOfViewKeepsSoundingAfterTheAcknowledgement() {
     Page page = openWatchPage("en");
     var dangers = new SampleDangers(line, "en");
