@@ -80,7 +80,7 @@
   `)
   @template.part.table("alt", page.text("traffic.aircraft"), page.textColumns("traffic.aircraft.columns"), rows = @`
     @for(var track : java.util.stream.Stream.of(detail.first(), detail.second()).filter(each -> each != null).toList())
-      @template.traffic.row(page, new hotline.console.traffic.AircraftRow(null, null, track, null, false), true)
+      @template.traffic.row(page, new hotline.console.traffic.AircraftRow(null, null, track, null, false, null), true)
     @endfor
   `, none = page.text("traffic.tracks.gone"), live = "al-tracks")
   @template.part.details(page, body = @`

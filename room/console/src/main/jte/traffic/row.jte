@@ -20,6 +20,7 @@
   </th>
   <td class="wrap-ok">
     @if(row.isInAlert())<p><a href="${report == null ? "#tah" : "#ps"}"><b>${page.text("traffic.in-alert")}</b></a></p>@endif
+    @if(row.danger() != null && !row.isInAlert() && !row.isMissing() && !row.isOffPlan())<p><b>${page.localise(row.danger().title())}</b></p>@endif
     @if(row.isMissing())
       <p>${AlarmShapes.renderLabelledShape("p2", page.word("strip.count", strip.state()))}</p>
     @elseif(strip != null)

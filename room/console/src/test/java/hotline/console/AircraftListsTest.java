@@ -2,6 +2,7 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.view.StripViews;
 import hotline.api.view.StripViews.StripState;
 import hotline.api.view.traffic.TrackState;
 import hotline.api.view.traffic.TrafficViews.Track;
@@ -82,6 +83,20 @@ class AircraftListsTest {
     assertThat(textOf("/", "strip-rows", "</li>")).contains("NOR1", "Collision course");
     assertThat(textOf("/watch", "briefing-", "</ul>"))
         .containsSubsequence("NOR1", "Collision course", "NOR2", "Collision course");
+  }
+
+  @Test
+  void everyAircraftWithACardNeedsAttentionInTheOrderOfItsDanger() {
+    var dangers = new SampleDangers(line, "en");
+    dangers.keepOut(true);
+    dangers.entersKeepOut(1, false);
+    dangers.danger(2, StripViews.Concern.ADVISORY);
+    dangers.finding(3, "UNK9", null);
+    var _ = dangers.ours(4);
+
+    assertThat(textOf("/traffic?show=attention", "tt", "</table>"))
+        .containsSubsequence("NOR3 is about to collide", "NOR2 reports", "NOR1", "keep-out")
+        .doesNotContain("NOR4");
   }
 
   @Test

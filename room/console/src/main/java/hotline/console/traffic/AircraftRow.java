@@ -1,6 +1,7 @@
 package hotline.console.traffic;
 
 import hotline.alarms.TitleNames;
+import hotline.api.query.TodoItem;
 import hotline.api.view.ConformanceViews.Flight;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.StripViews.AircraftStrip;
@@ -18,13 +19,15 @@ import org.jspecify.annotations.Nullable;
  * @param flight how it keeps to its flight; null for the further members of a formation
  * @param report the shared position that supplies its track; null for a track of this node's feeds
  * @param isInAlert whether it is part of an alert that has not ended
+ * @param danger the worst open danger of our aircraft in the to-do list, or null
  */
 public record AircraftRow(
     @Nullable AircraftStrip strip,
     @Nullable Flight flight,
     @Nullable Track track,
     @Nullable ReportedTrack report,
-    boolean isInAlert) {
+    boolean isInAlert,
+    @Nullable TodoItem danger) {
 
   /** Returns the key by which a live update recognises the row. */
   public String key() {
@@ -74,6 +77,7 @@ public record AircraftRow(
 
   boolean needsAttention() {
     return isInAlert
+        || danger != null
         || isMissing()
         || isOffPlan()
         || (track != null && (track.doubt() != null || track.emergency() != null))

@@ -1,6 +1,10 @@
 package hotline.console.traffic;
 
+import hotline.alarms.EndangeredAircraft;
+import hotline.alarms.Gravity;
 import hotline.api.query.Past;
+import hotline.api.query.TodoApi;
+import hotline.api.query.TodoItem;
 import hotline.api.view.ConformanceViews.Flight;
 import hotline.api.view.StripViews.AircraftStrip;
 import hotline.api.view.StripViews.StripState;
@@ -55,6 +59,9 @@ public final class AircraftTable {
   /** The IDs of the tracks, and the entities of the reported flights, that are in an open alert. */
   private final Set<String> alerted = new HashSet<>();
 
+  /** The open dangers, in the order of the to-do list. */
+  private final List<TodoItem> dangers = new ArrayList<>();
+
   /**
    * Reads the aircraft.
    *
@@ -79,6 +86,13 @@ public final class AircraftTable {
           .forEach(each -> alerted.addAll(List.of(each.first().id(), each.second().id())));
     }
     if (!page.isReplay()) {
+      page
+          .cache()
+          .todoListing(() -> page.api().todo().readList(TodoApi.Patience.LONG))
+          .items()
+          .stream()
+          .filter(Gravity::isOpenDanger)
+          .forEach(dangers::add);
       addOurs(tracks);
     }
     all.stream()
@@ -88,6 +102,8 @@ public final class AircraftTable {
     tracks.values().forEach(each -> add(null, null, each));
     all.sort(
         Comparator.comparing((AircraftRow row) -> !row.needsAttention())
+            .thenComparingInt(
+                row -> row.danger() == null ? dangers.size() : dangers.indexOf(row.danger()))
             .thenComparing(AircraftRow::isWaiting)
             .thenComparing(row -> !row.isOurs())
             .thenComparing(AircraftRow::name));
@@ -101,7 +117,8 @@ public final class AircraftTable {
       }
     }
     for (var each : shared.tracks()) {
-      all.add(new AircraftRow(null, null, each.track(), each, alerted.contains(each.entity())));
+      all.add(
+          new AircraftRow(null, null, each.track(), each, alerted.contains(each.entity()), null));
     }
   }
 
@@ -129,8 +146,17 @@ public final class AircraftTable {
   }
 
   private void add(@Nullable AircraftStrip strip, @Nullable Flight flight, @Nullable Track track) {
+    boolean isInAlert = track != null && alerted.contains(track.id());
     all.add(
-        new AircraftRow(strip, flight, track, null, track != null && alerted.contains(track.id())));
+        new AircraftRow(
+            strip, flight, track, null, isInAlert, strip == null ? null : worstDangerOf(strip)));
+  }
+
+  private @Nullable TodoItem worstDangerOf(AircraftStrip strip) {
+    return dangers.stream()
+        .filter(danger -> EndangeredAircraft.of(danger).stream().anyMatch(each -> each.has(strip)))
+        .findFirst()
+        .orElse(null);
   }
 
   public Filter filter() {
