@@ -27,6 +27,9 @@
         @endif
         @template.part.hidden(form, "event", event)
         @template.part.hidden(form, "version", draft.version())
+        @if(page.view().notices().notices(false).stream().anyMatch(each -> each.broad() != null && draft.words().contains(each.reference())))
+          <p>${hotline.console.page.AlarmShapes.renderLabelledShape("p3", page.text("broad.event"))}</p>
+        @endif
         <p class="note">${page.text("event.note")}</p>
         <p><button class="btn big">${page.text("event.sign")}</button></p>
       `)

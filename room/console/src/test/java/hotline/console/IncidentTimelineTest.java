@@ -41,7 +41,7 @@ class IncidentTimelineTest {
     assertThat(IncidentTimeline.of(page, incident, List.of(), List.of()).rows())
         .filteredOn(row -> row.url().equals(page.messageUrl(message.id())))
         .anySatisfy(row -> {
-          assertThat(row.name().toPlainText()).startsWith("Acknowledged: WARNING of");
+          assertThat(row.name().toPlainText()).startsWith("Acknowledged: Lifting of");
           assertThat(row.description()).contains("Jo");
           assertThat(row.occurredAt()).isEqualTo(message.delivery().accepted());
         })

@@ -1,5 +1,6 @@
 package hotline.safetynet.flight;
 
+import java.util.function.Predicate;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.airspace.conformance.Tolerance;
@@ -11,9 +12,10 @@ import java.util.List;
  *
  * @param nowUs the present time on the clock of the tracks
  * @param clockOffsetUs what must be added to a time on that clock to obtain UTC
+ * @param isEndangered tests whether an aircraft is in an alarm that has not ended
  */
 record FlightCheckContext(
-    ConformanceLimits limits, long datumMarginFt, long nowUs, long clockOffsetUs) {
+    ConformanceLimits limits, long datumMarginFt, long nowUs, long clockOffsetUs, Predicate<Strip> isEndangered) {
   private static final long DAY_US = 86_400_000_000L;
 
   /** Returns volumes with their times on the clock of the tracks. */

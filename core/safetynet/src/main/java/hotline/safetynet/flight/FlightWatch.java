@@ -1,5 +1,6 @@
 package hotline.safetynet.flight;
 
+import java.util.function.Predicate;
 import hotline.line.base.EntityId;
 import hotline.traffic.watch.Declarations;
 import java.util.ArrayList;
@@ -30,9 +31,7 @@ public final class FlightWatch {
   public MatchedFlights update(
       DeclaredPlans plans,
       Strips strips,
-      ConformanceLimits limits,
-      long nowUs,
-      long clockOffsetUs) {
+      ConformanceLimits limits, Predicate<Strip> isEndangered, long nowUs, long clockOffsetUs) {
     long utcUs = nowUs + clockOffsetUs;
     List<OwnNotice> all = plans.flights();
     List<OwnNotice> due =
@@ -42,7 +41,7 @@ public final class FlightWatch {
             .toList();
     var tracks = new FlightAircraft(due, strips, utcUs);
     long marginFt = plans.terms().map(terms -> terms.separation().datumMarginFt()).orElse(0L);
-    var check = new FlightCheckContext(limits, marginFt, nowUs, clockOffsetUs);
+    var check = new FlightCheckContext(limits, marginFt, nowUs, clockOffsetUs, isEndangered);
     Map<EntityId, ConformanceStatus> statuses = new LinkedHashMap<>();
     Map<EntityId, FormationStatus> formations = new LinkedHashMap<>();
     List<Deviation> deviations = new ArrayList<>();

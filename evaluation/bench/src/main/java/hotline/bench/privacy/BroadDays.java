@@ -39,7 +39,7 @@ final class BroadDays {
   private static final int FLIGHTS_PER_PARTY = 120;
 
   private static final int REPORTS_PER_READING = 3;
-  private static final long HOUR_US = 3_600_000_000L;
+  private static final Instant FIRST_DEPARTURE = SimClock.SIMULATION_START.plus(Duration.ofHours(1));
   private static final Duration REPORT_INTERVAL = Duration.ofSeconds(4);
 
   private final World world;
@@ -90,7 +90,7 @@ final class BroadDays {
     var random = new Random(1);
     List<RecordedTrack> tracks = new ArrayList<>(recorded);
     Collections.shuffle(tracks, random);
-    long firstUs = Micros.fromInstant(SimClock.SIMULATION_START) + 2 * HOUR_US;
+    long firstUs = Micros.fromInstant(FIRST_DEPARTURE);
     for (int i = 0; i < 2 * FLIGHTS_PER_PARTY; i++) {
       long startUs =
           firstUs + random.nextLong(FLIGHTS_PER_PARTY * 3_600L / flightsPerHour) * 1_000_000;
@@ -207,8 +207,8 @@ final class BroadDays {
     SimClock clock = world.machine("north").clock();
     // The first half hour is quieter than the rest, and is skipped.
     north.pause(
-        Duration.between(clock.instant(), SimClock.SIMULATION_START.plus(Duration.ofMinutes(150))));
-    parties.forEach(each -> each.feed().onOpened());
+        Duration.between(clock.instant(), FIRST_DEPARTURE.plus(Duration.ofMinutes(30))));
+    parties.forEach(SimulatedParty::connectFeed);
     for (SimulatedParty each : parties) {
       each.acknowledgeSounds();
       var _ = each.takeSounds();

@@ -47,8 +47,13 @@ final class SimulatedParty {
   SimulatedParty(World world, Machine machine) {
     this.world = world;
     this.machine = machine;
-    machine.installFeeds(
-        Map.of("receiver", Map.of("kind", "sbs", "at", "127.0.0.1:9")), session -> feed = session);
+    machine.installFeeds(Map.of(), session -> feed = session);
+  }
+
+  void connectFeed() {
+    machine.setConfigValue("feeds", Map.of("receiver", Map.of("kind", "sbs", "at", "127.0.0.1:9")));
+    machine.reload();
+    feed().onOpened();
   }
 
   LineApi api() {

@@ -27,6 +27,17 @@ class BroadScenesTest extends OwnAircraftScenes {
   }
 
   @Test
+  void restartAfterTheRouteHasBeenFlownNeitherSoundsNorReports() {
+    scene.north.launchesOnRoute(60, cruising("HAWK1", 0).at(65).heightTo(10_000));
+    scene.playUntil(110);
+    scene.restartNorth();
+    scene.playUntil(190);
+
+    scene.mustNotHaveSounded(0, 190, "OFF_PLAN");
+    assertThat(proposals()).isEmpty();
+  }
+
+  @Test
   void leavingTheRouteSoundsAndOnlyLeavingTheBlocksProposesAReport() {
     scene.north.launchesOnRoute(290, cruising("HAWK1", 0).at(20).turnsTo(90, 3).speedTo(540));
     scene.playUntil(150);

@@ -73,7 +73,7 @@ final class BroadFlights {
   /** Says that a flight is broad, and names the rules that it fails for that reason. */
   Sentence describe(DraftedFlight flight) {
     return Sentence.of("broad.declared", toView(flight.airspace()).words())
-        .followedBy(Sentence.join(" ", BlockRules.brokenBy(flight, context, notices)));
+        .followedBy(Sentence.join(" ", caveatsOf(flight)));
   }
 
   /** Adds to a preview what applies only to a broad flight. */
@@ -84,13 +84,25 @@ final class BroadFlights {
         : preview.withBlocks(
             new BroadViews.BroadPreview(
                 NoticeService.toVolumeViews(airspace.declared()),
-                toView(airspace),
-                BlockRules.brokenBy(flight, context, notices),
+                toView(airspace), caveatsOf(flight),
                 exceptionsFor(flight.notice().category(), flight.terms()),
                 compareRoute(
                         flight.notice().versionRef(), airspace, preview.conflicts(), flight.terms())
                     .getOrDefault(RouteResult.CLEAR, List.of())
                     .size()));
+  }
+
+  /** Returns the rules that only the blocks fail, and a warning if the flight has been exact. */
+  private List<Sentence> caveatsOf(DraftedFlight flight) {
+    List<Sentence> caveats = new ArrayList<>(BlockRules.brokenBy(flight, context, notices));
+    NoticeRef next = flight.notice().versionRef();
+    if (next.version() > 1) {
+      FlightAirspace earlier = notices.ownAirspace(new NoticeRef(next.entity(), next.version() - 1));
+      if (!earlier.isBroad() && !earlier.declared().isEmpty()) {
+        caveats.add(Sentence.of("broad.was-exact"));
+      }
+    }
+    return caveats;
   }
 
   private List<Sentence> exceptionsFor(String category, Terms terms) {

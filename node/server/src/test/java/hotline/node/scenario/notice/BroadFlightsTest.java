@@ -221,6 +221,13 @@ class BroadFlightsTest {
   }
 
   @Test
+  void makingAnExactFlightBroadSaysThatNothingIsTakenBack() {
+    NoticeRequest.Declare broadly = amendment(declare(route("HAWK1", "FL120")), "FL120").withBroad(true);
+
+    assertThat(assertSucceeded(line.north().submit(broadly)).sentence()).asString().contains("does not take back");
+  }
+
+  @Test
   void previewNamesWhatOnlyTheBlocksFail() {
     NoticeRequest.Declare nearRiver =
         route(List.of("47.2 N 9.0 E", "47.2 N 9.6 E"), "HAWK1", "FL120");
