@@ -145,7 +145,14 @@ public final class SafetyNet {
     MatchedFlights flights = picture.flights();
     try {
       updateStrips(nowUs, clockOffsetUs, settings, plans, reported, outages);
-      flights = flightWatch.update(plans, strips, settings.conformance(), strip -> AircraftChecks.isEndangered(strip, dangers, clockOffsetUs), nowUs, clockOffsetUs);
+      flights =
+          flightWatch.update(
+              plans,
+              strips,
+              settings.conformance(),
+              strip -> AircraftChecks.isEndangered(strip, dangers, clockOffsetUs),
+              nowUs,
+              clockOffsetUs);
     } catch (RuntimeException e) {
       onFailure.accept(e);
     }

@@ -53,7 +53,8 @@ public final class SpreadsheetReview {
     this.sheet = sheet;
     this.line = line;
     decisions =
-        new FlightMatcher(line.flights(), line.input(), ImportApi.isBroad(sheet.settings))
+        new FlightMatcher(
+                line.flights(), line.input(), ImportApi.ImportQuery.isBroad(sheet.settings))
             .decide(sheet.rows);
   }
 

@@ -1,11 +1,11 @@
 package hotline.safetynet.flight;
 
-import java.util.function.Predicate;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.airspace.conformance.Tolerance;
 import hotline.traffic.track.Track;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * What all flights of one conformance check have in common.
@@ -15,7 +15,11 @@ import java.util.List;
  * @param isEndangered tests whether an aircraft is in an alarm that has not ended
  */
 record FlightCheckContext(
-    ConformanceLimits limits, long datumMarginFt, long nowUs, long clockOffsetUs, Predicate<Strip> isEndangered) {
+    ConformanceLimits limits,
+    long datumMarginFt,
+    long nowUs,
+    long clockOffsetUs,
+    Predicate<Strip> isEndangered) {
   private static final long DAY_US = 86_400_000_000L;
 
   /** Returns volumes with their times on the clock of the tracks. */

@@ -1,6 +1,5 @@
 package hotline.safetynet.flight;
 
-import java.util.function.Predicate;
 import hotline.line.base.EntityId;
 import hotline.traffic.watch.Declarations;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Checks whether the aircraft of the strips conform to their flights. This class is not
@@ -31,7 +31,10 @@ public final class FlightWatch {
   public MatchedFlights update(
       DeclaredPlans plans,
       Strips strips,
-      ConformanceLimits limits, Predicate<Strip> isEndangered, long nowUs, long clockOffsetUs) {
+      ConformanceLimits limits,
+      Predicate<Strip> isEndangered,
+      long nowUs,
+      long clockOffsetUs) {
     long utcUs = nowUs + clockOffsetUs;
     List<OwnNotice> all = plans.flights();
     List<OwnNotice> due =

@@ -77,8 +77,9 @@ final class WatchedNotice {
   ConformanceStatus updateConformance(OwnNotice notice, Match match, FlightCheckContext check) {
     long nowUs = check.nowUs();
     Strip strip = match.strip();
- boolean isFirstUpdate = noticeVersion == 0;
- if (noticeVersion != notice.notice().version() || strip == null
+    boolean isFirstUpdate = noticeVersion == 0;
+    if (noticeVersion != notice.notice().version()
+        || strip == null
         || !match.mayBeFlying()
         || (deviation != null && deviation.strip() != strip.number())) {
       wasInside = false;
@@ -98,11 +99,12 @@ final class WatchedNotice {
     BroadPlan broad = notice.broad();
     if (broad != null && isFirstUpdate && strip != null) {
       // After a restart, the stored strip and the absence of an alarm stand for what was seen.
-      isOnRoute = notice.notice().state() == NoticeState.ACTIVATED
-          && strip.flown().contains(notice.id())
-          && strip.sinceUs() + check.clockOffsetUs() < broad.doneUs()
-          && nowUs + check.clockOffsetUs() >= broad.doneUs()
-          && !check.isEndangered().test(strip);
+      isOnRoute =
+          notice.notice().state() == NoticeState.ACTIVATED
+              && strip.flown().contains(notice.id())
+              && strip.sinceUs() + check.clockOffsetUs() < broad.doneUs()
+              && nowUs + check.clockOffsetUs() >= broad.doneUs()
+              && !check.isEndangered().test(strip);
     }
     boolean isOffDuty = broad != null && isBeforeOrAfterRoute(notice, broad, observation, check);
     NoticeState asIfExact =

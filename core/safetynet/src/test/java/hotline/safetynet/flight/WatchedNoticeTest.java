@@ -46,7 +46,8 @@ class WatchedNoticeTest {
             List.of(DECLARED_VOLUME),
             List.of()),
         match,
-        new FlightCheckContext(ConformanceLimits.DEFAULT, 0, NOW_US + elapsedS * SECOND_US, 0, _ -> false));
+        new FlightCheckContext(
+            ConformanceLimits.DEFAULT, 0, NOW_US + elapsedS * SECOND_US, 0, _ -> false));
   }
 
   private ConformanceStatus evaluateConformance(int elapsedS, Track track) {
@@ -160,7 +161,8 @@ class WatchedNoticeTest {
                 List.of(),
                 List.of()),
             matchOf(liveTrack(4, 0)),
-            new FlightCheckContext(ConformanceLimits.DEFAULT, 0, NOW_US + 4 * SECOND_US, 0, _ -> false));
+            new FlightCheckContext(
+                ConformanceLimits.DEFAULT, 0, NOW_US + 4 * SECOND_US, 0, _ -> false));
     assertThat(withoutVolumes.state()).isEqualTo(PlanAdherence.NO_VOLUMES);
   }
 

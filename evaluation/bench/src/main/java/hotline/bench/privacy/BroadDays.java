@@ -39,7 +39,8 @@ final class BroadDays {
   private static final int FLIGHTS_PER_PARTY = 120;
 
   private static final int REPORTS_PER_READING = 3;
-  private static final Instant FIRST_DEPARTURE = SimClock.SIMULATION_START.plus(Duration.ofHours(1));
+  private static final Instant FIRST_DEPARTURE =
+      SimClock.SIMULATION_START.plus(Duration.ofHours(1));
   private static final Duration REPORT_INTERVAL = Duration.ofSeconds(4);
 
   private final World world;
@@ -206,8 +207,7 @@ final class BroadDays {
   private void fly() {
     SimClock clock = world.machine("north").clock();
     // The first half hour is quieter than the rest, and is skipped.
-    north.pause(
-        Duration.between(clock.instant(), FIRST_DEPARTURE.plus(Duration.ofMinutes(30))));
+    north.pause(Duration.between(clock.instant(), FIRST_DEPARTURE.plus(Duration.ofMinutes(30))));
     parties.forEach(SimulatedParty::connectFeed);
     for (SimulatedParty each : parties) {
       each.acknowledgeSounds();

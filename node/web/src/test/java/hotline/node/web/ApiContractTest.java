@@ -162,7 +162,12 @@ class ApiContractTest {
       // The node calls this method when it executes a TodoRequest.
       reached.add("acknowledge");
       // Only the rules of the to-do list use these methods.
-      reached.addAll(List.of("isRestoringConflicts", "stripsNeedingAttention", "broadFlightsDue"));
+      reached.addAll(
+          List.of(
+              "isRestoringConflicts",
+              "stripsNeedingAttention",
+              "broadFlightsDue",
+              "backstopFindings"));
       // Only the pages and the signed forms use these methods.
       reached.addAll(List.of("fromMemory", "isEnrolledOfficerKey", "isBroadUnlessChosen"));
       Set<String> all =

@@ -61,21 +61,6 @@ public interface ImportApi {
           .toList();
 
   /**
-   * Returns whether some import settings make new flights broad, or null if they leave that to the
-   * party's setting.
-   *
-   * @throws BadInput if the choice is neither
-   */
-  static @Nullable Boolean isBroad(Map<String, String> settings) {
-    return switch (settings.getOrDefault(DISCLOSURE_SETTING_NAME, "")) {
-      case "" -> null;
-      case "broad" -> true;
-      case "exact" -> false;
-      default -> throw new BadInput("broad.unknown-choice");
-    };
-  }
-
-  /**
    * Parses an airspace file and holds it in memory, so that its items can be reviewed before they
    * are declared.
    */
@@ -144,6 +129,21 @@ public interface ImportApi {
       @Nullable String find,
       @Nullable Integer from,
       @Nullable Boolean setAside) {
+    /**
+     * Returns whether some import settings make new flights broad, or null if they leave that to
+     * the party's setting.
+     *
+     * @throws BadInput if the choice is neither
+     */
+    public static @Nullable Boolean isBroad(Map<String, String> settings) {
+      return switch (settings.getOrDefault(DISCLOSURE_SETTING_NAME, "")) {
+        case "" -> null;
+        case "broad" -> true;
+        case "exact" -> false;
+        default -> throw new BadInput("broad.unknown-choice");
+      };
+    }
+
     public ImportQuery(
         String file,
         @Nullable List<String> mapping,

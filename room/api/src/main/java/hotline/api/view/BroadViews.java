@@ -23,7 +23,8 @@ public final class BroadViews {
   /**
    * The consequences of declaring a flight broadly.
    *
-   * @param brokenRules the rules of the terms that the blocks fail and the route does not, and a warning if the flight has been exact
+   * @param brokenRules the rules of the terms that the blocks fail and the route does not, and a
+   *     warning if the flight has been exact
    * @param exceptions the ways in which this node would by itself reveal more than the blocks
    * @param conflictsOfBlocks how many of the flight's conflicts the exact flight would not have, as
    *     far as this node knows

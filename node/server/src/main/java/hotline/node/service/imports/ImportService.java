@@ -308,7 +308,7 @@ public final class ImportService implements ImportApi {
     settings.values().removeIf(String::isBlank);
     CachedFile after = before.withSettings(settings, savedNames);
     if (!after.equals(before)) {
-      var _ = ImportApi.isBroad(settings);
+      var _ = ImportApi.ImportQuery.isBroad(settings);
       if (before.file() != null) {
         PropertyMapping.validateSettings(settings, before.file().propertyNames());
       } else {

@@ -72,7 +72,7 @@ final class MappingStore {
     main.keySet().removeAll(SpreadsheetViews.SOURCE_SETTING_NAMES);
     main.keySet().removeAll(SpreadsheetViews.TIMETABLE_SETTING_NAMES);
     // The choice of exact is not stored, because it would override the party's default next time.
-    boolean isBroad = Boolean.TRUE.equals(ImportApi.isBroad(settings));
+    boolean isBroad = Boolean.TRUE.equals(ImportApi.ImportQuery.isBroad(settings));
     main.remove(ImportApi.DISCLOSURE_SETTING_NAME);
     Map<String, String> later = new HashMap<>(main);
     later.keySet().retainAll(LATER_SETTINGS);

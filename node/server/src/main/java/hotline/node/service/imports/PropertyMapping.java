@@ -127,9 +127,9 @@ final class PropertyMapping {
     return defaultPropertiesByField.getOrDefault(field, List.of());
   }
 
-  /** Returns the choice for new flights; see {@link ImportApi#isBroad}. */
+  /** Returns the choice for new flights; see {@link ImportApi.ImportQuery#isBroad}. */
   @Nullable Boolean isBroad() {
-    return ImportApi.isBroad(settings);
+    return ImportApi.ImportQuery.isBroad(settings);
   }
 
   String setting(String key) {

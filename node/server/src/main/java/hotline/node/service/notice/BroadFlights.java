@@ -84,7 +84,8 @@ final class BroadFlights {
         : preview.withBlocks(
             new BroadViews.BroadPreview(
                 NoticeService.toVolumeViews(airspace.declared()),
-                toView(airspace), caveatsOf(flight),
+                toView(airspace),
+                caveatsOf(flight),
                 exceptionsFor(flight.notice().category(), flight.terms()),
                 compareRoute(
                         flight.notice().versionRef(), airspace, preview.conflicts(), flight.terms())
@@ -97,7 +98,8 @@ final class BroadFlights {
     List<Sentence> caveats = new ArrayList<>(BlockRules.brokenBy(flight, context, notices));
     NoticeRef next = flight.notice().versionRef();
     if (next.version() > 1) {
-      FlightAirspace earlier = notices.ownAirspace(new NoticeRef(next.entity(), next.version() - 1));
+      FlightAirspace earlier =
+          notices.ownAirspace(new NoticeRef(next.entity(), next.version() - 1));
       if (!earlier.isBroad() && !earlier.declared().isEmpty()) {
         caveats.add(Sentence.of("broad.was-exact"));
       }

@@ -222,9 +222,12 @@ class BroadFlightsTest {
 
   @Test
   void makingAnExactFlightBroadSaysThatNothingIsTakenBack() {
-    NoticeRequest.Declare broadly = amendment(declare(route("HAWK1", "FL120")), "FL120").withBroad(true);
+    NoticeRequest.Declare broadly =
+        amendment(declare(route("HAWK1", "FL120")), "FL120").withBroad(true);
 
-    assertThat(assertSucceeded(line.north().submit(broadly)).sentence()).asString().contains("does not take back");
+    assertThat(assertSucceeded(line.north().submit(broadly)).sentence())
+        .asString()
+        .contains("does not take back");
   }
 
   @Test
