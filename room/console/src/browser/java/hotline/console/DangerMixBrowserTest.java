@@ -170,6 +170,23 @@ class DangerMixBrowserTest extends BrowserTest {
   }
 
   @Test
+  void phoneOffersToAcknowledgeASecondStopOnlyTogetherWithItsText() {
+    Page page = openWatchPage("en");
+    line.addMessage(SampleDangers.stop(61, 4));
+    line.addMessage(Samples.message(62, "DISTRESS", "south", Samples.NOW, 4, "Engine fire"));
+    page.setViewportSize(390, 844);
+    navigateTo(page, "/menu");
+    Locator rows = page.locator("#alarm-banner .item");
+    assertThat(rows.count()).isEqualTo(2);
+    assertThat(rows.last().locator(".accept").isVisible()).isFalse();
+
+    rows.first().locator(".accept button").click();
+    rows.last().locator(".accept").waitFor();
+    assertThat(page.locator("#alarm-banner").innerText())
+        .contains("Stop all operations near Bern", "Engine fire");
+  }
+
+  @Test
   void lineThatIsOutOfViewKeepsSoundingAfterTheAcknowledgement() {
     Page page = openWatchPage("en");
     var dangers = new SampleDangers(line, "en");
