@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.query.TodoApi;
 import hotline.api.view.StripViews.Concern;
+import hotline.api.view.traffic.DangerOccurrence;
 import hotline.api.view.traffic.TrafficViews.Aircraft;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +123,26 @@ class AircraftCardTest extends EncounterFixture {
 
     line.pilotInstructions.clear();
     assertThat(text(worstCard())).contains("NOR3, stay clear of the area", "flight level 150");
+  }
+
+  @Test
+  void aircraftThatEnterOneKeepOutEachKeepTheirAvoidingAction() {
+    dangers.keepOut(true);
+    dangers.entersKeepOut(1, false);
+    dangers.entersKeepOut(2, false);
+    var both = line.proximityWarnings.stream().filter(each -> each.keepOut()).toList();
+    var aircraft = both.stream().flatMap(each -> each.aircraft().stream()).toList();
+    line.proximityWarnings.removeAll(both);
+    line.proximityWarnings.add(with(both.getFirst(), Map.of("aircraft", aircraft)));
+    for (int n = 1; n <= 2; n++) {
+      var alert = dangers.alert(n, CLOSE_PASS, 100 + n, 0);
+      var widePass = new DangerOccurrence("traffic:" + n, null, null, null, null, null);
+      line.alerts.set(n - 1, with(alert, Map.of("occurrence", widePass)));
+    }
+    dangers.warning(2, SampleDangers.GENERATED_WARNING);
+
+    assertThat(text(onlyItemWith("NOR1, avoiding"))).contains("NOR1, NOR2, stay clear");
+    assertThat(text(onlyItemWith("NOR2, avoiding"))).contains("WARNING from South");
   }
 
   @Test

@@ -96,7 +96,8 @@ final class AircraftCards {
     Draft opened = new Draft(danger);
     Set<Draft> existing = new LinkedHashSet<>();
     for (EndangeredAircraft aircraft : EndangeredAircraft.of(danger)) {
-      Optional<Draft> found = findCard(aircraft);
+      Optional<Draft> found =
+          Card.isOpenAlert(danger) ? findCardToAdvise(aircraft) : findCard(aircraft);
       found.ifPresent(existing::add);
       // A flight must not draw its other aircraft onto the card of one of them.
       if (found.isEmpty() || aircraft.track() != null) {
@@ -115,7 +116,29 @@ final class AircraftCards {
   }
 
   private Optional<Draft> findCard(EndangeredAircraft aircraft) {
-    return draftsByKey.values().stream()
+    return findCard(aircraft, draftsByKey.values().stream());
+  }
+
+  /**
+   * A card shows the advice of one alert. If aircraft share a card only because of an area, the
+   * alert of the second therefore needs another card, or its pilot would have no phrase.
+   */
+  private Optional<Draft> findCardToAdvise(EndangeredAircraft aircraft) {
+    return findCard(
+        aircraft, draftsByKey.values().stream().filter(draft -> canAdvise(draft, aircraft)));
+  }
+
+  private boolean canAdvise(Draft draft, EndangeredAircraft aircraft) {
+    return draft
+        .dangers()
+        .filter(Card::isOpenAlert)
+        .limit(1)
+        .map(EndangeredAircraft::of)
+        .allMatch(advised -> advised.stream().anyMatch(each -> shareACard(each, aircraft)));
+  }
+
+  private Optional<Draft> findCard(EndangeredAircraft aircraft, Stream<Draft> drafts) {
+    return drafts
         .filter(draft -> draft.aircraft.stream().anyMatch(each -> shareACard(each, aircraft)))
         .min(
             Comparator.comparing(
@@ -160,7 +183,7 @@ final class AircraftCards {
                 : ItemCard.orElse(
                         page, () -> received.aircraftOf(item), List.<EndangeredAircraft>of())
                     .stream()
-                    .flatMap(each -> findCard(each).stream())
+                    .flatMap(each -> findCardToAdvise(each).stream())
                     .findFirst()
                     .filter(each -> !hasWarningFrom(each, message.from()));
         card.ifPresent(each -> join(each, item));
