@@ -6,6 +6,7 @@
 @if(finding.collision() != null)
   !{List<Sentence> cautions = finding.estimatedS() == null ? List.of() : List.of(Sentence.of("backstop.estimated", finding.estimatedS()));}
   @template.part.say(page, page.text("say.label.planned"), cautions, finding.phrase())
+  @if(finding.trafficPhrase() != null)@template.part.say(page, page.text("say.label.planned"), List.of(), finding.trafficPhrase())@endif
 @endif
 <p class="note">${page.text("backstop.why")}</p>
 @if(finding.collision() != null && finding.reportedBy() != null)@template.message.call(page, finding.reportedBy())@endif

@@ -8,6 +8,9 @@
 @param List<TrafficViews.Alert> alerts
 <div class="stack gap1" id="ta" data-live>
   @template.part.table("tah", page.text("traffic.alerts"), page.textColumns("traffic.alerts.columns"), rows = @`
+    @for(var item : hotline.console.traffic.UnnumberedAlerts.of(page))
+      <tr><th scope="row" class="full" colspan="7">${page.localise(item.title())}</th></tr>
+    @endfor
     @for(var alert : TrafficText.sortActiveFirst(alerts))
       !{var life = alert.life();}
       !{var name = page.text("traffic.alert", alert.number());}

@@ -8,7 +8,8 @@
 @param hotline.console.page.PageContext page
 !{var sky = page.api().traffic().trafficSummary();}
 !{boolean known = page.api().traffic().feeds().stream().anyMatch(feed -> feed.state() == FeedState.RUNNING);}
-!{long alerts = page.api().alerts().alerts(false).stream().filter(alert -> alert.state() != AlertState.PAST).count();}
+!{long alerts = page.api().alerts().alerts(false).stream().filter(alert -> alert.state() != AlertState.PAST).count()
+    + hotline.console.traffic.UnnumberedAlerts.of(page).size();}
 !{long warnings = page.api().proximity().proximityWarnings(false).stream().filter(each -> each.state() != AlertState.PAST).count();}
 !{long deviating = page.api().ownAircraft().conformance().stream().filter(TrafficText::needsAttention).count();}
 <ul class="figures" id="traffic-figures" data-live>

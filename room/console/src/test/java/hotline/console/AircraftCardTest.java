@@ -215,6 +215,13 @@ class AircraftCardTest extends EncounterFixture {
   }
 
   @Test
+  void findingBetweenTwoOfOursGivesEachPilotAPhrase() {
+    var _ = dangers.ours(2);
+    dangers.finding(1, "NOR2", null);
+    assertThat(text(onlyItemWith("NOR2"))).contains("NOR1, traffic at", "NOR2, traffic at");
+  }
+
+  @Test
   void keepOutCallThatWaitsIsOnTheLineOfItsDangerEvenWithoutAnInstruction() {
     dangers.keepOut(true);
     dangers.entersKeepOut(1, false);

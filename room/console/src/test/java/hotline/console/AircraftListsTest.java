@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.view.StripViews;
 import hotline.api.view.StripViews.StripState;
+import hotline.api.view.traffic.PredictedMiss.MissThreat;
 import hotline.api.view.traffic.TrackState;
 import hotline.api.view.traffic.TrafficViews.Track;
 import java.util.List;
@@ -83,6 +84,19 @@ class AircraftListsTest {
     assertThat(textOf("/", "strip-rows", "</li>")).contains("NOR1", "Collision course");
     assertThat(textOf("/watch", "briefing-", "</ul>"))
         .containsSubsequence("NOR1", "Collision course", "NOR2", "Collision course");
+  }
+
+  @Test
+  void findingAndReportedAlertAreAmongTheActiveAlertsOfTraffic() {
+    var dangers = new SampleDangers(line, "en");
+    dangers.finding(1, "UNK9", null);
+    assertThat(textOf("/traffic", "traffic-figures", "</li>")).contains("Active alerts 1");
+
+    dangers.reportedAlert(2, MissThreat.CLOSE_PASS, 60);
+    assertThat(textOf("/traffic", "traffic-figures", "</li>")).contains("Active alerts 2");
+    assertThat(textOf("/traffic", "ta\"", "</section>"))
+        .containsSubsequence("NOR1 is about to collide with UNK9", "NOR2")
+        .doesNotContain("No alert");
   }
 
   @Test

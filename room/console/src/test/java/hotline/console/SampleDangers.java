@@ -242,13 +242,6 @@ final class SampleDangers {
   /** Adds a finding of the backstop, which rests on the feeds unless a party is given. */
   void finding(int n, String traffic, @Nullable String party) {
     String name = ours(n).id();
-    Sentence phrase =
-        Sentence.of(
-            "backstop.say",
-            name,
-            Sentence.of("backstop.say.clock", 2),
-            Sentence.of("backstop.say.miles", 3),
-            Sentence.of("backstop.say.same-level"));
     line.backstopFindings.add(
         new BackstopFinding(
             "backstop:" + ++number,
@@ -259,8 +252,18 @@ final class SampleDangers {
             traffic,
             Samples.NOW,
             Samples.NOW.plusSeconds(25),
-            phrase,
+            trafficCall(name),
+            traffic.startsWith("NOR") ? trafficCall(traffic) : null,
             null));
+  }
+
+  private static Sentence trafficCall(String callSign) {
+    return Sentence.of(
+        "backstop.say",
+        callSign,
+        Sentence.of("backstop.say.clock", 2),
+        Sentence.of("backstop.say.miles", 3),
+        Sentence.of("backstop.say.same-level"));
   }
 
   /** Adds South's WARNING about the place of NORn. */

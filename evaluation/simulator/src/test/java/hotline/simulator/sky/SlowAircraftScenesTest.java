@@ -170,6 +170,21 @@ class SlowAircraftScenesTest extends TwoPartyScenes {
   }
 
   @Test
+  void findingBetweenTwoOfOursGivesEachPilotThePositionOfTheOther() {
+    scene.includeBackstop();
+    standingList("HAWK1", "HIP1");
+    meeting("HAWK1", 60, a -> a.flies(90, 240, 900));
+    meeting("HIP1", 60, a -> a.flies(0, 0, 900).onGround(true));
+    scene.playUntil(32);
+    assertThat(scene.north.api().traffic().backstopFindings())
+        .flatExtracting(each -> each.phrase(), each -> each.trafficPhrase())
+        .map(each -> String.valueOf(each).replaceAll("\\p{Cf}", ""))
+        .containsExactlyInAnyOrder(
+            "HAWK1, traffic at 12 o'clock, 2 miles, level unknown",
+            "HIP1, traffic bearing 270 degrees true, 2 miles, level unknown");
+  }
+
+  @Test
   void findingFromASharedPositionIsWithheldAndEndsWhenThatIsIgnored() {
     scene.includeBackstop();
     standingList("PUMA1");

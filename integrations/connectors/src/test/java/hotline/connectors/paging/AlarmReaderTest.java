@@ -99,6 +99,7 @@ class AlarmReaderTest {
               START_TIME,
               START_TIME,
               SECRET,
+              SECRET,
               null);
       TodoItem item =
           TodoItem.of(ItemKind.BACKSTOP, finding.key(), finding, SECRET)

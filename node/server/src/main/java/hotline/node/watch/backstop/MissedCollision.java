@@ -79,6 +79,7 @@ public record MissedCollision(
         raised,
         collision,
         own.describe(traffic),
+        traffic.track().isOwn() ? traffic.describe(own) : null,
         ageS > RawState.CURRENT_S ? Long.valueOf(Math.round(ageS)) : null);
   }
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param trafficName the call sign or the track's ID, or the reference of a reported flight
  * @param collision when the aircraft will meet, by the node's clock; null if the danger has passed
  * @param phrase the position of the traffic, as a call to the pilot
+ * @param trafficPhrase the call to the other pilot, if that aircraft is also ours; otherwise null
  * @param estimatedS the age of the older position, if that is no longer current; otherwise null
  */
 public record BackstopFinding(
@@ -24,5 +25,6 @@ public record BackstopFinding(
     Instant raised,
     @Nullable Instant collision,
     Sentence phrase,
+    @Nullable Sentence trafficPhrase,
     @Nullable Long estimatedS)
     implements SharedPositionAccess.Restricted {}
