@@ -37,10 +37,11 @@ record Reading(String party, String command, JsonNode output) {
 
   /**
    * Matches the spoken form of a keep-out's area, which 0.6.0 worded so that it could miss the real
-   * one. It must only be present; {@code exactWhere} is compared instead.
+   * one, and the nearby place, which 0.7.0 gave by a point of the compass. They must only be
+   * present; {@code exactWhere} is compared instead.
    */
   private static final Pattern SPOKEN_AREA_PATH_PATTERN =
-      Pattern.compile(".*/label/(change/)?where");
+      Pattern.compile(".*/label/((change/)?where|place)");
 
   private static final Duration ROUNDING_MAX = Duration.ofSeconds(10);
 

@@ -73,14 +73,10 @@ public final class SpreadsheetViews {
                   "height-reference",
                   "radius-unit"),
               COLUMN_SETTING_NAMES,
-              List.of(
-                  IGNORE_SETTING,
-                  "date-default",
-                  "encoding",
-                  "points",
-                  ImportApi.DISCLOSURE_SETTING_NAME),
+              List.of(IGNORE_SETTING, "date-default", "encoding", "points"),
               SOURCE_SETTING_NAMES,
-              TIMETABLE_SETTING_NAMES)
+              TIMETABLE_SETTING_NAMES,
+              List.of(ImportApi.DISCLOSURE_SETTING_NAME))
           .flatMap(List::stream)
           .toList();
 
