@@ -74,14 +74,7 @@ interface MarkerSource {
 
 interface MapShape {
   style:
-    | "selected"
-    | "planned"
-    | "route"
-    | "active"
-    | "soon"
-    | "cells"
-    | "keep-out"
-    | "keep-out-faint";
+    "selected" | "planned" | "route" | "active" | "soon" | "cells" | "keep-out" | "keep-out-faint";
   flight: MapFlight;
   ring: MapPoint[];
   /** The centre line of a corridor. */
