@@ -27,7 +27,7 @@
         <text class="${map.areas().get(i).side()}t" x="8" y="${18 + 18 * i}">${Html.text(map.areas().get(i).name())}</text>
       @endfor
       <path class="vec" d="M8 ${TrackMap.HEIGHT - 12}v6m0-3h${projection.toDrawingUnits(1_852)}m0-3v6"/>
-      <text x="8" y="${TrackMap.HEIGHT - 16}">1 NM</text>
+      <text x="8" y="${TrackMap.HEIGHT - 16}">${hotline.api.input.Distances.formatSeparation(1_852_000)}</text>
     </svg>
   </div>
 </track-map>

@@ -54,6 +54,16 @@ class DangerMixBrowserTest extends BrowserTest {
       }
       """;
 
+  /** Tests whether the next alarm has a line out of view, which a press only brings into view. */
+  private static final String HAS_COVERED_LINE_SCRIPT =
+      """
+      () => [...document.querySelector(".item[data-state=unaccepted]:not([data-folded])")
+          .querySelectorAll(".also[data-sounds] > summary")].some((line) => {
+            const { x, y, width, height } = line.getBoundingClientRect();
+            return !line.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+          })
+      """;
+
   @BeforeEach
   void startWithoutAnyMessage() throws Exception {
     server.close();
@@ -119,11 +129,22 @@ class DangerMixBrowserTest extends BrowserTest {
     for (int left = sounding.count(); left > 0; left = sounding.count()) {
       assertInView(page, 3, name + "-left-" + left);
       int before = left;
-      page.evaluate("sessionStorage.removeItem('hotline.pressed')");
-      page.keyboard().press("F2");
-      page.waitForCondition(() -> sounding.count() < before);
+      boolean needsFurtherPress = (Boolean) page.evaluate(HAS_COVERED_LINE_SCRIPT);
+      pressF2(page);
+      page.waitForCondition(() -> {
+        boolean isDone = sounding.count() < before;
+        if (!isDone && needsFurtherPress) {
+          pressF2(page);
+        }
+        return isDone;
+      });
     }
     assertInView(page, 3, name + "-acknowledged");
+  }
+
+  private static void pressF2(Page page) {
+    page.evaluate("sessionStorage.removeItem('hotline.pressed')");
+    page.keyboard().press("F2");
   }
 
   @Test

@@ -219,11 +219,12 @@ class StatusAndTermsPagesTest {
   void noticeIsReleasedToSelectedThirdParties() {
     assertThat(screen.fetchHtml("/notices/new"))
         .contains("value=\"redcross\"")
-        .doesNotContainPattern("<input[^>]* checked");
+        .doesNotContainPattern("type=\"checkbox\"[^>]* checked");
     screen.postForm("/act/notices", "category=patrol&release=centre&release=redcross");
     assertThat(line.receivedRequests.getLast())
         .endsWith(
-            "release=[centre, redcross], version=null, enteredLater=false, route=null, members=null]");
+            "release=[centre, redcross], version=null, enteredLater=false, route=null, members=null,"
+                + " broad=null, privateVolumes=null]");
     assertThat(screen.fetchHtml("/notices/N-0412")).contains("May be passed on to</dt> <dd>nobody");
   }
 

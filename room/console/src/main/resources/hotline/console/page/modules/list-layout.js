@@ -217,6 +217,8 @@ export function arrangeList() {
   const foldedIds = new Set(find(`${CARDS}[data-folded]`).map((card) => card.dataset.id));
   previous = { situation, foldedIds, isTight: column.hasAttribute("data-tight") };
   if (isNewAlarm && aimed) return; // It is brought into view when the pointer has come to rest.
+  // Once the last alarm has been acknowledged, the list returns from it to the first phrases.
+  if (!alarm && alarmKey !== keyOf(alarm) && phrases && !aimed && !pressed) column.scrollTop = 0;
   alarmKey = keyOf(alarm);
   if (isNewAlarm) reveal(alarm);
 }
