@@ -137,11 +137,14 @@ class JointInvestigationTest {
   void transferResumesAfterRestartsOnASuspendedLineAndIsLoggedAtBothEnds() throws IOException {
     submit(line.south(), new StatusRequest.State(PartyState.SUSPENDED, null, null, "Suspended."));
     byte[] file = file(100_000);
-    var calls = new AtomicInteger();
+    // The size of a part follows the speed of the link, so the outage begins after some bytes.
+    var sentBytes = new AtomicInteger();
     answerAtSouth((honest, body) ->
-        calls.incrementAndGet() > 8 ? PeerReply.empty(503) : honest.post(Call.EVIDENCE, body));
+        sentBytes.addAndGet(body.length) > 85_000
+            ? PeerReply.empty(503)
+            : honest.post(Call.EVIDENCE, body));
     String seal = sealAndHandOver(file);
-    line.waitUntil(() -> calls.get() > 8, "the outage has begun");
+    line.waitUntil(() -> sentBytes.get() > 85_000, "the outage has begun");
     assertThat(contentAtSouth(seal)).isEmpty();
     line.awaitAllEntriesConfirmedAtSouth();
     line.stop(NORTH);
