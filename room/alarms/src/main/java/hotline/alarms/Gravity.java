@@ -95,6 +95,9 @@ public enum Gravity {
       boolean isContactLost) {
     boolean isOurs = aircraft.stream().anyMatch(Aircraft::own);
     if (state == AlertState.PAST) {
+      if (!isOurs && occurrence != null && isFalsePositionFlood(occurrence, aircraft)) {
+        return STRANGERS_TOO_CLOSE;
+      }
       return isOurs && isContactLost ? LOST_FROM_SIGHT : OTHER;
     }
     PredictedMiss miss =
