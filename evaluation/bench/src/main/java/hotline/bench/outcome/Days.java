@@ -1,0 +1,127 @@
+package hotline.bench.outcome;
+
+import hotline.bench.outcome.FlownPath.Box;
+import hotline.bench.outcome.Sortie.Draw;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * Draws days of recorded flights at random times. In each hour, one flight of each party is timed
+ * for a near collision. Those pairs are drawn as often as they would occur by chance.
+ */
+final class Days {
+  static final int HOURS = 25;
+  static final long START_S = Instant.parse("2027-01-04T00:00:00Z").getEpochSecond();
+
+  private static final long TRIALS_MAX = 2_000_000_000;
+
+  /** Two flights that nearly collide if the second takes off this much later. */
+  private record Pair(RecordedFlight north, RecordedFlight south, int laterS) {}
+
+  private final List<RecordedFlight> flights;
+  private final long seed;
+  private final List<Pair> pairs = new ArrayList<>();
+
+  /** The probability that two flights of the same hour nearly collide. */
+  private final double probability;
+
+  Days(List<RecordedFlight> flights, int count, long seed) {
+    this.flights = flights;
+    this.seed = seed;
+    var random = new SplittableRandom(seed);
+    long trials = 0;
+    while (pairs.size() < count * HOURS) {
+      if (++trials > TRIALS_MAX) {
+        throw new IllegalArgumentException(
+            "too few flights share a place; give a longer recording");
+      }
+      RecordedFlight north = anyFlight(random);
+      RecordedFlight south = anyFlight(random);
+      int laterS = random.nextInt(-RecordedFlight.DURATION_MAX_S, RecordedFlight.DURATION_MAX_S);
+      if (north.number() != south.number()
+          && north.path().entryS(south.path().delayed(laterS), Box.NEAR_COLLISION)
+              != FlownPath.NEVER) {
+        pairs.add(new Pair(north, south, laterS));
+      }
+    }
+    probability = 2.0 * RecordedFlight.DURATION_MAX_S / 3_600 * pairs.size() / trials;
+  }
+
+  private RecordedFlight anyFlight(SplittableRandom random) {
+    return flights.get(random.nextInt(flights.size()));
+  }
+
+  /** Returns how many near collisions an hour has without a line, if nothing is timed. */
+  double collisionsPerHour() {
+    return Assumptions.FLIGHTS_PER_HOUR * Assumptions.FLIGHTS_PER_HOUR * probability;
+  }
+
+  /** Returns for how many drawn near collisions an event between two other flights counts. */
+  double weightOfChance() {
+    return 1 / (collisionsPerHour() - probability);
+  }
+
+  /** Returns the flights of a day. Their paths do not depend on the assumptions. */
+  List<Sortie> draw(int day, Assumptions assumptions) {
+    var random = new SplittableRandom(seed * 1_000_003 + day);
+    List<Sortie> sorties = new ArrayList<>();
+    for (int hour = 0; hour < HOURS; hour++) {
+      Pair pair = pairs.get(day * HOURS + hour);
+      long takeOffS = START_S + 3_600L * hour + random.nextInt(3_600);
+      sorties.add(sortie(pair.north, true, takeOffS, hour, sorties.size(), assumptions, random));
+      sorties.add(
+          sortie(
+              pair.south,
+              false,
+              takeOffS + pair.laterS,
+              hour,
+              sorties.size(),
+              assumptions,
+              random));
+    }
+    for (int hour = 0; hour < HOURS; hour++) {
+      for (int added = 2; added < 2 * Assumptions.FLIGHTS_PER_HOUR; ) {
+        long takeOffS = START_S + 3_600L * hour + random.nextInt(3_600);
+        Sortie next =
+            sortie(
+                anyFlight(random),
+                added % 2 == 0,
+                takeOffS,
+                -1,
+                sorties.size(),
+                assumptions,
+                random);
+        if (sorties.stream()
+            .filter(each -> each.isNorth() == next.isNorth())
+            .allMatch(each -> each.flown().entryS(next.flown(), Box.MINIMA) == FlownPath.NEVER)) {
+          sorties.add(next);
+          added++;
+        }
+      }
+    }
+    return sorties;
+  }
+
+  private static Sortie sortie(
+      RecordedFlight flight,
+      boolean isNorth,
+      long takeOffS,
+      int pair,
+      int number,
+      Assumptions assumptions,
+      SplittableRandom random) {
+    return new Sortie(
+        new Draw(
+            flight,
+            // The order of two addresses decides which aircraft turns, so it must be random.
+            random.nextInt(0x100, 0xF00) << 12 | number,
+            isNorth,
+            random.nextDouble() < assumptions.declaredShare(),
+            takeOffS,
+            (int) (random.nextDouble() * (assumptions.delayMaxMinutes() + 1)),
+            random.nextInt(-30, 30),
+            pair));
+  }
+}

@@ -1,0 +1,156 @@
+package hotline.bench.outcome;
+
+import hotline.airspace.Circle;
+import hotline.airspace.Datum;
+import hotline.airspace.HeightBand;
+import hotline.airspace.Position;
+import hotline.airspace.TimeInterval;
+import hotline.airspace.Volume;
+import hotline.line.base.NoticeRef;
+import hotline.line.body.NoticeState;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.disclosure.Extents;
+import hotline.line.notice.Notice;
+import hotline.line.terms.TermsDefaults;
+import hotline.record.merkle.Hash;
+import hotline.record.statement.Mode;
+import hotline.safetynet.SafetyNet;
+import hotline.safetynet.area.AgreedLineAreas;
+import hotline.safetynet.area.CorridorSource;
+import hotline.safetynet.area.DeclaredArea;
+import hotline.safetynet.area.DeclaredCorridor;
+import hotline.safetynet.danger.AreaTitle;
+import hotline.safetynet.flight.AircraftIdentifiers;
+import hotline.safetynet.flight.DeclaredPlans;
+import hotline.safetynet.flight.IdentifiedFlight;
+import hotline.safetynet.flight.OwnNotice;
+import hotline.safetynet.picture.TrafficPicture;
+import hotline.traffic.area.ProtectedArea;
+import hotline.traffic.watch.AircraftState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Gives one party's safety net what its node would know of the declared flights. These are its own
+ * routes, and the extents of the other party's flights. A flight is active during its extents, and
+ * until its aircraft has flown.
+ */
+final class Declarations implements CorridorSource {
+  private static final long BUFFER_US = TermsDefaults.SEPARATION.bufferTimeUs();
+  private static final long MARGIN_FT = TermsDefaults.SEPARATION.datumMarginFt();
+
+  private record Flight(Sortie sortie, boolean isOwn, Extents extents, OwnNotice plan) {
+    boolean isActive(long nowS) {
+      return Math.min(extents.times().startUs() / 1_000_000, sortie.flown().startS) <= nowS
+          && nowS < Math.max(extents.times().endUs() / 1_000_000, sortie.flown().endS());
+    }
+  }
+
+  private final List<Flight> flights = new ArrayList<>();
+  private List<Flight> active = List.of();
+
+  Declarations(boolean isNorth, List<Sortie> sorties) {
+    for (Sortie each : sorties.stream().filter(Sortie::isDeclared).toList()) {
+      Extents extents = Extents.enclosing(each.airspace().declared(), TermsDefaults.GRANULARITY);
+      var notice =
+          new Notice(
+              each.ref().entity(),
+              each.isNorth() ? "north" : "south",
+              1,
+              NoticeState.ACTIVATED,
+              Mode.LIVE,
+              "transit",
+              extents.list(),
+              Hash.of(new byte[Hash.LENGTH]),
+              1,
+              null,
+              List.of(),
+              0,
+              0,
+              0,
+              List.of());
+      var aircraft = new AircraftIdentifiers(null, each.address(), null, null);
+      flights.add(
+          new Flight(
+              each,
+              each.isNorth() == isNorth,
+              extents,
+              OwnNotice.of(notice, aircraft, each.airspace(), List.of(), BUFFER_US)));
+    }
+  }
+
+  DeclaredPlans plansAt(long nowS) {
+    active = flights.stream().filter(each -> each.isActive(nowS)).toList();
+    return new DeclaredPlans(
+        active.stream().filter(Flight::isOwn).map(Flight::plan).toList(),
+        List.of(),
+        Optional.empty());
+  }
+
+  /** Marks the strangers that are in the other party's extents. */
+  void markStrangers(SafetyNet net) {
+    TrafficPicture picture = net.picture();
+    for (AircraftState aircraft :
+        active.isEmpty() ? List.<AircraftState>of() : picture.scene().states()) {
+      if (!picture.isOwn(aircraft.id()) && !net.foreignAircraft().isMarked(aircraft.id())) {
+        long feet = Math.round(aircraft.pressureFt());
+        var place =
+            new Volume(
+                new Circle(Position.ofDegrees(aircraft.latDegrees(), aircraft.lngDegrees()), 1_000),
+                new HeightBand(Datum.STANDARD_PRESSURE, feet - 1, feet + 1),
+                new TimeInterval(picture.utcUs(), picture.utcUs() + 1));
+        active.stream()
+            .filter(each ->
+                !each.isOwn && each.extents.intersects(new ExactVolume(place, null), MARGIN_FT))
+            .findFirst()
+            .ifPresent(each ->
+                net.foreignAircraft().markDeclared(aircraft.id(), each.plan.notice().party()));
+      }
+    }
+  }
+
+  /** Runs the area proximity warning. */
+  void checkAreas(SafetyNet net) {
+    List<IdentifiedFlight> own = net.picture().flights().identified().get();
+    List<DeclaredArea> areas = new ArrayList<>();
+    for (IdentifiedFlight each : own) {
+      Notice notice = each.notice();
+      var area =
+          new ProtectedArea(
+              notice.entity().hex(), true, each.volumes(), List.of(), each.tracks(), true);
+      areas.add(new DeclaredArea(notice, titleOf(notice), area));
+    }
+    for (Notice notice :
+        active.stream().filter(each -> !each.isOwn).map(each -> each.plan.notice()).toList()) {
+      var area =
+          new ProtectedArea(
+              notice.entity().hex(), false, List.of(), notice.extents(), Set.of(), true);
+      areas.add(new DeclaredArea(notice, titleOf(notice), area));
+    }
+    var noLines = new AgreedLineAreas.Watch("", List.of(), Declarations::titleOf, _ -> false);
+    var _ = net.areaCheck().update(net.picture(), own, areas, noLines, this, MARGIN_FT, false);
+  }
+
+  private static AreaTitle titleOf(Notice notice) {
+    return new AreaTitle(
+        notice.entity().hex(), notice.party(), notice.category(), null, 0, null, false);
+  }
+
+  @Override
+  public DeclaredCorridor corridorOf(NoticeRef flight, boolean isOwn) {
+    return new DeclaredCorridor(
+        active.stream()
+            .filter(each -> each.isOwn && each.sortie.ref().equals(flight))
+            .flatMap(each -> each.sortie.airspace().flown().stream())
+            .toList(),
+        BUFFER_US);
+  }
+
+  @Override
+  public Map<NoticeRef, Boolean> flightsInMarginConflicts() {
+    return Map.of();
+  }
+}

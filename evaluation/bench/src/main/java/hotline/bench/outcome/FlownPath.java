@@ -1,0 +1,187 @@
+package hotline.bench.outcome;
+
+import hotline.airspace.Position;
+
+/**
+ * Where an aircraft truly is in each second of its flight. The geometry uses nothing of the
+ * product. Times are in seconds since 1970 UTC. Instances are immutable.
+ */
+final class FlownPath {
+  /** The result of {@link #entryS} for paths that stay apart. */
+  static final long NEVER = Long.MAX_VALUE;
+
+  static final double METRES_PER_DEGREE = 111_200;
+  static final double SPEED_MAX_MPS = 330;
+
+  /** The distances within which two aircraft pass. */
+  record Box(double metres, double feet) {
+    static final Box NEAR_COLLISION = new Box(152.4, 100);
+
+    /** The default minima, less the jitter of two recorded heights. */
+    static final Box MINIMA = new Box(9_260, 900);
+  }
+
+  final long startS;
+  private final double[] lat;
+  private final double[] lng;
+  private final double[] feet;
+  private final double metresPerDegreeEast;
+
+  FlownPath(long startS, double[] lat, double[] lng, double[] feet) {
+    this(startS, lat, lng, feet, METRES_PER_DEGREE * Math.cos(Math.toRadians(lat[lat.length / 2])));
+  }
+
+  private FlownPath(long startS, double[] lat, double[] lng, double[] feet, double scale) {
+    this.startS = startS;
+    this.lat = lat;
+    this.lng = lng;
+    this.feet = feet;
+    metresPerDegreeEast = scale;
+  }
+
+  long endS() {
+    return startS + lat.length - 1;
+  }
+
+  /** Returns whether the aircraft flies from this second to the next. */
+  boolean isFlying(long atS) {
+    return startS <= atS && atS < endS();
+  }
+
+  Position positionAt(long atS, double eastM, double northM) {
+    int i = (int) (atS - startS);
+    return Position.ofDegrees(
+        lat[i] + northM / METRES_PER_DEGREE, lng[i] + eastM / metresPerDegreeEastAt(i));
+  }
+
+  double feetAt(long atS) {
+    return feet[(int) (atS - startS)];
+  }
+
+  double speedMpsAt(long atS) {
+    int i = (int) (atS - startS);
+    return Math.hypot(eastMps(i), northMps(i));
+  }
+
+  double trackDegreesAt(long atS) {
+    int i = (int) (atS - startS);
+    return Math.toDegrees(Math.atan2(eastMps(i), northMps(i)));
+  }
+
+  private double eastMps(int i) {
+    return (lng[i + 1] - lng[i]) * metresPerDegreeEastAt(i);
+  }
+
+  private double northMps(int i) {
+    return (lat[i + 1] - lat[i]) * METRES_PER_DEGREE;
+  }
+
+  private double metresPerDegreeEastAt(int i) {
+    return METRES_PER_DEGREE * Math.cos(Math.toRadians(lat[i]));
+  }
+
+  FlownPath delayed(long byS) {
+    return new FlownPath(startS + byS, lat, lng, feet, metresPerDegreeEast);
+  }
+
+  /** Returns this path at another level, which is reached at once if the change precedes it. */
+  FlownPath raised(double byFt, long fromS) {
+    double[] next = feet.clone();
+    for (int i = 0; i < next.length; i++) {
+      double reachedFt = fromS < startS ? Math.abs(byFt) : climbedFt(startS + i - fromS);
+      next[i] += Math.clamp(byFt, -reachedFt, reachedFt);
+    }
+    return new FlownPath(startS, lat, lng, next);
+  }
+
+  private static double climbedFt(long seconds) {
+    return Math.max(0, seconds) * Assumptions.CLIMB_FT_PER_S;
+  }
+
+  /** Returns the path on which the aircraft flies to a level, and stays there. */
+  FlownPath toLevel(double levelFt, long fromS) {
+    double[] next = feet.clone();
+    int from = (int) (fromS - startS);
+    double presentRate = Math.signum(levelFt - feet[from]) * (feet[from + 1] - feet[from]);
+    double rate = Math.max(Assumptions.CLIMB_FT_PER_S, presentRate);
+    for (int i = from + 1; i < next.length; i++) {
+      next[i] = next[i - 1] + Math.clamp(levelFt - next[i - 1], -rate, rate);
+    }
+    return new FlownPath(startS, lat, lng, next);
+  }
+
+  /** Returns the path on which the aircraft turns right by an angle, and then flies straight. */
+  FlownPath turned(double degrees, long fromS) {
+    var next = new FlownPath(startS, lat.clone(), lng.clone(), feet);
+    double firstTrack = trackDegreesAt(fromS);
+    for (long atS = fromS; atS < endS(); atS++) {
+      double turnedMax = (atS - fromS + 0.5) * Assumptions.TURN_DEGREES_PER_S;
+      double track = Math.toRadians(firstTrack + Math.clamp(degrees, -turnedMax, turnedMax));
+      int i = (int) (atS - startS);
+      double metres = speedMpsAt(atS);
+      next.lat[i + 1] = next.lat[i] + metres * Math.cos(track) / METRES_PER_DEGREE;
+      next.lng[i + 1] = next.lng[i] + metres * Math.sin(track) / next.metresPerDegreeEastAt(i);
+    }
+    return next;
+  }
+
+  /** Returns the first second after the run-up in which the aircraft are within a box. */
+  long entryS(FlownPath other, Box box) {
+    return entryS(other, box, 0, NEVER);
+  }
+
+  /** Returns the first second of a period in which the aircraft are within a box. */
+  long entryS(FlownPath other, Box box, long fromS, long untilS) {
+    long endS = Math.min(untilS, Math.min(endS(), other.endS()));
+    long atS = Math.max(fromS, Math.max(startS, other.startS) + Assumptions.RUN_UP_S);
+    while (atS < endS) {
+      int i = (int) (atS - startS);
+      int j = (int) (atS - other.startS);
+      double east = (lng[i] - other.lng[j]) * metresPerDegreeEast;
+      double north = (lat[i] - other.lat[j]) * METRES_PER_DEGREE;
+      long clearS =
+          (long) ((Math.sqrt(east * east + north * north) - box.metres) / (2 * SPEED_MAX_MPS));
+      if (clearS <= 0 && isWithinDuringSecond(other, i, j, box)) {
+        return atS;
+      }
+      atS += Math.max(1, clearS);
+    }
+    return NEVER;
+  }
+
+  private boolean isWithinDuringSecond(FlownPath other, int i, int j, Box box) {
+    double up = feet[i] - other.feet[j];
+    double upRate = feet[i + 1] - other.feet[j + 1] - up;
+    // These are the shares of the second between which the heights are close enough.
+    double first = upRate == 0 ? 0 : Math.max(0, (-Math.copySign(box.feet, upRate) - up) / upRate);
+    double last = upRate == 0 ? 1 : Math.min(1, (Math.copySign(box.feet, upRate) - up) / upRate);
+    if (first >= last || (upRate == 0 && Math.abs(up) >= box.feet)) {
+      return false;
+    }
+    double east = (lng[i] - other.lng[j]) * metresPerDegreeEast;
+    double north = (lat[i] - other.lat[j]) * METRES_PER_DEGREE;
+    double eastRate = (lng[i + 1] - other.lng[j + 1]) * metresPerDegreeEast - east;
+    double northRate = (lat[i + 1] - other.lat[j + 1]) * METRES_PER_DEGREE - north;
+    double squared = eastRate * eastRate + northRate * northRate;
+    double nearest =
+        Math.clamp(
+            squared == 0 ? 0 : -(east * eastRate + north * northRate) / squared, first, last);
+    return Math.hypot(east + eastRate * nearest, north + northRate * nearest) < box.metres;
+  }
+
+  /** Returns the least distance in a period, as a share of the minima and at most 1. */
+  double leastShare(FlownPath other, long fromS, long untilS) {
+    double within = 1;
+    double clear = 0;
+    while (within - clear > 0.005) {
+      double share = (within + clear) / 2;
+      var box = new Box(share * Box.MINIMA.metres, share * Box.MINIMA.feet);
+      if (entryS(other, box, fromS, untilS) == NEVER) {
+        clear = share;
+      } else {
+        within = share;
+      }
+    }
+    return within;
+  }
+}

@@ -1,0 +1,203 @@
+package hotline.bench.outcome;
+
+import hotline.bench.outcome.Encounter.Ending;
+import hotline.bench.outcome.Tally.Sum;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+/**
+ * Flies the same {@link Days} in each {@link Arm}, with the product's conflict check, planner and
+ * safety net, and prints the risk ratios. A <em>risk ratio</em> is the number of near collisions
+ * (500 ft and 100 ft) divided by their number without a line. It includes those that a move or an
+ * advice has caused; see {@link Encounter}.
+ *
+ * <p>Usage: {@code Outcome FILE SEED DAYS [DAYS_OF_EACH_VARIATION]}. FILE is a compressed table of
+ * recorded traffic. A day has 25 drawn near collisions.
+ */
+public final class Outcome {
+  /** The sounds are counted in the first hours of every tenth day. */
+  private static final int HEARD_DAYS_STEP = 10;
+
+  private static final int HEARD_HOURS = 3;
+
+  private final Days days;
+  private final Assumptions assumptions;
+  private final long seed;
+
+  Outcome(Days days, Assumptions assumptions, long seed) {
+    this.days = days;
+    this.assumptions = assumptions;
+    this.seed = seed;
+  }
+
+  /** Runs the study on one recording. */
+  public static void main(String[] args) throws IOException {
+    if (args.length != 3 && args.length != 4) {
+      throw new IllegalArgumentException(
+          "give a recorded table, a seed, and one or two numbers of days");
+    }
+    Locale.setDefault(Locale.ROOT);
+    long seed = Long.parseLong(args[1]);
+    int dayCount = Integer.parseInt(args[2]);
+    int variedDayCount = args.length == 4 ? Integer.parseInt(args[3]) : 0;
+    List<RecordedFlight> flights = RecordedFlight.read(Path.of(args[0]));
+    var days = new Days(flights, Math.max(dayCount, variedDayCount), seed);
+    System.out.printf(
+        "%d recorded flights; without a line, one near collision in %.0f hours%n",
+        flights.size(), 1 / days.collisionsPerHour());
+    print(Assumptions.BASE, new Outcome(days, Assumptions.BASE, seed).measure(dayCount));
+    for (Assumptions each : variedDayCount == 0 ? List.<Assumptions>of() : Assumptions.VARIATIONS) {
+      print(each, new Outcome(days, each, seed).measure(variedDayCount));
+    }
+  }
+
+  Map<Arm, Tally> measure(int dayCount) {
+    Map<Arm, Tally> total = new EnumMap<>(Arm.class);
+    for (Map<Arm, Tally> day :
+        IntStream.range(0, dayCount).parallel().mapToObj(this::measureDay).toList()) {
+      day.forEach((arm, tally) -> total.computeIfAbsent(arm, _ -> new Tally()).addAll(tally));
+    }
+    return total;
+  }
+
+  private Map<Arm, Tally> measureDay(int day) {
+    List<Sortie> drawn = days.draw(day, assumptions);
+    var exact = new Planning(drawn, false);
+    var broad = new Planning(drawn, true);
+    Map<Arm, Tally> tallies = new EnumMap<>(Arm.class);
+    for (Arm arm : Arm.values()) {
+      Planning planning =
+          switch (arm) {
+            case NO_LINE, WATCH -> null;
+            case EXACT, EXACT_AND_WATCH -> exact;
+            case BROAD, BROAD_AND_WATCH -> broad;
+          };
+      var tally = new Tally();
+      tally.add(Sum.CONFLICTS, planning == null ? 0 : planning.conflictCount());
+      count(arm, day, planning == null ? drawn : planning.sorties(), tally);
+      tallies.put(arm, tally);
+    }
+    return tallies;
+  }
+
+  private void count(Arm arm, int day, List<Sortie> sorties, Tally tally) {
+    tally.add(Sum.DRAWN, Days.HOURS);
+    tally.add(Sum.FLIGHTS, sorties.size());
+    sorties.stream()
+        .filter(Sortie::isDeclared)
+        .forEach(each ->
+            tally.add(each.airspace().isBroad() ? Sum.BROAD_FLIGHTS : Sum.EXACT_FLIGHTS, 1));
+    var random = new SplittableRandom(seed * 1_000_033 + day);
+    for (Encounter each : Encounter.findAll(sorties, days.weightOfChance(), random.split())) {
+      if (arm.isWatched) {
+        fly(each, sorties, tally, day);
+      } else if (each.isCollision()) {
+        tally.addCollisions(each, Map.of(causeInPlanning(each), each.weight()));
+      }
+    }
+    if (arm.isWatched && day % HEARD_DAYS_STEP == 0) {
+      countSounds(sorties, tally, random);
+    }
+  }
+
+  private static String causeInPlanning(Encounter encounter) {
+    Sortie north = encounter.north();
+    Sortie south = encounter.south();
+    String cause;
+    if (!north.isDeclared() || !south.isDeclared()) {
+      cause = "undeclared";
+    } else if (Planning.areInConflict(north, south)) {
+      cause = "no move left";
+    } else {
+      cause =
+          north.draw().lateMinutes() + south.draw().lateMinutes() > 0
+              ? "late take-off"
+              : "flown off the plan";
+    }
+    return encounter.origin() == Encounter.Origin.MOVED ? cause + ", after a move" : cause;
+  }
+
+  /** Flies a near collision of great weight several times, so that no single flight decides. */
+  private void fly(Encounter encounter, List<Sortie> sorties, Tally tally, int day) {
+    // The same pair meets the same pilots and the same errors of the feeds in every arm.
+    var random =
+        new SplittableRandom(
+            Objects.hash(seed, day, encounter.north().address(), encounter.south().address()));
+    int runs = encounter.isCollision() ? (int) Math.ceil(encounter.weight()) : 1;
+    Map<String, Double> weightsByCause = new HashMap<>();
+    for (int run = 0; run < runs; run++) {
+      Encounter.Result result = encounter.fly(sorties, assumptions, random);
+      if (result.ending() != Ending.CLEAR) {
+        weightsByCause.merge(toWords(result.ending()), encounter.weight() / runs, Double::sum);
+      }
+      if (encounter.origin() == Encounter.Origin.WIDER && result.hasManoeuvred()) {
+        tally.add(Sum.ADVISED_PASSES, 1);
+        tally.add(Sum.CLOSER_PASSES, result.endsCloser() ? 1 : 0);
+      }
+    }
+    tally.addCollisions(encounter, weightsByCause);
+  }
+
+  /** Counts the sounds of both rooms without the drawn pairs. No advice is flown. */
+  private void countSounds(List<Sortie> sorties, Tally tally, SplittableRandom random) {
+    long untilS = Days.START_S + 3_600 * HEARD_HOURS;
+    List<Aircraft> heard =
+        sorties.stream()
+            .filter(each -> each.draw().pair() < 0 && each.draw().takeOffS() < untilS)
+            .map(each -> new Aircraft(each, false))
+            .toList();
+    long firstS = heard.stream().mapToLong(each -> each.path().startS).min().orElseThrow();
+    long lastS = heard.stream().mapToLong(each -> each.path().endS()).max().orElseThrow();
+    for (boolean isNorth : List.of(true, false)) {
+      var room = new WatchRoom(isNorth, heard, assumptions, random);
+      for (long nowS = firstS; nowS < lastS; nowS += Assumptions.REPORT_INTERVAL_S) {
+        room.update(nowS);
+        room.noteSounds();
+      }
+      tally.add(Sum.SOUNDS, room.soundCount());
+    }
+    tally.add(Sum.HEARD_FLIGHTS, heard.size());
+  }
+
+  private static void print(Assumptions assumptions, Map<Arm, Tally> tallies) {
+    Tally noLine = Objects.requireNonNull(tallies.get(Arm.NO_LINE));
+    List<String> kinds = new ArrayList<>();
+    for (Encounter.Geometry each : Encounter.Geometry.values()) {
+      kinds.add("%.0f %s".formatted(noLine.collisionsOf(each), toWords(each)));
+    }
+    System.out.printf("%n%s: %s%n", assumptions.name(), String.join(", ", kinds));
+    System.out.println(
+        "arm                      risk ratio (95 %)    same  cross  oppos  conflicts sounds  routes blocks  closer");
+    tallies.forEach((arm, tally) -> {
+      System.out.printf(
+          "%-24s %.3f (%.3f to %.3f)",
+          arm.title, tally.riskRatio(), tally.riskRatioBound(false), tally.riskRatioBound(true));
+      for (Encounter.Geometry each : Encounter.Geometry.values()) {
+        System.out.printf(" %6.3f", tally.collisionsOf(each) / noLine.collisionsOf(each));
+      }
+      System.out.printf(
+          " %8.2f %6.2f %5.0f %% %4.0f %%  %.0f of %.0f%n",
+          tally.ratio(Sum.CONFLICTS, Sum.FLIGHTS),
+          tally.ratio(Sum.SOUNDS, Sum.HEARD_FLIGHTS),
+          100 * tally.ratio(Sum.EXACT_FLIGHTS, Sum.FLIGHTS),
+          100 * tally.ratio(Sum.BROAD_FLIGHTS, Sum.FLIGHTS),
+          tally.get(Sum.CLOSER_PASSES),
+          tally.get(Sum.ADVISED_PASSES));
+    });
+    tallies.forEach(
+        (arm, tally) -> System.out.printf("  %s: %s%n", arm.title, tally.describeCauses()));
+  }
+
+  private static String toWords(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+}

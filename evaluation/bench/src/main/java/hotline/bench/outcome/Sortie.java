@@ -1,0 +1,73 @@
+package hotline.bench.outcome;
+
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.line.planning.FlightAirspace;
+import hotline.planner.Displacement;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+
+/**
+ * One flight of a day, as it stands in one arm of the study.
+ *
+ * @param flown how it will be flown without advice
+ * @param airspace what is declared for it; {@link FlightAirspace#UNKNOWN} if nothing is
+ * @param moved the sum of the planner's moves
+ */
+record Sortie(Draw draw, FlownPath flown, FlightAirspace airspace, Displacement moved) {
+  /**
+   * What has been drawn for a flight, which is the same in every arm.
+   *
+   * @param address its transponder address, which is unique within the day
+   * @param lateMinutes the delay at take-off, to the nearest minute
+   * @param lateSeconds the rest of that delay, from -30 to 29. No officer acts on it.
+   * @param pair the number of the drawn near collision to which it belongs, or -1
+   */
+  record Draw(
+      RecordedFlight recorded,
+      int address,
+      boolean isNorth,
+      boolean isDeclared,
+      long takeOffS,
+      int lateMinutes,
+      int lateSeconds,
+      int pair) {
+    /** Returns the flight as it is flown without a line. */
+    FlownPath path() {
+      return recorded.path().delayed(takeOffS);
+    }
+
+    long plannedS() {
+      return takeOffS - 60L * lateMinutes - lateSeconds;
+    }
+  }
+
+  Sortie(Draw draw) {
+    this(draw, draw.path(), FlightAirspace.UNKNOWN, Displacement.NONE);
+  }
+
+  Sortie with(FlightAirspace next) {
+    return new Sortie(draw, flown, next, moved);
+  }
+
+  Sortie delayed(long byS) {
+    return new Sortie(draw, flown.delayed(byS), airspace, moved);
+  }
+
+  boolean isDeclared() {
+    return !airspace.declared().isEmpty();
+  }
+
+  boolean isNorth() {
+    return draw.isNorth();
+  }
+
+  String address() {
+    return HexFormat.of().toHexDigits(draw.address(), 6);
+  }
+
+  NoticeRef ref() {
+    return new NoticeRef(
+        new EntityId(ByteBuffer.allocate(EntityId.LENGTH_BYTES).putInt(draw.address()).array()), 1);
+  }
+}

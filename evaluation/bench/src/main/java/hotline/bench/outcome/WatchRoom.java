@@ -1,0 +1,163 @@
+package hotline.bench.outcome;
+
+import hotline.airspace.Position;
+import hotline.api.view.traffic.PilotCall;
+import hotline.atlas.WorldGazetteer;
+import hotline.node.service.traffic.PilotCalls;
+import hotline.safetynet.SafetyNet;
+import hotline.safetynet.danger.Danger;
+import hotline.safetynet.danger.DangerKind;
+import hotline.safetynet.picture.TrafficPicture;
+import hotline.safetynet.picture.WatchSettings;
+import hotline.traffic.report.Place;
+import hotline.traffic.report.TargetReport;
+import hotline.traffic.track.FeedOutages;
+import hotline.traffic.track.Track;
+import hotline.traffic.watch.AircraftAdvice;
+import hotline.traffic.watch.AvoidingAction;
+import hotline.traffic.watch.Surroundings;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/**
+ * One party's feed and safety net, and an officer who passes on each new phrase of a card that has
+ * sounded. The backstop gives no manoeuvre, and is left out.
+ */
+final class WatchRoom {
+  private static final double KNOTS_PER_MPS = 3_600 / 1_852.0;
+
+  private record Bias(double eastM, double northM, double feet) {}
+
+  private final SafetyNet net = new SafetyNet(() -> {}, WorldGazetteer::airportElevationFtNear);
+  private final List<Aircraft> all;
+  private final Map<String, Aircraft> ours = new HashMap<>();
+  private final WatchSettings settings;
+  private final Declarations declarations;
+  private final Assumptions assumptions;
+  private final SplittableRandom random;
+  private final Map<String, Bias> biases = new HashMap<>();
+  private final Map<String, AvoidingAction> passedOn = new HashMap<>();
+  private final Set<String> sounds = new HashSet<>();
+  private final Set<Set<String>> soundedPairs = new HashSet<>();
+
+  WatchRoom(boolean isNorth, List<Aircraft> all, Assumptions assumptions, SplittableRandom random) {
+    this.all = all;
+    this.assumptions = assumptions;
+    this.random = random;
+    all.stream()
+        .filter(each -> each.sortie.isNorth() == isNorth)
+        .forEach(each -> ours.put(each.sortie.address(), each));
+    WatchSettings usual = WatchSettings.DEFAULT;
+    settings =
+        new WatchSettings(
+            null,
+            usual.jitterFt(),
+            usual.lookAheadS(),
+            usual.conformance(),
+            Map.of(),
+            ours.keySet().stream().sorted().toList(),
+            false);
+    declarations = new Declarations(isNorth, all.stream().map(each -> each.sortie).toList());
+  }
+
+  /** Hears one report of each aircraft, and checks the pairs. */
+  void update(long nowS) {
+    for (Aircraft each : all) {
+      if (each.path().isFlying(nowS)) {
+        net.tracks().hear("feed", reportOf(each, nowS));
+      }
+    }
+    net.update(
+        nowS * 1_000_000,
+        0,
+        settings,
+        declarations.plansAt(nowS),
+        FeedOutages.NONE,
+        failure -> {
+          throw failure;
+        });
+    declarations.markStrangers(net);
+  }
+
+  private TargetReport reportOf(Aircraft aircraft, long nowS) {
+    Bias bias =
+        biases.computeIfAbsent(
+            aircraft.sortie.address(),
+            _ ->
+                new Bias(
+                    random.nextGaussian(0, Assumptions.POSITION_BIAS_M),
+                    random.nextGaussian(0, Assumptions.POSITION_BIAS_M),
+                    random.nextGaussian(0, Assumptions.HEIGHT_BIAS_FT)));
+    FlownPath path = aircraft.path();
+    Position seen =
+        path.positionAt(
+            nowS,
+            random.nextGaussian(bias.eastM, Assumptions.POSITION_NOISE_M),
+            random.nextGaussian(bias.northM, Assumptions.POSITION_NOISE_M));
+    int step = Assumptions.HEIGHT_STEP_FT;
+    return new TargetReport.Builder(nowS * 1_000_000)
+        .aircraft(aircraft.sortie.draw().address())
+        .place(new Place(seen.latNanodegrees(), seen.lngNanodegrees()))
+        .pressureFt(step * (int) Math.round((path.feetAt(nowS) + bias.feet) / step))
+        .motion(path.speedMpsAt(nowS) * KNOTS_PER_MPS, path.trackDegreesAt(nowS))
+        .climbFpm((int) (60 * (path.feetAt(nowS + 1) - path.feetAt(nowS))))
+        .onGround(false)
+        .build();
+  }
+
+  /** Passes on what the cards show for our aircraft, unless the pair is moving apart. */
+  void callPilots(long nowS) {
+    TrafficPicture picture = net.picture();
+    for (Danger alert : net.alerts().list()) {
+      if (!alert.isOpen()
+          || alert.facts().isQuiet()
+          || alert.trackIds().noneMatch(ours::containsKey)) {
+        continue;
+      }
+      soundedPairs.add(Set.copyOf(alert.trackIds().toList()));
+      if (alert.situation().closestApproachUs() == null) {
+        continue;
+      }
+      for (AircraftAdvice advice :
+          net.advisor().adviceFor(alert, picture.scene(), picture.nowUs())) {
+        Aircraft aircraft = ours.get(advice.aircraft());
+        if (aircraft != null
+            && picture.scene().mayBeAdvised(advice.aircraft())
+            && !Objects.equals(advice.action(), passedOn.get(advice.aircraft()))) {
+          Track track = picture.find(alert.trackIds()).get(advice.aircraft());
+          PilotCall call =
+              PilotCalls.of(advice, Surroundings.UNKNOWN, picture.scene(), track, null);
+          passedOn.compute(advice.aircraft(), (_, _) -> advice.action());
+          aircraft.call(
+              call == null ? Aircraft.CANCEL : call.manoeuvre().toString(),
+              nowS + assumptions.toPilotS());
+        }
+      }
+    }
+  }
+
+  boolean hasSoundedFor(Sortie one, Sortie other) {
+    return soundedPairs.contains(Set.of(one.address(), other.address()));
+  }
+
+  /**
+   * Checks the declared airspace, and notes the sounds of all checks. A lost aircraft does not
+   * count, because every recording ends in flight.
+   */
+  void noteSounds() {
+    declarations.checkAreas(net);
+    net.dangers().stream()
+        .filter(each ->
+            each.isOpen() && each.soundCount() > 0 && each.kind() != DangerKind.AIRCRAFT_LOSS)
+        .forEach(each -> sounds.add(each.kind() + " " + each.number() + " " + each.soundCount()));
+  }
+
+  int soundCount() {
+    return sounds.size();
+  }
+}
