@@ -59,7 +59,23 @@ public sealed interface Fit {
     if (volumes.isEmpty()) {
       throw new IllegalArgumentException("volumes must not be empty");
     }
+    // Containment is far cheaper to test than a distance, so it is tried for all volumes first.
     boolean mayBeInside = false;
+    for (Volume volume : volumes) {
+      if (timeOutsideIntervalUs(volume.times(), sighting.timeUs()) == 0) {
+        Vertical vertical = Vertical.of(volume.heights(), sighting, datumMarginFeet);
+        if ((vertical.feet == null || vertical.feet == 0)
+            && volume.footprint().contains(sighting.position())) {
+          if (vertical.feet != null) {
+            return new Inside(vertical.datumsDiffer);
+          }
+          mayBeInside = true;
+        }
+      }
+    }
+    if (mayBeInside) {
+      return new NoHeight();
+    }
     double minRatio = Double.POSITIVE_INFINITY;
     Outside nearest = new Outside(0, null, 0, false, true);
     for (Volume volume : volumes) {
@@ -73,20 +89,13 @@ public sealed interface Fit {
         continue;
       }
       long mm = volume.footprint().distanceMm(sighting.position());
-      if (mm == 0 && feet == 0 && timeUs == 0) {
-        if (vertical.feet != null) {
-          return new Inside(vertical.datumsDiffer);
-        }
-        mayBeInside = true;
-        continue;
-      }
       double ratio = tolerance.maxDeviationRatio(mm, feet, Math.abs(timeUs));
       if (ratio < minRatio) {
         minRatio = ratio;
         nearest = new Outside(mm, vertical.feet, timeUs, vertical.datumsDiffer, ratio > 1);
       }
     }
-    return mayBeInside ? new NoHeight() : nearest;
+    return nearest;
   }
 
   /**

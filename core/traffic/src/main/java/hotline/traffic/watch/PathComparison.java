@@ -78,7 +78,15 @@ record PathComparison(Minima minima, double eastM, double northM, double upFt) {
   private double closest(SampledPath one, SampledPath other, int legs, int lastLegExtension) {
     double perMetre = 1000.0 / minima.horizontalMm();
     double perFoot = 1.0 / minima.verticalFeet();
-    double least = AMPLE;
+    // The ends of the legs give a bound that excludes most legs from the exact search.
+    double leastSquared = AMPLE * AMPLE;
+    for (int step = 0; step <= legs; step++) {
+      double x = east(one, other, step) * perMetre;
+      double y = north(one, other, step) * perMetre;
+      double z = up(one, other, step) * perFoot;
+      leastSquared = Math.min(leastSquared, Math.max(x * x + y * y, z * z));
+    }
+    double least = Math.sqrt(leastSquared);
     double nextX = east(one, other, 0) * perMetre;
     double nextY = north(one, other, 0) * perMetre;
     double nextZ = up(one, other, 0) * perFoot;
