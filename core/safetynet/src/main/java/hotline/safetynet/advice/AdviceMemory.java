@@ -95,7 +95,8 @@ public final class AdviceMemory {
         advice.remaining(),
         size,
         advice.mayBeCancelled(),
-        change);
+        change,
+        advice.holdsForS());
   }
 
   /** Keeps what an aircraft was told when its track merges into one with another ID. */

@@ -38,6 +38,7 @@ final class ActionPaths {
   private static final int LEVELS_PER_DIRECTION = 3;
   private static final double PASSED_DEGREES = 10;
   private static final double PASSED_FT = 700;
+  private static final double RELATIVE_WORDS_BELOW_FT = 18_000;
 
   /** A smaller difference between the heights of two members can be an error of their reports. */
   private static final double STACK_MIN_FT = 200;
@@ -225,6 +226,30 @@ final class ActionPaths {
   private static Response responseAfter(double ageS) {
     double delayS = Math.clamp(TYPICAL.delayS() - ageS, 0, TYPICAL.delayS());
     return new Response(delayS, TYPICAL.turnDegreesPerS(), TYPICAL.climbFps());
+  }
+
+  /**
+   * Returns the path of a typical pilot who hears an action only after a delay. A turn, and a
+   * change of level at a low altitude, are worded as the amount that remains now, so such a pilot
+   * adds that amount to whatever the aircraft has done meanwhile.
+   */
+  SampledPath flyLate(SampledPath base, AvoidingAction action, int delayS) {
+    int step = delayS / LEG_DURATION_S;
+    double drift;
+    if (action.isTurn()) {
+      double track =
+          Math.atan2(
+              base.eastM()[step] - base.eastM()[step - 1],
+              base.northM()[step] - base.northM()[step - 1]);
+      drift = Math.toDegrees(track - state.trackRadians());
+    } else {
+      boolean isRelative = Math.min(state.heightFt(), action.target()) < RELATIVE_WORDS_BELOW_FT;
+      drift = isRelative ? base.heightFt()[step] - base.heightFt()[0] : 0;
+    }
+    return fly(
+        base,
+        new AvoidingAction(action.manoeuvre(), action.target() + (int) Math.round(drift)),
+        new Response(delayS, TYPICAL.turnDegreesPerS(), TYPICAL.climbFps()));
   }
 
   /** Returns the path of the first aircraft if it abandons an action now. */

@@ -32,6 +32,9 @@ final class ActionSelector {
 
   private static final double TERRAIN_TOLERANCE_FT = 100;
 
+  private static final int HOLDS_STEP_S = 10;
+  private static final int HOLDS_MAX_S = 120;
+
   private static final double PRIORITY_BONUS = 0.2;
   private static final double PROTECTED_AIRSPACE_PENALTY = 0.4;
   private static final double RELEASED_ADVICE_PENALTY = 0.8;
@@ -376,6 +379,31 @@ final class ActionSelector {
         .mapToDouble(geometry::closestToOther)
         .min()
         .orElseThrow();
+  }
+
+  /**
+   * Returns for how many seconds a pilot can still begin an action, such that it helps the first of
+   * the alerts and endangers no other aircraft. The result is 0 if even a prompt pilot gains
+   * nothing.
+   */
+  static int holdsForS(List<ActionSelector> alerts, AvoidingAction action) {
+    int heldS = 0;
+    while (heldS < HOLDS_MAX_S && holdsAfter(alerts, action, heldS + HOLDS_STEP_S)) {
+      heldS += HOLDS_STEP_S;
+    }
+    return heldS;
+  }
+
+  private static boolean holdsAfter(
+      List<ActionSelector> alerts, AvoidingAction action, int delayS) {
+    ActionSelector first = alerts.getFirst();
+    return first.geometry.effectAfter(action, delayS) == PairGeometry.LateEffect.HELPS
+        && alerts.stream()
+            .skip(1)
+            .noneMatch(
+                each -> each.geometry.effectAfter(action, delayS) == PairGeometry.LateEffect.HARMS)
+        && !first.holdsForAnyMember(
+            first.thirdAircraft, action, (check, flown) -> check.forbidsAfter(flown, delayS));
   }
 
   /** Returns whether an action that avoids protected airspace separates less than another one. */

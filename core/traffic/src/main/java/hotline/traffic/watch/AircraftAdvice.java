@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param mayBeCancelled whether the other aircraft's manoeuvre could cancel this one, so that the
  *     officer should also call the other party
  * @param change why the action last changed; null if it has not
+ * @param holdsForS for how many more seconds a pilot can begin the action, such that it helps and
+ *     endangers nobody; 0 if no such time is known
  */
 public record AircraftAdvice(
     String aircraft,
@@ -25,7 +27,8 @@ public record AircraftAdvice(
     int remaining,
     int withdrawnSize,
     boolean mayBeCancelled,
-    @Nullable Change change) {
+    @Nullable Change change,
+    int holdsForS) {
   /** The reasons for which an action is replaced. */
   public enum Change {
     /** It leads towards terrain, or towards a place at which an aircraft is or may be. */
@@ -38,6 +41,30 @@ public record AircraftAdvice(
     FORMATION,
     /** The aircraft has flown beyond its target, or away from it. */
     NOT_FLOWN
+  }
+
+  /** Creates advice without the time for which it holds. It is retained for compatibility. */
+  public AircraftAdvice(
+      String aircraft,
+      @Nullable AvoidingAction action,
+      @Nullable Advice outcome,
+      long sinceUs,
+      @Nullable AvoidingAction withdrawn,
+      int remaining,
+      int withdrawnSize,
+      boolean mayBeCancelled,
+      @Nullable Change change) {
+    this(
+        aircraft,
+        action,
+        outcome,
+        sinceUs,
+        withdrawn,
+        remaining,
+        withdrawnSize,
+        mayBeCancelled,
+        change,
+        0);
   }
 
   /** Creates advice without the reason for a change. It is retained for compatibility. */

@@ -85,6 +85,9 @@ public final class PairAdvisor {
     }
   }
 
+  /** The advice after a review, and for how many seconds from now it can be begun. */
+  private record Reviewed(Given given, int holdsForS) {}
+
   /** A choice, and the reason to give if it differs from the earlier one. */
   private record Decision(@Nullable Choice choice, Change reason) {}
 
@@ -120,8 +123,8 @@ public final class PairAdvisor {
     List<String> second = membersOf(scene, alert.second(), alert.first());
     boolean isNew = !advisedIdsByAlert.containsKey(alert.number());
     boolean isFirstUnadvised = isNew && actionOf(scene, alert.first()) == null;
-    Given forFirst = review(scene, first, second, isNew, /* isAdviceForOtherNew= */ false);
-    Given forSecond = review(scene, second, first, isNew, isFirstUnadvised);
+    Reviewed forFirst = review(scene, first, second, isNew, /* isAdviceForOtherNew= */ false);
+    Reviewed forSecond = review(scene, second, first, isNew, isFirstUnadvised);
     advisedIdsByAlert.put(
         alert.number(),
         Set.copyOf(Stream.concat(first.stream(), second.stream()).map(scene::mainId).toList()));
@@ -195,14 +198,14 @@ public final class PairAdvisor {
     return Objects.requireNonNull(scene.findAircraft(id));
   }
 
-  private Given review(
+  private Reviewed review(
       Scene scene,
       List<String> own,
       List<String> other,
       boolean isNewAlert,
       boolean isAdviceForOtherNew) {
     if (!scene.mayBeAdvised(own.getFirst())) {
-      return Given.nothing(scene);
+      return new Reviewed(Given.nothing(scene), 0);
     }
     ActionPaths self = pathsOf(scene, own, own.getFirst());
     List<Given> ofMembers =
@@ -260,7 +263,7 @@ public final class PairAdvisor {
     for (String id : own) {
       givenById.put(scene.mainId(id), given);
     }
-    return given;
+    return new Reviewed(given, action == null ? 0 : ActionSelector.holdsForS(selectors, action));
   }
 
   /** Withdraws a different action that an aircraft was given before it joined the formation. */
@@ -357,7 +360,13 @@ public final class PairAdvisor {
   }
 
   private static AircraftAdvice toAdvice(
-      Scene scene, Given given, String id, List<String> own, String otherId, List<String> other) {
+      Scene scene,
+      Reviewed reviewed,
+      String id,
+      List<String> own,
+      String otherId,
+      List<String> other) {
+    Given given = reviewed.given();
     Choice choice = given.choice();
     if (choice == null) {
       return new AircraftAdvice(
@@ -397,7 +406,8 @@ public final class PairAdvisor {
         formation.remaining(choice.action()),
         given.withdrawnSize(),
         choice.mayBeCancelled(),
-        given.change());
+        given.change(),
+        reviewed.holdsForS());
   }
 
   /**

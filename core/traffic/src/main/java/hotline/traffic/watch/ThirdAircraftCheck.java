@@ -128,6 +128,28 @@ final class ThirdAircraftCheck {
   }
 
   /**
+   * Returns whether an action that begins after a delay would lose separation from a third
+   * aircraft.
+   */
+  boolean forbidsAfter(AvoidingAction action, int delayS) {
+    for (ActionPaths third : thirdAircraft) {
+      for (SampledPath without : self.unadvised) {
+        SampledPath flown = self.flyLate(without, action, delayS);
+        if (approaches(
+            third.unadvised,
+            List.of(flown),
+            without,
+            comparison(third, flown),
+            1,
+            PairGeometry.TOLERANCE)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /**
    * Returns whether any of the paths in {@code flown} endangers the third aircraft, under either
    * the watch's minima or the agreed ones. The watch's minima alone would not reserve the whole
    * margin for height errors, and could permit an action that ends less than the agreed minimum

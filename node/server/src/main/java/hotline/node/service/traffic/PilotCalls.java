@@ -94,7 +94,8 @@ public final class PilotCalls {
             new TitleNames.Identifier(name),
             wording.spoken(),
             describeTraffic(own, traffic)),
-        wording.plain());
+        wording.plain(),
+        advice.holdsForS() == 0 ? null : advice.holdsForS());
   }
 
   /**

@@ -3,6 +3,7 @@ package hotline.api.view.traffic;
 import hotline.text.Sentence;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An avoiding action in the words of a radio call. The party's own authority decides whether it is
@@ -11,11 +12,24 @@ import java.util.stream.Stream;
  * @param cautions what the officer must know before reading it out
  * @param phrase the whole call, with the call sign and the position of the traffic
  * @param manoeuvre the manoeuvre alone, for an aircraft to which the officer does not speak
+ * @param holdsForSeconds within how many seconds the pilot must begin it; null if that is not known
  */
-public record PilotCall(List<Sentence> cautions, Sentence phrase, Sentence manoeuvre) {
+public record PilotCall(
+    List<Sentence> cautions,
+    Sentence phrase,
+    Sentence manoeuvre,
+    @Nullable Integer holdsForSeconds) {
+  /** Creates a call for which no time is known. */
+  public PilotCall(List<Sentence> cautions, Sentence phrase, Sentence manoeuvre) {
+    this(cautions, phrase, manoeuvre, null);
+  } // TMP
+
   /** Returns a copy with further cautions. */
   public PilotCall withCautions(List<Sentence> further) {
     return new PilotCall(
-        Stream.concat(cautions.stream(), further.stream()).toList(), phrase, manoeuvre);
+        Stream.concat(cautions.stream(), further.stream()).toList(),
+        phrase,
+        manoeuvre,
+        holdsForSeconds);
   }
 }
