@@ -100,4 +100,22 @@ abstract class GuidanceCommands extends UndeclaredFlightCommands {
           output.printLine("Nothing has changed. To make the flight exact, add --confirm.");
         });
   }
+
+  @Command(
+      footer = "hotline notice retime --data north N-GR7SJ 7",
+      description =
+          "Amends a flight whose aircraft is late or early to the time at which it flies.")
+  int retime(
+      @Mixin NodeOptions node,
+      @Mixin VersionOption version,
+      @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
+          String reference,
+      @Parameters(paramLabel = "MINUTES", description = "How late it is; negative if it is early.")
+          int minutes) {
+    return node.submit(line ->
+        new NoticeRequest.Retime(
+            NoticeCommand.findNotice(line, reference).entity(),
+            60L * minutes,
+            version.expectedVersion));
+  }
 }

@@ -18,6 +18,7 @@ enum Rule {
   OWN_AIRCRAFT(PagingTopic.OFF_PLAN),
 
   OUT_OF_TIME(PagingTopic.OFF_PLAN),
+  LATE_FLIGHTS(PagingTopic.OFF_PLAN),
   OWN_CONFLICTS(PagingTopic.CONFLICT),
   PILOTS(PagingTopic.OTHER),
   UNDECLARED(PagingTopic.OTHER),
@@ -60,6 +61,7 @@ enum Rule {
       case OWN_AIRCRAFT -> OwnAircraftItems.of(context);
 
       case OUT_OF_TIME -> UncheckedFlightItems.outOfTimeItems(context);
+      case LATE_FLIGHTS -> UncheckedFlightItems.lateItems(context);
       case OWN_CONFLICTS -> UncheckedFlightItems.ownConflictItems(context);
       case PILOTS -> PilotItems.of(context);
       case UNDECLARED -> UncheckedFlightItems.undeclaredItems(context);

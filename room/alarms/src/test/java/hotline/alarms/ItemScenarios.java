@@ -165,6 +165,10 @@ final class ItemScenarios {
       case OUT_OF_TIME_FLIGHT ->
           listing(
               "outOfTimeFlights", sample(FlightAttentionApi.OutOfTimeFlight.class, "urgent", true));
+      case LATE_FLIGHT ->
+          listing(
+              "lateFlights",
+              sample(FlightAttentionApi.LateFlight.class, "conflicts", List.of("N-8ZHAX")));
       case OWN_CONFLICT -> listing("ownConflicts", sample(PlanViews.OwnConflict.class));
       case UNDECLARED_FLIGHT ->
           listing("undeclaredFlights", sample(FlightAttentionApi.UndeclaredFlight.class))

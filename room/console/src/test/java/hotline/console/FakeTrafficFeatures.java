@@ -99,6 +99,7 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
 
   public final List<OffPlanFlight> offPlanFlights = new CopyOnWriteArrayList<>();
   public final List<OutOfTimeFlight> outOfTimeFlights = new CopyOnWriteArrayList<>();
+  public final List<FlightAttentionApi.LateFlight> lateFlights = new CopyOnWriteArrayList<>();
   public final List<PlanViews.OwnConflict> ownConflicts = new CopyOnWriteArrayList<>();
   public final List<UndeclaredFlight> undeclaredFlights = new CopyOnWriteArrayList<>();
 
@@ -168,6 +169,11 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
       @Override
       public List<OutOfTimeFlight> outOfTimeFlights() {
         return List.copyOf(outOfTimeFlights);
+      }
+
+      @Override
+      public List<LateFlight> lateFlights() {
+        return List.copyOf(lateFlights);
       }
 
       @Override

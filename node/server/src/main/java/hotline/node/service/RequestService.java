@@ -60,6 +60,7 @@ import hotline.node.service.message.PostMonitor;
 import hotline.node.service.notice.BulkDeclaration;
 import hotline.node.service.notice.FlightAttentionService;
 import hotline.node.service.notice.KeyedDeclarations;
+import hotline.node.service.notice.LateFlights;
 import hotline.node.service.notice.NoticeFollowUp;
 import hotline.node.service.notice.PlanningService;
 import hotline.node.service.notice.UndeclaredFlights;
@@ -235,7 +236,9 @@ public final class RequestService implements Closeable {
             detailExchange.store(),
             undeclaredFlights,
             new FlightCoverageService(context, detailExchange.store(), traffic, watch.positions)
-                ::compute);
+                ::compute,
+            new LateFlights(
+                context, detailExchange.store(), services.notices, planning, traffic::picture));
     keepOutEffects =
         new KeepOutEffects(
             context, detailExchange.store(), traffic, flightAttention::flightCoverage);
@@ -379,6 +382,7 @@ public final class RequestService implements Closeable {
       case NoticeRequest.DeclareImported rows -> imports.declare(rows);
       case NoticeRequest.Shift shift -> planner.shift(shift);
       case NoticeRequest.MakeExact exact -> planning.makeExact(exact);
+      case NoticeRequest.Retime late -> planning.retime(late);
       case NoticeRequest.ChangeState change -> services.notices.changeState(change);
       case NoticeRequest.ConfirmInstructions told -> guidance.confirm(told);
       case NoticeRequest.Dispute dispute -> services.notices.dispute(dispute);

@@ -24,6 +24,12 @@ public interface FlightAttentionApi {
   @Query(value = "/out-of-time-flights", summary = "Flights that are activated outside their time")
   List<OutOfTimeFlight> outOfTimeFlights();
 
+  /** Returns this party's flights that are flown later or earlier than they are declared. */
+  @Query(
+      value = "/late-flights",
+      summary = "This party's flights that are flown at another time than declared")
+  List<LateFlight> lateFlights();
+
   /**
    * Returns this party's broad flights that should be activated or ended. This depends only on the
    * times of the blocks, because a report of the take-off or the landing would reveal the route's.
@@ -95,4 +101,22 @@ public interface FlightAttentionApi {
       boolean withdrawn,
       Sentence reason,
       boolean declaredAgain) {}
+
+  /**
+   * A flight of this party that is protected at the wrong time.
+   *
+   * @param name the flight's label, or else its reference
+   * @param seconds by how much it should be shifted; negative if its aircraft is early
+   * @param seen whether a track shows this; otherwise, it follows from the time of the activation
+   * @param conflicts the references of the first few flights with which the shifted flight may
+   *     conflict. No enquiry has been sent, but it is clear if there are none.
+   */
+  record LateFlight(
+      String entity,
+      String name,
+      int version,
+      long seconds,
+      boolean seen,
+      boolean broad,
+      List<String> conflicts) {}
 }

@@ -172,6 +172,17 @@ public enum ItemKind {
   /** This party's broad flight that should be activated or ended, as its blocks begin or end. */
   BROAD_FLIGHT_DUE(BroadViews.StateDue.class, PagingTopic.OTHER, DUE, MINOR, QUIET, CAUSE_GONE),
 
+  /**
+   * This party's flight that is flown at another time. It sounds if it may conflict at that time.
+   */
+  LATE_FLIGHT(
+      FlightAttentionApi.LateFlight.class,
+      PagingTopic.OFF_PLAN,
+      DUE,
+      MAJOR,
+      UNACCEPTED,
+      CAUSE_GONE),
+
   /** This party's aircraft that reports an emergency. */
   OWN_AIRCRAFT_EMERGENCY(
       StripViews.AircraftDanger.class,

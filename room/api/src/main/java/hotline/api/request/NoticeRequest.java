@@ -291,6 +291,19 @@ public sealed interface NoticeRequest extends Request {
       implements NoticeRequest {}
 
   /**
+   * Amends a flight to the time at which its aircraft is flying. Unlike a {@link Shift}, this asks
+   * nothing of the pilot, so neither the limits of the terms nor a lock apply.
+   *
+   * @param seconds how late the aircraft is, up to an hour; negative if it is early
+   * @param version the version of the notice to amend, or null for the newest
+   */
+  @Operation(
+      path = "/notices/{entity}/retime",
+      summary = "Amend a notice to the time at which its aircraft is flying",
+      right = Right.SPEAK)
+  record Retime(String entity, long seconds, @Nullable Integer version) implements NoticeRequest {}
+
+  /**
    * Changes the state of a notice to {@code ACTIVATED}, {@code NONCONFORMING}, {@code CONTINGENT}
    * or {@code ENDED}.
    *

@@ -35,6 +35,8 @@ public final class FlightResponses {
                 .map(moved -> FlightText.mapUrl(moved.entity()))
                 .orElse(origin));
       }
+      case NoticeRequest.Retime late ->
+          new FormResponse(named(page, page.findNotice(late.entity()), reply), origin);
       case NoticeRequest.MakeExact exact ->
           new FormResponse(
               named(page, page.findNotice(exact.entity()), reply), "/notices/" + exact.entity());

@@ -32,13 +32,16 @@ public final class FlightAttentionService implements FlightAttentionApi {
   private final PrivateStore privateStore;
   private final UndeclaredFlights undeclaredFlights;
   private final UntimelyFlightViews untimelyFlights;
+  private final LateFlights lateFlights;
   private final Supplier<FlightCoverage> coverage;
 
   public FlightAttentionService(
       ViewContext context,
       PrivateStore privateStore,
       UndeclaredFlights undeclaredFlights,
-      Supplier<FlightCoverage> coverage) {
+      Supplier<FlightCoverage> coverage,
+      LateFlights lateFlights) {
+    this.lateFlights = lateFlights;
     this.coverage = coverage;
     this.context = context;
     this.privateStore = privateStore;
@@ -63,6 +66,11 @@ public final class FlightAttentionService implements FlightAttentionApi {
   @Override
   public List<OutOfTimeFlight> outOfTimeFlights() {
     return untimelyFlights.list();
+  }
+
+  @Override
+  public List<LateFlight> lateFlights() {
+    return lateFlights.list();
   }
 
   @Override

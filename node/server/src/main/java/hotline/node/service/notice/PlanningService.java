@@ -21,6 +21,7 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Conflict;
 import hotline.line.planning.FlightAirspace;
+import hotline.line.planning.FlightDelay;
 import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
 import hotline.node.base.RuleRefusals;
@@ -46,6 +47,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -305,14 +307,27 @@ public final class PlanningService {
       NoticeRequest.Declare request,
       FlightReader.Flight flight,
       Terms terms) {
+    return toDraft(
+        ref,
+        amended,
+        request.category(),
+        normaliseReleaseRecipients(request.release()),
+        flight.airspace(),
+        flight.readBack(),
+        terms);
+  }
+
+  private DraftedFlight toDraft(
+      NoticeRef ref,
+      @Nullable Notice amended,
+      String category,
+      List<String> releaseRecipients,
+      FlightAirspace airspace,
+      Sentence readBack,
+      Terms terms) {
     NoticeBody.Declare body =
         buildDeclarationBody(
-            ref,
-            request.category(),
-            flight.airspace().declared(),
-            Optional.empty(),
-            normaliseReleaseRecipients(request.release()),
-            terms);
+            ref, category, airspace.declared(), Optional.empty(), releaseRecipients, terms);
     Notice notice =
         Notice.fromDeclaration(
             body,
@@ -321,7 +336,7 @@ public final class PlanningService {
             draftService.nowUs(),
             Long.MAX_VALUE,
             amended);
-    return new DraftedFlight(notice, flight.airspace(), flight.readBack(), terms);
+    return new DraftedFlight(notice, airspace, readBack, terms);
   }
 
   /**
@@ -341,36 +356,78 @@ public final class PlanningService {
     return findOwn(idOrReference).flatMap(flight -> broadFlights.previewExact(flight, conflicts));
   }
 
+  /** Previews an amendment that changes only a flight's airspace. */
+  NoticePreview previewAmendment(Notice current, FlightAirspace next, Terms terms) {
+    return draftService.preview(
+        toDraft(
+            nextVersionRef(current),
+            current,
+            current.category(),
+            current.release(),
+            next,
+            Sentence.EMPTY,
+            terms));
+  }
+
   /** Declares the route of a broad flight as its next version. */
   public Reply makeExact(NoticeRequest.MakeExact request) {
+    return amendAsFlown(
+        new NoticeRequest.Shift(request.entity(), 0L, 0L, request.answers(), request.version()),
+        airspace ->
+            Optional.of(airspace.route())
+                .filter(route -> !route.isEmpty())
+                .map(FlightAirspace::exact),
+        Reply.refused(RefusalCodes.VOLUMES_MISSING, Sentence.of("broad.exact.no-route")));
+  }
+
+  /** Gives a flight the times at which its aircraft is flying. */
+  public Reply retime(NoticeRequest.Retime request) {
+    long shiftUs = TimeUnit.SECONDS.toMicros(request.seconds());
+    if (shiftUs == 0 || shiftUs > FlightDelay.DELAY_MAX_US || shiftUs < -FlightDelay.DELAY_MAX_US) {
+      return Reply.refused(RefusalCodes.SHIFT_NOT_ALLOWED, Sentence.of("notice.retime-limits"));
+    }
+    return amendAsFlown(
+        new NoticeRequest.Shift(request.entity(), 0L, request.seconds(), null, request.version()),
+        airspace -> FlightDelay.retimed(airspace, shiftUs),
+        Reply.refused(RefusalCodes.VOLUMES_MISSING, Sentence.of("notice.volumes-missing")));
+  }
+
+  /**
+   * Amends a flight in a way that changes nothing for its pilot. The amendment is stored as the
+   * given shift, so that the flight keeps the text that was entered for it and its earlier moves.
+   */
+  private Reply amendAsFlown(
+      NoticeRequest.Shift shift,
+      Function<FlightAirspace, Optional<FlightAirspace>> change,
+      Reply ifImpossible) {
     Terms terms = context.terms().orElse(null);
-    return terms == null
-        ? StatementService.refused(Refusals.NO_TERMS)
-        : amendNotice(
-            request.entity(),
-            request.version(),
-            current -> {
-              List<ExactVolume> route = noticeService.ownAirspace(current.versionRef()).route();
-              if (route.isEmpty()) {
-                return Reply.refused(
-                    RefusalCodes.VOLUMES_MISSING, Sentence.of("broad.exact.no-route"));
-              }
-              // It is stored as a move by nothing, so that the flight keeps its text and its
-              // earlier moves.
-              ObjectNode stored =
-                  JSON_MAPPER.valueToTree(
-                      new NoticeRequest.Shift(request.entity(), 0L, 0L, request.answers()));
-              return declare(
-                  nextVersionRef(current),
-                  current.category(),
-                  null,
-                  stored.put("broad", false).toString(),
-                  FlightAirspace.exact(route),
-                  request.answers(),
-                  current.release(),
-                  terms,
-                  noticeService::submit);
-            });
+    if (terms == null) {
+      return StatementService.refused(Refusals.NO_TERMS);
+    }
+    return amendNotice(
+        shift.entity(),
+        shift.version(),
+        current -> {
+          FlightAirspace earlier = noticeService.ownAirspace(current.versionRef());
+          FlightAirspace next = change.apply(earlier).orElse(null);
+          if (next == null) {
+            return ifImpossible;
+          }
+          ObjectNode stored = JSON_MAPPER.valueToTree(shift);
+          if (earlier.isBroad() && !next.isBroad()) {
+            stored.put("broad", false);
+          }
+          return declare(
+              nextVersionRef(current),
+              current.category(),
+              null,
+              stored.toString(),
+              next,
+              shift.answers(),
+              current.release(),
+              terms,
+              noticeService::submit);
+        });
   }
 
   private static List<String> normaliseReleaseRecipients(@Nullable List<String> recipients) {

@@ -59,7 +59,7 @@ public record UntimelyFlight(Notice notice, boolean early, Extent extent) {
   }
 
   /** Returns when the present version of a notice was first reported to be airborne. */
-  private static long activatedUs(Notice notice, ViewContext context) {
+  static long activatedUs(Notice notice, ViewContext context) {
     return Math.max(
         notice.saidUs(),
         context

@@ -27,7 +27,7 @@ final class ScopeTable {
       /status/words /status/contradictions /status/outside /offers /watch /reviews
       /terms /terms/ended /terms/sheet /terms/* /terms/*/diff
       /notices /notices/* /notices/*/moves /notices/*/flown-by /conflicts /disclosures /plan /locks
-      /out-of-time-flights /flight-coverage /own-conflicts /progress /notices/*/obstacles
+      /out-of-time-flights /late-flights /flight-coverage /own-conflicts /progress /notices/*/obstacles
       /pilot-instructions /disclosures/totals /notices/*/disclosures /notices/*/exact
       /off-plan-flights /undeclared-flights /spreadsheet/template /spreadsheet/days/*
       /messages /messages/* /messages/*/incident /messages/*/acknowledgements
@@ -51,6 +51,7 @@ final class ScopeTable {
       """
       /notices /notices/draft /notices/check /notices/*/shift /notices/*/state /notices/*/lock
       /notices/batch /notices/*/flown-by /notices/*/find-shift /notices/*/find-moves /notices/*/exact
+      /notices/*/retime
       /import /import/review /import/declare
       """;
 

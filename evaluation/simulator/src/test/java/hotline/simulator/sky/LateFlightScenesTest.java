@@ -1,0 +1,128 @@
+package hotline.simulator.sky;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.api.query.FlightAttentionApi.LateFlight;
+import hotline.api.request.NoticeRequest;
+import hotline.api.view.FlightViews;
+import hotline.api.view.NoticeStatus;
+import hotline.testkit.GateTest;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Flies a route at another time than declared. It leads north from the origin at 300 kt. */
+@GateTest
+class LateFlightScenesTest extends OwnAircraftScenes {
+  private static final int DURATION_S = 480;
+
+  @Test
+  void lateAircraftIsOfferedItsFlightAtTheTimeItFlies() {
+    cruising("HAWK1", 0);
+    String flight = declare(-240, false);
+    scene.playUntil(15);
+    scene.mustList("LATE_FLIGHT HAWK1 is 4 min late");
+    scene.assertSounds().isEmpty();
+
+    FlightViews.Notice before = own(flight);
+    accept(lateFlights().getFirst());
+    scene.north.submits(new NoticeRequest.ChangeState(flight, NoticeStatus.ACTIVATED));
+    scene.playUntil(45);
+    assertThat(own(flight).volumes().getFirst().start())
+        .isEqualTo(before.volumes().getFirst().start().plusSeconds(240));
+    scene.assertListed("LATE_FLIGHT|PILOT_INSTRUCTION|OFF_PLAN").isEmpty();
+    scene.assertSounds().isEmpty();
+  }
+
+  @Test
+  void offerSoundsIfTheShiftedFlightMeetsAnotherParty() {
+    cruising("HAWK1", 0);
+    String flight = declare(-300, false);
+    var block = SceneArea.circle(2).around(0, 35).between(14_300, 15_700).from(360).until(600);
+    scene.south.submits(
+        new NoticeRequest.Declare(
+            null, "transit", null, List.of(block.toVolume(scene.zero())), null));
+    scene.playUntil(15);
+    assertThat(own(flight).conflicts()).isZero();
+    scene.mustHaveSounded(0, 15, "LATE_FLIGHT");
+
+    assertThat(lateFlights().getFirst().conflicts()).hasSize(1);
+    accept(lateFlights().getFirst());
+    scene.playUntil(30);
+    assertThat(own(flight).conflicts()).isOne();
+  }
+
+  @Test
+  void aircraftThatFliesItsNextFlightOnTimeIsNotLateForTheLast() {
+    cruising("HAWK1", 0);
+    var _ = declare(-400, false);
+    var _ = declare(0, false);
+    scene.playUntil(15);
+    assertThat(lateFlights()).isEmpty();
+  }
+
+  @Test
+  void lateActivationOfAnUnseenFlightCountsAsItsTakeOff() {
+    String flight = declare(0, false);
+    scene.playUntil(115);
+    assertThat(lateFlights()).isEmpty();
+
+    scene.north.submits(new NoticeRequest.ChangeState(flight, NoticeStatus.ACTIVATED));
+    assertThat(lateFlights())
+        .singleElement()
+        .matches(each -> each.seconds() == 120 && !each.seen());
+    accept(lateFlights().getFirst());
+    assertThat(lateFlights()).isEmpty();
+  }
+
+  @Test
+  void flightThatWasDeclaredUnderWayIsNotLate() {
+    String flight = declare(-240, false);
+    scene.north.submits(new NoticeRequest.ChangeState(flight, NoticeStatus.ACTIVATED));
+    assertThat(lateFlights()).isEmpty();
+  }
+
+  @Test
+  void broadFlightStaysBroadAndOnTheQuarters() {
+    cruising("HAWK1", 0);
+    String flight = declare(-60, true);
+    scene.north.submits(new NoticeRequest.Retime(flight, 23 * 60, null));
+    scene.restartNorth();
+    assertThat(own(flight).broad()).isNotNull();
+    assertThat(own(flight).volumes())
+        .allMatch(each -> each.path() == null && each.start().getEpochSecond() % 900 == 0);
+    assertThat(scene.north.api().submit(new NoticeRequest.Retime(flight, 3_660, null)).done())
+        .isFalse();
+  }
+
+  private String declare(int startS, boolean isBroad) {
+    var route =
+        new NoticeRequest.Route(
+            List.of(
+                SceneArea.place(0, 0).typedPlace(),
+                SceneArea.place(0, DURATION_S / 12.0).typedPlace()),
+            "FL150",
+            null,
+            null,
+            scene.zero().plusSeconds(startS).toString(),
+            scene.zero().plusSeconds(startS + DURATION_S).toString(),
+            null);
+    scene.north.submits(NoticeRequest.Declare.of("transit", "HAWK1", route).withBroad(isBroad));
+    return scene.north.api().notices().notices(false).stream()
+        .filter(FlightViews.Notice::own)
+        .findFirst()
+        .orElseThrow()
+        .entity();
+  }
+
+  private void accept(LateFlight offer) {
+    scene.north.submits(new NoticeRequest.Retime(offer.entity(), offer.seconds(), offer.version()));
+  }
+
+  private List<LateFlight> lateFlights() {
+    return scene.north.api().flightAttention().lateFlights();
+  }
+
+  private FlightViews.Notice own(String flight) {
+    return scene.north.api().notices().notice(flight).orElseThrow();
+  }
+}

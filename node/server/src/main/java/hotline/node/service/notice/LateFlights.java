@@ -1,0 +1,196 @@
+package hotline.node.service.notice;
+
+import hotline.airspace.Position;
+import hotline.api.query.FlightAttentionApi.LateFlight;
+import hotline.api.view.FlightViews;
+import hotline.line.LineState;
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.line.body.NoticeState;
+import hotline.line.notice.Notice;
+import hotline.line.planning.FlightAirspace;
+import hotline.line.planning.FlightDelay;
+import hotline.line.terms.Terms;
+import hotline.node.base.Micros;
+import hotline.node.details.PrivateStore;
+import hotline.node.service.common.ViewContext;
+import hotline.safetynet.flight.ConformanceStatus;
+import hotline.safetynet.flight.PlanAdherence;
+import hotline.safetynet.flight.Strips;
+import hotline.safetynet.picture.TrafficPicture;
+import hotline.traffic.report.Place;
+import hotline.traffic.track.Track;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Lists this party's flights that are flown at another time than declared, and checks each at the
+ * time that it flies. It sends nothing. This class is thread-safe.
+ */
+public final class LateFlights {
+  private static final int LISTED_MAX = 100;
+  private static final int CONFLICTS_NAMED_MAX = 5;
+
+  /** The list is computed at most this often, unless the record changes. */
+  private static final long REFRESH_US = 5_000_000;
+
+  /** The states in which an aircraft is airborne at a trusted position. */
+  private static final Set<PlanAdherence> COMPARED =
+      EnumSet.of(
+          PlanAdherence.NOT_ACTIVE,
+          PlanAdherence.INSIDE,
+          PlanAdherence.LEAVING,
+          PlanAdherence.OUTSIDE);
+
+  private record Delay(NoticeRef flight, long us, boolean isSeen) {}
+
+  private record Result(long atUs, long entryCount, List<LateFlight> flights) {}
+
+  private final ViewContext context;
+  private final PrivateStore store;
+  private final NoticeService notices;
+  private final PlanningService planning;
+  private final Supplier<TrafficPicture> traffic;
+  private volatile Result last = new Result(0, -1, List.of());
+
+  public LateFlights(
+      ViewContext context,
+      PrivateStore store,
+      NoticeService notices,
+      PlanningService planning,
+      Supplier<TrafficPicture> traffic) {
+    this.context = context;
+    this.store = store;
+    this.notices = notices;
+    this.planning = planning;
+    this.traffic = traffic;
+  }
+
+  List<LateFlight> list() {
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    long entryCount = context.read(LineState::appliedEntryCount);
+    Result known = last;
+    if (known.entryCount != entryCount || Math.abs(nowUs - known.atUs) >= REFRESH_US) {
+      known =
+          new Result(
+              nowUs,
+              entryCount,
+              context.terms().map(terms -> find(terms, nowUs)).orElse(List.of()));
+      last = known;
+    }
+    return known.flights;
+  }
+
+  private List<LateFlight> find(Terms terms, long nowUs) {
+    TrafficPicture picture = traffic.get();
+    // An aircraft that fits several flights is flying the one that is nearest in time.
+    Map<String, Delay> byTrack = new HashMap<>();
+    for (ConformanceStatus status : picture.flights().statuses()) {
+      Track track = status.track();
+      if (track != null && COMPARED.contains(status.state())) {
+        measure(status.notice(), track, picture, terms)
+            .ifPresent(delay ->
+                byTrack.merge(
+                    track.mainId(),
+                    delay,
+                    BinaryOperator.minBy(Comparator.comparingLong(each -> Math.abs(each.us)))));
+      }
+    }
+    List<Delay> delays = new ArrayList<>(byTrack.values());
+    Set<EntityId> seen =
+        picture.flights().strips().all().stream()
+            .map(Strips.Followed::strip)
+            .filter(each -> each.seen() != null)
+            .flatMap(picture.flights().strips()::flightsOf)
+            .map(each -> new EntityId(HexFormat.of().parseHex(each)))
+            .collect(Collectors.toSet());
+    context
+        .read(state ->
+            state.notices().liveNotices().stream()
+                .filter(each -> isOwn(each) && each.state() == NoticeState.ACTIVATED)
+                .toList())
+        .stream()
+        .filter(each -> !seen.contains(each.entity()))
+        .forEach(each -> fromActivation(each, nowUs).ifPresent(delays::add));
+    return delays.stream()
+        .sorted(Comparator.comparing(Delay::flight))
+        .flatMap(each -> toView(each, terms).stream())
+        .limit(LISTED_MAX)
+        .toList();
+  }
+
+  private boolean isOwn(Notice notice) {
+    return notice.party().equals(context.party()) && notice.mode() == context.config().mode();
+  }
+
+  private Optional<Delay> measure(Notice flight, Track track, TrafficPicture picture, Terms terms) {
+    Place place = track.place();
+    Integer direction = track.trackMillidegrees();
+    if (place == null || direction == null || !isOwn(flight)) {
+      return Optional.empty();
+    }
+    return FlightDelay.measure(
+            notices.ownAirspace(flight.versionRef()).flown(),
+            new Position(place.latNanodegrees(), place.lngNanodegrees()),
+            direction,
+            track.placeUs() + picture.clockOffsetUs(),
+            terms.separation())
+        .stream()
+        .mapToObj(us -> new Delay(flight.versionRef(), us, true))
+        .findAny();
+  }
+
+  /**
+   * Takes the activation of an unseen flight for its take-off. That does not hold for a flight that
+   * was declared after its departure, or that has been amended since the activation.
+   */
+  private Optional<Delay> fromActivation(Notice flight, long nowUs) {
+    if (flight.index() > flight.stateIndex() || nowUs > flight.endUs() + FlightDelay.DELAY_MAX_US) {
+      return Optional.empty();
+    }
+    return FlightDelay.departureUs(notices.ownAirspace(flight.versionRef())).stream()
+        .filter(departureUs -> flight.saidUs() < departureUs)
+        .map(departureUs -> UntimelyFlight.activatedUs(flight, context) - departureUs)
+        .filter(us -> us > 0)
+        .mapToObj(us -> new Delay(flight.versionRef(), us, false))
+        .findAny();
+  }
+
+  private Optional<LateFlight> toView(Delay delay, Terms terms) {
+    FlightAirspace airspace = notices.ownAirspace(delay.flight);
+    long shiftUs = FlightDelay.shiftUs(airspace, delay.us, terms.separation());
+    Notice flight =
+        context
+            .read(state -> state.notices().findLive(delay.flight.entity()))
+            .filter(each -> shiftUs != 0 && each.versionRef().equals(delay.flight))
+            .orElse(null);
+    if (flight == null) {
+      return Optional.empty();
+    }
+    return FlightDelay.retimed(airspace, shiftUs)
+        .map(retimed -> planning.previewAmendment(flight, retimed, terms).conflicts())
+        .map(conflicts ->
+            new LateFlight(
+                flight.entity().hex(),
+                UndeclaredFlights.displayName(store, flight.entity()),
+                Math.toIntExact(flight.version()),
+                TimeUnit.MICROSECONDS.toSeconds(shiftUs),
+                delay.isSeen,
+                airspace.isBroad(),
+                conflicts.stream()
+                    .map(FlightViews.Conflict::otherReference)
+                    .limit(CONFLICTS_NAMED_MAX)
+                    .toList()));
+  }
+}
