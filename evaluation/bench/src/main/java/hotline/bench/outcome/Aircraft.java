@@ -42,6 +42,7 @@ final class Aircraft {
   }
 
   void call(String words, long arrivesS) {
+
     firstCallS = Math.min(firstCallS, arrivesS);
     if (followsAdvice) {
       calls.add(new Call(arrivesS, words));

@@ -9,15 +9,15 @@ import java.util.SplittableRandom;
  * A pass between aircraft of the two parties, as they fly without advice. Every way in which a near
  * collision can come about in an arm belongs to one {@link Origin}.
  *
- * @param atS when the near collision, or else the loss of separation, begins
+ * @param atS when the near collision begins, or else when the aircraft are closest
  * @param weight for how many drawn near collisions it counts
  */
 record Encounter(Origin origin, Sortie north, Sortie south, long atS, double weight) {
-  /** How long the watch runs before and after the pass. */
+  /** How long the watch runs before the pass, and for how long the aircraft fly on after it. */
   private static final int WATCHED_S = 200;
 
   /** Another aircraft is flown too if it comes this near to one of the pair. */
-  private static final Box SURROUNDINGS = new Box(40_000, 8_000);
+  private static final Box SURROUNDINGS = new Box(25_000, 5_000);
 
   /** The largest number of wider passes that are flown for a day. */
   private static final int WIDER_PASSES_MAX = Days.HOURS;
@@ -44,8 +44,7 @@ record Encounter(Origin origin, Sortie north, Sortie south, long atS, double wei
     NO_SOUND,
     NO_PHRASE_IN_TIME,
     NOT_FOLLOWED,
-    FOLLOWED_IN_VAIN,
-    CAUSED_BY_ADVICE
+    FOLLOWED_IN_VAIN
   }
 
   /**
@@ -54,7 +53,7 @@ record Encounter(Origin origin, Sortie north, Sortie south, long atS, double wei
    * @param endsCloser whether the manoeuvres have reduced the least distance by over a quarter, or
    *     by over a tenth of the minima
    */
-  record Result(Ending ending, boolean hasManoeuvred, boolean endsCloser) {}
+  record Result(Ending ending, double causedByAdvice, boolean hasManoeuvred, boolean endsCloser) {}
 
   /** Returns the encounters of a day. */
   static List<Encounter> findAll(List<Sortie> day, double weightOfChance, SplittableRandom random) {
@@ -69,9 +68,7 @@ record Encounter(Origin origin, Sortie north, Sortie south, long atS, double wei
         }
         long collisionS = north.flown().entryS(south.flown(), Box.NEAR_COLLISION);
         long atS =
-            collisionS != FlownPath.NEVER
-                ? collisionS
-                : north.flown().entryS(south.flown(), Box.MINIMA);
+            collisionS != FlownPath.NEVER ? collisionS : north.flown().closestS(south.flown());
         if (north.draw().pair() >= 0 && north.draw().pair() == south.draw().pair()) {
           if (atS != FlownPath.NEVER) {
             found.add(new Encounter(Origin.DRAWN, north, south, atS, 1));
@@ -166,10 +163,7 @@ record Encounter(Origin origin, Sortie north, Sortie south, long atS, double wei
         List.of(
             new WatchRoom(true, all, assumptions, random.split()),
             new WatchRoom(false, all, assumptions, random.split()));
-    // A phrase that is read after this time no longer reaches a pilot before the end.
-    for (long nowS = fromS;
-        nowS < untilS - assumptions.toPilotS();
-        nowS += Assumptions.REPORT_INTERVAL_S) {
+    for (long nowS = fromS; nowS < atS; nowS += Assumptions.REPORT_INTERVAL_S) {
       for (Aircraft each : all) {
         each.flyUntil(nowS);
       }
@@ -179,10 +173,12 @@ record Encounter(Origin origin, Sortie north, Sortie south, long atS, double wei
       }
     }
     all.forEach(each -> each.flyUntil(untilS));
+
     double before = north.flown().leastShare(south.flown(), fromS, untilS);
     double after = all.get(0).path().leastShare(all.get(1).path(), fromS, untilS);
     return new Result(
         endingOf(all, rooms, untilS),
+        causedByAdvice(all, untilS),
         all.stream().limit(2).anyMatch(each -> !each.path().equals(each.sortie.flown())),
         after < 0.75 * before || after < before - 0.1);
   }
@@ -192,17 +188,29 @@ record Encounter(Origin origin, Sortie north, Sortie south, long atS, double wei
         || south.flown().entryS(third.flown(), SURROUNDINGS, fromS, untilS) != FlownPath.NEVER;
   }
 
-  private Ending endingOf(List<Aircraft> all, List<WatchRoom> rooms, long untilS) {
-    List<Aircraft> pair = all.subList(0, 2);
-    for (Aircraft one : pair) {
-      for (Aircraft other : all) {
-        if (!one.equals(other)
-            && one.path().entryS(other.path(), Box.NEAR_COLLISION, 0, untilS) != FlownPath.NEVER
-            && !collide(one.sortie.flown(), other.sortie.flown())) {
-          return Ending.CAUSED_BY_ADVICE;
+  /**
+   * Returns how many near collisions the manoeuvres have caused. They are so rare that a pass
+   * counts as a ninth of one if they have brought it into a box three times as wide and as high.
+   */
+  private static double causedByAdvice(List<Aircraft> all, long untilS) {
+    Box wide = Box.NEAR_COLLISION.times(3);
+    double count = 0;
+    for (int i = 0; i < 2; i++) {
+      Aircraft one = all.get(i);
+      for (Aircraft other : all.subList(i + 1, all.size())) {
+        boolean wasNear = one.sortie.flown().entryS(other.sortie.flown(), wide) != FlownPath.NEVER;
+        if (!collide(one.sortie.flown(), other.sortie.flown())
+            && one.path().entryS(other.path(), wasNear ? Box.NEAR_COLLISION : wide, 0, untilS)
+                != FlownPath.NEVER) {
+          count += wasNear ? 1 : 1 / 9.0;
         }
       }
     }
+    return count;
+  }
+
+  private Ending endingOf(List<Aircraft> all, List<WatchRoom> rooms, long untilS) {
+    List<Aircraft> pair = all.subList(0, 2);
     if (!isCollision()
         || pair.get(0).path().entryS(pair.get(1).path(), Box.NEAR_COLLISION, 0, untilS)
             == FlownPath.NEVER) {

@@ -19,6 +19,10 @@ final class FlownPath {
 
     /** The default minima, less the jitter of two recorded heights. */
     static final Box MINIMA = new Box(9_260, 900);
+
+    Box times(double factor) {
+      return new Box(factor * metres, factor * feet);
+    }
   }
 
   final long startS;
@@ -175,13 +179,19 @@ final class FlownPath {
     double clear = 0;
     while (within - clear > 0.005) {
       double share = (within + clear) / 2;
-      var box = new Box(share * Box.MINIMA.metres, share * Box.MINIMA.feet);
-      if (entryS(other, box, fromS, untilS) == NEVER) {
+      if (entryS(other, Box.MINIMA.times(share), fromS, untilS) == NEVER) {
         clear = share;
       } else {
         within = share;
       }
     }
     return within;
+  }
+
+  /** Returns when the aircraft are closest, or {@link #NEVER} if they keep the minima. */
+  long closestS(FlownPath other) {
+    return entryS(other, Box.MINIMA) == NEVER
+        ? NEVER
+        : entryS(other, Box.MINIMA.times(leastShare(other, 0, NEVER)));
   }
 }

@@ -24,9 +24,10 @@ import java.util.stream.IntStream;
  * recorded traffic. A day has 25 drawn near collisions.
  */
 public final class Outcome {
-  /** The sounds are counted in the first hours of every tenth day. */
-  private static final int HEARD_DAYS_STEP = 10;
+  /** The sounds are counted in the first hours of every twentieth day of the base case. */
+  private static final int HEARD_DAYS_STEP = 20;
 
+  /** Without declarations, sounds are so rare and so cheap to count that a whole day is heard. */
   private static final int HEARD_HOURS = 3;
 
   private final Days days;
@@ -70,6 +71,7 @@ public final class Outcome {
   }
 
   private Map<Arm, Tally> measureDay(int day) {
+
     List<Sortie> drawn = days.draw(day, assumptions);
     var exact = new Planning(drawn, false);
     var broad = new Planning(drawn, true);
@@ -78,8 +80,8 @@ public final class Outcome {
       Planning planning =
           switch (arm) {
             case NO_LINE, WATCH -> null;
-            case EXACT, EXACT_AND_WATCH -> exact;
-            case BROAD, BROAD_AND_WATCH -> broad;
+            case EXACT, EXACT_AND_WATCH -> exact.afterTakeOffs(arm.isWatched, assumptions);
+            case BROAD, BROAD_AND_WATCH -> broad.afterTakeOffs(arm.isWatched, assumptions);
           };
       var tally = new Tally();
       tally.add(Sum.CONFLICTS, planning == null ? 0 : planning.conflictCount());
@@ -104,8 +106,8 @@ public final class Outcome {
         tally.addCollisions(each, Map.of(causeInPlanning(each), each.weight()));
       }
     }
-    if (arm.isWatched && day % HEARD_DAYS_STEP == 0) {
-      countSounds(sorties, tally, random);
+    if (arm.isWatched && assumptions.equals(Assumptions.BASE) && day % HEARD_DAYS_STEP == 0) {
+      countSounds(sorties, arm == Arm.WATCH ? Days.HOURS : HEARD_HOURS, tally, random);
     }
   }
 
@@ -118,10 +120,7 @@ public final class Outcome {
     } else if (Planning.areInConflict(north, south)) {
       cause = "no move left";
     } else {
-      cause =
-          north.draw().lateMinutes() + south.draw().lateMinutes() > 0
-              ? "late take-off"
-              : "flown off the plan";
+      cause = north.isLate() || south.isLate() ? "late take-off" : "flown off the plan";
     }
     return encounter.origin() == Encounter.Origin.MOVED ? cause + ", after a move" : cause;
   }
@@ -139,6 +138,10 @@ public final class Outcome {
       if (result.ending() != Ending.CLEAR) {
         weightsByCause.merge(toWords(result.ending()), encounter.weight() / runs, Double::sum);
       }
+      if (result.causedByAdvice() > 0) {
+        weightsByCause.merge(
+            "caused by advice", result.causedByAdvice() * encounter.weight() / runs, Double::sum);
+      }
       if (encounter.origin() == Encounter.Origin.WIDER && result.hasManoeuvred()) {
         tally.add(Sum.ADVISED_PASSES, 1);
         tally.add(Sum.CLOSER_PASSES, result.endsCloser() ? 1 : 0);
@@ -148,8 +151,8 @@ public final class Outcome {
   }
 
   /** Counts the sounds of both rooms without the drawn pairs. No advice is flown. */
-  private void countSounds(List<Sortie> sorties, Tally tally, SplittableRandom random) {
-    long untilS = Days.START_S + 3_600 * HEARD_HOURS;
+  private void countSounds(List<Sortie> sorties, int hours, Tally tally, SplittableRandom random) {
+    long untilS = Days.START_S + 3_600L * hours;
     List<Aircraft> heard =
         sorties.stream()
             .filter(each -> each.draw().pair() < 0 && each.draw().takeOffS() < untilS)

@@ -1,9 +1,13 @@
 package hotline.bench.outcome;
 
+import hotline.airspace.TimeInterval;
 import hotline.api.request.NoticeRequest;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
+import hotline.line.planning.Conflict;
 import hotline.line.planning.FlightAirspace;
+import hotline.line.planning.FlightDelay;
+import hotline.line.planning.GridBlocks;
 import hotline.line.planning.KnownVolumes;
 import hotline.line.planning.NoticeVolumes;
 import hotline.line.terms.TermsDefaults;
@@ -19,11 +23,14 @@ import hotline.planner.OwnFlight;
 import hotline.planner.Planner;
 import hotline.planner.PlanningProblem;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** The officers of both parties, who declare a day's flights and apply the planner's moves. */
 final class Planning {
@@ -38,7 +45,12 @@ final class Planning {
   private static final NoticeRequest.Declare IN_FLIGHT_LEVELS =
       new NoticeRequest.Declare(null, "", null, List.of(), null);
 
+  /** The time that an officer needs to shift a late flight, and to apply a move. */
+  private static final int AMENDING_S = 30;
+
   private final Map<NoticeRef, Sortie> sorties = new LinkedHashMap<>();
+
+  private final Set<NoticeRef> departed = new HashSet<>();
 
   /** The conflicts that the officers have been shown. */
   private int conflictCount;
@@ -68,6 +80,135 @@ final class Planning {
     }
   }
 
+  private Planning(Planning planned) {
+    sorties.putAll(planned.sorties);
+    conflictCount = planned.conflictCount;
+  }
+
+  /**
+   * Returns the day after all take-offs. The officers accept the first offer to shift each late
+   * flight, and resolve the conflicts that follow from it.
+   *
+   * @param areSeen whether a feed shows the aircraft; otherwise, only their activations tell the
+   *     time
+   */
+  Planning afterTakeOffs(boolean areSeen, Assumptions assumptions) {
+    var day = new Planning(this);
+    while (day.departed.size() < sorties.size()) {
+      Sortie next =
+          day.sorties.values().stream()
+              .filter(each -> !day.departed.contains(each.ref()))
+              .min(Comparator.comparingLong(Planning::takeOffMinuteS))
+              .orElseThrow();
+      day.departed.add(next.ref());
+      if (next.isDeclared()) {
+        day.takeOff(next, areSeen, assumptions.toPilotS());
+      }
+    }
+    return day;
+  }
+
+  /** Returns the time of a take-off without the seconds, on which no plan may depend. */
+  private static long takeOffMinuteS(Sortie sortie) {
+    return sortie.flown().startS - sortie.draw().lateSeconds();
+  }
+
+  private void takeOff(Sortie sortie, boolean isSeen, int toPilotS) {
+    FlownPath path = sortie.flown();
+    for (int afterS = 0; afterS < Assumptions.RUN_UP_S; afterS += 10) {
+      long nowUs = (takeOffMinuteS(sortie) + afterS) * 1_000_000;
+      long atS = path.startS + afterS;
+      OptionalLong delayUs =
+          isSeen
+              ? FlightDelay.measure(
+                  sortie.airspace().flown(),
+                  path.positionAt(atS, 0, 0),
+                  (int) (1_000 * path.trackDegreesAt(atS)),
+                  nowUs,
+                  TermsDefaults.SEPARATION)
+              : FlightDelay.departureUs(sortie.airspace()).stream()
+                  .map(each -> nowUs - each)
+                  .findAny();
+      if (delayUs.isPresent()) {
+        long shiftUs =
+            FlightDelay.shiftUs(sortie.airspace(), delayUs.getAsLong(), TermsDefaults.SEPARATION);
+        if (shiftUs != 0) {
+          put(sortie.with(FlightDelay.retimed(sortie.airspace(), shiftUs).orElseThrow()));
+          resolveInFlight(sortie.ref(), nowUs + AMENDING_S * 1_000_000L, toPilotS);
+        }
+        return;
+      }
+    }
+  }
+
+  /**
+   * Moves the late flight or else the others, and makes them exact in that order if no move is
+   * left.
+   */
+  private void resolveInFlight(NoticeRef late, long nowUs, int toPilotS) {
+    List<NoticeRef> others = conflictsOf(late);
+    conflictCount += others.size();
+    for (int round = 0; round < 3 && !others.isEmpty(); round++) {
+      for (NoticeRef each :
+          round == 0 ? List.<NoticeRef>of() : round == 1 ? List.of(late) : others) {
+        put(get(each).with(FlightAirspace.exact(get(each).airspace().flown())));
+      }
+      moveOne(late, nowUs, toPilotS);
+      conflictsOf(late).forEach(each -> moveOne(each, nowUs, toPilotS));
+      others = conflictsOf(late);
+    }
+  }
+
+  /** Applies the move that clears one flight, if there is one. */
+  private void moveOne(NoticeRef ref, long nowUs, int toPilotS) {
+    Sortie sortie = get(ref);
+    List<Sortie> near = sortiesNear(sortie, LIMITS.limitUs());
+    List<OwnFlight<NoticeRef>> own =
+        declaredBy(sortie.isNorth(), near).stream()
+            .map(each ->
+                each.ref().equals(ref)
+                    ? toOwnFlight(
+                        each,
+                        departed.contains(ref) ? OptionalLong.of(nowUs) : OptionalLong.empty())
+                    : new OwnFlight<>(
+                        each.ref(),
+                        toFlightVolumes(each.airspace().flown()),
+                        Displacement.NONE,
+                        true,
+                        true))
+            .toList();
+    var resolution =
+        Planner.resolveOne(
+            problem(own, declaredBy(!sortie.isNorth(), near), nowUs + 60_000_000), ref);
+    if (resolution.remaining().isEmpty()) {
+      resolution
+          .moves()
+          .forEach(each -> move(sortie, each.displacement(), nowUs / 1_000_000 + toPilotS));
+    }
+  }
+
+  private List<NoticeRef> conflictsOf(NoticeRef ref) {
+    Sortie sortie = get(ref);
+    return volumesOf(!sortie.isNorth(), sortiesNear(sortie, 0))
+        .conflictsOf(toVolumes(sortie))
+        .stream()
+        .map(Conflict::other)
+        .toList();
+  }
+
+  private List<Sortie> sortiesNear(Sortie sortie, long marginUs) {
+    TimeInterval times = GridBlocks.spanOf(sortie.airspace().declared()).widenedBy(2 * marginUs);
+    return sorties.values().stream()
+        .filter(each ->
+            each.isDeclared() && Math.abs(each.flown().startS - sortie.flown().startS) < 3 * 3_600)
+        .filter(each -> GridBlocks.spanOf(each.airspace().declared()).overlaps(times))
+        .toList();
+  }
+
+  private Sortie get(NoticeRef ref) {
+    return Objects.requireNonNull(sorties.get(ref));
+  }
+
   List<Sortie> sorties() {
     return List.copyOf(sorties.values());
   }
@@ -91,9 +232,7 @@ final class Planning {
                     .toList(),
                 declaredBy(!isNorth, sorties.values()),
                 0));
-    resolution
-        .displacements()
-        .forEach((ref, move) -> move(Objects.requireNonNull(sorties.get(ref)), move, 0));
+    resolution.displacements().forEach((ref, move) -> move(get(ref), move, 0));
     return resolution.remaining().isEmpty();
   }
 

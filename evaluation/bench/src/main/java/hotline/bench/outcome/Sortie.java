@@ -3,6 +3,8 @@ package hotline.bench.outcome;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.planning.FlightAirspace;
+import hotline.line.planning.GridBlocks;
+import hotline.line.terms.TermsDefaults;
 import hotline.planner.Displacement;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -56,6 +58,15 @@ record Sortie(Draw draw, FlownPath flown, FlightAirspace airspace, Displacement 
 
   boolean isDeclared() {
     return !airspace.declared().isEmpty();
+  }
+
+  /** Returns whether the flight takes off over a minute from the time of its declared route. */
+  boolean isLate() {
+    return Math.abs(
+            flown.startS
+                - GridBlocks.spanOf(airspace.flown()).startUs() / 1_000_000
+                - TermsDefaults.SEPARATION.bufferTimeUs() / 1_000_000)
+        > 60;
   }
 
   boolean isNorth() {

@@ -31,6 +31,9 @@ import java.util.SplittableRandom;
 final class WatchRoom {
   private static final double KNOTS_PER_MPS = 3_600 / 1_852.0;
 
+  /** How often the officer looks at a card again, after reading it when it sounds. */
+  private static final int READING_INTERVAL_S = 10;
+
   private record Bias(double eastM, double northM, double feet) {}
 
   private final SafetyNet net = new SafetyNet(() -> {}, WorldGazetteer::airportElevationFtNear);
@@ -110,7 +113,10 @@ final class WatchRoom {
         .build();
   }
 
-  /** Passes on what the cards show for our aircraft, unless the pair is moving apart. */
+  /**
+   * Passes on what the cards show for our aircraft, unless the pair is moving apart or the phrase
+   * would no longer hold when it reached the pilot.
+   */
   void callPilots(long nowS) {
     TrafficPicture picture = net.picture();
     for (Danger alert : net.alerts().list()) {
@@ -119,8 +125,9 @@ final class WatchRoom {
           || alert.trackIds().noneMatch(ours::containsKey)) {
         continue;
       }
-      soundedPairs.add(Set.copyOf(alert.trackIds().toList()));
-      if (alert.situation().closestApproachUs() == null) {
+      boolean isNew = soundedPairs.add(Set.copyOf(alert.trackIds().toList()));
+      if (alert.situation().closestApproachUs() == null
+          || (!isNew && nowS % READING_INTERVAL_S >= Assumptions.REPORT_INTERVAL_S)) {
         continue;
       }
       for (AircraftAdvice advice :
@@ -132,6 +139,11 @@ final class WatchRoom {
           Track track = picture.find(alert.trackIds()).get(advice.aircraft());
           PilotCall call =
               PilotCalls.of(advice, Surroundings.UNKNOWN, picture.scene(), track, null);
+          if (call != null
+              && Objects.requireNonNullElse(call.holdsForSeconds(), Integer.MAX_VALUE)
+                  < assumptions.toPilotS()) {
+            continue;
+          }
           passedOn.compute(advice.aircraft(), (_, _) -> advice.action());
           aircraft.call(
               call == null ? Aircraft.CANCEL : call.manoeuvre().toString(),
