@@ -1,0 +1,99 @@
+package hotline.simulator.sky;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.api.query.FlightAttentionApi.LateFlight;
+import hotline.api.request.KeepOutRequest;
+import hotline.api.request.NoticeRequest;
+import hotline.api.request.TrafficRequest;
+import hotline.api.view.FlightViews;
+import hotline.testkit.GateTest;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Flies late sorties north from the origin at 300 kt, and acts on what they are offered. */
+@GateTest
+class LateSortieScenesTest extends OwnAircraftScenes {
+  private static final SceneArea AHEAD =
+      SceneArea.circle(2).around(0, 35).between(14_300, 15_700).from(360).until(600);
+
+  @Test
+  void lateFlightCanStillChangeLevelAfterItsShift() {
+    String flight = declare(0);
+    scene.north.submits(new NoticeRequest.Retime(flight, 900, null));
+    scene.north.submits(new NoticeRequest.Shift(flight, 1_000L, 0L, null));
+  }
+
+  @Test
+  void delayAtTakeOffLeavesThePlannersMovesInTime() {
+    String flight = declare(600);
+    scene.north.submits(new NoticeRequest.Retime(flight, 600, null));
+    scene.north.submits(new NoticeRequest.Shift(flight, 0L, 60L, null));
+  }
+
+  @Test
+  void offerSoundsIfTheShiftedFlightEntersAKeepOut() {
+    cruising("HAWK1", 0);
+    var _ = declare(-300);
+    scene.south.submits(new KeepOutRequest.SendKeepOut(AHEAD.toKeepOut(scene.zero()), null));
+    scene.playUntil(15);
+    assertThat(lateFlights()).hasSize(1);
+    scene.mustHaveSounded(0, 15, "LATE_FLIGHT");
+  }
+
+  @Test
+  void conflictWithAnotherOwnFlightIsShownBeforeOrAfterTheShift() {
+    cruising("HAWK1", 0);
+    String flight = declare(-300);
+    scene.north.submits(
+        new NoticeRequest.Declare(
+            null, "transit", null, List.of(AHEAD.toVolume(scene.zero())), null));
+    scene.playUntil(15);
+    LateFlight offer = lateFlights().getFirst();
+    scene.north.submits(new NoticeRequest.Retime(flight, offer.seconds(), offer.version()));
+    scene.playUntil(25);
+    assertThat(offer.conflicts().size() + scene.north.api().planner().ownConflicts().size())
+        .isPositive();
+  }
+
+  @Test
+  void lateFormationIsOfferedOneShift() {
+    cruising("HAWK1", 0);
+    cruising("HAWK2", 0.3);
+    String flight = declare(-240);
+    scene.north.submits(
+        new TrafficRequest.FlownBy(flight, "HAWK1", null, null, null, List.of("HAWK2")));
+    scene.playUntil(15);
+    assertThat(lateFlights()).hasSize(1);
+  }
+
+  @Test
+  void flightThatIsLateByItsWholeDurationIsOfferedItsShift() {
+    cruising("HAWK1", 0);
+    var _ = declare(-480);
+    scene.playUntil(15);
+    assertThat(lateFlights()).extracting(LateFlight::seconds).containsExactly(480L);
+  }
+
+  private String declare(int startS) {
+    var route =
+        new NoticeRequest.Route(
+            List.of(SceneArea.place(0, 0).typedPlace(), SceneArea.place(0, 40).typedPlace()),
+            "FL150",
+            null,
+            null,
+            scene.zero().plusSeconds(startS).toString(),
+            scene.zero().plusSeconds(startS + 480).toString(),
+            null);
+    scene.north.submits(NoticeRequest.Declare.of("transit", "HAWK1", route));
+    return scene.north.api().notices().notices(false).stream()
+        .filter(FlightViews.Notice::own)
+        .findFirst()
+        .orElseThrow()
+        .entity();
+  }
+
+  private List<LateFlight> lateFlights() {
+    return scene.north.api().flightAttention().lateFlights();
+  }
+}
