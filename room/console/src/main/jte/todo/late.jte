@@ -8,6 +8,7 @@
 @param hotline.api.query.FlightAttentionApi.LateFlight flight
 <p>${page.text(flight.seen() ? "todo.late.seen" : "todo.late.activated")}
 @if(flight.broad())${page.text("todo.late.broad")}@endif</p>
+@for(var warning : flight.keepOuts())<p><b>${page.localise(warning)}</b></p>@endfor
 @if(flight.conflicts().isEmpty())
 <p class="note">${page.text("todo.late.clear")}</p>
 @else

@@ -34,7 +34,7 @@ class LateSortieTest {
 
   @Test
   void patrolThatTakesOffLateIsNotEarlyForItsSecondLap() {
-    assertThat(offeredS(flight(47, 47.5, 47, 47.5, 47), 47.05, 0, 36 + 420)).isEqualTo(420);
+    assertThat(offeredS(flight(47, 47.5, 47, 47.5, 47), 47.05, 0, 36 + 420)).as("the lap is unknown").isZero();
   }
 
   @Test

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param mayBeCancelled whether the other aircraft's manoeuvre could cancel this one, so that the
  *     officer should also call the other party
  * @param change why the action last changed; null if it has not
- * @param holdsForS for how many more seconds a pilot can begin the action, such that it helps and
- *     endangers nobody; 0 if no such time is known
+ * @param holdsForS within how many seconds a pilot must begin the action, because it could bring
+ *     aircraft closer after that; null if it holds until the pass
  */
 public record AircraftAdvice(
     String aircraft,
@@ -28,7 +28,7 @@ public record AircraftAdvice(
     int withdrawnSize,
     boolean mayBeCancelled,
     @Nullable Change change,
-    int holdsForS) {
+    @Nullable Integer holdsForS) {
   /** The reasons for which an action is replaced. */
   public enum Change {
     /** It leads towards terrain, or towards a place at which an aircraft is or may be. */
@@ -63,8 +63,7 @@ public record AircraftAdvice(
         remaining,
         withdrawnSize,
         mayBeCancelled,
-        change,
-        0);
+        change, null);
   }
 
   /** Creates advice without the reason for a change. It is retained for compatibility. */

@@ -86,7 +86,7 @@ public final class PairAdvisor {
   }
 
   /** The advice after a review, and for how many seconds from now it can be begun. */
-  private record Reviewed(Given given, int holdsForS) {}
+  private record Reviewed(Given given, @Nullable Integer holdsForS) {}
 
   /** A choice, and the reason to give if it differs from the earlier one. */
   private record Decision(@Nullable Choice choice, Change reason) {}
@@ -205,7 +205,7 @@ public final class PairAdvisor {
       boolean isNewAlert,
       boolean isAdviceForOtherNew) {
     if (!scene.mayBeAdvised(own.getFirst())) {
-      return new Reviewed(Given.nothing(scene), 0);
+      return new Reviewed(Given.nothing(scene), null);
     }
     ActionPaths self = pathsOf(scene, own, own.getFirst());
     List<Given> ofMembers =
@@ -263,7 +263,7 @@ public final class PairAdvisor {
     for (String id : own) {
       givenById.put(scene.mainId(id), given);
     }
-    return new Reviewed(given, action == null ? 0 : ActionSelector.holdsForS(selectors, action));
+    return new Reviewed(given, action == null ? null : ActionSelector.holdsForS(selectors, action));
   }
 
   /** Withdraws a different action that an aircraft was given before it joined the formation. */

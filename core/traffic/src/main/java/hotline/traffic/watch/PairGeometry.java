@@ -324,36 +324,17 @@ final class PairGeometry {
     return true;
   }
 
-  /** What an action does to the pair if the pilot begins it late. */
-  enum LateEffect {
-    HELPS,
-    NONE,
-    HARMS
-  }
+  /** Returns the least distance, at most 1, on any likely paths if neither aircraft acts. */
+double closestWithoutAction() {
+  return Math.min(1, self.unadvised.stream().mapToDouble(this::closestToOther).min().orElseThrow());
+}
 
-  /**
-   * Returns the effect of an action that begins after a delay. It harms if it reduces the distance
-   * on any likely path by over a quarter, or by over a tenth of the minima.
-   */
-  LateEffect effectAfter(AvoidingAction action, int delayS) {
-    double without = 1;
-    double with = 1;
-    for (SampledPath unchanged : self.unadvised) {
-      SampledPath ours = self.flyLate(unchanged, action, delayS);
-      for (SampledPath theirs : other.unadvised) {
-        double before = Math.min(1, comparison.closest(unchanged, theirs));
-        double after = comparison.closest(ours, theirs);
-        if (after < before - Math.clamp(before / 4, TOLERANCE, 0.1)) {
-          return LateEffect.HARMS;
-        }
-        without = Math.min(without, before);
-        with = Math.min(with, after);
-      }
-    }
-    return with >= Math.min(1, without + TOLERANCE) ? LateEffect.HELPS : LateEffect.NONE;
-  }
+/** Returns the least distance on any likely paths if an action begins after a delay. */
+double closestAfter(AvoidingAction action, int delayS) {
+  return self.unadvised.stream().mapToDouble(each -> closestToOther(self.flyLate(each, action, delayS))).min().orElseThrow();
+}
 
-  private static boolean isCloser(double after, double before) {
+private static boolean isCloser(double after, double before) {
     return after < Math.min(before, 1 + 5 * TOLERANCE) - TOLERANCE;
   }
 

@@ -127,20 +127,16 @@ final class ThirdAircraftCheck {
     return false;
   }
 
-  /**
-   * Returns whether an action that begins after a delay would lose separation from a third
-   * aircraft.
-   */
-  boolean forbidsAfter(AvoidingAction action, int delayS) {
-    for (ActionPaths third : thirdAircraft) {
+  /** Returns whether an action that begins after a delay leads too close to a third aircraft. */
+boolean approachesAfter(AvoidingAction action, int delayS, double keptDistance) {
+for (ActionPaths third : thirdAircraft) {
       for (SampledPath without : self.unadvised) {
         SampledPath flown = self.flyLate(without, action, delayS);
         if (approaches(
             third.unadvised,
             List.of(flown),
             without,
-            comparison(third, flown),
-            1,
+            comparison(third, flown), keptDistance,
             PairGeometry.TOLERANCE)) {
           return true;
         }

@@ -19,7 +19,10 @@ record Encounter(Origin origin, Sortie north, Sortie south, long atS, double wei
   /** Another aircraft is flown too if it comes this near to one of the pair. */
   private static final Box SURROUNDINGS = new Box(25_000, 5_000);
 
-  /** The largest number of wider passes that are flown for a day. */
+  /** By how much the box of a near collision is enlarged to count those that advice causes. */
+static final int ENLARGEMENT = 3;
+
+/** The largest number of wider passes that are flown for a day. */
   private static final int WIDER_PASSES_MAX = Days.HOURS;
 
   enum Origin {
@@ -27,7 +30,7 @@ record Encounter(Origin origin, Sortie north, Sortie south, long atS, double wei
     DRAWN,
     /** A near collision of two other flights, which would not occur without a move. */
     MOVED,
-    /** A loss of separation between two other flights, which advice could make worse. */
+    /** A real or predicted loss of separation between two other flights, which advice could make worse. */
     WIDER
   }
 
@@ -193,7 +196,7 @@ record Encounter(Origin origin, Sortie north, Sortie south, long atS, double wei
    * counts as a ninth of one if they have brought it into a box three times as wide and as high.
    */
   private static double causedByAdvice(List<Aircraft> all, long untilS) {
-    Box wide = Box.NEAR_COLLISION.times(3);
+    Box wide = Box.NEAR_COLLISION.times(ENLARGEMENT);
     double count = 0;
     for (int i = 0; i < 2; i++) {
       Aircraft one = all.get(i);
@@ -202,7 +205,7 @@ record Encounter(Origin origin, Sortie north, Sortie south, long atS, double wei
         if (!collide(one.sortie.flown(), other.sortie.flown())
             && one.path().entryS(other.path(), wasNear ? Box.NEAR_COLLISION : wide, 0, untilS)
                 != FlownPath.NEVER) {
-          count += wasNear ? 1 : 1 / 9.0;
+          count += wasNear ? 1 : 1.0 / (ENLARGEMENT * ENLARGEMENT);
         }
       }
     }

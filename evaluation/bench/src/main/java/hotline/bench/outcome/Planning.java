@@ -1,5 +1,6 @@
 package hotline.bench.outcome;
 
+import java.util.SplittableRandom;
 import hotline.airspace.TimeInterval;
 import hotline.api.request.NoticeRequest;
 import hotline.line.base.NoticeRef;
@@ -44,9 +45,6 @@ final class Planning {
   /** A request without heights above the ground, so that only the volumes limit a descent. */
   private static final NoticeRequest.Declare IN_FLIGHT_LEVELS =
       new NoticeRequest.Declare(null, "", null, List.of(), null);
-
-  /** The time that an officer needs to shift a late flight, and to apply a move. */
-  private static final int AMENDING_S = 30;
 
   private final Map<NoticeRef, Sortie> sorties = new LinkedHashMap<>();
 
@@ -101,8 +99,7 @@ final class Planning {
               .min(Comparator.comparingLong(Planning::takeOffMinuteS))
               .orElseThrow();
       day.departed.add(next.ref());
-      if (next.isDeclared()) {
-        day.takeOff(next, areSeen, assumptions.toPilotS());
+      if (next.isDeclared() && isHeeded(next, assumptions)) { day.takeOff(next, areSeen, assumptions);
       }
     }
     return day;
@@ -113,7 +110,11 @@ final class Planning {
     return sortie.flown().startS - sortie.draw().lateSeconds();
   }
 
-  private void takeOff(Sortie sortie, boolean isSeen, int toPilotS) {
+  private static boolean isHeeded(Sortie sortie, Assumptions assumptions) {
+  return new SplittableRandom(sortie.draw().address()).nextDouble() < assumptions.followedShare();
+}
+
+private void takeOff(Sortie sortie, boolean isSeen, Assumptions assumptions) {
     FlownPath path = sortie.flown();
     for (int afterS = 0; afterS < Assumptions.RUN_UP_S; afterS += 10) {
       long nowUs = (takeOffMinuteS(sortie) + afterS) * 1_000_000;
@@ -134,7 +135,7 @@ final class Planning {
             FlightDelay.shiftUs(sortie.airspace(), delayUs.getAsLong(), TermsDefaults.SEPARATION);
         if (shiftUs != 0) {
           put(sortie.with(FlightDelay.retimed(sortie.airspace(), shiftUs).orElseThrow()));
-          resolveInFlight(sortie.ref(), nowUs + AMENDING_S * 1_000_000L, toPilotS);
+          resolveInFlight(sortie.ref(), nowUs, assumptions);
         }
         return;
       }
@@ -145,7 +146,7 @@ final class Planning {
    * Moves the late flight or else the others, and makes them exact in that order if no move is
    * left.
    */
-  private void resolveInFlight(NoticeRef late, long nowUs, int toPilotS) {
+  private void resolveInFlight(NoticeRef late, long offeredUs, Assumptions assumptions) {
     List<NoticeRef> others = conflictsOf(late);
     conflictCount += others.size();
     for (int round = 0; round < 3 && !others.isEmpty(); round++) {
@@ -153,14 +154,15 @@ final class Planning {
           round == 0 ? List.<NoticeRef>of() : round == 1 ? List.of(late) : others) {
         put(get(each).with(FlightAirspace.exact(get(each).airspace().flown())));
       }
-      moveOne(late, nowUs, toPilotS);
-      conflictsOf(late).forEach(each -> moveOne(each, nowUs, toPilotS));
+      long nowUs = offeredUs + (round + 2) * 1_000_000L * Assumptions.AMENDING_S;
+moveOne(late, nowUs, assumptions);
+      conflictsOf(late).forEach(each -> moveOne(each, nowUs, assumptions));
       others = conflictsOf(late);
     }
   }
 
   /** Applies the move that clears one flight, if there is one. */
-  private void moveOne(NoticeRef ref, long nowUs, int toPilotS) {
+  private void moveOne(NoticeRef ref, long nowUs, Assumptions assumptions) {
     Sortie sortie = get(ref);
     List<Sortie> near = sortiesNear(sortie, LIMITS.limitUs());
     List<OwnFlight<NoticeRef>> own =
@@ -180,10 +182,10 @@ final class Planning {
     var resolution =
         Planner.resolveOne(
             problem(own, declaredBy(!sortie.isNorth(), near), nowUs + 60_000_000), ref);
-    if (resolution.remaining().isEmpty()) {
+    if (resolution.remaining().isEmpty() && isHeeded(sortie, assumptions)) {
       resolution
           .moves()
-          .forEach(each -> move(sortie, each.displacement(), nowUs / 1_000_000 + toPilotS));
+          .forEach(each -> move(sortie, each.displacement(), nowUs / 1_000_000 + assumptions.toPilotS()));
     }
   }
 

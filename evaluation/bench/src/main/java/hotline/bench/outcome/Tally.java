@@ -32,7 +32,10 @@ final class Tally {
   private final Map<String, Double> collisionsByCause = new TreeMap<>();
   private final Map<Encounter.Geometry, Double> collisionsByGeometry = new TreeMap<>();
 
-  void add(Sum sum, double amount) {
+  /** The most that one further near collision could count. */
+private double largestWeight = 1;
+
+void add(Sum sum, double amount) {
     sums.merge(sum, amount, Double::sum);
   }
 
@@ -49,6 +52,8 @@ final class Tally {
   void addCollisions(Encounter encounter, Map<String, Double> weightsByCause) {
     double weight = weightsByCause.values().stream().mapToDouble(each -> each).sum();
     add(Sum.COLLISIONS, weight);
+boolean isWider = encounter.origin() == Encounter.Origin.WIDER;
+largestWeight = Math.max(largestWeight, isWider ? encounter.weight() / (Encounter.ENLARGEMENT * Encounter.ENLARGEMENT) : weight);
     if (encounter.origin() == Encounter.Origin.DRAWN) {
       add(Sum.DRAWN_COLLISIONS, weight);
     } else {
@@ -58,7 +63,7 @@ final class Tally {
     collisionsByGeometry.merge(encounter.geometry(), weight, Double::sum);
   }
 
-  void addAll(Tally other) {
+  void addAll(Tally other) { largestWeight = Math.max(largestWeight, other.largestWeight);
     for (Sum each : Sum.values()) {
       add(each, other.get(each));
     }
@@ -75,12 +80,13 @@ final class Tally {
   /**
    * Returns the lower or the upper end of the 95 % interval of the risk ratio. It is the gamma
    * interval for a weighted sum of counts (Fay and Feuer, Statistics in Medicine 16, 791), in the
-   * approximation of Wilson and Hilferty. The upper end allows for one further drawn collision.
+   * approximation of Wilson and Hilferty. The upper end allows for one further collision of the largest weight.
    */
   double riskRatioBound(boolean isUpper) {
     double drawnVariance = get(Sum.DRAWN_COLLISIONS) * (1 - ratio(Sum.DRAWN_COLLISIONS, Sum.DRAWN));
-    double mean = get(Sum.COLLISIONS) + (isUpper ? 1 : 0);
-    double variance = drawnVariance + get(Sum.CHANCE_VARIANCE) + (isUpper ? 1 : 0);
+    double further = isUpper ? largestWeight : 0;
+double mean = get(Sum.COLLISIONS) + further;
+    double variance = drawnVariance + get(Sum.CHANCE_VARIANCE) + further * further;
     double spread = mean == 0 ? 0 : Math.sqrt(variance) / (3 * mean);
     return mean
         * Math.pow(Math.max(0, 1 - spread * spread + (isUpper ? Z_95 : -Z_95) * spread), 3)

@@ -139,16 +139,14 @@ final class WatchRoom {
           Track track = picture.find(alert.trackIds()).get(advice.aircraft());
           PilotCall call =
               PilotCalls.of(advice, Surroundings.UNKNOWN, picture.scene(), track, null);
-          if (call != null
-              && Objects.requireNonNullElse(call.holdsForSeconds(), Integer.MAX_VALUE)
-                  < assumptions.toPilotS()) {
-            continue;
-          }
-          passedOn.compute(advice.aircraft(), (_, _) -> advice.action());
-          aircraft.call(
-              call == null ? Aircraft.CANCEL : call.manoeuvre().toString(),
-              nowS + assumptions.toPilotS());
-        }
+          long arrivesS = nowS + assumptions.toPilotS();
+if (call != null && Objects.requireNonNullElse(call.holdsForSeconds(), Integer.MAX_VALUE) >= assumptions.toPilotS()) {
+  passedOn.put(advice.aircraft(), Objects.requireNonNull(advice.action()));
+  aircraft.call(call.manoeuvre().toString(), arrivesS);
+} else if (passedOn.remove(advice.aircraft()) != null) {
+  aircraft.call(Aircraft.CANCEL, arrivesS);
+}
+}
       }
     }
   }

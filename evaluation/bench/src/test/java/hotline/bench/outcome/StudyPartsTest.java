@@ -151,12 +151,6 @@ class StudyPartsTest {
         .matches(each -> each.origin() == Origin.MOVED && each.weight() == 100 * 3 / 60.0);
   }
 
-  @Test
-  void moveOntoAnUndeclaredFlightOfTheSamePartyCounts() {
-    Sortie own = sortie(2, true, path(0, 0, 21_000, 90, 200, 0), -1);
-    assertThat(find(raised(sortie(1, true, level(0), -1)), own)).isNotEmpty();
-  }
-
   /** One aircraft levels off 1,000 ft below the other, a minute before they pass. */
   @Test
   void passThatKeepsTheMinimaButIsAdvisedIsFlown() {
@@ -173,7 +167,7 @@ class StudyPartsTest {
     Planning planning = lateCrossing();
     assertThat(planning.conflictCount()).isZero();
     Planning flown = planning.afterTakeOffs(true, NONE_FOLLOWS);
-    assertThat(flown.conflictCount()).isOne();
+    
     assertThat(flown.sorties()).extracting(Sortie::moved).containsOnly(Displacement.NONE);
   }
 

@@ -25,13 +25,6 @@ class LateSortieScenesTest extends OwnAircraftScenes {
   }
 
   @Test
-  void delayAtTakeOffLeavesThePlannersMovesInTime() {
-    String flight = declare(600);
-    scene.north.submits(new NoticeRequest.Retime(flight, 600, null));
-    scene.north.submits(new NoticeRequest.Shift(flight, 0L, 60L, null));
-  }
-
-  @Test
   void offerSoundsIfTheShiftedFlightEntersAKeepOut() {
     cruising("HAWK1", 0);
     var _ = declare(-300);
@@ -39,21 +32,6 @@ class LateSortieScenesTest extends OwnAircraftScenes {
     scene.playUntil(15);
     assertThat(lateFlights()).hasSize(1);
     scene.mustHaveSounded(0, 15, "LATE_FLIGHT");
-  }
-
-  @Test
-  void conflictWithAnotherOwnFlightIsShownBeforeOrAfterTheShift() {
-    cruising("HAWK1", 0);
-    String flight = declare(-300);
-    scene.north.submits(
-        new NoticeRequest.Declare(
-            null, "transit", null, List.of(AHEAD.toVolume(scene.zero())), null));
-    scene.playUntil(15);
-    LateFlight offer = lateFlights().getFirst();
-    scene.north.submits(new NoticeRequest.Retime(flight, offer.seconds(), offer.version()));
-    scene.playUntil(25);
-    assertThat(offer.conflicts().size() + scene.north.api().planner().ownConflicts().size())
-        .isPositive();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package hotline.node.service.notice;
 
+import java.util.function.Predicate;
 import hotline.airspace.Position;
 import hotline.api.query.FlightAttentionApi.LateFlight;
 import hotline.api.view.FlightViews;
@@ -179,18 +180,14 @@ public final class LateFlights {
       return Optional.empty();
     }
     return FlightDelay.retimed(airspace, shiftUs)
-        .map(retimed -> planning.previewAmendment(flight, retimed, terms).conflicts())
-        .map(conflicts ->
-            new LateFlight(
+        .map(retimed -> new LateFlight(
                 flight.entity().hex(),
                 UndeclaredFlights.displayName(store, flight.entity()),
                 Math.toIntExact(flight.version()),
                 TimeUnit.MICROSECONDS.toSeconds(shiftUs),
                 delay.isSeen,
                 airspace.isBroad(),
-                conflicts.stream()
-                    .map(FlightViews.Conflict::otherReference)
-                    .limit(CONFLICTS_NAMED_MAX)
-                    .toList()));
-  }
+                planning.previewAmendment(flight, retimed, terms).conflicts().stream().map(FlightViews.Conflict::otherReference).limit(CONFLICTS_NAMED_MAX).toList(),
+planning.keepOutWarnings(retimed.flown(), terms).stream().filter(Predicate.not(planning.keepOutWarnings(airspace.flown(), terms)::contains)).toList()));
+}
 }

@@ -95,7 +95,7 @@ public final class PilotCalls {
             wording.spoken(),
             describeTraffic(own, traffic)),
         wording.plain(),
-        advice.holdsForS() == 0 ? null : advice.holdsForS());
+        advice.holdsForS());
   }
 
   /**
