@@ -51,7 +51,7 @@ final class OpenPgpMessage {
   /** The maximum number of packets before the content, which also limits nested compression. */
   private static final int LEADING_PACKETS_MAX = 4;
 
-  /** The maximum number of passphrase packets that are tried. Each takes up to a second. */
+  /** The maximum number of passphrase packets that are tried. Each try reads the whole file. */
   private static final int PASSPHRASE_PACKETS_MAX = 4;
 
   private final Path file;
@@ -115,12 +115,9 @@ final class OpenPgpMessage {
         new BcPBEDataDecryptorFactory(passphrase.get(), new BcPGPDigestCalculatorProvider());
     Exception failure = null;
     for (PGPPBEEncryptedData each : candidates) {
-      try (InputStream in = open(file)) {
+      try {
         OpenPgpMessage message = new OpenPgpMessage(file, each.getSessionKey(decryptor));
-        // A wrong passphrase can be detected only by failing to parse the decrypted data.
-        InputStream _ =
-            findContent(
-                message.decryptingStream(readEncryptedData(in).extractSessionKeyEncryptedData()));
+        message.verifySessionKey();
         return message;
       } catch (PGPException | IOException | RuntimeException e) {
         failure = e;
@@ -198,6 +195,26 @@ final class OpenPgpMessage {
   }
 
   /**
+   * Checks the integrity of the whole message without parsing its content. Only this check detects
+   * every wrong passphrase, because the random bytes that one produces can parse.
+   */
+  private void verifySessionKey() throws IOException, PGPException {
+    try (InputStream in = open(file)) {
+      PGPSessionKeyEncryptedData data = readEncryptedData(in).extractSessionKeyEncryptedData();
+      decryptingStream(data).transferTo(OutputStream.nullOutputStream());
+      requireIntact(data);
+    }
+  }
+
+  private static void requireIntact(PGPSessionKeyEncryptedData data)
+      throws IOException, PGPException {
+    // An AEAD stream verifies itself while it is read.
+    if (!data.isAEAD() && !data.verify()) {
+      throw new PGPException("the integrity check failed");
+    }
+  }
+
+  /**
    * Decrypts the message and checks its integrity. If this method throws, whatever it has written
    * must be discarded.
    */
@@ -206,10 +223,7 @@ final class OpenPgpMessage {
       try {
         PGPSessionKeyEncryptedData data = readEncryptedData(in).extractSessionKeyEncryptedData();
         copy(findContent(decryptingStream(data)), out, bytesMax);
-        // An AEAD stream verifies itself while it is read.
-        if (!data.isAEAD() && !data.verify()) {
-          throw new PGPException("the integrity check failed");
-        }
+        requireIntact(data);
       } catch (UncheckedIOException e) {
         throw e.getCause();
       } catch (IOException | PGPException | RuntimeException e) {
