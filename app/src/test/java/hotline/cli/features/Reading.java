@@ -37,11 +37,16 @@ record Reading(String party, String command, JsonNode output) {
 
   /**
    * Matches the spoken form of a keep-out's area, which 0.6.0 worded so that it could miss the real
-   * one, and the nearby place, which 0.7.0 gave by a point of the compass. They must only be
-   * present; {@code exactWhere} is compared instead.
+   * one. It must only be present; {@code exactWhere} is compared instead.
    */
   private static final Pattern SPOKEN_AREA_PATH_PATTERN =
-      Pattern.compile(".*/label/((change/)?where|place)");
+      Pattern.compile(".*/label/(change/)?where");
+
+  /** Matches a place by its bearing, for which releases up to 0.7.0 gave a point of the compass. */
+  private static final Pattern BEARING_PATTERN = Pattern.compile("(\\d{3})° true (\\d+ NM) from ");
+
+  private static final List<String> COMPASS_POINTS =
+      List.of("N", "NE", "E", "SE", "S", "SW", "W", "NW");
 
   private static final Duration ROUNDING_MAX = Duration.ofSeconds(10);
 
@@ -119,6 +124,23 @@ record Reading(String party, String command, JsonNode output) {
             < 0;
   }
 
+  /**
+   * Returns whether two builds give the same place for a keep-out, such as {@code 314° true 12 NM
+   * from Bern} and {@code 12 NM NW of Bern}.
+   */
+  private static boolean isSamePlace(String path, JsonNode newer, JsonNode older) {
+    return path.endsWith("/label/place")
+        && newer.isString()
+        && older.isString()
+        && BEARING_PATTERN
+            .matcher(newer.asString())
+            .replaceFirst(found -> {
+              int eighth = Math.round(Integer.parseInt(found.group(1)) / 45f) % 8;
+              return found.group(2) + " " + COMPASS_POINTS.get(eighth) + " of ";
+            })
+            .equals(older.asString());
+  }
+
   /** Returns whether two arrays are equally long. A later build may append import settings. */
   private static boolean haveComparableLengths(
       String path, JsonNode saved, JsonNode other, boolean isOlder) {
@@ -143,6 +165,7 @@ record Reading(String party, String command, JsonNode output) {
       }
     } else if (!saved.equals(other)
         && !isSameRoundedTime(path, saved, other)
+        && !isSamePlace(path, isOlder ? saved : other, isOlder ? other : saved)
         && !(SPOKEN_AREA_PATH_PATTERN.matcher(path).matches()
             && saved.isString()
             && other.isString())) {
