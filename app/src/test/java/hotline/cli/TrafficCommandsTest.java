@@ -142,6 +142,10 @@ class TrafficCommandsTest {
             "--json");
     assertThat(result.outputAsJson().get("losses").asInt()).isEqualTo(1);
     assertThat(result.outputAsJson().get("watch").get("foreseenPercent").asDouble()).isEqualTo(100);
+    assertThat(result.err())
+        .contains("not the sounds of a node", "hotline replay " + recording + " --format csv");
+    assertThat(Cli.runSuccessfully("replay", recording, "--format csv").err())
+        .doesNotContain("not the sounds of a node");
     List<String> lossRows = Files.readAllLines(pairs);
     assertThat(lossRows.getFirst())
         .isEqualTo("id1,id2,first_time_s,last_time_s,min_dist_nm,min_dz_ft");

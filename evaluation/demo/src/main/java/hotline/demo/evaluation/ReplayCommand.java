@@ -316,6 +316,13 @@ public final class ReplayCommand implements Callable<Integer> {
         replay.alerts(),
         ReplayCommand::formatAlertRow);
     printResult(recording, coverage, replay);
+    spec.commandLine()
+        .getErr()
+        .println(
+            "These alerts score the predictor, and are not the sounds of a node. For those, run:"
+                + " hotline replay "
+                + file
+                + " --format csv");
     return 0;
   }
 
