@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
  *
  * <p>Each suite always contains the same tests. In {@link #GATE}, the system property {@code
  * rotation} selects their seeds and cases. Consecutive numbers together cover those of the long
- * suite.
+ * suite. The number also selects the {@linkplain #selectNewSeeds new seeds} of any suite.
  */
 public enum Suite {
   /** The suite that {@code mvn verify} runs. It always contains the same tests. */
@@ -35,6 +35,9 @@ public enum Suite {
   /** The system property that {@code .ci/long --all} sets. */
   public static final String ALL_PROPERTY_NAME = "hotline.suite.all";
 
+  private static final int FIRST_NEW_SEED = 1_000_000;
+  private static final int NEW_SEEDS_MAX = 10_000;
+
   /** Returns the suite that is running, which is {@link #QUICK} unless another one is named. */
   public static Suite current() {
     String caseName = System.getProperty(SUITE_PROPERTY_NAME, "quick");
@@ -50,9 +53,7 @@ public enum Suite {
     };
   }
 
-  /**
-   * Returns the number that selects the seeds and cases of {@link #GATE}, or 0 if none is given.
-   */
+  /** Returns the rotation number, or 0 if none is given. */
   private static int ciRunNumber() {
     String number = System.getProperty("rotation", "0");
     if (!number.matches("[0-9]{1,9}")) {
@@ -60,6 +61,18 @@ public enum Suite {
           "-Drotation=" + number + " is not valid. Use a number from 0 to 999999999.");
     }
     return Integer.parseInt(number);
+  }
+
+  /**
+   * Returns and prints seeds that no run with another rotation number has used, so that nobody can
+   * have chosen them.
+   *
+   * @param count at most 10,000
+   */
+  public static IntStream selectNewSeeds(int count) {
+    int first = FIRST_NEW_SEED + ciRunNumber() % 100_000 * NEW_SEEDS_MAX;
+    System.out.printf("%d new seeds, from %d on%n", count, first);
+    return IntStream.range(first, first + count);
   }
 
   /** Returns whether the long suite is running. */

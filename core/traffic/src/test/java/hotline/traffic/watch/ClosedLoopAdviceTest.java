@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -24,8 +25,20 @@ class ClosedLoopAdviceTest {
   private static final int ENCOUNTERS =
       Integer.getInteger("hotline.encounters", Suite.isLong() ? 600 : 150);
 
-  /** The seeds do not rotate, because a rate of 99 % would then be missed by chance. */
-  private static final int FIRST_SEED = Integer.getInteger("hotline.first-encounter", 1);
+  /** The first seed, or null to use new seeds in each rotation. */
+  private static final @Nullable Integer FIRST_SEED = Integer.getInteger("hotline.first-encounter");
+
+  /**
+   * The safety case promises that no pair ends closer only if it is seen this long before its
+   * closest point.
+   */
+  private static final int SEEN_AHEAD_MIN_S = 50;
+
+  /** The claimed share of the resolvable collision courses that the advice does not resolve. */
+  private static final double MISSED_SHARE_MAX = 0.01;
+
+  /** A number of misses refutes that claim if it has a lower probability than this. */
+  private static final double SIGNIFICANCE = 0.001;
 
   /** The error of one feed in the distance between two aircraft: 100 ft of 1,000 ft. */
   private static final double FEED_ERROR = 0.1;
@@ -41,6 +54,7 @@ class ClosedLoopAdviceTest {
 
     final List<String> forbiddenLevels = new ArrayList<>();
     final List<String> reversed = new ArrayList<>();
+    int closerIfSeenLate;
     int timelyCollisionCourses;
     int alertedBeforeClosest;
     int resolvedOfAlertedBeforeClosest;
@@ -49,7 +63,7 @@ class ClosedLoopAdviceTest {
     int nearCollisionsWith;
 
     Tally(String title, Kind kind, int count, Supplier<Screen> first, Supplier<Screen> second) {
-      this(title, kind, IntStream.range(FIRST_SEED, FIRST_SEED + count).toArray(), first, second);
+      this(title, kind, IntStream.rangeClosed(1, count).toArray(), first, second);
     }
 
     Tally(String title, Kind kind, int[] seeds, Supplier<Screen> first, Supplier<Screen> second) {
@@ -63,11 +77,12 @@ class ClosedLoopAdviceTest {
       }
       System.out.printf(
           Locale.ROOT,
-          "%s, %d encounters: %d end closer, %d closer to a third aircraft; %d of %d collision"
-              + " courses alerted 60 s ahead are resolved (%.2f %%); risk ratio %d / %d = %.4f; %d with a change of advice%n",
+          "%s, %d encounters: %d end closer, and %d more that were seen late; %d closer to a third"
+              + " aircraft; %d of %d collision courses alerted 60 s ahead are resolved (%.2f %%); risk ratio %d / %d = %.4f; %d with a change of advice%n",
           title,
           seeds.length,
           closer.size(),
+          closerIfSeenLate,
           closerToThird.size(),
           timelyCollisionCourses - unresolved.size(),
           timelyCollisionCourses,
@@ -95,7 +110,11 @@ class ClosedLoopAdviceTest {
               .formatted(
                   seed, with.pair().distance, without.pair().distance, with.log(), encounter);
       if (isAnyPairCloser(with, without)) {
-        closer.add(description);
+        if (without.pair().closestAtS >= SEEN_AHEAD_MIN_S) {
+          closer.add(description);
+        } else {
+          closerIfSeenLate++;
+        }
       }
       if (isCloserToThird(with, without)) {
         closerToThird.add(description);
@@ -163,6 +182,21 @@ class ClosedLoopAdviceTest {
       return resolved / (double) (resolved + missed.size());
     }
 
+    /**
+     * Returns the probability of at least as many misses as were counted, if the claimed share is
+     * true. A limit on the share itself would be exceeded by chance in a sample of this size.
+     */
+    double probabilityOfMisses() {
+      int resolvable = timelyCollisionCourses - unresolved.size() + missed.size();
+      double exactly = Math.pow(1 - MISSED_SHARE_MAX, resolvable);
+      double fewer = 0;
+      for (int count = 0; count < missed.size(); count++) {
+        fewer += exactly;
+        exactly *= (resolvable - count) / (count + 1.0) * MISSED_SHARE_MAX / (1 - MISSED_SHARE_MAX);
+      }
+      return 1 - fewer;
+    }
+
     double resolvedFraction() {
       return 1 - unresolved.size() / (double) timelyCollisionCourses;
     }
@@ -182,13 +216,17 @@ class ClosedLoopAdviceTest {
   }
 
   private static void assertGoalsAreMet(Kind kind, int encounters) {
-    Tally tally =
-        new Tally(
-            kind.name(), kind, encounters, () -> Screen.COORDINATED, () -> Screen.COORDINATED);
+    IntStream seeds =
+        FIRST_SEED == null
+            ? Suite.selectNewSeeds(encounters)
+            : IntStream.range(FIRST_SEED, FIRST_SEED + encounters);
+    Supplier<Screen> screen = () -> Screen.COORDINATED;
+    Tally tally = new Tally(kind.name(), kind, seeds.toArray(), screen, screen);
     assertThat(tally.closer).isEmpty();
     assertThat(tally.closerToThird).isEmpty();
     assertThat(tally.forbiddenLevels).isEmpty();
-    assertThat(tally.fractionOfResolvable()).as("%s", tally.missed).isGreaterThanOrEqualTo(0.99);
+    assertThat(tally.resolvedOfAll).isPositive();
+    assertThat(tally.probabilityOfMisses()).as("%s", tally.missed).isGreaterThan(SIGNIFICANCE);
   }
 
   /**

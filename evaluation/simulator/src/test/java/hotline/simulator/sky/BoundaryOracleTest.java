@@ -148,7 +148,7 @@ class BoundaryOracleTest {
 
   @Test
   void linesAndClosedAreasAreWatchedInEverySecond() {
-    SkyOracleTest.seeds(2, 20)
+    SkyOracleTest.seeds(2, 20, 12)
         .forEach(seed ->
             assertThat(Simulator.withLoggingDisabled(() -> play(seed)))
                 .as("seed %d", seed)

@@ -24,7 +24,7 @@ class SkyOracleTest {
     String fault = System.getProperty("hotline.sky.fault");
     long encounters = 0;
     long exempt = 0;
-    for (long seed : seeds(2, 16).toArray()) {
+    for (long seed : seeds(2, 16, 6).toArray()) {
       SkyOracle.Result result =
           SkyOracle.run(seed, faults -> fault == null || faults.contains(SkyFault.valueOf(fault)));
       result.violations().forEach(System.out::println);
@@ -93,5 +93,14 @@ class SkyOracleTest {
         ? LongStream.iterate(Long.parseLong(range[0]), each -> each + 1)
             .limit(Long.parseLong(range[1]))
         : Suite.selectSeeds(inGate, inLongSuite);
+  }
+
+  /** Returns the usual seeds, and in the long suite also new ones, unless seeds are named. */
+  static LongStream seeds(int inGate, int inLongSuite, int newInLongSuite) {
+    LongStream usual = seeds(inGate, inLongSuite);
+    boolean areNamed = System.getProperty("hotline.skies") != null || Long.getLong("seed") != null;
+    return Suite.isLong() && !areNamed
+        ? LongStream.concat(usual, Suite.selectNewSeeds(newInLongSuite).asLongStream())
+        : usual;
   }
 }

@@ -44,7 +44,7 @@ class StripOracleTest {
   }
 
   static LongStream seeds() {
-    return SkyOracleTest.seeds(2, 10);
+    return SkyOracleTest.seeds(2, 10, 10);
   }
 
   @ParameterizedTest
