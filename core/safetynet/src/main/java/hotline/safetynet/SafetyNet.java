@@ -17,6 +17,7 @@ import hotline.safetynet.flight.DeclaredPlans;
 import hotline.safetynet.flight.FlightWatch;
 import hotline.safetynet.flight.Hovers;
 import hotline.safetynet.flight.MatchedFlights;
+import hotline.safetynet.flight.Strip;
 import hotline.safetynet.flight.StripBoard;
 import hotline.safetynet.flight.Strips;
 import hotline.safetynet.picture.TrafficPicture;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -150,7 +152,7 @@ public final class SafetyNet {
               plans,
               strips,
               settings.conformance(),
-              strip -> AircraftChecks.isEndangered(strip, dangers, clockOffsetUs),
+              isEndangered(clockOffsetUs),
               nowUs,
               clockOffsetUs);
     } catch (RuntimeException e) {
@@ -224,12 +226,16 @@ public final class SafetyNet {
                 outages,
                 settings.limitsByFeed(),
                 airfields,
-                strip -> AircraftChecks.isEndangered(strip, dangers, clockOffsetUs)));
+                isEndangered(clockOffsetUs)));
     List<Object> summary = strips.summary();
     if (!summary.equals(stripSummary)) {
       stripSummary = summary;
       onChange.run();
     }
+  }
+
+  private Predicate<Strip> isEndangered(long clockOffsetUs) {
+    return strip -> AircraftChecks.isEndangered(strip, dangers, clockOffsetUs);
   }
 
   private void reviewDoubts() {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.view.NoticeStatus;
 import hotline.testkit.GateTest;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +22,7 @@ class BroadScenesTest extends OwnAircraftScenes {
     scene.playUntil(330);
 
     scene.assertSounds().isEmpty();
-    assertThat(proposals()).isEmpty();
+    assertThat(scene.north.proposals()).isEmpty();
   }
 
   @Test
@@ -34,7 +33,7 @@ class BroadScenesTest extends OwnAircraftScenes {
     scene.playUntil(190);
 
     scene.mustNotHaveSounded(0, 190, "OFF_PLAN");
-    assertThat(proposals()).isEmpty();
+    assertThat(scene.north.proposals()).isEmpty();
   }
 
   @Test
@@ -42,10 +41,10 @@ class BroadScenesTest extends OwnAircraftScenes {
     scene.north.launchesOnRoute(290, cruising("HAWK1", 0).at(20).turnsTo(90, 3).speedTo(540));
     scene.playUntil(150);
     scene.assertSounds(0, 150, "OFF_PLAN.*HAWK1").hasSize(1);
-    assertThat(proposals()).isEmpty();
+    assertThat(scene.north.proposals()).isEmpty();
 
     scene.playUntil(300);
-    assertThat(proposals()).containsExactly(NoticeStatus.NONCONFORMING);
+    assertThat(scene.north.proposals()).containsExactly(NoticeStatus.NONCONFORMING);
     scene.mustHaveSounded(200, 300, "OFF_PLAN.*HAWK1");
   }
 
@@ -77,11 +76,5 @@ class BroadScenesTest extends OwnAircraftScenes {
         .flatMap(each -> Stream.ofNullable(each.affected()))
         .mapToLong(each -> each.flights().size())
         .sum();
-  }
-
-  private List<NoticeStatus> proposals() {
-    return scene.north.api().ownAircraft().conformance().stream()
-        .flatMap(each -> Stream.ofNullable(each.proposal()))
-        .toList();
   }
 }

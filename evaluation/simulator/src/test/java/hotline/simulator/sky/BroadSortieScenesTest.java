@@ -10,7 +10,6 @@ import hotline.node.succession.CarryOver;
 import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +45,7 @@ class BroadSortieScenesTest extends OwnAircraftScenes {
     scene.playUntil(220);
 
     scene.assertSounds().isEmpty();
-    assertThat(proposals()).isEmpty();
+    assertThat(scene.north.proposals()).isEmpty();
   }
 
   @ParameterizedTest
@@ -59,7 +58,7 @@ class BroadSortieScenesTest extends OwnAircraftScenes {
     scene.playUntil(240);
 
     scene.mustHaveSounded(130, 240, "OFF_PLAN.*HAWK1");
-    assertThat(proposals()).containsExactly(NoticeStatus.NONCONFORMING);
+    assertThat(scene.north.proposals()).containsExactly(NoticeStatus.NONCONFORMING);
   }
 
   @ParameterizedTest
@@ -68,12 +67,12 @@ class BroadSortieScenesTest extends OwnAircraftScenes {
     scene.set("disclosure", disclosure);
     scene.north.launchesOnRoute(150, cruising("HAWK1", 0).at(10).heightTo(19_000));
     scene.playUntil(120);
-    assertThat(proposals()).containsExactly(NoticeStatus.NONCONFORMING);
+    assertThat(scene.north.proposals()).containsExactly(NoticeStatus.NONCONFORMING);
 
     scene.restartNorth();
     scene.playUntil(190);
     scene.mustList("OFF_PLAN.*HAWK1");
-    assertThat(proposals()).containsExactly(NoticeStatus.NONCONFORMING);
+    assertThat(scene.north.proposals()).containsExactly(NoticeStatus.NONCONFORMING);
   }
 
   @ParameterizedTest
@@ -85,7 +84,7 @@ class BroadSortieScenesTest extends OwnAircraftScenes {
     scene.playUntil(260);
 
     scene.mustList("OFF_PLAN.*HAWK1");
-    assertThat(proposals()).containsExactly(NoticeStatus.NONCONFORMING);
+    assertThat(scene.north.proposals()).containsExactly(NoticeStatus.NONCONFORMING);
   }
 
   @Test
@@ -124,7 +123,7 @@ class BroadSortieScenesTest extends OwnAircraftScenes {
     scene.playUntil(100);
 
     scene.assertSounds(0, 100, "OFF_PLAN.*HAWK1").hasSize(1);
-    assertThat(proposals()).containsExactly(NoticeStatus.NONCONFORMING);
+    assertThat(scene.north.proposals()).containsExactly(NoticeStatus.NONCONFORMING);
   }
 
   @Test
@@ -147,7 +146,7 @@ class BroadSortieScenesTest extends OwnAircraftScenes {
     scene.playUntil(160);
 
     scene.mustHaveSounded(40, 160, "OFF_PLAN.*HAWK1");
-    assertThat(proposals()).isEmpty();
+    assertThat(scene.north.proposals()).isEmpty();
   }
 
   @Test
@@ -157,7 +156,7 @@ class BroadSortieScenesTest extends OwnAircraftScenes {
     scene.playUntil(150);
 
     scene.mustHaveSounded(10, 150, "OFF_PLAN.*HAWK2");
-    assertThat(proposals()).isEmpty();
+    assertThat(scene.north.proposals()).isEmpty();
   }
 
   @Test
@@ -179,7 +178,7 @@ class BroadSortieScenesTest extends OwnAircraftScenes {
     scene.playUntil(130);
 
     scene.mustHaveSounded(20, 130, "HAWK1");
-    assertThat(proposals()).containsExactly(NoticeStatus.CONTINGENT);
+    assertThat(scene.north.proposals()).containsExactly(NoticeStatus.CONTINGENT);
   }
 
   @Test
@@ -188,7 +187,7 @@ class BroadSortieScenesTest extends OwnAircraftScenes {
     scene.playUntil(180);
 
     scene.assertSounds().isEmpty();
-    assertThat(proposals()).isEmpty();
+    assertThat(scene.north.proposals()).isEmpty();
   }
 
   @Test
@@ -204,7 +203,7 @@ class BroadSortieScenesTest extends OwnAircraftScenes {
     scene.playUntil(160);
 
     scene.mustNotHaveSounded(0, 160, "OFF_PLAN");
-    assertThat(proposals()).isEmpty();
+    assertThat(scene.north.proposals()).isEmpty();
   }
 
   @Test
@@ -235,11 +234,5 @@ class BroadSortieScenesTest extends OwnAircraftScenes {
 
   private FlightViews.Notice notice(SceneAircraft leader) {
     return scene.north.api().notices().notice(scene.north.flightId(leader)).orElseThrow();
-  }
-
-  private List<NoticeStatus> proposals() {
-    return scene.north.api().ownAircraft().conformance().stream()
-        .flatMap(each -> Stream.ofNullable(each.proposal()))
-        .toList();
   }
 }

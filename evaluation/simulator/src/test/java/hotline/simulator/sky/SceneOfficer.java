@@ -128,6 +128,13 @@ final class SceneOfficer {
     submits(new KeepOutRequest.ChangeKeepOut(id, area.toKeepOut(scene.zero())));
   }
 
+  /** Returns the states that the node proposes to report for the party's flights. */
+  List<NoticeStatus> proposals() {
+    return api().ownAircraft().conformance().stream()
+        .flatMap(each -> Stream.ofNullable(each.proposal()))
+        .toList();
+  }
+
   String flightId(SceneAircraft leader) {
     return Objects.requireNonNull(flightIds.get(leader));
   }
