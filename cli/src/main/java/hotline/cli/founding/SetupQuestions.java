@@ -121,7 +121,8 @@ final class SetupQuestions {
               name -> NodeConfigFile.forParty(name).toNodeConfig(data).party());
       settings = host.equals(party) ? settings : settings.withSetting("host", host);
     }
-    // Scripts that answer the questions of earlier releases do not expect this one.
+    // The question is asked only on a terminal, because a script that was written for an earlier
+    // release does not expect it.
     if (dialog.isOnTerminal()
         && (!settings.values().has("disclosure") || earlier.values().has("party"))) {
       askForDisclosure();
@@ -140,8 +141,8 @@ final class SetupQuestions {
   }
 
   /**
-   * Asks for the default of new flights. The usual answer adds no setting, which 0.7.0 would
-   * refuse.
+   * Asks whether new flights are exact or broad by default. The answer "exact" adds no setting,
+   * because release 0.7.0 would refuse to start with one.
    */
   private void askForDisclosure() throws IOException {
     String choice =

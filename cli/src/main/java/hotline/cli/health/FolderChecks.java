@@ -179,7 +179,10 @@ public final class FolderChecks {
             "Get another party's copy: docs/operations/backup.md#restore.");
   }
 
-  /** Checks the evidence that has crossed the line. There is no finding if none has. */
+  /**
+   * Checks the evidence files that were sent or received over the line. It returns no finding if
+   * there are none.
+   */
   static List<HealthFinding> checkTransfers(Path data) throws IOException {
     var folder = new TransferFolder(data);
     List<String> damage = folder.findDamage();

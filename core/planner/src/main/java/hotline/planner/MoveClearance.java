@@ -113,7 +113,8 @@ final class MoveClearance<K> {
         rejections.add(new Rejection<>(flight.id(), Obstacle.UNDER_WAY, null));
         continue;
       }
-      // A broad flight may need its new level only after it can have reached it.
+      // The route of a broad flight may begin after the change of level is complete, although its
+      // blocks begin earlier. The list is then empty.
       List<FlightVolume> flown = levelChangeOf(flight, flight.volumes(), move);
       FlightGeometry declaredChange = geometryOf(levelChangeOf(flight, flight.declared(), move));
       FlightGeometry flownChange = flown.isEmpty() ? null : geometryOf(flown);

@@ -22,7 +22,10 @@ record OwnGeometry(FlightGeometry flown, FlightGeometry declared) {
         declared);
   }
 
-  /** Returns the geometry that is compared with a flight of this party, or of another. */
+  /**
+   * Returns the flown geometry for a comparison with this party's flights, and otherwise the
+   * declared one.
+   */
   FlightGeometry towards(boolean isOwnParty) {
     return isOwnParty ? flown : declared;
   }

@@ -9,18 +9,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Recognises a seen stranger that has flown with a reported aircraft since the two were first
- * compared. It is that aircraft in a biased radar, or its wingman. Their own party separates them
- * in either case, so they raise no alert until they part. This class is not thread-safe.
+ * Recognises a stranger in the feeds that has flown beside a reported aircraft since the two were
+ * first compared. Such a track is either the same aircraft, displaced by a radar's bias, or its
+ * wingman. Neither case needs an alert until the two tracks part. This class is not thread-safe.
  */
 final class Companions {
   /** The largest difference of velocities at the first comparison, which is about 50 kt. */
   private static final double RELATIVE_SPEED_MAX_MPS = 26;
 
-  /** The same as a share of the speed, because a radar lags in a turn. */
+  /**
+   * The largest difference of velocities as a share of the speed, which allows for a radar's lag in
+   * a turn.
+   */
   private static final double RELATIVE_SPEED_MAX_SHARE = 0.35;
 
-  /** Further pairs are not remembered, and count as apart. */
+  /** The maximum number of remembered pairs. Any further pair counts as not flying together. */
   private static final int PAIRS_MAX = 200_000;
 
   private record Compared(boolean areTogether, long atUs) {}
@@ -31,7 +34,10 @@ final class Companions {
     byPair.values().removeIf(each -> nowUs - each.atUs > Tracks.LOST_US);
   }
 
-  /** Compares a pair, which must be done in every update in which it could come into conflict. */
+  /**
+   * Returns whether two aircraft fly together. It must be called in every update in which they
+   * could come into conflict.
+   */
   boolean areTogether(AircraftState reported, AircraftState seen, long nowUs) {
     List<String> pair = List.of(reported.id(), seen.id());
     Compared known = byPair.get(pair);

@@ -53,7 +53,9 @@ public final class ReportWatch {
   /** Compares the reports with the places at which seen aircraft are if their feed is late. */
   private final IdentityMatcher lateTwins = new IdentityMatcher();
 
-  /** Creates a check that runs the given watch, whose settings remain the caller's concern. */
+  /**
+   * Creates a check that runs the given watch. The caller keeps the watch's settings up to date.
+   */
   public ReportWatch(LiveWatch watch) {
     this.watch = watch;
   }

@@ -58,7 +58,10 @@ public final class ReportedTracks {
   private static final double CLIMB_MAX_FPS = 300;
   private static final int DESCENT_MIN_FPM = 200;
 
-  /** A sender repeats the last position of an aircraft that it has lost, until that is older. */
+  /**
+   * The maximum age of a position that shows that the sender still sees the aircraft. After losing
+   * an aircraft, a sender repeats its last position for some time.
+   */
   private static final long FRESH_US = 5_000_000;
 
   /** What became of a batch or of a single position. */
@@ -95,7 +98,7 @@ public final class ReportedTracks {
       return arrivedUs - placeUs <= FRESH_US;
     }
 
-    /** Returns when an aircraft has last descended once the given report follows this one. */
+    /** Returns the time of the aircraft's latest descent, taking the next report into account. */
     long descentAfter(Report next, long nextUs) {
       return next.climbFpm().orElse(0) <= -DESCENT_MIN_FPM || climbFt(next) < 0
           ? nextUs
@@ -168,7 +171,8 @@ public final class ReportedTracks {
     batchesInInterval++;
     lastBatch = new LastBatch(arrival, batch.status());
     if (batch.status() == PositionBatch.Status.COMPLETE) {
-      // A flight that is in this batch too is removed again when its position is added.
+      // All flights of the previous batch are marked as withdrawn. Adding a flight's position from
+      // this batch removes its mark.
       withdrawn.addAll(flightsInLastBatch);
     }
     flightsInLastBatch =
@@ -306,7 +310,7 @@ public final class ReportedTracks {
 
   /**
    * Returns the flights that a complete batch has omitted in the last minute, because the sender no
-   * longer saw them. It may yet find that its feed has failed.
+   * longer saw them. The sender may later report that its feed had failed.
    */
   public synchronized Set<EntityId> flightsThatFadedOut() {
     return withdrawn.stream()

@@ -68,7 +68,10 @@ final class Meetings {
    */
   private record Ours(String id, String name, Cells surroundings, @Nullable AircraftState state) {}
 
-  /** The surroundings of the unseen flights, by the objects of their areas. */
+  /**
+   * A cache of the cells around each unseen flight. A changed area is a new object, and so a new
+   * key.
+   */
   private IdentityHashMap<DeclaredArea, Cells> surroundingsByArea = new IdentityHashMap<>();
 
   /** Returns the present meetings, each with the name of our aircraft or flight. */
@@ -141,7 +144,7 @@ final class Meetings {
     return present.isEmpty() ? parts : present;
   }
 
-  /** Returns our seen aircraft, and those that have vanished without a flight to contain them. */
+  /** Returns our aircraft that are seen, and those that have vanished and belong to no flight. */
   private static List<Ours> aircraftOf(TrafficPicture own, long nowUs) {
     List<Ours> found = new ArrayList<>();
     List<AircraftState> seen =

@@ -13,10 +13,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when it sounds that one party's positions are lacking. It sounds if they stop altogether,
+ * Decides when a lack of one party's positions sounds. It sounds if the positions stop altogether,
  * for each aircraft that drops out of an incomplete batch, and for each {@linkplain Meetings
  * meeting} while the batches are incomplete. Any other lack is only listed. The sounds are at least
- * a minute apart, and each announces all that has waited.
+ * a minute apart, and each covers all the reasons that have arisen since the last one.
  *
  * <p>This class is not thread-safe.
  */
@@ -32,12 +32,15 @@ public final class PositionLack {
   /** How long a reported aircraft must have been away for its return to be another meeting. */
   private static final long MEETING_GAP_US = 60_000_000;
 
-  /** The same for airspace, which our aircraft may come near on every lap of an orbit. */
+  /**
+   * How long our aircraft must have been away from the party's airspace for its return to be
+   * another meeting. This is longer, because an orbit may come near that airspace on every lap.
+   */
   private static final long AIRSPACE_GAP_US = 300_000_000;
 
   /** How much of a party's positions is lacking. */
   public enum Degree {
-    /** Nothing that this party needs. */
+    /** No position that this party needs is missing. */
     NONE,
     /** The batches arrive, but omit aircraft. */
     INCOMPLETE,
@@ -58,7 +61,10 @@ public final class PositionLack {
   private final SoundRations rations = new SoundRations();
   private final Set<EntityId> droppedOut = new TreeSet<>();
 
-  /** The reasons for a sound that the officer has heard: a total lack, flights and meetings. */
+  /**
+   * The reasons that have already sounded. Each is {@link Degree#TOTAL}, the id of a flight that
+   * has dropped out, or a meeting.
+   */
   private final Set<Object> announced = new HashSet<>();
 
   private final Map<Meetings.Meeting, Long> metUsByMeeting = new HashMap<>();

@@ -161,7 +161,7 @@ public final class ReportCheck {
         withoutSeenAircraft(known.airspace, reported, result.tracks()));
   }
 
-  /** Puts an aircraft on the ground if its reports have ended in a landing. */
+  /** Returns the track, marked as on the ground if its reports have ended in a landing. */
   private Track withLanding(Track last) {
     if (!tracks.hasLeftAfterDescent(last.id()) || !airfields.mayBeTouchingDown(last)) {
       return last;
@@ -187,8 +187,8 @@ public final class ReportCheck {
   }
 
   /**
-   * Lets the reported aircraft that a feed shows with a height belong in every area, because the
-   * feeds' own check covers them.
+   * Returns the airspace with every area open to the reported aircraft that a feed also shows with
+   * a height. The check of the feeds already warns of those aircraft.
    */
   private AreaWarnings.Airspace withoutSeenAircraft(
       AreaWarnings.Airspace airspace, List<Track> reported, List<Track> all) {

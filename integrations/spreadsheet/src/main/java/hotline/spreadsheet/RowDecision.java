@@ -34,7 +34,10 @@ public final class RowDecision {
   private final @Nullable FlightRow row;
   private final String content;
 
-  /** The choice of the request. A sheet never makes a broad flight exact, even after its end. */
+  /**
+   * Whether the request declares the flight broadly, or null if it makes no choice. A sheet never
+   * makes a broad flight exact, even after the flight has ended.
+   */
   private final @Nullable Boolean broad;
 
   RowDecision(

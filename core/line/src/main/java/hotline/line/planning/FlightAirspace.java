@@ -53,9 +53,9 @@ public record FlightAirspace(List<ExactVolume> declared, boolean isBroad, List<E
   }
 
   /**
-   * Returns the broad flight that replaces this one when an officer enters these volumes. A client
-   * that only restates the route or the blocks changes neither. If it gives the blocks other
-   * heights or times, the route is no longer known.
+   * Returns the broad flight that replaces this one when an officer enters the given volumes. If
+   * they merely repeat the route or the blocks, both remain unchanged. If they are the blocks with
+   * other heights or times, the route is no longer known.
    */
   public FlightAirspace amendedBroadly(List<ExactVolume> entered) {
     if (!isBroad) {

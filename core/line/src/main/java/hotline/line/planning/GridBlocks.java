@@ -39,7 +39,10 @@ public final class GridBlocks {
 
   private static final long HEIGHT_STEP_FEET = 500;
 
-  /** Bounds the work for one flight. An area of 1,000 NM by 1,000 NM needs about 2,000 tests. */
+  /**
+   * The maximum number of squares that are tested for one flight. An area of 1,000 NM by 1,000 NM
+   * needs about 2,000 tests.
+   */
   private static final int SQUARE_TESTS_MAX = 50_000;
 
   private static final long PATH_PIECE_MM = 100_000_000;
@@ -138,7 +141,7 @@ public final class GridBlocks {
     return squares;
   }
 
-  /** Finds the squares of a footprint by spreading out from one of its points. */
+  /** Finds the squares that a footprint covers, by a flood fill from one of its points. */
   private Set<Square> squaresOf(Footprint footprint) {
     Square start =
         Square.at(

@@ -68,7 +68,7 @@ record Square(int row, int column) implements Comparable<Square> {
     return squares;
   }
 
-  /** Returns the square without its very edge. */
+  /** Returns the outline of this square, inset by {@link #INSET_NANODEGREES}. */
   Outline interior() {
     long south = latOf(row) + INSET_NANODEGREES;
     long north = latOf(row + 1) - INSET_NANODEGREES;

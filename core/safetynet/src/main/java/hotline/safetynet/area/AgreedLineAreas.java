@@ -45,7 +45,10 @@ public final class AgreedLineAreas {
       Function<Notice, AreaTitle> titles,
       Predicate<String> isEnabled) {}
 
-  /** After a longer outage, an aircraft may have landed and be on another sortie. */
+  /**
+   * The longest outage across which a path is continued. After a longer one, the aircraft may have
+   * landed and be on another sortie.
+   */
   private static final long OUTAGE_MAX_US = 3_600_000_000L;
 
   private final CrossingLog log;

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the aircraft of one source with declared airspace and keep-outs, and answers for the
+ * Compares the aircraft of one source with declared airspace and keep-outs, and maintains the
  * resulting dangers. The feeds and each party's reports have an instance each, so that all aircraft
  * go through the same checks. This class is not thread-safe.
  */
@@ -45,7 +45,7 @@ public final class AreaWarnings {
   public record Airspace(
       List<DeclaredArea> areas, FlightsInSight inSight, long datumMarginFt, boolean soundsAll) {}
 
-  /** An area without volumes of its own, whose intrusions a search of another kind has found. */
+  /** An area whose intrusions the caller has already found, so that its volumes are not needed. */
   record Searched(
       String id,
       AreaTitle title,
@@ -117,8 +117,8 @@ public final class AreaWarnings {
                   each.id, true, List.of(), List.of(), each.members, each.isEnabled)));
       intrusions.put(each.id, each.isEnabled ? each.intrusions : Map.of());
     }
-    // No alert protects an unseen aircraft, so even traffic without a height must not enter its
-    // area.
+    // The pair check cannot protect an aircraft that is not seen. Its area therefore also warns of
+    // traffic without a height.
     Set<String> hiding =
         airspace.areas.stream()
             .filter(airspace.inSight::hidesAircraft)
@@ -155,7 +155,10 @@ public final class AreaWarnings {
         : all;
   }
 
-  /** Only the ID of a radar's own track has a slash, so any other comes from a transponder. */
+  /**
+   * Returns whether a track is slow and is shown only by a radar. Only the ID of such a track
+   * contains a slash.
+   */
   private boolean isClutter(AircraftState state) {
     return !checksReports
         && state.id().contains("/")
@@ -205,7 +208,7 @@ public final class AreaWarnings {
           .forEach(each -> sounded.add(each.warning().number()));
     }
 
-    /** Returns whether a warning sounds now, so that a later lap may be silent. */
+    /** Returns whether a warning sounds now, and its repetition on a later lap may be silent. */
     boolean mayRepeat(AreaWarning warning) {
       return byId.containsKey(warning.area())
           && (!airspace.soundsAll || titleOf(warning).line() != null)

@@ -33,7 +33,8 @@ final class ClosedAreas {
   private boolean hasRun;
 
   /**
-   * Creates the check of aircraft that a keep-out's preview shows, or of those that it does not.
+   * Creates the check for the aircraft of one source. {@code isPreviewed} tells whether the preview
+   * of a keep-out shows those aircraft to the officer.
    */
   ClosedAreas(boolean isPreviewed) {
     this.isPreviewed = isPreviewed;

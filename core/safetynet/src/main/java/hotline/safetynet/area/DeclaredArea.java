@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param notice the flight that declares it; null for a keep-out
  */
 public record DeclaredArea(@Nullable Notice notice, AreaTitle title, ProtectedArea area) {
-  /** Returns a copy in which further tracks belong. */
+  /** Returns a copy in which the given tracks are members too, and so raise no warning. */
   public DeclaredArea withMembers(Collection<String> tracks) {
     Set<String> members = new HashSet<>(area.members());
     members.addAll(tracks);

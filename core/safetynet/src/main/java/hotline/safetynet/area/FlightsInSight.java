@@ -17,7 +17,7 @@ import java.util.Set;
 public record FlightsInSight(long atUs, Set<EntityId> accountedFor, Set<EntityId> onTheirPaths) {
   public static final FlightsInSight NONE = new FlightsInSight(0, Set.of(), Set.of());
 
-  /** Returns this result, unless it is too old to show that any aircraft is seen. */
+  /** Returns this result, or one in which no flight is seen if this one is outdated. */
   FlightsInSight at(long nowUs) {
     return nowUs - atUs > Tracks.HELD_US ? NONE : this;
   }

@@ -20,10 +20,10 @@ final class RepeatedApproaches {
   /** The longest lap. A later approach is news again. */
   private static final long LAP_MAX_US = 600_000_000;
 
-  /** The interruption of a warning that ends one approach. */
+  /** How long a warning must be interrupted for its return to count as another approach. */
   private static final long GAP_US = 5_000_000;
 
-  /** The share of the announced time to the entry below which a lap sounds. */
+  /** A lap sounds if its time to the entry falls below this share of the time that last sounded. */
   private static final double NEARER_SHARE = 0.75;
 
   /** The least warning for an aircraft that is not turning, however near an earlier lap came. */
@@ -36,7 +36,10 @@ final class RepeatedApproaches {
    */
   private record Laps(long lastUs, long leastUs, boolean isRepeated) {}
 
-  /** An approach to a coarse extent does not announce one to an exact volume. */
+  /**
+   * Identifies an approach. One to a coarse extent and one to an exact volume are distinct, so that
+   * the first does not silence the second.
+   */
   private record Approach(String area, String track, boolean isExact) {
     Approach(String area, Intrusion intrusion) {
       this(area, intrusion.track(), intrusion.exact());

@@ -32,7 +32,7 @@ public final class Backstop {
   private static final double AIRFIELD_NM = 2.5;
   private static final double GROUND_ROLL_MAX_KNOTS = 200;
 
-  /** The pressure altitude above an airfield up to which a track is on it, by its ground flag. */
+  /** The greatest height above an airfield at which a ground flag is believed. */
   private static final double FLAGGED_SURFACE_FT = 1_000;
 
   private static final double UNFLAGGED_SURFACE_FT = 200;
@@ -71,7 +71,10 @@ public final class Backstop {
 
   private double overloadedS = Double.NEGATIVE_INFINITY;
 
-  /** Creates a backstop, given the elevation of an airfield within some miles of a position. */
+  /**
+   * Creates a backstop. The function returns the elevation of an airfield within the given number
+   * of miles of a position, if there is one.
+   */
   public Backstop(BiFunction<Position, Double, OptionalInt> airfields) {
     this.airfields = airfields;
   }
@@ -168,7 +171,7 @@ public final class Backstop {
       if (code != null && !SHARED_SQUAWK.matcher(code).matches()) {
         namesBySquawk.put(code, Objects.requireNonNull(one.owner));
       }
-      // Of too many neighbours in one source, the oldest tracks are checked.
+      // If one source has too many tracks near ours, only its oldest tracks are checked.
       Map<Source, Integer> counts = new HashMap<>();
       for (long row = Math.round(one.lat - 0.5); row <= Math.round(one.lat + 0.5); row++) {
         for (RawTrack other : byLatitude.getOrDefault(row, List.of())) {
@@ -188,7 +191,10 @@ public final class Backstop {
     return collisions;
   }
 
-  /** Believes a ground flag only on an airfield. A radar shows a taxiing aircraft without one. */
+  /**
+   * Returns whether a track is on the surface of an airfield. A slow track needs no ground flag for
+   * that, because a radar reports none.
+   */
   private boolean isOnSurface(RawTrack track) {
     return track.knots < (track.isFlagged ? GROUND_ROLL_MAX_KNOTS : RawTrack.SLOW_KNOTS)
         && isOnSurfaceByTrack.computeIfAbsent(track, this::isAtAirfieldLevel);

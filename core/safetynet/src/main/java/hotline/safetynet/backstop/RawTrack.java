@@ -73,7 +73,8 @@ final class RawTrack {
     if (place == null || Double.isNaN(placeS)) {
       return true;
     }
-    // The first test of the longitude nearly always saves the cosine of the second.
+    // The longitude is first compared without the cosine of the latitude, which is nearly always
+    // sufficient and is faster.
     double nextLng = place.lngNanodegrees() / 1e9;
     return Math.abs(place.latNanodegrees() / 1e9 - lat) * 60 <= reachNm
         && (Math.abs(nextLng - lng) * 60 <= reachNm || Math.abs(eastNmTo(nextLng)) <= reachNm);
@@ -164,7 +165,10 @@ final class RawTrack {
     return wrap(otherLng - lng, 360) * 60 * Math.cos(Math.toRadians(lat));
   }
 
-  /** Returns the way flown east and north since the last position, straight or in a steady turn. */
+  /**
+   * Returns the distances flown east and north since the last position, straight or in a steady
+   * turn.
+   */
   double[] flownNm(double timeS, boolean keepsTurning) {
     double halfTurn = keepsTurning ? radiansPerS * (timeS - placeS) / 2 : 0;
     double chordNm =

@@ -38,13 +38,16 @@ final class TrackPair {
   /** A slow track without a height may be a vehicle, and is taken to be below this level. */
   private static final double HOVER_CEILING_FT = 10_000;
 
-  /** By how much tracks must have closed: two aircraft, possibly one, and probably one. */
+  /**
+   * By how much two tracks must have closed if they are certainly two aircraft. The next two limits
+   * apply if they may be one aircraft, and if they have the same name.
+   */
   private static final double DISTINCT_NM = 0.02;
 
   private static final double UNIDENTIFIED_NM = 0.15;
   private static final double SAME_NAME_NM = 1.5;
 
-  /** The time in which an earlier, greater distance is forgotten. */
+  /** The time constant with which the greatest earlier distance is forgotten. */
   private static final double MEMORY_S = 60;
 
   /** Two of our aircraft may join each other at up to this share of their speed. */
@@ -99,7 +102,8 @@ final class TrackPair {
     if (haveAddresses) {
       return Double.POSITIVE_INFINITY;
     }
-    // One aircraft's slower source lags behind its turns and its changes of level.
+    // If both tracks show one aircraft, the slower source lags behind in a turn or a change of
+    // level. The required closure grows by that lag.
     double lagS = Math.min(Math.max(own.intervalS, other.intervalS), HORIZON_S);
     double turn = Math.max(Math.abs(own.radiansPerS), Math.abs(other.radiansPerS));
     double climb = Math.max(Math.abs(own.feetPerS), Math.abs(other.feetPerS));

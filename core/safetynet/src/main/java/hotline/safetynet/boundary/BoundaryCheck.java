@@ -154,7 +154,10 @@ public final class BoundaryCheck {
     return known;
   }
 
-  /** A position is stored less often than a crossing, which must not be logged twice. */
+  /**
+   * Returns whether the log has a crossing by this track since its stored position. Crossings are
+   * stored more often than positions, so a resumed path could otherwise log one twice.
+   */
   private boolean hasCrossedSince(Track track, PositionFix fix) {
     return log.list(picture.utcUs()).stream()
         .anyMatch(each ->

@@ -39,7 +39,10 @@ public final class AreaFindings implements Check {
     /** Returns whether the alerts between pairs cover every aircraft that an area protects. */
     boolean isLeftToAlerts(String area);
 
-    /** Returns whether an entry joins the sound of its approach while that is unacknowledged. */
+    /**
+     * Returns whether an entry causes no new sound while the sound of its approach is
+     * unacknowledged.
+     */
     boolean joinsSteps();
 
     /** Returns whether an intruder is on the ground. */

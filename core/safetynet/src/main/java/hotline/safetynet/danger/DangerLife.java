@@ -42,8 +42,9 @@ final class DangerLife {
   private static final int WAITING_MAX = 1_000;
 
   /**
-   * How long a screen may take to show a step. An acknowledgement within this time does not cover a
-   * step that has joined its sound, unless the sound is as new as the step.
+   * How long a screen may take to show a step that has joined a sound. An acknowledgement within
+   * this time does not cover the step, because the officer cannot have seen it. That does not apply
+   * if the sound itself is equally recent.
    */
   private static final long DISPLAY_US = 1_000_000;
 
@@ -256,7 +257,10 @@ final class DangerLife {
     hasBegun = false;
   }
 
-  /** Returns whether the danger has been open since a sound that it shares with no other. */
+  /**
+   * Returns whether a new step may join the latest sound. The danger must have been open since that
+   * sound, and must not share it with other dangers.
+   */
   private boolean mayJoin() {
     return joinsSound
         && !hasBegun
@@ -265,7 +269,10 @@ final class DangerLife {
         && cause == null;
   }
 
-  /** Returns whether all waiting aspects are further steps of the aircraft of the latest sound. */
+  /**
+   * Returns whether all waiting aspects concern aircraft that the latest sound has already named,
+   * and none is a lost contact.
+   */
   private boolean areStepsWaiting() {
     return waiting.keySet().stream()
         .allMatch(aspect ->
@@ -318,7 +325,10 @@ final class DangerLife {
     }
   }
 
-  /** Records the waiting aspects under the latest sound. */
+  /**
+   * Adds an event for each waiting aspect to the history. The events belong to the current
+   * revision, so its sound covers them.
+   */
   private void announceWaiting(boolean includesForeseen, long nowUs, long utcUs) {
     if (includesForeseen) {
       foreseen.stream()

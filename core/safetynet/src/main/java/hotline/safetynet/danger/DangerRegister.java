@@ -28,8 +28,8 @@ public final class DangerRegister {
   }
 
   /**
-   * Sets the test of whether the latest sound of a danger has been acknowledged, which must not
-   * wait for a disk. Until then, every sound counts as acknowledged at once.
+   * Sets the test of whether the latest sound of a danger has been acknowledged. The test must not
+   * wait for a disk. Until it is set, every sound counts as acknowledged.
    */
   public void setAcknowledgements(Predicate<Danger> isAcknowledged) {
     acknowledgements = isAcknowledged;

@@ -32,7 +32,8 @@ public record Ration(Kind kind, String subject) {
   }
 
   /**
-   * Returns the ration of a pair. That of a flood in the feeds includes a party's false reports.
+   * Returns the ration of a pair whose aircraft have this ration and the given one. The ration for
+   * false positions in the feeds takes precedence over that for a party's reports.
    */
   Ration combinedWith(Ration other) {
     return kind == Kind.NONE || other.kind == Kind.SPOOFING ? other : this;
@@ -42,7 +43,7 @@ public record Ration(Kind kind, String subject) {
     return kind != Kind.NONE;
   }
 
-  /** Returns the cause that names this ration's sound at the given time. */
+  /** Returns the text that identifies the sound of this ration at the given time. */
   String causeAt(long soundUs) {
     return kind.name().toLowerCase(Locale.ROOT) + "-" + subject + "-" + soundUs;
   }

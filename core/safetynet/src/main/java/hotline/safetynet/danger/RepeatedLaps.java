@@ -14,22 +14,22 @@ import java.util.Set;
  * class is not thread-safe.
  */
 final class RepeatedLaps {
-  /** The longest lap. A later alert is news again. */
+  /** The maximum duration of a lap. An alert that returns later sounds again. */
   private static final long LAP_MAX_US = 600_000_000;
 
-  /** The absence after which an aspect belongs to another lap. */
+  /** How long an aspect must be absent for its return to count as another lap. */
   private static final long GAP_US = 5_000_000;
 
-  /** The share of the least distance so far below which a lap sounds. */
+  /** A lap sounds if the pair comes nearer than this share of its least distance so far. */
   private static final double NEARER_SHARE = 0.85;
 
   /**
-   * The least warning of a threat during a turn. An orbit sweeps through a collision course on
-   * every lap, and leaves it again before this time.
+   * A threat during a turn sounds again only if it is at most this far ahead. An orbit sweeps
+   * through a collision course on every lap, but leaves it again earlier than that.
    */
   private static final long TURNING_WARNING_US = 65_000_000;
 
-  /** Further pairs are not remembered, and therefore sound. */
+  /** The maximum number of remembered pairs. Any further pair sounds on every lap. */
   private static final int PAIRS_MAX = 10_000;
 
   /** What is known of the laps of one pair. */
@@ -76,7 +76,7 @@ final class RepeatedLaps {
     laps.lastPresentUs.values().removeIf(each -> nowUs - each > LAP_MAX_US);
     for (Aspect each : sounding) {
       Long lastUs = laps.lastPresentUs.put(each, nowUs);
-      // A loss of separation on a straight course is a new pass.
+      // A loss of separation that returns while both fly straight is a new pass, and sounds.
       if (lastUs != null
           && nowUs - lastUs > GAP_US
           && (isTurning || each.type() != DangerEvent.Type.INFRINGED)) {

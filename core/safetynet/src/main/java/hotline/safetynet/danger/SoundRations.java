@@ -36,13 +36,15 @@ public final class SoundRations {
     return new Turn(ration.causeAt(startUs), nowUs - startUs <= TURN_US);
   }
 
-  /** Begins a turn if one is due, and returns whether it was. */
+  /** Takes the ration's sound if it has had none in the last minute, and returns whether it did. */
   public synchronized boolean tryTake(Ration ration, long nowUs) {
     turnStartsUs.values().removeIf(each -> nowUs - each >= PERIOD_US);
     return turnStartsUs.putIfAbsent(ration, nowUs) == null;
   }
 
-  /** Begins a turn whether or not one is due. */
+  /**
+   * Takes the ration's sound even if it has had one in the last minute, and restarts that minute.
+   */
   public synchronized void takeEarly(Ration ration, long nowUs) {
     turnStartsUs.put(ration, nowUs);
   }

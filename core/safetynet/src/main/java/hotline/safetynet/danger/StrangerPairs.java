@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the alerts between two strangers. This party controls neither aircraft, so such a pair
- * sounds once, and its loss is no news if it follows a landing. This class is not thread-safe.
+ * sounds only once, and losing contact with it after a landing is silent. This class is not
+ * thread-safe.
  */
 final class StrangerPairs {
   /** How long a pair must have been off a collision course to sound again. */
@@ -18,7 +19,7 @@ final class StrangerPairs {
   /** How long before its last position an aircraft may have stopped descending, as in a flare. */
   private static final long FLARE_US = 20_000_000;
 
-  /** Further pairs and aircraft are not remembered, and therefore sound. */
+  /** The maximum number of remembered pairs, and of aircraft. Any further ones always sound. */
   private static final int REMEMBERED_MAX = 10_000;
 
   private final Map<Set<String>, Long> threatenedUsByPair = new HashMap<>();

@@ -1,6 +1,6 @@
 package hotline.safetynet.danger;
 
-/** What a {@link Finding} asks for one of its aspects. */
+/** Specifies whether and how an aspect of a {@link Finding} is announced. */
 sealed interface Treatment {
   /** The aspect is present, and sounds if it is new, as soon as its ration allows. */
   record Sound(Ration ration) implements Treatment {}

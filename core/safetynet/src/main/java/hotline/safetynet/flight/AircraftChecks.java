@@ -207,7 +207,8 @@ public final class AircraftChecks {
     }
     String subject = Long.toString(strip.number());
     NoticeState report = deviation.status().proposal();
-    // Leaving its blocks is a further step for a broad flight, because only then is a report due.
+    // A broad flight sounds again when it also leaves its blocks, because only then must the
+    // officer report the deviation.
     int degree =
         (report == NoticeState.CONTINGENT ? 1 : 0)
             + (deviation.status().isBroad() && report != null && report.isDeviating() ? 1 : 0);

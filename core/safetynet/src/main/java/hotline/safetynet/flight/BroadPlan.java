@@ -21,7 +21,8 @@ import java.util.List;
  */
 public record BroadPlan(List<Volume> blocks, TimeInterval routeTimes, long dueUs, long doneUs) {
   /**
-   * Describes a broad flight. If its route is lost, that may begin anywhere within the rounding.
+   * Creates the plan of a broad flight. If its route is lost, the route is assumed to begin at any
+   * time in the first quarter of an hour of the blocks.
    */
   static BroadPlan of(FlightAirspace airspace, long timeBufferUs) {
     TimeInterval times = GridBlocks.spanOf(airspace.flown());

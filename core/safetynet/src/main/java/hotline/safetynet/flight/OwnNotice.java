@@ -72,14 +72,14 @@ public record OwnNotice(
         airspace.isBroad() ? BroadPlan.of(airspace, timeBufferUs) : null);
   }
 
-  /** Returns the exact flight that other parties take a broad one for. */
+  /** Returns a broad flight as other parties see it, which is an exact flight in its blocks. */
   OwnNotice asDeclared(BroadPlan plan) {
     return new OwnNotice(notice, flownBy, plan.blocks(), List.of(), members, null, null);
   }
 
   /**
-   * Orders the active flights first, unless only their blocks still run, and then the nearest in
-   * time.
+   * Returns an order in which the active flights come first, and then those nearest in time. A
+   * broad flight whose route is over does not count as active.
    */
   static Comparator<OwnNotice> byRelevance(long utcUs) {
     return Comparator.comparing((OwnNotice each) ->

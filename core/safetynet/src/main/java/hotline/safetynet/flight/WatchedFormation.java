@@ -102,8 +102,8 @@ final class WatchedFormation {
   }
 
   /**
-   * Returns whether the leader's position stands for a member. The members between the two do not
-   * count, because nobody else learns of them.
+   * Returns whether the leader's shared position also represents a member. The member must be close
+   * to the leader itself, because the other party does not learn of any members between them.
    */
   private static boolean isRepresented(
       Match member, MemberPlace state, @Nullable Track leader, long nowUs) {

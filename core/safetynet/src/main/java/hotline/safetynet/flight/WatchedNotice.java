@@ -44,9 +44,9 @@ final class WatchedNotice {
   private boolean seemedInside;
   private boolean hasEntered;
 
-  // Whether the aircraft of a broad flight has been on its route since before that was due to end,
-  // and whether it then left it at its end. The clock alone would excuse one that is late or
-  // astray.
+  // The first field tells whether the aircraft of a broad flight reached its route before the route
+  // was due to end, and the second whether it then left the route at its end. The time alone cannot
+  // show that the route has been flown, because the aircraft may be late or off course.
   private boolean isOnRoute;
   private boolean hasFlownRoute;
 
@@ -98,7 +98,8 @@ final class WatchedNotice {
     Observation observation = compareTrackWithVolumes(notice, match, check);
     BroadPlan broad = notice.broad();
     if (broad != null && isFirstUpdate && strip != null) {
-      // After a restart, the stored strip and the absence of an alarm stand for what was seen.
+      // The history is lost in a restart. The aircraft is assumed to have been on its route if its
+      // stored strip says that it flew this flight, and it is in no alarm.
       isOnRoute =
           notice.notice().state() == NoticeState.ACTIVATED
               && strip.flown().contains(notice.id())
@@ -162,8 +163,9 @@ final class WatchedNotice {
   }
 
   /**
-   * Returns whether the aircraft of a broad flight is outside its route only because that has not
-   * begun, or has been flown. One that lingers in an area after its time has not left it yet.
+   * Returns whether the aircraft of a broad flight is outside its route only because the route has
+   * not begun, or has been flown. An aircraft that stays in an area after its time has not
+   * completed its route.
    */
   private boolean isBeforeOrAfterRoute(
       OwnNotice notice, BroadPlan broad, Observation observation, FlightCheckContext check) {
@@ -188,7 +190,7 @@ final class WatchedNotice {
 
   /**
    * Returns the state to propose for a broad flight. Other parties see when each state is reported,
-   * so the activation follows the clock, and a deviation is one from the blocks.
+   * so the activation depends only on the time, and only leaving the blocks counts as a deviation.
    */
   private @Nullable NoticeState proposeFromBlocks(
       OwnNotice notice, BroadPlan broad, boolean isOffDuty, Match match, FlightCheckContext check) {

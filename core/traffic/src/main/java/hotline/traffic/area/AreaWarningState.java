@@ -40,7 +40,8 @@ final class AreaWarningState {
   private final Map<String, LostContact> lossesByTrack = new TreeMap<>();
 
   /**
-   * The intruders that were last found without a height, so that their position alone clears them.
+   * The intruders that had no height when they were last found. They count as having left once
+   * their position is outside the area.
    */
   private final Set<String> foundWithoutHeight = new HashSet<>();
 

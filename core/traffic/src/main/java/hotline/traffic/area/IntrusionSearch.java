@@ -46,7 +46,8 @@ final class IntrusionSearch {
       return;
     }
     Trajectory trajectory = new Trajectory(aircraft);
-    // Every primary radar track under a volume would raise its warning if all areas applied.
+    // A stranger without a height is checked only against the selected areas. Otherwise, every
+    // primary radar track below a volume would raise a warning.
     Set<String> onlyAreas =
         !own && trajectory.hasNoHeight() ? areasAtEveryLevel.apply(aircraft) : null;
     if (onlyAreas != null && onlyAreas.isEmpty()) {

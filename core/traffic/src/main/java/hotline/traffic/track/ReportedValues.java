@@ -155,7 +155,8 @@ final class ReportedValues {
       discardedHeights++;
       return jumps;
     }
-    // A receiver repeats its last values after a landing, so a repetition confirms no jump.
+    // A repeated report does not confirm a jump in height, because a receiver keeps repeating its
+    // last values after a landing.
     long judgedUs = isRepetition ? height.timeUs() : timeUs;
     boolean isJump =
         height.isFresh(judgedUs)

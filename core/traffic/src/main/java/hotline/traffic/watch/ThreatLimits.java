@@ -35,13 +35,13 @@ record ThreatLimits(Miss miss, double horizonS, Miss clear, Closure closure) {
 
   private static final Closure ANY_CLOSURE = new Closure(0, 0);
 
-  /** About 20 kt or 600 ft/min. */
+  /** A closure that is faster than drift: about 20 kt or 600 ft/min. */
   private static final Closure ABOVE_DRIFT = new Closure(10, 10);
 
-  /** About 50 kt or 1,500 ft/min. */
+  /** A closure that is faster than station keeping: about 50 kt or 1,500 ft/min. */
   private static final Closure ABOVE_STATION_KEEPING = new Closure(26, 25);
 
-  /** About 50 kt or 3,000 ft/min. */
+  /** A closure that is faster than joining a formation: about 50 kt or 3,000 ft/min. */
   private static final Closure ABOVE_JOINING = new Closure(26, 50);
 
   /** The largest distances at which any threat begins. */

@@ -124,7 +124,9 @@ public final class BackstopSounds implements InstantSource, Threads {
     return newDiskWriterLoop(name, batchDelay, task);
   }
 
-  /** Takes over the task, and returns a loop that is never started. */
+  /**
+   * Stores the task, so that the benchmark can run it, and returns a loop that is never started.
+   */
   @Override
   public Loop newDiskWriterLoop(String name, Duration batchDelay, Loop.IterationTask task) {
     checks.add(task);

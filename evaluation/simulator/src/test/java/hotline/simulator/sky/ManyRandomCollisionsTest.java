@@ -10,9 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks the property of {@link RandomCollisionTest} cheaply, on 2,000 collisions. One that the
- * backstop finds sounds unless its alert already has, so only the others are played before a node.
- * A restart comes at the worst time.
+ * Checks the property of {@link RandomCollisionTest} cheaply, on 2,000 collisions. A collision that
+ * the backstop finds always sounds, unless its alert has sounded already. Only the remaining
+ * collisions are therefore played before a whole node. A restart is assumed to come at the worst
+ * time.
  */
 @LongTest
 class ManyRandomCollisionsTest extends RandomCollisionScenes {

@@ -61,7 +61,10 @@ record RandomCollision(
     FLIGHT_AMENDED
   }
 
-  /** When a nuisance begins, how far away its further track is, and whether that copies ours. */
+  /**
+   * The second at which a nuisance begins, the distance of the track that it adds, and whether that
+   * track copies our aircraft or the other one.
+   */
   record Onset(int fromS, double awayNm, boolean copiesOurs) {}
 
   /** A steady flight, which may turn or change height all the way to the collision. */

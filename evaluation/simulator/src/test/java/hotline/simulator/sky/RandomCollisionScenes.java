@@ -22,10 +22,14 @@ import org.junit.jupiter.api.AutoClose;
 
 /** Plays a round of random collisions before two nodes, and requires a timely sound for each. */
 abstract class RandomCollisionScenes {
-  /** Such a sound says nothing about the collision if it concerns a third track. */
+  /**
+   * Matches the sounds for a pair, which count only if they name both aircraft of the collision.
+   */
   private static final String PAIR = "too close|^BACKSTOP";
 
-  /** Traffic in a block says nothing about it either. */
+  /**
+   * Matches the warnings of traffic in a block, which do not count as a warning of the collision.
+   */
   private static final String AREA = "^PROXIMITY|airspace of";
 
   @AutoClose private final Scene scene = new Scene();

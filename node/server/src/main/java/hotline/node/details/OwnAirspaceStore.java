@@ -38,8 +38,9 @@ final class OwnAirspaceStore {
   static final String CREATE_PRIVATE_VOLUME_TABLE_SQL = createVolumeTableSql("private_volume");
 
   /**
-   * A subquery for each version's request as it was made. The number of a refused version is used
-   * again, perhaps by an older release, so a route counts only beside the request for its blocks.
+   * A subquery that returns the original request of each version. The number of a refused version
+   * is used again, perhaps by an older release. A stored route is therefore used only if {@code
+   * own_notice} still holds the request for its blocks.
    */
   static final String REQUESTS_SQL =
       "(SELECT n.entity, n.version, coalesce(p.typed, n.typed) AS typed, p.volumes"
@@ -95,7 +96,10 @@ final class OwnAirspaceStore {
     cache.put(notice, airspace);
   }
 
-  /** Returns a request with the blocks in place of the route. A move has neither. */
+  /**
+   * Returns a request with the blocks in place of the route. The request for a move contains no
+   * volumes, and is only marked as broad.
+   */
   private static String withoutRoute(String request, FlightAirspace airspace) {
     JsonMapper json = JsonMapper.shared();
     var members = (ObjectNode) json.readTree(request);
@@ -141,7 +145,10 @@ final class OwnAirspaceStore {
     return Optional.of(airspace);
   }
 
-  /** Reads the latest choice. The requests of older releases have none, and do not change it. */
+  /**
+   * Returns whether the latest request that made a choice was broad. The requests of older releases
+   * make none.
+   */
   private boolean wasLastDeclaredBroadly(NoticeRef notice) throws IOException {
     return database
         .readFirst(

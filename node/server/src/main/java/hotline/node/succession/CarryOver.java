@@ -102,7 +102,10 @@ public record CarryOver(
           : request.asBlocksAround(toRequests(notice.broad().privateVolumes()));
     }
 
-    /** Returns a saved declaration that no default of the party can change. */
+    /**
+     * Returns a saved declaration with an explicit choice of exact or broad, so that the party's
+     * default does not apply to it.
+     */
     public static NoticeRequest.Declare withChoice(NoticeRequest.Declare saved) {
       return saved.withBroad(Boolean.TRUE.equals(saved.broad()));
     }

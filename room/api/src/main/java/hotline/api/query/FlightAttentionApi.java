@@ -26,7 +26,8 @@ public interface FlightAttentionApi {
 
   /**
    * Returns this party's broad flights that should be activated or ended. This depends only on the
-   * times of the blocks, because a report of the take-off or the landing would reveal the route's.
+   * times of the blocks, because reporting the take-off or the landing would reveal the times of
+   * the route.
    */
   List<BroadViews.StateDue> broadFlightsDue();
 

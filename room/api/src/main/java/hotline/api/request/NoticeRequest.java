@@ -114,7 +114,10 @@ public sealed interface NoticeRequest extends Request {
           privateVolumes);
     }
 
-    /** Returns the request for a broad flight that has this one's volumes as its blocks. */
+    /**
+     * Returns the request for a broad flight whose blocks are this request's volumes, and whose
+     * route is the given one.
+     */
     public Declare asBlocksAround(List<Volume> flown) {
       return new Declare(
           entity,

@@ -14,7 +14,10 @@ import java.util.List;
 public record FindingDecline(Attribution said, String reason) {
   private static final String PREFIX = "DECLINED: ";
 
-  /** The length that a claim leaves for the reason, beside the prefix and the finding's id. */
+  /**
+   * The maximum length of the reason, which must fit in a claim with the prefix and the finding's
+   * id.
+   */
   public static final int REASON_LENGTH_MAX = 900;
 
   /** Returns the text of the claim that declines a finding. */

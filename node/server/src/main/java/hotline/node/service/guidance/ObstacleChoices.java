@@ -153,7 +153,8 @@ final class ObstacleChoices {
       return Optional.empty();
     }
     long startUs = Micros.fromInstant(start);
-    // The amendment rounds the blocks afresh, so they must begin at a quarter of an hour.
+    // An amendment rounds the blocks again, so the delay must make them begin at a quarter of an
+    // hour.
     long quarterUs = GridBlocks.PERIOD_STEP_US;
     long blocksUs = GridBlocks.spanOf(declared).startUs();
     if (isBroad) {

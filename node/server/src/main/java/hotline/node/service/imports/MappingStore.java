@@ -33,7 +33,10 @@ final class MappingStore {
           "to-latitude",
           "to-longitude");
 
-  /** Extends a key for the choice of exact or broad, which releases up to 0.7.0 would refuse. */
+  /**
+   * The suffix of the key under which the choice of exact or broad is stored. It has its own key,
+   * because releases up to 0.7.0 would refuse a mapping that contains it.
+   */
   private static final String DISCLOSURE_KEY_SUFFIX = " disclosure";
 
   /**

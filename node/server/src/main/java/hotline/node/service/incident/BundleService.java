@@ -91,8 +91,9 @@ public final class BundleService implements NodeQueries.BundleExporter {
   }
 
   /**
-   * Returns the stored files of an incident. Every digest is public, so another party could copy
-   * one of this party's into its own seal. Such a copy must not draw the file into a bundle.
+   * Returns the stored files of an incident. Every digest is public, so another party could seal
+   * the digest of one of this party's files. Such a seal must not cause the file to be included in
+   * a bundle.
    */
   private List<Path> storedFilesOf(IncidentFile file) {
     Map<Hash, String> firstSealers = new HashMap<>();

@@ -38,7 +38,7 @@ final class EvidenceReceiver {
   static final long BYTES_PER_PARTY_MAX = 128L << 20;
   static final int FILES_PER_PARTY_MAX = 1_000;
 
-  /** Below this free space, the rest of the disk is left to the record. */
+  /** The free disk space below which no file is accepted, so that the record can still grow. */
   private static final long FREE_DISK_BYTES_MIN = 256L << 20;
 
   private static final Logger LOG = LoggerFactory.getLogger(EvidenceReceiver.class);

@@ -53,10 +53,13 @@ import org.slf4j.LoggerFactory;
 final class EvidenceSender implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(EvidenceSender.class);
 
-  /** The part of the link's allowance that the signed envelope of a part takes. */
+  /** The approximate size of the signed envelope around a part. */
   private static final int ENVELOPE_BYTES = 300;
 
-  /** How often a receiver may ask for other bytes than the next, so that no transfer is endless. */
+  /**
+   * How often a receiver may ask for bytes that were already sent. The limit ensures that every
+   * transfer ends.
+   */
   private static final int SETBACKS_MAX = 3;
 
   private static final Set<Integer> RETRIED_STATUSES = Set.of(401, 409, 421, 429);
@@ -225,7 +228,10 @@ final class EvidenceSender implements Closeable {
     return Duration.ZERO;
   }
 
-  /** Continues after the bytes that the receiver says it has, where it should have {@code sent}. */
+  /**
+   * Continues the upload at the offset that the receiver has reported. {@code sent} is the offset
+   * that it was expected to report.
+   */
   private void continueFrom(Upload upload, long stored, int sent) throws IOException {
     if (stored < 0
         || stored >= upload.content.length

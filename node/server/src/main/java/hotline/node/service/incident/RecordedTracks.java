@@ -44,15 +44,21 @@ final class RecordedTracks {
   private static final Duration MARGIN_BEFORE = Duration.ofMinutes(1);
   private static final Duration MARGIN_AFTER = Duration.ofMinutes(2);
 
-  /** The period of a search that an officer begins at another time than the incident's. */
+  /**
+   * The length of the period that is searched if an officer enters another time than the
+   * incident's.
+   */
   private static final Duration CHOSEN_PERIOD = Duration.ofMinutes(10);
 
-  /** Positions that are further from the place are left out, so that they reveal nothing. */
+  /**
+   * The radius around the place within which positions are included. Those beyond it would reveal
+   * more than the incident requires.
+   */
   private static final long RADIUS_MM = 30 * 1_852_000L;
 
   private static final int LISTED_AIRCRAFT_MAX = 30;
 
-  /** An aircraft, with what decides its place in the list. */
+  /** A recorded aircraft, with the values by which the list is sorted. */
   private static final class Candidate {
     final String id;
     final TrackEvidenceFile file = new TrackEvidenceFile();
@@ -90,7 +96,9 @@ final class RecordedTracks {
         Math.max(0, all.size() - LISTED_AIRCRAFT_MAX));
   }
 
-  /** Stores each file before it is sealed, so that no seal refers to a file that is lost. */
+  /**
+   * Seals the chosen tracks. Each file is stored first, so that no seal refers to a missing file.
+   */
   synchronized Reply attach(Incident incident, IncidentRequest.AttachTracks request)
       throws IOException {
     Set<String> ids = Set.copyOf(request.aircraft());

@@ -162,7 +162,10 @@ final class BroadFlights {
         : Sentence.of(key, references.stream().map(TitleNames::flightCode).toList());
   }
 
-  /** Returns the references of the other flights of some conflicts, by how the route fares. */
+  /**
+   * Returns the references of the other flights in some conflicts, grouped by whether the route
+   * would conflict with them.
+   */
   private Map<RouteResult, List<String>> compareRoute(
       NoticeRef own, FlightAirspace airspace, List<FlightViews.Conflict> conflicts, Terms terms) {
     Map<RouteResult, List<String>> results = new EnumMap<>(RouteResult.class);
@@ -185,8 +188,9 @@ final class BroadFlights {
   }
 
   /**
-   * Compares a route with another party's flight. It is clear only if that party has answered for
-   * all of one of the {@code surroundings}, each of which contains everything within its minima.
+   * Compares a route with another party's flight. The route counts as clear only if that party has
+   * answered an enquiry for the whole of one of the {@code surroundings}. Each of those contains
+   * all airspace within the minima of the route.
    */
   private RouteResult compareRoute(
       NoticeRef own,

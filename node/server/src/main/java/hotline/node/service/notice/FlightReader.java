@@ -90,8 +90,8 @@ final class FlightReader {
 
   /**
    * Returns whether a request without a choice declares a broad flight. A new flight follows the
-   * party's setting, and an amended one stays as it is. If a restore has lost how a flight was
-   * declared, it is taken for broad whenever the record allows that.
+   * party's setting, and an amended one stays as it is. If a restore has lost that information, the
+   * flight counts as broad whenever its recorded extents could be those of blocks.
    */
   boolean isBroadUnlessChosen(@Nullable Notice amended) throws IOException {
     if (amended == null) {

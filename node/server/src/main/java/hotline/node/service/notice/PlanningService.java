@@ -355,8 +355,8 @@ public final class PlanningService {
                 return Reply.refused(
                     RefusalCodes.VOLUMES_MISSING, Sentence.of("broad.exact.no-route"));
               }
-              // It is stored as a move by nothing, so that the flight keeps its text and its
-              // earlier moves.
+              // The request is stored as a shift of 0 ft and 0 s, so that the flight keeps the text
+              // that the officer entered, and its earlier moves.
               ObjectNode stored =
                   JSON_MAPPER.valueToTree(
                       new NoticeRequest.Shift(request.entity(), 0L, 0L, request.answers()));

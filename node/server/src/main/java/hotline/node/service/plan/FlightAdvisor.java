@@ -129,9 +129,9 @@ public final class FlightAdvisor {
   }
 
   /**
-   * Returns whether entering a draft's moved route declares the blocks that the move was checked
-   * with. That requires a move by whole steps of their rounding, and a flight that is on those
-   * steps.
+   * Returns whether an officer who enters the moved route would declare the same blocks that were
+   * checked. That is so only if both the flight's blocks and the move are whole multiples of the
+   * rounding steps.
    */
   private static boolean canBeEntered(MovableFlight draft, Displacement move) {
     return !draft.airspace().isBroad()

@@ -84,7 +84,7 @@ record MovableFlight(
     return awaitsPermission ? FlightLocks.BOTH : locks;
   }
 
-  /** Returns the flight without anything that depends on a private route. */
+  /** Returns this flight with its blocks in place of its private route. */
   MovableFlight withoutRoute() {
     return airspace.isBroad()
         ? new MovableFlight(

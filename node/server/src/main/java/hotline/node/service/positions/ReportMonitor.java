@@ -155,7 +155,8 @@ final class ReportMonitor {
         new HashSet<>(
             state == SharingState.INTERRUPTED ? Set.of() : check.tracks().flightsInLastBatch());
     if (degree == PositionLack.Degree.NONE) {
-      // These count as having dropped out if a lack follows.
+      // Flights that have recently faded out are added, so that they count as having dropped out if
+      // the party then reports incomplete positions.
       arriving.addAll(check.tracks().flightsThatFadedOut());
     }
     check.judgeLack(

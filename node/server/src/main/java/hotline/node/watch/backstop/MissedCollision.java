@@ -45,7 +45,10 @@ public record MissedCollision(
     return traffic.track().source().isParty() ? traffic.track().source().name() : null;
   }
 
-  /** Returns the key of its item. Each party has its own rows, and cannot crowd out the others. */
+  /**
+   * Returns the key of the finding's item in the to-do list. The key names the reporting party, so
+   * that one party's findings cannot crowd out the others.
+   */
   public String key() {
     return (party() == null ? "backstop:" : "backstop-" + party() + ":")
         + raised.getEpochSecond()
@@ -53,7 +56,7 @@ public record MissedCollision(
         + number;
   }
 
-  /** Returns a copy with later states. */
+  /** Returns a copy with the aircraft's latest states. */
   MissedCollision movedTo(
       RawState nextOwn, RawState nextTraffic, @Nullable Instant meeting, long atUs) {
     Closest now = Closest.of(nextOwn, nextTraffic);

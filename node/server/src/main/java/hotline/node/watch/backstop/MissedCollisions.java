@@ -44,7 +44,8 @@ final class MissedCollisions {
   List<MissedCollision> update(List<Collision> found, long nowUs, LongFunction<Instant> timeIn) {
     findings.removeIf(each -> nowUs - each.foundUs() > RETENTION_US);
     findings.replaceAll(each -> each.isOpen() ? advance(each, nowUs) : each);
-    // The feeds come first, and then the newest positions, which give a finding its phrase.
+    // A finding takes its phrase from the first collision that matches it. The collisions in the
+    // feeds therefore come first, and among them those with the newest positions.
     found.stream()
         .sorted(
             Comparator.comparing((Collision each) -> each.traffic().source().isParty())
@@ -70,7 +71,8 @@ final class MissedCollisions {
     for (int i = 0; i < findings.size(); i++) {
       MissedCollision known = findings.get(i);
       boolean hasSameBasis = Objects.equals(known.party(), party);
-      // A finding of the feeds stands for a party's report too, but never the other way round.
+      // A finding in the feeds also covers the same pair in a party's reports. The reverse does not
+      // hold, because no party's report may silence the feeds.
       if (!known.isOpen() || !(hasSameBasis || known.party() == null)) {
         continue;
       }

@@ -22,7 +22,8 @@ record RawState(Backstop.Sighting track, double ageS) {
   static final double CURRENT_S = 15;
 
   /**
-   * A slower aircraft need not point along its track, so the clock code would mislead its pilot.
+   * The speed below which traffic is given by its bearing. A slower aircraft need not point along
+   * its track, so the clock code would mislead its pilot.
    */
   private static final double HOVER_KNOTS = 30;
 
@@ -88,7 +89,9 @@ record RawState(Backstop.Sighting track, double ageS) {
     return !track.id().contains("/") && !track.id().startsWith("~");
   }
 
-  /** Words the direction, the distance and the level of some traffic as a call to this aircraft. */
+  /**
+   * Describes the direction, the distance and the level of some traffic in a call to this aircraft.
+   */
   Sentence describe(RawState traffic) {
     double bearing = Math.toDegrees(Math.atan2(eastNmTo(traffic), (traffic.lat() - lat()) * 60));
     double relative = bearing - Math.toDegrees(track.last().radians());

@@ -16,7 +16,10 @@ import java.util.Objects;
 
 /** The open alerts of the main watch that have sounded as a threat. Only they cover a collision. */
 final class SoundedAlerts {
-  /** An alert that has not been renewed for this long stems from a check that has stalled. */
+  /**
+   * The age beyond which an alert covers no collision, because the check that renews it has
+   * stalled.
+   */
   private static final long CURRENT_US = 15_000_000;
 
   private final List<Danger> alerts;

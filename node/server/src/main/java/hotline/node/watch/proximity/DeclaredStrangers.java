@@ -60,7 +60,10 @@ final class DeclaredStrangers {
     descriptionsById.keySet().retainAll(picture.find(descriptionsById.keySet().stream()).keySet());
   }
 
-  /** Returns, for each track that is in the airspace of other parties' flights, which these are. */
+  /**
+   * Returns a description of the other parties' flights whose airspace contains each track, by the
+   * track's ID.
+   */
   Map<String, Sentence> descriptions() {
     return Map.copyOf(descriptionsById);
   }

@@ -90,7 +90,10 @@ public final class ProximityMonitor implements Closeable {
     }
   }
 
-  /** Returns, for each track that is in the airspace of other parties' flights, which these are. */
+  /**
+   * Returns a description of the other parties' flights whose airspace contains each track, by the
+   * track's ID.
+   */
   public Map<String, Sentence> surroundingFlights() {
     return strangers.descriptions();
   }

@@ -160,7 +160,7 @@ public final class CaseViews {
       @Nullable Instant next,
       boolean maySign,
       List<Decline> declines) {
-    /** Supplies the declines, because nodes up to release 0.7.0 omit them. */
+    /** Supplies an empty list of declines, because nodes up to release 0.7.0 omit it. */
     public Motion {
       declines = Objects.requireNonNullElse(declines, List.of());
     }

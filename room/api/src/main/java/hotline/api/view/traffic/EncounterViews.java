@@ -16,7 +16,10 @@ public final class EncounterViews {
   /** The largest number of rows in an export, which is held in memory. */
   public static final int CSV_ROWS_MAX = 100_000;
 
-  /** A rate needs an hour of traffic. An hour with a short gap in the feed still counts. */
+  /**
+   * The least time of traffic for which a rate is given. It is slightly less than an hour, so that
+   * an hour with a short gap in the feed still counts.
+   */
   private static final long RATE_PERIOD_MIN_S = 55 * 60;
 
   private EncounterViews() {}
@@ -165,7 +168,10 @@ public final class EncounterViews {
       return String.format(Locale.ROOT, "%.1f", watchedS / 3_600.0);
     }
 
-    /** Returns a dash until an alert has been marked, because only a mark shows a judgement. */
+    /**
+     * Returns the share of nuisance alerts as text, or a dash if no officer has marked an alert
+     * yet.
+     */
     public String formatNuisanceShare() {
       return nuisances == 0 ? "–" : Math.round(100.0 * nuisances / alerts) + " %";
     }

@@ -70,7 +70,7 @@ public final class PositionViews {
       @Nullable Instant missedSince,
       List<String> droppedOut,
       List<String> endangered) {
-    /** Creates a link whose state endangers no aircraft. */
+    /** Creates a link with an empty list of {@code endangered} aircraft. */
     public SharingLink(
         String party,
         boolean outgoing,
