@@ -109,12 +109,10 @@ class ClosedLoopAdviceTest {
           "seed %d: %.2f instead of %.2f; %s; %s"
               .formatted(
                   seed, with.pair().distance, without.pair().distance, with.log(), encounter);
-      if (isAnyPairCloser(with, without)) {
-        if (without.pair().closestAtS >= SEEN_AHEAD_MIN_S) {
-          closer.add(description);
-        } else {
-          closerIfSeenLate++;
-        }
+      if (isAnyPairCloser(with, without, encounter.seenByBothAtS() + SEEN_AHEAD_MIN_S)) {
+        closer.add(description);
+      } else if (isAnyPairCloser(with, without, 0)) {
+        closerIfSeenLate++;
       }
       if (isCloserToThird(with, without)) {
         closerToThird.add(description);
@@ -154,8 +152,10 @@ class ClosedLoopAdviceTest {
       return !action.isTurn() && action.manoeuvre() != Manoeuvre.MAINTAIN;
     }
 
-    private static boolean isAnyPairCloser(Result with, Result without) {
+    /** Considers only the pairs that would be closest at the given second or later. */
+    private static boolean isAnyPairCloser(Result with, Result without, int closestFromS) {
       return IntStream.range(0, with.pairs().size())
+          .filter(i -> without.pairs().get(i).closestAtS >= closestFromS)
           .anyMatch(i -> isCloser(with.pairs().get(i).distance, without.pairs().get(i).distance));
     }
 

@@ -313,6 +313,11 @@ final class FlownEncounter {
     return sides.get(feed.ids().indexOf(id));
   }
 
+  /** Returns the second from which the feeds of both parties show the aircraft. */
+  int seenByBothAtS() {
+    return Math.max(feeds.getFirst().latencyS(), feeds.getLast().latencyS());
+  }
+
   /** Flies the encounter with the given screen at each party. */
   Result fly(Screen firstScreen, Screen secondScreen) {
     OfficerAtScreen first = new OfficerAtScreen(0, firstScreen);

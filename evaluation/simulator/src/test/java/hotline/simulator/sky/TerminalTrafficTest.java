@@ -50,6 +50,9 @@ class TerminalTrafficTest {
       DateTimeFormatter.ofPattern("yyyy/MM/dd,HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final int LEAD_S = 60;
 
+  /** The rate that {@code docs/reference/accuracy.md} gives for the whole recording. */
+  private static final double SOUNDS_PER_HOUR_MAX = 12.7;
+
   /**
    * The recording is a circle of about 70 NM around this place, and every track ends at its edge.
    */
@@ -67,7 +70,7 @@ class TerminalTrafficTest {
       Simulator.withLoggingDisabled(() -> new SimulatedSky(1, List.of(FEED), List.of(), Map.of()));
 
   @Test
-  void atMostTwelveSoundsAnHour() throws IOException {
+  void soundsNoMoreOftenThanTheManualStates() throws IOException {
     List<String[]> rows = readRows();
     long firstS = secondOf(rows.getFirst());
     long lastS = secondOf(rows.getLast());
@@ -97,7 +100,7 @@ class TerminalTrafficTest {
         sounds.size() / hours, edgeLosses / hours);
     assertThat(sky.north().alerts().alerts(true))
         .anyMatch(each -> each.first().own() || each.second().own());
-    assertThat(sounds.size() / hours).isLessThanOrEqualTo(12);
+    assertThat(sounds.size() / hours).isLessThanOrEqualTo(SOUNDS_PER_HOUR_MAX);
   }
 
   private static List<String[]> readRows() throws IOException {
