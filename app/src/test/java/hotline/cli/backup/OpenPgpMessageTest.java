@@ -50,7 +50,8 @@ class OpenPgpMessageTest {
         OutputStream cipher = generator.open(out, new byte[512]);
         OutputStream literal =
             new PGPLiteralDataGenerator()
-                .open(cipher, PGPLiteralData.BINARY, "", CONTENT.length, Date.from(Instant.EPOCH))) {
+                .open(
+                    cipher, PGPLiteralData.BINARY, "", CONTENT.length, Date.from(Instant.EPOCH))) {
       literal.write(CONTENT);
     }
   }
