@@ -60,10 +60,10 @@ public final class BroadChapter implements Chapter {
         Caption.of(title, "Only large squares and quarters of an hour are declared.")
             .showing(DemoNames.NORTH, page)
             .showing(DemoNames.SOUTH, page)
-            .pointingAt(DemoNames.NORTH, "#two-views", "squares"));
+            .pointingAt(DemoNames.NORTH, "#main map-figure", ""));
     String asked =
-        "South asks for everything, and learns only %d squares."
-            .formatted(Objects.requireNonNull(own.broad()).squares().size());
+        "South asks for everything, and learns only %d areas, which cover the %d squares."
+            .formatted(obtained.size(), Objects.requireNonNull(own.broad()).squares().size());
     demo.narrate(asked);
     demo.show(
         Caption.of(asked, "That is enough to keep clear. North can see that South has asked.")
