@@ -43,6 +43,7 @@
     @else
       @if(pass != null)<p class="miss in-row" data-key="miss">${page.text("todo.traffic.miss", hotline.console.page.Format.isolateValue(pass.distances()))}</p>@endif
       @if(!brief)
+        @template.todo.findingCalls(page, entry)
         @if(entry.isFinding())${list.renderBody(page, item)}@endif
         ${entry.renderPhrase(page, list.adviceMode())}
         @template.todo.warn(page, entry)

@@ -12,6 +12,7 @@
     @if(!card.offersWarningOf(line.item()))@template.todo.warn(page, line)@endif
     ${list.renderBody(page, line.item())}
   `)
+  @template.todo.findingCalls(page, line)
 @endfor
 @if(card.omittedLines() > 0)<p class="in-row"><a href="/todo">${page.text("todo.more", card.omittedLines())}</a></p>@endif
 @for(var received : card.receivedWarnings())

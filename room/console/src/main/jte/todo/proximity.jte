@@ -12,7 +12,9 @@
   @if(warning.strangers() && warning.keepOutName() != null)@template.part.fact(page.text("field.airspace"), page.localise(warning.keepOutName()))@endif
   <dt>${page.text("field.aircraft")}</dt><dd>@template.traffic.intruders(page, warning, 2)</dd>
   @if(first.latNanodegrees() != null && first.lngNanodegrees() != null)
-    @template.part.fact(page.text("field.where"), page.localise(page.describePosition(first.latNanodegrees(), first.lngNanodegrees())))
+    !{var track = page.cache().tracksById(() -> TrafficText.tracksById(page)).get(first.aircraft().id());}
+    @template.part.fact(page.text("field.where"), java.util.Objects.nonNull(track) ? TrafficText.describePlace(page, track)
+        : page.localise(page.describePosition(first.latNanodegrees(), first.lngNanodegrees())))
   @endif
 </dl>
 @if(warning.quiet())<p class="note">${page.text(warning.strangers() ? "proximity.strangers.earlier" : "proximity.separated")}</p>@endif

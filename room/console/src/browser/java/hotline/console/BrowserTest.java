@@ -75,9 +75,14 @@ public abstract class BrowserTest {
   @BeforeEach
   void startServer() throws Exception {
     line = new FakeLine();
+    addSampleItems();
+    server = SamplePageServer.startServer(line, folder, 0);
+  }
+
+  /** Adds the items that are open when each test begins. */
+  void addSampleItems() {
     line.addMessage(SampleMessages.incomingStop());
     line.addOffer(Samples.offer());
-    server = SamplePageServer.startServer(line, folder, 0);
   }
 
   @AfterEach

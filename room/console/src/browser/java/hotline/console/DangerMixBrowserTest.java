@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.FormData;
+import com.microsoft.playwright.options.RequestOptions;
+import com.microsoft.playwright.options.WaitUntilState;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.StripViews;
 import hotline.api.view.traffic.PredictedMiss.MissThreat;
@@ -13,8 +16,9 @@ import hotline.testkit.RotatingTest;
 import hotline.testkit.Suite;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests what is in view while several aircraft are in danger and a STOP is in effect. */
 @GateTest
 class DangerMixBrowserTest extends BrowserTest {
+  private static final Pattern TOKEN = Pattern.compile("name=\"csrf\" value=\"([^\"]+)");
+
   /** Returns what is wrong with the screen, given the number of phrases that must be in view. */
   private static final String FIND_FAULTS_SCRIPT =
       """
@@ -40,7 +46,7 @@ class DangerMixBrowserTest extends BrowserTest {
           ...stops.map((stop) => stop.querySelector("h3")),
           ...all("#alarm-banner .item:first-child .answer button"),
           ...cards.slice(0, phrasesInView).flatMap((card) =>
-              [...card.querySelectorAll("h3, .left time, .phrase, .caution")]
+              [...card.querySelectorAll("h3, .left time, .phrase, .to-pilot > p")]
                   .filter((each) => !each.closest("details"))),
         ];
         const callSigns = all("#todo .item h3").flatMap((each) => each.textContent.match(/NOR\\d/g) ?? []);
@@ -58,44 +64,70 @@ class DangerMixBrowserTest extends BrowserTest {
   private static final String HAS_COVERED_LINE_SCRIPT =
       """
       () => [...document.querySelector(".item[data-state=unaccepted]:not([data-folded])")
-          .querySelectorAll(".also[data-sounds] > summary")].some((line) => {
+          ?.querySelectorAll(".also[data-sounds] > summary") ?? []].some((line) => {
             const { x, y, width, height } = line.getBoundingClientRect();
             return !line.contains(document.elementFromPoint(x + width / 2, y + height / 2));
           })
       """;
 
-  @BeforeEach
-  void startWithoutAnyMessage() throws Exception {
-    server.close();
-    line = new FakeLine();
-    server = SamplePageServer.startServer(line, folder, 0);
-  }
+  /** Each test stages its own messages. */
+  @Override
+  void addSampleItems() {}
 
   static LongStream seeds() {
     return Suite.selectSeeds(4, 60);
   }
 
-  private Page openWatchPage(String language) {
+  /** Signs in and chooses the language without drawing a page, and returns a blank one. */
+  private Page signIn(String language) {
     Page page = newPage(true, ColorScheme.DARK);
     page.setViewportSize(1_366, 768);
-    page.navigate(server.issuePageLink());
-    navigateTo(page, "/settings");
-    page.locator("main button[name=language][value=" + language + "]").click();
-    page.locator("html[lang=" + language + "] #told").waitFor();
+    // The backdrop of the map is costly to draw without a graphics card, so it never arrives.
+    page.route(Pattern.compile("/(relief|shapes|places)/\\d"), _ -> {});
+    String origin = "http://127.0.0.1:" + server.port();
+    page.navigate(server.issuePageLink(), new Page.NavigateOptions().setWaitUntil(WaitUntilState.COMMIT));
+    page.navigate("about:blank");
+    Matcher token = TOKEN.matcher(page.request().get(origin + "/settings").text());
+    assertThat(token.find()).isTrue();
+    FormData form = FormData.create().set("csrf", token.group(1)).set("language", language);
+    var options = RequestOptions.create().setHeader("Origin", origin).setForm(form);
+    assertThat(page.request().post(origin + "/act/language", options).text())
+        .contains("<html lang=\"" + language);
     return page;
   }
 
+  private void open(Page page, String path) {
+    navigateTo(page, path);
+    page.locator(".frame[data-fresh]").waitFor();
+  }
+
   private static void assertInView(Page page, int phrases, String stage) {
-    // The list is arranged a frame after its size has changed, and a new button is briefly inert.
-    page.evaluate(
-        """
-        async () => {
-          for (let i = 0; i < 4; i++) await new Promise(requestAnimationFrame);
-          await Promise.allSettled(document.getAnimations()
-              .filter((each) => each.animationName === "arrive").map((each) => each.finished));
-        }
-        """);
-    Object faults = page.evaluate(FIND_FAULTS_SCRIPT, phrases);
+    assertInView(page, phrases, "[data-fresh]", stage);
+  }
+
+  /**
+   * Checks the screen once it has settled. The list is arranged a frame after its size has changed,
+   * and a new button is briefly inert.
+   *
+   * @param state selects the frame's state, because a busy browser can take the node for silent
+   */
+  private static void assertInView(Page page, int phrases, String state, String stage) {
+    Object faults =
+        page.evaluate(
+            """
+            async ([phrases, state]) => {
+              const deadline = performance.now() + 30_000;
+              const isSettled = () => document.querySelector(".frame").matches(state)
+                  && !document.getAnimations().some((each) => each.animationName === "arrive");
+              for (let frames = 0; frames < 4; frames = isSettled() ? frames + 1 : 0) {
+                if (performance.now() > deadline) return ["the page does not settle"];
+                await new Promise(requestAnimationFrame);
+              }
+              return (%s)(phrases);
+            }
+            """
+                .formatted(FIND_FAULTS_SCRIPT),
+            List.of(phrases, state));
     String pictures = System.getProperty("hotline.pictures");
     if (pictures != null) {
       page.screenshot(new Page.ScreenshotOptions().setPath(Path.of(pictures, stage + ".png")));
@@ -108,10 +140,9 @@ class DangerMixBrowserTest extends BrowserTest {
   @MethodSource("seeds")
   void stopAndPhrasesAreInViewWhileTheOfficerAcknowledgesEverything(long seed) {
     String language = SampleDangers.LANGUAGES.get(Math.floorMod(seed, 4));
-    Page page = openWatchPage(language);
+    Page page = signIn(language);
     new SampleDangers(line, language).stageMix(seed);
-    navigateTo(page, "/?view=map");
-    page.locator(".frame[data-fresh]").waitFor();
+    open(page, "/?view=map");
     String name = "mix-" + seed + "-" + language;
     assertInView(page, 3, name);
 
@@ -119,11 +150,10 @@ class DangerMixBrowserTest extends BrowserTest {
     assertInView(page, 1, name + "-phone-map");
     page.locator(".tab-bar [data-view=list]").click();
     assertInView(page, 1, name + "-phone");
-    page.setViewportSize(1_366, 768);
     // The map takes most of the browser's time, and the list is the same beside every page.
-    navigateTo(page, "/menu");
+    open(page, "/menu");
+    page.setViewportSize(1_366, 768);
     page.locator(".clock").hover();
-    page.locator(".frame[data-fresh]").waitFor();
 
     Locator sounding = page.locator(".item[data-state=unaccepted], .also[data-sounds]");
     for (int left = sounding.count(); left > 0; left = sounding.count()) {
@@ -148,9 +178,22 @@ class DangerMixBrowserTest extends BrowserTest {
   }
 
   @Test
+  void phoneKeepsTheStopAndThePhraseInViewBelowTheNoticeOfASilentNode() {
+    Page page = signIn("tr");
+    new SampleDangers(line, "tr").stageMix(14);
+    page.setViewportSize(390, 844);
+    open(page, "/menu");
+    // From now on, every event of the node seems to be ten seconds old.
+    page.evaluate(
+        "() => { const now = Date.now; let ms = 0; Date.now = () => now() + (ms += 1e4); }");
+    assertInView(page, 1, "[data-stale]", "silent-node");
+  }
+
+  @Test
   void wilcoStaysInItsPlaceThroughTheAcknowledgementAndAKeepOut() {
-    Page page = openWatchPage("en");
+    Page page = signIn("en");
     var dangers = new SampleDangers(line, "en");
+    open(page, "/menu");
     line.addMessage(SampleDangers.stop(61, 4));
     Locator wilco = page.locator("#alarm-banner [data-key^=STOP] [value=WILCO]");
     var place = wilco.boundingBox();
@@ -172,7 +215,7 @@ class DangerMixBrowserTest extends BrowserTest {
 
   @Test
   void listLeavesTheTabsOfAShortPhoneFreeUnderATallBanner() {
-    Page page = openWatchPage("ru");
+    Page page = signIn("ru");
     var dangers = new SampleDangers(line, "ru");
     line.addMessage(SampleDangers.stop(61, 4));
     dangers.keepOut(false);
@@ -181,8 +224,7 @@ class DangerMixBrowserTest extends BrowserTest {
     dangers.finding(2, "UNK8", null);
     var _ = dangers.alert(3, MissThreat.COLLISION_COURSE, 50, 2);
     page.setViewportSize(390, 768);
-    navigateTo(page, "/menu");
-    page.locator(".frame[data-fresh]").waitFor();
+    open(page, "/menu");
 
     var list = page.locator("#todo").boundingBox();
     assertThat(list.y + list.height).isLessThanOrEqualTo(page.locator(".tab-bar").boundingBox().y);
@@ -192,29 +234,31 @@ class DangerMixBrowserTest extends BrowserTest {
 
   @Test
   void phoneOffersToAcknowledgeASecondStopOnlyTogetherWithItsText() {
-    Page page = openWatchPage("en");
+    Page page = signIn("en");
     line.addMessage(SampleDangers.stop(61, 4));
     line.addMessage(Samples.message(62, "DISTRESS", "south", Samples.NOW, 4, "Engine fire"));
     page.setViewportSize(390, 844);
-    navigateTo(page, "/menu");
+    open(page, "/menu");
     Locator rows = page.locator("#alarm-banner .item");
     assertThat(rows.count()).isEqualTo(2);
     assertThat(rows.last().locator(".accept").isVisible()).isFalse();
 
-    rows.first().locator(".accept button").click();
+    page.evaluate(
+        "() => [1, 2].forEach(() => document.dispatchEvent(new KeyboardEvent('keydown', {key: 'F2'})))");
     rows.last().locator(".accept").waitFor();
+    assertThat(line.receivedRequests).filteredOn(each -> each.startsWith("Accept[")).hasSize(1);
     assertThat(page.locator("#alarm-banner").innerText())
         .contains("Stop all operations near Bern", "Engine fire");
   }
 
   @Test
   void lineThatIsOutOfViewKeepsSoundingAfterTheAcknowledgement() {
-    Page page = openWatchPage("en");
+    Page page = signIn("en");
     var dangers = new SampleDangers(line, "en");
     var _ = dangers.alert(1, MissThreat.COLLISION_COURSE, 40, 2);
     dangers.intruder(1);
     dangers.danger(1, StripViews.Concern.DEVIATION);
-    navigateTo(page, "/status");
+    open(page, "/status");
     assertAccessible(page, "a card with lines");
     page.setViewportSize(1_366, 400);
     page.waitForFunction(

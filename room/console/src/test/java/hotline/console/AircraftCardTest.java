@@ -232,6 +232,34 @@ class AircraftCardTest extends EncounterFixture {
   }
 
   @Test
+  void keepOutKeepsItsLineAndItsCallHoweverManyGraverDangersSound() {
+    dangers.keepOut(true);
+    dangers.entersKeepOut(1, false);
+    var _ = dangers.alert(1, COLLISION_COURSE, 40, 0);
+    for (int seconds = 80; seconds < 83; seconds++) {
+      var _ = dangers.alert(1, CLOSE_PASS, seconds, 0);
+    }
+    assertThat(text(onlyItemWith("NOR1"))).contains("NOR1, stay clear", "Show 1 more");
+  }
+
+  @Test
+  void findingThatIsALineShowsItsPhraseWithoutAPress() {
+    dangers.finding(1, "UNK8", null);
+    dangers.finding(1, "UNK9", null);
+    String unopened = onlyItemWith("NOR1").replaceAll("(?s)</summary>.*?</details>", "");
+    assertThat(countOccurrences(text(unopened), "NOR1, traffic at")).isEqualTo(2);
+  }
+
+  @Test
+  void areaWarningGivesTheAgeOfAStalePosition() {
+    dangers.keepOut(true);
+    dangers.entersKeepOut(1, false);
+    assertThat(text(worstCard())).contains("NM from").doesNotContain(" ago");
+    line.tracks = List.of(with(line.tracks.getFirst(), Map.of("placeAgeMs", 45_000L)));
+    assertThat(text(worstCard())).containsPattern("45.s ago");
+  }
+
+  @Test
   void stopAndKeepOutAppearOnceWithTheirAnswersAndKeepTheirOrder() {
     line.addMessage(SampleDangers.stop(61, 6));
     dangers.keepOut(false);

@@ -87,6 +87,15 @@ class AircraftListsTest {
   }
 
   @Test
+  void findingOfTheBackstopIsMarkedOnTheMapAndSelectedByItsCard() {
+    new SampleDangers(line, "en").finding(1, "UNK9", null);
+
+    assertThat(screen.fetchHtml("/tracks.json"))
+        .contains("track:4e4f5231", "[\"NOR1\",\"UNK9\"]", "Collision imminent");
+    assertThat(screen.fetchHtml("/menu")).contains("data-select=\"track:4e4f5231\"");
+  }
+
+  @Test
   void findingAndReportedAlertAreAmongTheActiveAlertsOfTraffic() {
     var dangers = new SampleDangers(line, "en");
     dangers.finding(1, "UNK9", null);

@@ -5,6 +5,8 @@ import hotline.alarms.TitleNames;
 import hotline.api.query.Past;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.PositionViews;
+import hotline.api.view.traffic.PredictedMiss.MissThreat;
+import hotline.api.view.traffic.SharedPositionAccess;
 import hotline.api.view.traffic.TrackState;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.console.page.Format;
@@ -116,6 +118,7 @@ public record TrackData(
    * The predicted closest point of an alert.
    *
    * @param inMs the time from this picture until then
+   * @param distances the label of the point, which is the threat if no distances are known
    */
   record PassMarker(long inMs, String threat, String distances, boolean collision) {
     static PassMarker of(PredictedPass pass, Instant now) {
@@ -138,11 +141,35 @@ public record TrackData(
                     : new TrackData(
                         data.taken,
                         data.tracks,
-                        data.alerts,
+                        Stream.concat(data.alerts.stream(), findingsOf(page)).toList(),
                         page.api().boundaries().ownTrackIds(),
                         surroundingFlights(page)))
             .orElse(new TrackData(null, List.of(), List.of(), Set.of(), Map.of()));
     return page.sharedTraffic().map(shared -> seen.with(shared, page)).orElse(seen);
+  }
+
+  /** Returns the open findings of the backstop, which the map draws like imminent collisions. */
+  private static Stream<AlertMarker> findingsOf(PageContext page) {
+    String threat =
+        MapData.displayText(Sentence.displayNameOf("todo.threat", MissThreat.IMMINENT_COLLISION));
+    return page.api().traffic().backstopFindings().stream()
+        .filter(each -> each.reportedBy() == null || !SharedPositionAccess.isWithheld())
+        .flatMap(each ->
+            Stream.ofNullable(each.collision())
+                .map(at ->
+                    new AlertMarker(
+                        TrafficText.selectionKey(each.ownTrack()),
+                        Html.Text.revealHiddenCharacters(
+                            each.ownName() + " × " + each.trafficName()),
+                        AlertState.PREDICTED,
+                        at.toEpochMilli(),
+                        List.of(each.ownTrack(), each.trafficTrack()),
+                        List.of(each.ownTrack()),
+                        false,
+                        false,
+                        new PassMarker(
+                            Duration.between(page.now(), at).toMillis(), threat, threat, true),
+                        null)));
   }
 
   private static Map<String, String> surroundingFlights(PageContext page) {

@@ -5,8 +5,10 @@ import hotline.api.query.LineView;
 import hotline.api.query.TodoApi;
 import hotline.api.view.FlightViews;
 import hotline.api.view.KeepOutViews;
+import hotline.api.view.traffic.TrafficViews.Track;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ public final class QueryCache {
   private @Nullable Set<String> sharedConflictNames;
   private @Nullable List<KeepOutViews.KeepOut> keepOuts;
   private TodoApi.@Nullable Listing listing;
+  private @Nullable Map<String, Track> tracksById;
 
   QueryCache(LineView view) {
     this.view = view;
@@ -45,6 +48,14 @@ public final class QueryCache {
       listing = query.get();
     }
     return listing;
+  }
+
+  /** Returns the tracks, in which every card of an area warning looks up its aircraft. */
+  public Map<String, Track> tracksById(Supplier<Map<String, Track>> query) {
+    if (tracksById == null) {
+      tracksById = query.get();
+    }
+    return tracksById;
   }
 
   /**

@@ -4,6 +4,7 @@ import hotline.alarms.EndangeredAircraft;
 import hotline.alarms.Gravity;
 import hotline.api.alarm.Severity;
 import hotline.api.alarm.TodoSection;
+import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.traffic.AlertState;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -133,17 +135,30 @@ public record Card(
         : alerts.stream().findFirst();
   }
 
-  /** Returns the further dangers that the card shows. Those that sound have the first claim. */
+  /**
+   * Returns the further dangers that the card shows. The advised alert, the first finding and the
+   * first keep-out are always among them, because each has words for the pilot. Of the others,
+   * those that sound have the first claim, and at least one is shown.
+   */
   public List<Card> lines() {
-    List<TodoItem> chosen =
-        joined.stream()
-            .filter(TodoItem::isDanger)
-            .sorted(
-                Comparator.comparing((TodoItem each) -> !isAdvised(each))
-                    .thenComparing(each -> !each.sounds()))
-            .limit(LINES_MAX)
+    List<TodoItem> dangers = joined.stream().filter(TodoItem::isDanger).toList();
+    List<TodoItem> spoken =
+        Stream.<Predicate<TodoItem>>of(
+                this::isAdvised,
+                each -> each.kind() == ItemKind.BACKSTOP,
+                each -> Gravity.of(each) == Gravity.IN_A_KEEP_OUT)
+            .flatMap(kind -> dangers.stream().filter(kind).limit(1))
             .toList();
-    return joined.stream().filter(chosen::contains).map(Card::of).toList();
+    List<TodoItem> others =
+        dangers.stream()
+            .filter(each -> !spoken.contains(each))
+            .sorted(Comparator.comparing(each -> !each.sounds()))
+            .limit(Math.max(1, LINES_MAX - spoken.size()))
+            .toList();
+    return dangers.stream()
+        .filter(each -> spoken.contains(each) || others.contains(each))
+        .map(Card::of)
+        .toList();
   }
 
   private boolean isAdvised(TodoItem other) {
@@ -151,7 +166,7 @@ public record Card(
   }
 
   public long omittedLines() {
-    return Math.max(0, joined.stream().filter(TodoItem::isDanger).count() - LINES_MAX);
+    return joined.stream().filter(TodoItem::isDanger).count() - lines().size();
   }
 
   public List<TodoItem> receivedWarnings() {

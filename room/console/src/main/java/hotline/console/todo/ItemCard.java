@@ -366,6 +366,8 @@ public final class ItemCard {
       case KeepOutViews.KeepOut keepOut -> "message:" + keepOut.id();
       case FlightAttentionApi.OffPlanFlight flight -> "flight:" + flight.entity();
       case ConformanceViews.Flight flight -> "flight:" + flight.entity();
+      case BackstopFinding finding when finding.collision() != null ->
+          TrafficText.selectionKey(finding.ownTrack());
       case StripViews.AircraftDanger danger when danger.aircraft().track() != null ->
           TrafficText.selectionKey(danger.aircraft().track());
       case null, default -> null;

@@ -6,7 +6,6 @@ const TIMEOUT_MS = 15_000; // A routine statement waits for the record.
 const IN_PLACE = "#todo, #todo-all, #alarm-banner, #side-view, #strips, .stopbox";
 /** F2 takes these in the order of the page, in which the banner is above the list. */
 const SOUNDING = "#alarm-banner .item[data-state=unaccepted], #todo .item[data-state=unaccepted]";
-const FOLDED = "[data-folded]";
 const LIST_UPDATE_MS = 1_000; // The list shows an acknowledgement within this time.
 
 /**
@@ -118,7 +117,10 @@ function onKeyDown(event) {
  * press takes only a card that was open at the first one, because the officer has read no other.
  */
 function acknowledgeNext() {
-  const items = [...document.querySelectorAll(SOUNDING)].filter((each) => !each.matches(FOLDED));
+  // A card that is folded, or for which a phone has no room, hides its button with its text.
+  const items = [...document.querySelectorAll(SOUNDING)].filter((each) =>
+    each.querySelector("form.accept")?.checkVisibility(),
+  );
   const isQuickPress = hotline.slips("F2");
   if (!isQuickPress) drawnKeys = new Set(items.map(keyOf));
   for (const item of items) {

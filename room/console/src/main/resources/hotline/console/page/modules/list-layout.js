@@ -14,7 +14,10 @@ const WARN = "> .do > form[action$='/warn']";
 const ESSENTIAL = `[data-pin=danger], [data-pin]:has(${WARN}), [data-pin=stop]:has(.answer, .confirm), ${CALL}`;
 /** Pinned cards leave this much room, so that the other items can still be reached. */
 const SCROLLING_MIN_PX = 44;
-const STOP_ROW_PX = 48;
+/** The space between two cards in a full column. */
+const CARD_GAP_PX = 4;
+/** A shortened card needs this much below its last words, including that space. */
+const CARD_END_PX = 8;
 const PHRASES_IN_VIEW = 3;
 /** The column does not grow for more than this much of an alarm that is not pinned. */
 const ALARM_ROOM_MAX_PX = 140;
@@ -22,6 +25,8 @@ const ALARM_ROOM_MAX_PX = 140;
 const ROOMS = ["", "wide", "wider", "bare"];
 
 const column = /** @type {HTMLElement} */ (document.getElementById("todo"));
+/** The items that the browser itself shows above the list, such as that of a silent node. */
+const localAlerts = /** @type {HTMLElement} */ (column.querySelector(":scope > [role=alert]"));
 const phone = matchMedia("(max-width: 43.99rem)");
 
 /** @type {string | undefined} The item that the officer has last pressed or acknowledged. */
@@ -114,6 +119,9 @@ function foldToFit(cards, required, frozen) {
 /** @param {HTMLElement[]} cards */
 const pinnedPhrases = (cards) => cards.filter((card) => card.matches("[data-pin]:has(.phrase)"));
 
+/** @param {HTMLElement[]} cards */
+const firstPhrases = (cards) => pinnedPhrases(cards).slice(0, phone.matches ? 1 : PHRASES_IN_VIEW);
+
 /**
  * Returns whether the first phrases, the cards above them and the next alarm do not all fit.
  *
@@ -121,9 +129,7 @@ const pinnedPhrases = (cards) => cards.filter((card) => card.matches("[data-pin]
  * @param {HTMLElement[]} required
  */
 function lacksRoom(cards, required) {
-  const last = pinnedPhrases(cards)
-    .slice(0, phone.matches ? 1 : PHRASES_IN_VIEW)
-    .at(-1);
+  const last = firstPhrases(cards).at(-1);
   if (!last) return false;
   const inView = cards.slice(0, cards.indexOf(last) + 1);
   const alarmPx = heightOf(required.filter((card) => !inView.includes(card)));
@@ -136,24 +142,47 @@ function lacksRoom(cards, required) {
 }
 
 /**
- * Stacks the pinned cards at the top of the column. The danger and the STOP are always pinned, and
- * scroll inside themselves if they are too long.
+ * Returns the height that cards need in order to show their titles, timers and phrases.
  *
  * @param {HTMLElement[]} cards
  */
-function stackPinned(cards) {
+const leastHeightOf = (cards) =>
+  cards.reduce((sum, card) => {
+    const bottoms = [...card.querySelectorAll("h3, .left, .pilot-call:not(details *)")].map(
+      (each) => each.getBoundingClientRect().bottom,
+    );
+    const neededPx = Math.max(...bottoms) - card.getBoundingClientRect().top + card.scrollTop;
+    return sum + Math.min(heightOf([card]), Math.ceil(neededPx) + CARD_END_PX);
+  }, 0);
+
+/**
+ * Stacks the pinned cards at the top of the column. A card that would push a STOP or a protected
+ * phrase out of view ends after its own phrase at the earliest, and scrolls inside itself.
+ *
+ * @param {HTMLElement[]} cards
+ * @param {HTMLElement[]} protectedPhrases
+ */
+function stackPinned(cards, protectedPhrases) {
   const pinned = cards.filter((card) => card.dataset.pin && card.offsetHeight);
+  const abovePx = pinned[0]?.offsetTop ?? 0;
+  const first = pinned.filter((each) => each.dataset.pin !== "advice").slice(0, 2);
+  column.style.setProperty("--least", `${abovePx + leastHeightOf(first)}px`);
   const hasOthers = cards.some((card) => !card.dataset.pin && card.offsetHeight);
   const scrolls = column.scrollHeight > column.clientHeight;
-  const roomPx = column.clientHeight - (hasOthers ? SCROLLING_MIN_PX : 0);
+  const freePx = column.clientHeight - abovePx;
+  const restPx = hasOthers ? SCROLLING_MIN_PX : 0;
   let topPx = 0;
   for (const [i, card] of scrolls ? pinned.entries() : []) {
-    const stopsBelow = pinned.slice(i + 1).filter((each) => each.dataset.pin === "stop").length;
+    const below = pinned.slice(i + 1);
+    const stops = below.filter((each) => each.dataset.pin === "stop");
+    const phrasesPx = leastHeightOf(below.filter((each) => protectedPhrases.includes(each)));
+    const fitPx = freePx - topPx - leastHeightOf(stops) - Math.max(restPx, phrasesPx);
+    const leastPx = Math.min(leastHeightOf([card]), column.clientHeight);
+    if (card.dataset.pin === "advice" && (phrasesPx ? leastPx : card.offsetHeight) > fitPx) break;
     // However many parties have sent a STOP, the danger may use half of the room.
-    const leastPx = card.dataset.pin === "danger" ? roomPx / 2 : 0;
-    const leftPx = Math.max(STOP_ROW_PX, leastPx, roomPx - topPx - stopsBelow * STOP_ROW_PX);
-    if (card.dataset.pin === "advice" && card.offsetHeight > leftPx) break;
-    Object.assign(card.style, { position: "sticky", top: `${topPx}px`, maxHeight: `${leftPx}px` });
+    const sharePx = card.dataset.pin === "danger" && stops.length > 1 ? (freePx - restPx) / 2 : 0;
+    const maxHeight = `${Math.max(leastPx, sharePx, fitPx - CARD_GAP_PX)}px`;
+    Object.assign(card.style, { position: "sticky", zIndex: 2, top: `${topPx}px`, maxHeight });
     topPx += heightOf([card]);
   }
   column.style.setProperty("--pinned", `${topPx}px`);
@@ -187,6 +216,7 @@ export function arrangeList() {
     cards.map(({ dataset }) => [dataset.key, dataset.state]),
     find("#todo [data-joined]").map(({ dataset }) => dataset.joined),
     [chosenId, isPressed, innerWidth, column.clientHeight, column.closest(".frame")?.className],
+    localAlerts.offsetHeight,
   ]);
   const isSame = situation === previous.situation;
   const pressed = cards.find((card) => isPressed && card.dataset.id === chosenId);
@@ -196,7 +226,7 @@ export function arrangeList() {
 
   column.toggleAttribute("data-tight", previous.isTight && (isSame || frozen.length > 0));
   for (const card of cards) {
-    Object.assign(card.style, { position: "", top: "", maxHeight: "" });
+    Object.assign(card.style, { position: "", zIndex: "", top: "", maxHeight: "" });
     const stays = (isSame || frozen.includes(card)) && !required.includes(card);
     fold(card, stays && previous.foldedIds.has(card.dataset.id));
   }
@@ -205,13 +235,14 @@ export function arrangeList() {
   const unmoved = isNewAlarm && alarm.dataset.pin ? [] : frozen;
   foldToFit(cards, required, unmoved);
   // What the officer has opened or is aiming at stays where it is.
-  const mayGrow = !pressed && !unmoved.length && !column.querySelector("details[open]");
+  const hasOpened = Boolean(pressed || column.querySelector("details[open]"));
+  const mayGrow = !hasOpened && !unmoved.length;
   while (mayGrow && room.index < ROOMS.length - 1 && lacksRoom(cards, required)) {
     setRoom(room.index + 1);
     for (const card of cards) fold(card, false);
     foldToFit(cards, required, []);
   }
-  stackPinned(cards);
+  stackPinned(cards, hasOpened || room.index < ROOMS.length - 1 ? [] : firstPhrases(cards));
   for (const { each, top } of scrolled) if (each.scrollTop !== top) each.scrollTop = top;
 
   const foldedIds = new Set(find(`${CARDS}[data-folded]`).map((card) => card.dataset.id));
@@ -260,6 +291,7 @@ export function startListLayout() {
   column.addEventListener("toggle", arrangeList, true);
   for (const type of ["hotline:page", "hotline:aim-ended"])
     document.addEventListener(type, arrangeList);
-  new ResizeObserver(() => requestAnimationFrame(arrangeList)).observe(column);
+  const observer = new ResizeObserver(() => requestAnimationFrame(arrangeList));
+  for (const each of [column, localAlerts]) observer.observe(each);
   arrangeList();
 }
