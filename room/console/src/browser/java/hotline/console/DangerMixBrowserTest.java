@@ -7,7 +7,6 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
-import com.microsoft.playwright.options.WaitUntilState;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.StripViews;
 import hotline.api.view.traffic.PredictedMiss.MissThreat;
@@ -85,14 +84,12 @@ class DangerMixBrowserTest extends BrowserTest {
     // The backdrop of the map is costly to draw without a graphics card, so it never arrives.
     page.route(Pattern.compile("/(relief|shapes|places)/\\d"), _ -> {});
     String origin = "http://127.0.0.1:" + server.port();
-    page.navigate(server.issuePageLink(), new Page.NavigateOptions().setWaitUntil(WaitUntilState.COMMIT));
-    page.navigate("about:blank");
+    var options = RequestOptions.create().setHeader("Origin", origin).setMaxRedirects(0);
+    page.request().post(server.issuePageLink(), options);
     Matcher token = TOKEN.matcher(page.request().get(origin + "/settings").text());
     assertThat(token.find()).isTrue();
     FormData form = FormData.create().set("csrf", token.group(1)).set("language", language);
-    var options = RequestOptions.create().setHeader("Origin", origin).setForm(form);
-    assertThat(page.request().post(origin + "/act/language", options).text())
-        .contains("<html lang=\"" + language);
+    page.request().post(origin + "/act/language", options.setForm(form));
     return page;
   }
 
@@ -143,6 +140,7 @@ class DangerMixBrowserTest extends BrowserTest {
     Page page = signIn(language);
     new SampleDangers(line, language).stageMix(seed);
     open(page, "/?view=map");
+    assertThat(page.locator("html").getAttribute("lang")).isEqualTo(language);
     String name = "mix-" + seed + "-" + language;
     assertInView(page, 3, name);
 
@@ -151,7 +149,7 @@ class DangerMixBrowserTest extends BrowserTest {
     page.locator(".tab-bar [data-view=list]").click();
     assertInView(page, 1, name + "-phone");
     // The map takes most of the browser's time, and the list is the same beside every page.
-    open(page, "/menu");
+    clickAndAwaitPage(page.locator(".tab-bar a[href^='/menu']"));
     page.setViewportSize(1_366, 768);
     page.locator(".clock").hover();
 
