@@ -17,7 +17,7 @@ const SCROLLING_MIN_PX = 44;
 /** The space between two cards in a full column. */
 const CARD_GAP_PX = 4;
 /** A shortened card needs this much below its last words, including that space. */
-const CARD_END_PX = 8;
+const CARD_END_PX = 12;
 const PHRASES_IN_VIEW = 3;
 /** The column does not grow for more than this much of an alarm that is not pinned. */
 const ALARM_ROOM_MAX_PX = 140;
@@ -178,10 +178,11 @@ function stackPinned(cards, protectedPhrases) {
     const phrasesPx = leastHeightOf(below.filter((each) => protectedPhrases.includes(each)));
     const fitPx = freePx - topPx - leastHeightOf(stops) - Math.max(restPx, phrasesPx);
     const leastPx = Math.min(leastHeightOf([card]), column.clientHeight);
-    if (card.dataset.pin === "advice" && (phrasesPx ? leastPx : card.offsetHeight) > fitPx) break;
+    const bottomPx = topPx + (phrasesPx ? leastPx : heightOf([card]));
+    if (card.dataset.pin === "advice" && bottomPx > freePx - restPx) break;
     // However many parties have sent a STOP, the danger may use half of the room.
     const sharePx = card.dataset.pin === "danger" && stops.length > 1 ? (freePx - restPx) / 2 : 0;
-    const maxHeight = `${Math.max(leastPx, sharePx, fitPx - CARD_GAP_PX)}px`;
+    const maxHeight = `${Math.max(leastPx, sharePx, fitPx) - CARD_GAP_PX}px`;
     Object.assign(card.style, { position: "sticky", zIndex: 2, top: `${topPx}px`, maxHeight });
     topPx += heightOf([card]);
   }
