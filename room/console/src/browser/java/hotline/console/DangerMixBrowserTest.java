@@ -154,10 +154,14 @@ class DangerMixBrowserTest extends BrowserTest {
     page.locator(".clock").hover();
 
     Locator sounding = page.locator(".item[data-state=unaccepted], .also[data-sounds]");
+    boolean hasCoveredLine = false;
     for (int left = sounding.count(); left > 0; left = sounding.count()) {
       assertInView(page, 3, name + "-left-" + left);
       int before = left;
-      boolean needsFurtherPress = (Boolean) page.evaluate(HAS_COVERED_LINE_SCRIPT);
+      // A press that has only brought a line into view makes F2 skip that card for a second.
+      boolean hadCoveredLine = hasCoveredLine;
+      hasCoveredLine = (Boolean) page.evaluate(HAS_COVERED_LINE_SCRIPT);
+      boolean needsFurtherPress = hadCoveredLine || hasCoveredLine;
       pressF2(page);
       page.waitForCondition(() -> {
         boolean isDone = sounding.count() < before;
