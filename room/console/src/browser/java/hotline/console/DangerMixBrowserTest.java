@@ -7,6 +7,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
+import com.microsoft.playwright.options.WaitUntilState;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.StripViews;
 import hotline.api.view.traffic.PredictedMiss.MissThreat;
@@ -93,8 +94,11 @@ class DangerMixBrowserTest extends BrowserTest {
     return page;
   }
 
+  /** Opens a page without waiting for its load event, which the missing backdrop can prevent. */
   private void open(Page page, String path) {
-    navigateTo(page, path);
+    page.navigate(
+        "http://127.0.0.1:" + server.port() + path,
+        new Page.NavigateOptions().setWaitUntil(WaitUntilState.DOMCONTENTLOADED));
     page.locator(".frame[data-fresh]").waitFor();
   }
 
@@ -149,7 +153,8 @@ class DangerMixBrowserTest extends BrowserTest {
     page.locator(".tab-bar [data-view=list]").click();
     assertInView(page, 1, name + "-phone");
     // The map takes most of the browser's time, and the list is the same beside every page.
-    clickAndAwaitPage(page.locator(".tab-bar a[href^='/menu']"));
+    page.locator(".tab-bar a[href='/menu']").click();
+    page.locator("html:not([data-loading]) .frame:not(.home)").waitFor();
     page.setViewportSize(1_366, 768);
     page.locator(".clock").hover();
 
