@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param lowFeet the lowest pressure altitude that it may reach
  * @param highFeet the highest pressure altitude that it may reach
  * @param cells the outlines of the coarse cells that contain it, if they were asked for
+ * @param blocks the outlines that the other parties know, if it is broad and selected
  * @param seen the position that its party reported after it left its volumes, or null
  */
 record FlightShape(
@@ -50,6 +51,7 @@ record FlightShape(
     long end,
     List<VolumeShape> volumes,
     List<List<Long>> cells,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<List<Long>> blocks,
     @Nullable Sighting seen,
     String address) {
   private static final String KEY_PREFIX = "flight:";
@@ -147,6 +149,9 @@ record FlightShape(
         flight.end().toEpochMilli(),
         volumes,
         detail.includesCellsOf(flight) ? Outlines.coarseOutlines(flight) : List.of(),
+        flight.broad() != null && detail.isSelected(flight)
+            ? Outlines.of(flight.volumes())
+            : List.of(),
         seen == null
             ? null
             : new Sighting(seen.at().toEpochMilli(), MapData.toLatLng(seen.place())),

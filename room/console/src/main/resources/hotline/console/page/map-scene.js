@@ -120,6 +120,8 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
   const centreLineOf = (volume) => volume.line ??= path(volume.path.flatMap(({ lat, lng }) => [lat, lng]));
 
   function addSelectedVolumes(flight) {
+    // The conflicts of a broad flight lie in its blocks, and may be far from its route.
+    for (const ring of flight.blockRings ??= (flight.blocks ?? []).map(path)) scene.shapes.push({ style: "cells", flight, ring, selected: true });
     const known = flight.volumes.filter((volume) => volume.outline.length);
     const remaining = known.some(({ end }) => end > instant) ? known.filter(({ end }) => end > instant) : known;
     for (const volume of remaining) {
