@@ -29,7 +29,7 @@
   @elseif(report.advice() != null && hotline.console.traffic.AfterThePass.areMovingApart(page, report))
     <p class="advice"><b>${page.text("traffic.advice.passed")}</b></p>
   @elseif(report.advice() != null)
-    @template.part.say(page, page.text("say.label"), report.call().cautions(), report.call().phrase())
+    @template.part.say(page, page.localise(AlertAdvice.labelOf(report.call())), report.call().cautions(), report.call().phrase())
   @endif
 @endif
 !{var calls = card.calls();}

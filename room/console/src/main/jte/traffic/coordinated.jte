@@ -25,7 +25,7 @@
 @endfor
 @for(var each : coordinated.stream().filter(one -> !theirs.contains(one) && !elsewhere.contains(one.aircraft())).toList())
   @if(each.call() != null)
-    @template.part.say(page, page.text("say.label"), AlertAdvice.cautionsOf(alert, each.advice(), each.call()), each.call().phrase())
+    @template.part.say(page, page.localise(AlertAdvice.labelOf(each.call())), AlertAdvice.cautionsOf(alert, each.advice(), each.call()), each.call().phrase())
   @else
     !{String name = TrafficText.displayName(AlertAdvice.aircraftOf(alert, each.aircraft()));}
     <p class="advice">

@@ -113,7 +113,9 @@ final class UncheckedFlightItems {
             "late:" + flight.entity() + "-" + flight.version(),
             flight,
             title);
-    return flight.conflicts().isEmpty() && flight.keepOuts().isEmpty() ? item.withState(State.UNSEEN) : item;
+    return flight.conflicts().isEmpty() && flight.keepOuts().isEmpty()
+        ? item.withState(State.UNSEEN)
+        : item;
   }
 
   private static TodoItem toItem(BroadViews.StateDue flight) {

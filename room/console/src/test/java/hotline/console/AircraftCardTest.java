@@ -5,7 +5,9 @@ import static hotline.api.view.traffic.PredictedMiss.MissThreat.COLLISION_COURSE
 import static hotline.console.ConsoleClient.countOccurrences;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.query.FlightAttentionApi;
 import hotline.api.query.TodoApi;
+import hotline.api.request.NoticeRequest;
 import hotline.api.view.StripViews.Concern;
 import hotline.api.view.traffic.DangerOccurrence;
 import hotline.api.view.traffic.TrafficViews.Aircraft;
@@ -48,6 +50,19 @@ class AircraftCardTest extends EncounterFixture {
     assertThat(item.find()).isTrue();
     String lines = joined.find() ? joined.group(1) : "";
     var _ = screen.postForm("/act/todo/accept", "item=" + item.group(1) + "&joined=" + lines);
+  }
+
+  @Test
+  void lateFlightIsShiftedWithOnePress() {
+    String flight = "ab".repeat(16);
+    line.lateFlights.add(
+        new FlightAttentionApi.LateFlight(
+            flight, "NOR1", 3, 420, true, false, List.of("N-8ZHAX"), List.of()));
+    assertThat(onlyItemWith("is 7 min late"))
+        .contains("may conflict with", "/act/notices/" + flight + "/retime", "7 min later");
+
+    var _ = screen.postForm("/act/notices/" + flight + "/retime", "version=3&seconds=420");
+    assertThat(line.receivedRequests).contains(new NoticeRequest.Retime(flight, 420, 3).toString());
   }
 
   private List<String> soundingDangers() {

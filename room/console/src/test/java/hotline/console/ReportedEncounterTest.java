@@ -49,7 +49,7 @@ class ReportedEncounterTest extends EncounterFixture {
             null,
             silent,
             threat == null ? null : new PredictedMiss(threat, CLOSEST, 185_200, 100)),
-        new PilotCall(List.of(), turn, turn));
+        new PilotCall(List.of(), turn, turn, null));
   }
 
   /** South reports one aircraft, which has passed the leader. */

@@ -177,7 +177,8 @@ final class SampleDangers {
         List.of(Sentence.of("traffic.advice.partial"), Sentence.of("traffic.advice.call"))
             .subList(0, cautions),
         Sentence.of("say.level", callSign, Sentence.of("say.now.descend", 370), traffic),
-        Sentence.of("say.plain.descend", 370));
+        Sentence.of("say.plain.descend", 370),
+        null);
   }
 
   private static DangerOccurrence occurrence(String key, MissThreat threat, Instant at) {

@@ -220,7 +220,8 @@ final class SampleTraffic {
                         alert.second().callsign(),
                         Sentence.of("say.now.descend", 370),
                         Sentence.of("say.traffic", 2, 8)),
-                    Sentence.of("say.plain.descend", 370)))),
+                    Sentence.of("say.plain.descend", 370),
+                    40))),
         null,
         false);
   }

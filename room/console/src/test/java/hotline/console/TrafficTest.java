@@ -181,7 +181,11 @@ class TrafficTest {
             "none found",
             "Your own procedures decide")
         .containsSubsequence(
-            "unless TCAS RA", "ADVICE CHANGED at ", "class=\"phrase\"", "no manoeuvre expected")
+            "unless TCAS RA",
+            "Holds for only ",
+            "ADVICE CHANGED at ",
+            "class=\"phrase\"",
+            "no manoeuvre expected")
         .contains(
             "too close to 4ca7b6",
             "enters the airspace of south KQWM4",

@@ -1,13 +1,13 @@
 package hotline.line.planning;
 
-import java.util.Comparator;
-import java.util.ArrayList;
-import hotline.airspace.Volume;
 import hotline.airspace.FlightPath;
 import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
+import hotline.airspace.Volume;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.SeparationTerms;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -21,62 +21,89 @@ public final class FlightDelay {
   public static final long DELAY_MAX_US = 3_600_000_000L;
 
   private static final long STEP_US = 60_000_000;
-  
-/** How far a delay must exceed the buffer, so that a shift by a whole minute is not soon undone. */
-private static final long MARGIN_US = 15_000_000;
 
-/** Two legs whose delays differ by less than this meet at a corner, and are not two laps. */
-private static final long LAP_MIN_US = 120_000_000;
+  /**
+   * How far a delay must exceed the buffer, so that a shift by a whole minute is not soon undone.
+   */
+  private static final long MARGIN_US = 15_000_000;
 
-private static final double BEYOND_LEG_MAX_MM = 500_000;
-private static final long OFF_PATH_MIN_MM = 1_852_000;
+  /** Two legs whose delays differ by less than this meet at a corner, and are not two laps. */
+  private static final long LAP_MIN_US = 120_000_000;
+
+  private static final double BEYOND_LEG_MAX_MM = 500_000;
+  private static final long OFF_PATH_MIN_MM = 1_852_000;
   private static final int OFF_TRACK_MAX_MILLIDEGREES = 45_000;
 
   private FlightDelay() {}
 
   /** A leg beside which an aircraft is flying, and its delay if it is flying that leg. */
-private record Passage(double offPathMm, long delayUs) {}
+  private record Passage(double offPathMm, long delayUs) {}
 
-/**
- * Returns the delay of an aircraft, or empty if it is not flying along the route. If the route passes
- * its position more than once, the result is empty too, unless it is on time for one of the laps.
- */
-public static OptionalLong measure(List<ExactVolume> route, Position position, int trackMillidegrees, long atUs, SeparationTerms terms) {
-  List<Passage> passages = new ArrayList<>();
-  for (ExactVolume each : route) {
-    FlightPath path = each.path();
-    Volume volume = each.volume();
-    if (path != null) {
-      for (int i = 1; i < path.points().size(); i++) {
-        passageOf(path.points().get(i - 1), path.points().get(i), position, trackMillidegrees, atUs)
-            .filter(found -> found.offPathMm <= (double) Math.max(OFF_PATH_MIN_MM, terms.bufferHorizontalMm()))
-            .ifPresent(passages::add);
+  /**
+   * Returns the delay of an aircraft, or empty if it is not flying along the route. If the route
+   * passes its position more than once, the result is empty too, unless it is on time for one of
+   * the laps.
+   */
+  public static OptionalLong measure(
+      List<ExactVolume> route,
+      Position position,
+      int trackMillidegrees,
+      long atUs,
+      SeparationTerms terms) {
+    List<Passage> passages = new ArrayList<>();
+    for (ExactVolume each : route) {
+      FlightPath path = each.path();
+      Volume volume = each.volume();
+      if (path != null) {
+        for (int i = 1; i < path.points().size(); i++) {
+          passageOf(
+                  path.points().get(i - 1), path.points().get(i), position, trackMillidegrees, atUs)
+              .filter(found ->
+                  found.offPathMm <= (double) Math.max(OFF_PATH_MIN_MM, terms.bufferHorizontalMm()))
+              .ifPresent(passages::add);
+        }
+      } else if (volume.times().startUs() <= atUs
+          && atUs < volume.times().endUs()
+          && volume.footprint().contains(position)) {
+        return OptionalLong.of(0);
       }
-    } else if (volume.times().startUs() <= atUs && atUs < volume.times().endUs() && volume.footprint().contains(position)) {
-      return OptionalLong.of(0);
     }
+    Passage best =
+        passages.stream()
+            .min(Comparator.comparingLong(each -> Math.abs(each.delayUs)))
+            .orElse(null);
+    return best != null
+            && (Math.abs(best.delayUs) <= terms.bufferTimeUs()
+                || passages.stream()
+                    .allMatch(each -> Math.abs(each.delayUs - best.delayUs) < LAP_MIN_US))
+        ? OptionalLong.of(best.delayUs)
+        : OptionalLong.empty();
   }
-  Passage best = passages.stream().min(Comparator.comparingLong(each -> Math.abs(each.delayUs))).orElse(null);
-  return best != null && (Math.abs(best.delayUs) <= terms.bufferTimeUs() || passages.stream().allMatch(each -> Math.abs(each.delayUs - best.delayUs) < LAP_MIN_US))
-      ? OptionalLong.of(best.delayUs)
-      : OptionalLong.empty();
-}
 
-private static Optional<Passage> passageOf(PathPoint from, PathPoint to, Position position, int trackMillidegrees, long atUs) {
-  double legMm = (double) from.position().distanceMm(to.position());
-  double bearing = legMm == 0 ? 0 : (double) from.position().initialBearingMillidegrees(to.position());
-  if (legMm == 0 || Math.abs(Math.IEEEremainder(trackMillidegrees - bearing, 360_000)) > OFF_TRACK_MAX_MILLIDEGREES) {
-    return Optional.empty();
+  private static Optional<Passage> passageOf(
+      PathPoint from, PathPoint to, Position position, int trackMillidegrees, long atUs) {
+    double legMm = (double) from.position().distanceMm(to.position());
+    double bearing =
+        legMm == 0 ? 0 : (double) from.position().initialBearingMillidegrees(to.position());
+    if (legMm == 0
+        || Math.abs(Math.IEEEremainder(trackMillidegrees - bearing, 360_000))
+            > OFF_TRACK_MAX_MILLIDEGREES) {
+      return Optional.empty();
+    }
+    double distanceMm = (double) from.position().distanceMm(position);
+    double angle =
+        distanceMm == 0
+            ? 0
+            : Math.toRadians(
+                ((double) from.position().initialBearingMillidegrees(position) - bearing) / 1e3);
+    double alongMm = distanceMm * Math.cos(angle);
+    long dueUs =
+        from.timeUs() + Math.round(alongMm / legMm * (double) (to.timeUs() - from.timeUs()));
+    return Optional.of(new Passage(Math.abs(distanceMm * Math.sin(angle)), atUs - dueUs))
+        .filter(_ -> alongMm >= -BEYOND_LEG_MAX_MM && alongMm <= legMm + BEYOND_LEG_MAX_MM);
   }
-  double distanceMm = (double) from.position().distanceMm(position);
-  double angle = distanceMm == 0 ? 0 : Math.toRadians(((double) from.position().initialBearingMillidegrees(position) - bearing) / 1e3);
-  double alongMm = distanceMm * Math.cos(angle);
-  long dueUs = from.timeUs() + Math.round(alongMm / legMm * (double) (to.timeUs() - from.timeUs()));
-  return Optional.of(new Passage(Math.abs(distanceMm * Math.sin(angle)), atUs - dueUs))
-      .filter(_ -> alongMm >= -BEYOND_LEG_MAX_MM && alongMm <= legMm + BEYOND_LEG_MAX_MM);
-}
 
-/**
+  /**
    * Returns when an exact flight is to take off, or empty if it does not begin with a path. A broad
    * flight is activated with its blocks, so its activation says nothing about the take-off.
    */

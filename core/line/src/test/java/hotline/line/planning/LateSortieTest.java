@@ -34,7 +34,9 @@ class LateSortieTest {
 
   @Test
   void patrolThatTakesOffLateIsNotEarlyForItsSecondLap() {
-    assertThat(offeredS(flight(47, 47.5, 47, 47.5, 47), 47.05, 0, 36 + 420)).as("the lap is unknown").isZero();
+    assertThat(offeredS(flight(47, 47.5, 47, 47.5, 47), 47.05, 0, 36 + 420))
+        .as("the lap is unknown")
+        .isZero();
   }
 
   @Test

@@ -35,9 +35,9 @@ final class ActionSelector {
   private static final int HOLDS_STEP_S = 10;
   private static final int HOLDS_MAX_S = 120;
 
-// A late action may cost a quarter of the distance, within these shares of the minima.
-private static final double HOLDS_LOSS_MIN = 0.05;
-private static final double HOLDS_LOSS_MAX = 0.1;
+  // A late action may cost a quarter of the distance, within these shares of the minima.
+  private static final double HOLDS_LOSS_MIN = 0.05;
+  private static final double HOLDS_LOSS_MAX = 0.1;
 
   private static final double PRIORITY_BONUS = 0.2;
   private static final double PROTECTED_AIRSPACE_PENALTY = 0.4;
@@ -386,25 +386,33 @@ private static final double HOLDS_LOSS_MAX = 0.1;
   }
 
   /**
- * Returns within how many seconds a pilot must begin an action, or null if it holds until the pass.
- * It no longer holds once it could lead closer to any aircraft than the worst of the alerts leads
- * without it. An action on a collision course therefore always holds, and is never withheld.
- */
-static @Nullable Integer holdsForS(List<ActionSelector> alerts, AvoidingAction action) {
-  double without = alerts.stream().mapToDouble(each -> each.geometry.closestWithoutAction()).min().orElseThrow();
-  double kept = without - Math.clamp(without / 4, HOLDS_LOSS_MIN, HOLDS_LOSS_MAX);
-  ActionSelector first = alerts.getFirst();
-  for (int delayS = HOLDS_STEP_S; kept > 0 && delayS <= HOLDS_MAX_S; delayS += HOLDS_STEP_S) {
-    int afterS = delayS;
-    if (alerts.stream().anyMatch(each -> each.geometry.closestAfter(action, afterS) < kept)
-        || first.holdsForAnyMember(first.thirdAircraft, action, (check, flown) -> check.approachesAfter(flown, afterS, kept))) {
-      return Math.max(PathGenerator.LEG_DURATION_S, delayS - HOLDS_STEP_S);
+   * Returns within how many seconds a pilot must begin an action, or null if it holds until the
+   * pass. It no longer holds once it could lead closer to any aircraft than the worst of the alerts
+   * leads without it. An action on a collision course therefore always holds, and is never
+   * withheld.
+   */
+  static @Nullable Integer holdsForS(List<ActionSelector> alerts, AvoidingAction action) {
+    double without =
+        alerts.stream()
+            .mapToDouble(each -> each.geometry.closestWithoutAction())
+            .min()
+            .orElseThrow();
+    double kept = without - Math.clamp(without / 4, HOLDS_LOSS_MIN, HOLDS_LOSS_MAX);
+    ActionSelector first = alerts.getFirst();
+    for (int delayS = HOLDS_STEP_S; kept > 0 && delayS <= HOLDS_MAX_S; delayS += HOLDS_STEP_S) {
+      int afterS = delayS;
+      if (alerts.stream().anyMatch(each -> each.geometry.closestAfter(action, afterS) < kept)
+          || first.holdsForAnyMember(
+              first.thirdAircraft,
+              action,
+              (check, flown) -> check.approachesAfter(flown, afterS, kept))) {
+        return Math.max(PathGenerator.LEG_DURATION_S, delayS - HOLDS_STEP_S);
+      }
     }
+    return null;
   }
-  return null;
-}
 
-/** Returns whether an action that avoids protected airspace separates less than another one. */
+  /** Returns whether an action that avoids protected airspace separates less than another one. */
   boolean costsSeparation(AvoidingAction avoiding, AvoidingAction other) {
     if (avoiding.equals(other)) {
       return false;

@@ -63,7 +63,8 @@ public record AircraftAdvice(
         remaining,
         withdrawnSize,
         mayBeCancelled,
-        change, null);
+        change,
+        null);
   }
 
   /** Creates advice without the reason for a change. It is retained for compatibility. */

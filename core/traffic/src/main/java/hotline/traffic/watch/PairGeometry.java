@@ -325,16 +325,20 @@ final class PairGeometry {
   }
 
   /** Returns the least distance, at most 1, on any likely paths if neither aircraft acts. */
-double closestWithoutAction() {
-  return Math.min(1, self.unadvised.stream().mapToDouble(this::closestToOther).min().orElseThrow());
-}
+  double closestWithoutAction() {
+    return Math.min(
+        1, self.unadvised.stream().mapToDouble(this::closestToOther).min().orElseThrow());
+  }
 
-/** Returns the least distance on any likely paths if an action begins after a delay. */
-double closestAfter(AvoidingAction action, int delayS) {
-  return self.unadvised.stream().mapToDouble(each -> closestToOther(self.flyLate(each, action, delayS))).min().orElseThrow();
-}
+  /** Returns the least distance on any likely paths if an action begins after a delay. */
+  double closestAfter(AvoidingAction action, int delayS) {
+    return self.unadvised.stream()
+        .mapToDouble(each -> closestToOther(self.flyLate(each, action, delayS)))
+        .min()
+        .orElseThrow();
+  }
 
-private static boolean isCloser(double after, double before) {
+  private static boolean isCloser(double after, double before) {
     return after < Math.min(before, 1 + 5 * TOLERANCE) - TOLERANCE;
   }
 

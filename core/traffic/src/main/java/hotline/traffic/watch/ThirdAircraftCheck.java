@@ -128,15 +128,16 @@ final class ThirdAircraftCheck {
   }
 
   /** Returns whether an action that begins after a delay leads too close to a third aircraft. */
-boolean approachesAfter(AvoidingAction action, int delayS, double keptDistance) {
-for (ActionPaths third : thirdAircraft) {
+  boolean approachesAfter(AvoidingAction action, int delayS, double keptDistance) {
+    for (ActionPaths third : thirdAircraft) {
       for (SampledPath without : self.unadvised) {
         SampledPath flown = self.flyLate(without, action, delayS);
         if (approaches(
             third.unadvised,
             List.of(flown),
             without,
-            comparison(third, flown), keptDistance,
+            comparison(third, flown),
+            keptDistance,
             PairGeometry.TOLERANCE)) {
           return true;
         }

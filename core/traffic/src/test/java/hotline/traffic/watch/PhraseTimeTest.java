@@ -1,12 +1,12 @@
 package hotline.traffic.watch;
 
-import java.util.Objects;
-import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.airspace.Minima;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -61,11 +61,11 @@ class PhraseTimeTest {
   }
 
   @Test
-void phraseForACollisionCourseIsNeverWithheld() {
-  assertThat(Arrays.asList(headOn(120), headOn(90), headOn(60), headOn(30))).containsOnlyNulls();
-}
+  void phraseForACollisionCourseIsNeverWithheld() {
+    assertThat(Arrays.asList(headOn(120), headOn(90), headOn(60), headOn(30))).containsOnlyNulls();
+  }
 
-@Test
+  @Test
   void phraseThatOnePilotBeginsInTimeBringsNobodyCloser() {
     assertThat(closerPairs(false)).isEmpty();
   }
@@ -99,23 +99,23 @@ void phraseForACollisionCourseIsNeverWithheld() {
               afterS);
       List<AircraftAdvice> advice = advise(one, other);
       limited += advice.getFirst().holdsForS() == null ? 0 : 1;
-int firstS = latestStartS(advice.getFirst(), afterS);
-int secondS = doBothFly ? latestStartS(advice.getLast(), afterS) : NEVER;
-double before = leastShare(one, other, advice, NEVER, NEVER);
-double after = leastShare(one, other, advice, firstS, secondS);
-if (after < before - 0.1) {
-  closer.add("%d: %.2f to %.2f".formatted(i, before, after));
-}
-}
-assertThat(limited).isPositive();
-return closer;
+      int firstS = latestStartS(advice.getFirst(), afterS);
+      int secondS = doBothFly ? latestStartS(advice.getLast(), afterS) : NEVER;
+      double before = leastShare(one, other, advice, NEVER, NEVER);
+      double after = leastShare(one, other, advice, firstS, secondS);
+      if (after < before - 0.1) {
+        closer.add("%d: %.2f to %.2f".formatted(i, before, after));
+      }
+    }
+    assertThat(limited).isPositive();
+    return closer;
   }
 
   private static int latestStartS(AircraftAdvice advice, int passS) {
-  return Objects.requireNonNullElse(advice.holdsForS(), Math.min(120, passS - 30));
-}
+    return Objects.requireNonNullElse(advice.holdsForS(), Math.min(120, passS - 30));
+  }
 
-private static double leastShare(
+  private static double leastShare(
       Flight one, Flight other, List<AircraftAdvice> advice, int firstS, int secondS) {
     double least = 1;
     for (int atS = 0; atS < 300; atS++) {

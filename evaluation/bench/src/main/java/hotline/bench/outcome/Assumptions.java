@@ -10,7 +10,8 @@ import java.util.List;
  * @param delayMaxMinutes a take-off is late by a whole number of minutes up to this one, and by up
  *     to half a minute more or less
  * @param toPilotS the time from a phrase on the screen to the start of the manoeuvre
- * @param followedShare the share of aircraft whose officer passes advice on and whose pilot flies it, and likewise for the offer for a late flight and for a move in flight
+ * @param followedShare the share of aircraft whose officer passes advice on and whose pilot flies
+ *     it, and likewise for the offer for a late flight and for a move in flight
  */
 record Assumptions(
     String name, double declaredShare, int delayMaxMinutes, int toPilotS, double followedShare) {
@@ -30,9 +31,9 @@ record Assumptions(
           new Assumptions("62 % followed", 0.9, 10, 60, 0.62));
 
   /** The time that an officer needs to shift a late flight, and again for each round of moves. */
-static final int AMENDING_S = 30;
+  static final int AMENDING_S = 30;
 
-/** The flights of each party. It keeps its own aircraft apart, as they were to be flown. */
+  /** The flights of each party. It keeps its own aircraft apart, as they were to be flown. */
   static final int FLIGHTS_PER_HOUR = 10;
 
   /** Below this pressure altitude, a recorded flight belongs to an airfield and is not flown. */

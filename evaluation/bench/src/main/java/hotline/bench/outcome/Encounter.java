@@ -20,9 +20,9 @@ record Encounter(Origin origin, Sortie north, Sortie south, long atS, double wei
   private static final Box SURROUNDINGS = new Box(25_000, 5_000);
 
   /** By how much the box of a near collision is enlarged to count those that advice causes. */
-static final int ENLARGEMENT = 3;
+  static final int ENLARGEMENT = 3;
 
-/** The largest number of wider passes that are flown for a day. */
+  /** The largest number of wider passes that are flown for a day. */
   private static final int WIDER_PASSES_MAX = Days.HOURS;
 
   enum Origin {
@@ -30,7 +30,10 @@ static final int ENLARGEMENT = 3;
     DRAWN,
     /** A near collision of two other flights, which would not occur without a move. */
     MOVED,
-    /** A real or predicted loss of separation between two other flights, which advice could make worse. */
+    /**
+     * A real or predicted loss of separation between two other flights, which advice could make
+     * worse.
+     */
     WIDER
   }
 

@@ -12,7 +12,7 @@ final class FlownPath {
 
   static final double METRES_PER_DEGREE = 111_200;
   static final double SPEED_MAX_MPS = 330;
-private static final int PREDICTED_S = 75;
+  private static final int PREDICTED_S = 75;
 
   /** The distances within which two aircraft pass. */
   record Box(double metres, double feet) {
@@ -189,29 +189,37 @@ private static final int PREDICTED_S = 75;
     return within;
   }
 
-  /** Returns when the aircraft are closest within the minima, or else when they seem about to be. */
-long closestS(FlownPath other) {
-    return entryS(other, Box.MINIMA) == NEVER ? predictedLossS(other)
+  /**
+   * Returns when the aircraft are closest within the minima, or else when they seem about to be.
+   */
+  long closestS(FlownPath other) {
+    return entryS(other, Box.MINIMA) == NEVER
+        ? predictedLossS(other)
         : entryS(other, Box.MINIMA.times(leastShare(other, 0, NEVER)));
   }
 
-/** Returns the time of the first loss of separation that straight flight would lead to, if any. */
-private long predictedLossS(FlownPath other) {
-  long endS = Math.min(endS(), other.endS());
-  for (long atS = Math.max(startS, other.startS) + Assumptions.RUN_UP_S; atS < endS; atS += 10) {
-    int i = (int) (atS - startS);
-    int j = (int) (atS - other.startS);
-    for (int aheadS = 5; aheadS <= PREDICTED_S && atS + aheadS < endS; aheadS += 5) {
-      if (Math.abs(ahead(feet, i, aheadS) - ahead(other.feet, j, aheadS)) < Box.MINIMA.feet
-          && Math.hypot((ahead(lng, i, aheadS) - ahead(other.lng, j, aheadS)) * metresPerDegreeEast, (ahead(lat, i, aheadS) - ahead(other.lat, j, aheadS)) * METRES_PER_DEGREE) < Box.MINIMA.metres) {
-        return atS + aheadS;
+  /**
+   * Returns the time of the first loss of separation that straight flight would lead to, if any.
+   */
+  private long predictedLossS(FlownPath other) {
+    long endS = Math.min(endS(), other.endS());
+    for (long atS = Math.max(startS, other.startS) + Assumptions.RUN_UP_S; atS < endS; atS += 10) {
+      int i = (int) (atS - startS);
+      int j = (int) (atS - other.startS);
+      for (int aheadS = 5; aheadS <= PREDICTED_S && atS + aheadS < endS; aheadS += 5) {
+        if (Math.abs(ahead(feet, i, aheadS) - ahead(other.feet, j, aheadS)) < Box.MINIMA.feet
+            && Math.hypot(
+                    (ahead(lng, i, aheadS) - ahead(other.lng, j, aheadS)) * metresPerDegreeEast,
+                    (ahead(lat, i, aheadS) - ahead(other.lat, j, aheadS)) * METRES_PER_DEGREE)
+                < Box.MINIMA.metres) {
+          return atS + aheadS;
+        }
       }
     }
+    return NEVER;
   }
-  return NEVER;
-}
 
-private static double ahead(double[] values, int i, int seconds) {
-  return values[i] + seconds * (values[i + 1] - values[i]);
-}
+  private static double ahead(double[] values, int i, int seconds) {
+    return values[i] + seconds * (values[i + 1] - values[i]);
+  }
 }

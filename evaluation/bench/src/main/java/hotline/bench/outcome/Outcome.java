@@ -190,7 +190,9 @@ public final class Outcome {
       System.out.printf(
           " %8.2f %6s %5.0f %% %4.0f %%  %.0f of %.0f%n",
           tally.ratio(Sum.CONFLICTS, Sum.FLIGHTS),
-          tally.get(Sum.HEARD_FLIGHTS) == 0 ? "-" : "%.2f".formatted(tally.ratio(Sum.SOUNDS, Sum.HEARD_FLIGHTS)),
+          tally.get(Sum.HEARD_FLIGHTS) == 0
+              ? "-"
+              : "%.2f".formatted(tally.ratio(Sum.SOUNDS, Sum.HEARD_FLIGHTS)),
           100 * tally.ratio(Sum.EXACT_FLIGHTS, Sum.FLIGHTS),
           100 * tally.ratio(Sum.BROAD_FLIGHTS, Sum.FLIGHTS),
           tally.get(Sum.CLOSER_PASSES),

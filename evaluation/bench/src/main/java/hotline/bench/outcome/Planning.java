@@ -1,6 +1,5 @@
 package hotline.bench.outcome;
 
-import java.util.SplittableRandom;
 import hotline.airspace.TimeInterval;
 import hotline.api.request.NoticeRequest;
 import hotline.line.base.NoticeRef;
@@ -32,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SplittableRandom;
 
 /** The officers of both parties, who declare a day's flights and apply the planner's moves. */
 final class Planning {
@@ -99,7 +99,8 @@ final class Planning {
               .min(Comparator.comparingLong(Planning::takeOffMinuteS))
               .orElseThrow();
       day.departed.add(next.ref());
-      if (next.isDeclared() && isHeeded(next, assumptions)) { day.takeOff(next, areSeen, assumptions);
+      if (next.isDeclared() && isHeeded(next, assumptions)) {
+        day.takeOff(next, areSeen, assumptions);
       }
     }
     return day;
@@ -111,10 +112,10 @@ final class Planning {
   }
 
   private static boolean isHeeded(Sortie sortie, Assumptions assumptions) {
-  return new SplittableRandom(sortie.draw().address()).nextDouble() < assumptions.followedShare();
-}
+    return new SplittableRandom(sortie.draw().address()).nextDouble() < assumptions.followedShare();
+  }
 
-private void takeOff(Sortie sortie, boolean isSeen, Assumptions assumptions) {
+  private void takeOff(Sortie sortie, boolean isSeen, Assumptions assumptions) {
     FlownPath path = sortie.flown();
     for (int afterS = 0; afterS < Assumptions.RUN_UP_S; afterS += 10) {
       long nowUs = (takeOffMinuteS(sortie) + afterS) * 1_000_000;
@@ -155,7 +156,7 @@ private void takeOff(Sortie sortie, boolean isSeen, Assumptions assumptions) {
         put(get(each).with(FlightAirspace.exact(get(each).airspace().flown())));
       }
       long nowUs = offeredUs + (round + 2) * 1_000_000L * Assumptions.AMENDING_S;
-moveOne(late, nowUs, assumptions);
+      moveOne(late, nowUs, assumptions);
       conflictsOf(late).forEach(each -> moveOne(each, nowUs, assumptions));
       others = conflictsOf(late);
     }
@@ -185,7 +186,8 @@ moveOne(late, nowUs, assumptions);
     if (resolution.remaining().isEmpty() && isHeeded(sortie, assumptions)) {
       resolution
           .moves()
-          .forEach(each -> move(sortie, each.displacement(), nowUs / 1_000_000 + assumptions.toPilotS()));
+          .forEach(each ->
+              move(sortie, each.displacement(), nowUs / 1_000_000 + assumptions.toPilotS()));
     }
   }
 

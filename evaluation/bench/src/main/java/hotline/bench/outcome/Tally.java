@@ -33,9 +33,9 @@ final class Tally {
   private final Map<Encounter.Geometry, Double> collisionsByGeometry = new TreeMap<>();
 
   /** The most that one further near collision could count. */
-private double largestWeight = 1;
+  private double largestWeight = 1;
 
-void add(Sum sum, double amount) {
+  void add(Sum sum, double amount) {
     sums.merge(sum, amount, Double::sum);
   }
 
@@ -52,8 +52,13 @@ void add(Sum sum, double amount) {
   void addCollisions(Encounter encounter, Map<String, Double> weightsByCause) {
     double weight = weightsByCause.values().stream().mapToDouble(each -> each).sum();
     add(Sum.COLLISIONS, weight);
-boolean isWider = encounter.origin() == Encounter.Origin.WIDER;
-largestWeight = Math.max(largestWeight, isWider ? encounter.weight() / (Encounter.ENLARGEMENT * Encounter.ENLARGEMENT) : weight);
+    boolean isWider = encounter.origin() == Encounter.Origin.WIDER;
+    largestWeight =
+        Math.max(
+            largestWeight,
+            isWider
+                ? encounter.weight() / (Encounter.ENLARGEMENT * Encounter.ENLARGEMENT)
+                : weight);
     if (encounter.origin() == Encounter.Origin.DRAWN) {
       add(Sum.DRAWN_COLLISIONS, weight);
     } else {
@@ -63,7 +68,8 @@ largestWeight = Math.max(largestWeight, isWider ? encounter.weight() / (Encounte
     collisionsByGeometry.merge(encounter.geometry(), weight, Double::sum);
   }
 
-  void addAll(Tally other) { largestWeight = Math.max(largestWeight, other.largestWeight);
+  void addAll(Tally other) {
+    largestWeight = Math.max(largestWeight, other.largestWeight);
     for (Sum each : Sum.values()) {
       add(each, other.get(each));
     }
@@ -80,12 +86,13 @@ largestWeight = Math.max(largestWeight, isWider ? encounter.weight() / (Encounte
   /**
    * Returns the lower or the upper end of the 95 % interval of the risk ratio. It is the gamma
    * interval for a weighted sum of counts (Fay and Feuer, Statistics in Medicine 16, 791), in the
-   * approximation of Wilson and Hilferty. The upper end allows for one further collision of the largest weight.
+   * approximation of Wilson and Hilferty. The upper end allows for one further collision of the
+   * largest weight.
    */
   double riskRatioBound(boolean isUpper) {
     double drawnVariance = get(Sum.DRAWN_COLLISIONS) * (1 - ratio(Sum.DRAWN_COLLISIONS, Sum.DRAWN));
     double further = isUpper ? largestWeight : 0;
-double mean = get(Sum.COLLISIONS) + further;
+    double mean = get(Sum.COLLISIONS) + further;
     double variance = drawnVariance + get(Sum.CHANCE_VARIANCE) + further * further;
     double spread = mean == 0 ? 0 : Math.sqrt(variance) / (3 * mean);
     return mean

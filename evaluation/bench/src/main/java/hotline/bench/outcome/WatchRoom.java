@@ -140,13 +140,15 @@ final class WatchRoom {
           PilotCall call =
               PilotCalls.of(advice, Surroundings.UNKNOWN, picture.scene(), track, null);
           long arrivesS = nowS + assumptions.toPilotS();
-if (call != null && Objects.requireNonNullElse(call.holdsForSeconds(), Integer.MAX_VALUE) >= assumptions.toPilotS()) {
-  passedOn.put(advice.aircraft(), Objects.requireNonNull(advice.action()));
-  aircraft.call(call.manoeuvre().toString(), arrivesS);
-} else if (passedOn.remove(advice.aircraft()) != null) {
-  aircraft.call(Aircraft.CANCEL, arrivesS);
-}
-}
+          if (call != null
+              && Objects.requireNonNullElse(call.holdsForSeconds(), Integer.MAX_VALUE)
+                  >= assumptions.toPilotS()) {
+            passedOn.put(advice.aircraft(), Objects.requireNonNull(advice.action()));
+            aircraft.call(call.manoeuvre().toString(), arrivesS);
+          } else if (passedOn.remove(advice.aircraft()) != null) {
+            aircraft.call(Aircraft.CANCEL, arrivesS);
+          }
+        }
       }
     }
   }

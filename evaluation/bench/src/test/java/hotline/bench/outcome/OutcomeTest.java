@@ -11,14 +11,21 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Flies one day of the study, with 25 drawn near collisions, on each recording in the repository. */
+/**
+ * Flies one day of the study, with 25 drawn near collisions, on each recording in the repository.
+ */
 @GateTest
 class OutcomeTest {
   private static final long SEED = 1;
 
   /** The base case under another name, for which no sounds are counted. */
   private static final Assumptions ASSUMPTIONS =
-      new Assumptions("test", Assumptions.BASE.declaredShare(), Assumptions.BASE.delayMaxMinutes(), Assumptions.BASE.toPilotS(), Assumptions.BASE.followedShare());
+      new Assumptions(
+          "test",
+          Assumptions.BASE.declaredShare(),
+          Assumptions.BASE.delayMaxMinutes(),
+          Assumptions.BASE.toPilotS(),
+          Assumptions.BASE.followedShare());
 
   @Test
   void lineAndWatchPreventNearCollisionsEnRoute() throws IOException {
@@ -35,7 +42,12 @@ class OutcomeTest {
   private static void assertPrevented(String recording, int offPlanMax) throws IOException {
     var days = new Days(RecordedFlight.read(Path.of(recording)), 1, SEED);
     long undeclaredPairs =
-        days.draw(0, ASSUMPTIONS).stream().map(Sortie::draw).filter(each -> each.pair() >= 0 && !each.isDeclared()).map(Sortie.Draw::pair).distinct().count();
+        days.draw(0, ASSUMPTIONS).stream()
+            .map(Sortie::draw)
+            .filter(each -> each.pair() >= 0 && !each.isDeclared())
+            .map(Sortie.Draw::pair)
+            .distinct()
+            .count();
     Map<Arm, Tally> tallies = new Outcome(days, ASSUMPTIONS, SEED).measure(1);
 
     assertThat(remaining(tallies, Arm.NO_LINE)).isEqualTo(Days.HOURS);

@@ -167,7 +167,7 @@ class StudyPartsTest {
     Planning planning = lateCrossing();
     assertThat(planning.conflictCount()).isZero();
     Planning flown = planning.afterTakeOffs(true, NONE_FOLLOWS);
-    
+
     assertThat(flown.sorties()).extracting(Sortie::moved).containsOnly(Displacement.NONE);
   }
 

@@ -111,8 +111,8 @@ public interface FlightAttentionApi {
    * @param seen whether a track shows this; otherwise, it follows from the time of the activation
    * @param conflicts the references of the first few flights with which the shifted flight may
    *     conflict. No enquiry has been sent, but it is clear if there are none.
- * @param keepOuts a warning for each keep-out that only the shifted flight crosses
- */
+   * @param keepOuts a warning for each keep-out that only the shifted flight crosses
+   */
   record LateFlight(
       String entity,
       String name,
@@ -120,5 +120,6 @@ public interface FlightAttentionApi {
       long seconds,
       boolean seen,
       boolean broad,
-      List<String> conflicts, List<Sentence> keepOuts) {}
+      List<String> conflicts,
+      List<Sentence> keepOuts) {}
 }

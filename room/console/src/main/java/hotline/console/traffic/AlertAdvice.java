@@ -10,6 +10,7 @@ import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.TrafficViews.Aircraft;
 import hotline.api.view.traffic.TrafficViews.Alert;
 import hotline.text.Sentence;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -126,6 +127,14 @@ public final class AlertAdvice {
   public static boolean isForOtherSide(Alert alert, Coordinated advice) {
     return !aircraftOf(alert, advice.aircraft()).own()
         && (alert.first().own() || alert.second().own());
+  }
+
+  /** Returns the label of a call, which says for how long it holds. */
+  public static Sentence labelOf(PilotCall call) {
+    Integer seconds = call.holdsForSeconds();
+    return seconds == null
+        ? Sentence.of("say.label.until-pass")
+        : Sentence.of("say.label.within", Duration.ofSeconds(seconds));
   }
 
   /** Returns everything that an officer must know before reading out a call. */

@@ -1,6 +1,5 @@
 package hotline.node.service.notice;
 
-import java.util.function.Predicate;
 import hotline.airspace.Position;
 import hotline.api.query.FlightAttentionApi.LateFlight;
 import hotline.api.view.FlightViews;
@@ -32,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -180,14 +180,21 @@ public final class LateFlights {
       return Optional.empty();
     }
     return FlightDelay.retimed(airspace, shiftUs)
-        .map(retimed -> new LateFlight(
+        .map(retimed ->
+            new LateFlight(
                 flight.entity().hex(),
                 UndeclaredFlights.displayName(store, flight.entity()),
                 Math.toIntExact(flight.version()),
                 TimeUnit.MICROSECONDS.toSeconds(shiftUs),
                 delay.isSeen,
                 airspace.isBroad(),
-                planning.previewAmendment(flight, retimed, terms).conflicts().stream().map(FlightViews.Conflict::otherReference).limit(CONFLICTS_NAMED_MAX).toList(),
-planning.keepOutWarnings(retimed.flown(), terms).stream().filter(Predicate.not(planning.keepOutWarnings(airspace.flown(), terms)::contains)).toList()));
-}
+                planning.previewAmendment(flight, retimed, terms).conflicts().stream()
+                    .map(FlightViews.Conflict::otherReference)
+                    .limit(CONFLICTS_NAMED_MAX)
+                    .toList(),
+                planning.keepOutWarnings(retimed.flown(), terms).stream()
+                    .filter(
+                        Predicate.not(planning.keepOutWarnings(airspace.flown(), terms)::contains))
+                    .toList()));
+  }
 }

@@ -12,18 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param cautions what the officer must know before reading it out
  * @param phrase the whole call, with the call sign and the position of the traffic
  * @param manoeuvre the manoeuvre alone, for an aircraft to which the officer does not speak
- * @param holdsForSeconds within how many seconds the pilot must begin it; null if it holds until the pass
+ * @param holdsForSeconds within how many seconds the pilot must begin it; null if it holds until
+ *     the pass
  */
 public record PilotCall(
     List<Sentence> cautions,
     Sentence phrase,
     Sentence manoeuvre,
     @Nullable Integer holdsForSeconds) {
-  /** Creates a call that holds until the pass. */
-  public PilotCall(List<Sentence> cautions, Sentence phrase, Sentence manoeuvre) {
-    this(cautions, phrase, manoeuvre, null);
-  } // TMP
-
   /** Returns a copy with further cautions. */
   public PilotCall withCautions(List<Sentence> further) {
     return new PilotCall(
