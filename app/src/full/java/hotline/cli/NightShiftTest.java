@@ -280,7 +280,7 @@ class NightShiftTest {
     offer.locator("[name=category1]").selectOption("transit");
     south
         .pressButton("Send the offer")
-        .awaitTitles("The offer from South needs an answer", SUSPENDED_TITLE);
+        .awaitTitles(SUSPENDED_TITLE, "The offer from South needs an answer");
     north
         .awaitTitles("South offers to restore the line", SUSPENDED_TITLE)
         .awaitSound(true)
