@@ -55,7 +55,7 @@ final class Days {
 
   /** Returns how many near collisions an hour has without a line, if nothing is timed. */
   double collisionsPerHour() {
-    return Assumptions.FLIGHTS_PER_HOUR * Assumptions.FLIGHTS_PER_HOUR * probability;
+    return Premises.FLIGHTS_PER_HOUR * Premises.FLIGHTS_PER_HOUR * probability;
   }
 
   /** Returns for how many drawn near collisions an event between two other flights counts. */
@@ -63,36 +63,24 @@ final class Days {
     return 1 / (collisionsPerHour() - probability);
   }
 
-  /** Returns the flights of a day. Their paths do not depend on the assumptions. */
-  List<Sortie> draw(int day, Assumptions assumptions) {
+  /** Returns the flights of a day. Their paths do not depend on the premises. */
+  List<Sortie> draw(int day, Premises premises) {
     var random = new SplittableRandom(seed * 1_000_003 + day);
     List<Sortie> sorties = new ArrayList<>();
     for (int hour = 0; hour < HOURS; hour++) {
       Pair pair = pairs.get(day * HOURS + hour);
       long takeOffS = START_S + 3_600L * hour + random.nextInt(3_600);
-      sorties.add(sortie(pair.north, true, takeOffS, hour, sorties.size(), assumptions, random));
+      sorties.add(sortie(pair.north, true, takeOffS, hour, sorties.size(), premises, random));
       sorties.add(
           sortie(
-              pair.south,
-              false,
-              takeOffS + pair.laterS,
-              hour,
-              sorties.size(),
-              assumptions,
-              random));
+              pair.south, false, takeOffS + pair.laterS, hour, sorties.size(), premises, random));
     }
     for (int hour = 0; hour < HOURS; hour++) {
-      for (int added = 2; added < 2 * Assumptions.FLIGHTS_PER_HOUR; ) {
+      for (int added = 2; added < 2 * Premises.FLIGHTS_PER_HOUR; ) {
         long takeOffS = START_S + 3_600L * hour + random.nextInt(3_600);
         Sortie next =
             sortie(
-                anyFlight(random),
-                added % 2 == 0,
-                takeOffS,
-                -1,
-                sorties.size(),
-                assumptions,
-                random);
+                anyFlight(random), added % 2 == 0, takeOffS, -1, sorties.size(), premises, random);
         if (sorties.stream()
             .filter(each -> each.isNorth() == next.isNorth())
             .allMatch(each -> each.flown().entryS(next.flown(), Box.MINIMA) == FlownPath.NEVER)) {
@@ -110,7 +98,7 @@ final class Days {
       long takeOffS,
       int pair,
       int number,
-      Assumptions assumptions,
+      Premises premises,
       SplittableRandom random) {
     return new Sortie(
         new Draw(
@@ -118,9 +106,9 @@ final class Days {
             // The order of two addresses decides which aircraft turns, so it must be random.
             random.nextInt(0x100, 0xF00) << 12 | number,
             isNorth,
-            random.nextDouble() < assumptions.declaredShare(),
+            random.nextDouble() < premises.declaredShare(),
             takeOffS,
-            (int) (random.nextDouble() * (assumptions.delayMaxMinutes() + 1)),
+            (int) (random.nextDouble() * (premises.delayMaxMinutes() + 1)),
             random.nextInt(-30, 30),
             pair));
   }

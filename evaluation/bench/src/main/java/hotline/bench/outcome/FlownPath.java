@@ -100,7 +100,7 @@ final class FlownPath {
   }
 
   private static double climbedFt(long seconds) {
-    return Math.max(0, seconds) * Assumptions.CLIMB_FT_PER_S;
+    return Math.max(0, seconds) * Premises.CLIMB_FT_PER_S;
   }
 
   /** Returns the path on which the aircraft flies to a level, and stays there. */
@@ -108,7 +108,7 @@ final class FlownPath {
     double[] next = feet.clone();
     int from = (int) (fromS - startS);
     double presentRate = Math.signum(levelFt - feet[from]) * (feet[from + 1] - feet[from]);
-    double rate = Math.max(Assumptions.CLIMB_FT_PER_S, presentRate);
+    double rate = Math.max(Premises.CLIMB_FT_PER_S, presentRate);
     for (int i = from + 1; i < next.length; i++) {
       next[i] = next[i - 1] + Math.clamp(levelFt - next[i - 1], -rate, rate);
     }
@@ -120,7 +120,7 @@ final class FlownPath {
     var next = new FlownPath(startS, lat.clone(), lng.clone(), feet);
     double firstTrack = trackDegreesAt(fromS);
     for (long atS = fromS; atS < endS(); atS++) {
-      double turnedMax = (atS - fromS + 0.5) * Assumptions.TURN_DEGREES_PER_S;
+      double turnedMax = (atS - fromS + 0.5) * Premises.TURN_DEGREES_PER_S;
       double track = Math.toRadians(firstTrack + Math.clamp(degrees, -turnedMax, turnedMax));
       int i = (int) (atS - startS);
       double metres = speedMpsAt(atS);
@@ -138,7 +138,7 @@ final class FlownPath {
   /** Returns the first second of a period in which the aircraft are within a box. */
   long entryS(FlownPath other, Box box, long fromS, long untilS) {
     long endS = Math.min(untilS, Math.min(endS(), other.endS()));
-    long atS = Math.max(fromS, Math.max(startS, other.startS) + Assumptions.RUN_UP_S);
+    long atS = Math.max(fromS, Math.max(startS, other.startS) + Premises.RUN_UP_S);
     while (atS < endS) {
       int i = (int) (atS - startS);
       int j = (int) (atS - other.startS);
@@ -203,7 +203,7 @@ final class FlownPath {
    */
   private long predictedLossS(FlownPath other) {
     long endS = Math.min(endS(), other.endS());
-    for (long atS = Math.max(startS, other.startS) + Assumptions.RUN_UP_S; atS < endS; atS += 10) {
+    for (long atS = Math.max(startS, other.startS) + Premises.RUN_UP_S; atS < endS; atS += 10) {
       int i = (int) (atS - startS);
       int j = (int) (atS - other.startS);
       for (int aheadS = 5; aheadS <= PREDICTED_S && atS + aheadS < endS; aheadS += 5) {

@@ -34,7 +34,7 @@ record RecordedFlight(int number, FlownPath path, List<ExactVolume> route) {
   /** The time at which each route begins. A volume cannot begin before 1970. */
   static final long ROUTE_START_S = 3_600;
 
-  private static final int DURATION_MIN_S = 2 * Assumptions.RUN_UP_S;
+  private static final int DURATION_MIN_S = 2 * Premises.RUN_UP_S;
   private static final long GAP_MAX_US = 20_000_000;
   private static final double CLIMB_MAX_FT_PER_S = 150;
   private static final int SMOOTHING_S = 4;
@@ -69,7 +69,7 @@ record RecordedFlight(int number, FlownPath path, List<ExactVolume> route) {
     List<List<TrackPoint>> pieces = new ArrayList<>();
     TrackPoint last = null;
     for (TrackPoint next : track.points()) {
-      if (next.heightFt() < Assumptions.LOWEST_FT) {
+      if (next.heightFt() < Premises.LOWEST_FT) {
         continue;
       }
       if (last == null || next.timeUs() - last.timeUs() > GAP_MAX_US) {
@@ -115,7 +115,7 @@ record RecordedFlight(int number, FlownPath path, List<ExactVolume> route) {
   /** Returns the flight as an officer would plan it: a few points with levels, and one speed. */
   private static FlightPath plan(FlownPath path) {
     NavigableSet<Long> corners = new TreeSet<>(List.of(0L, path.endS()));
-    while (corners.size() < Assumptions.PLAN_POINTS_MAX) {
+    while (corners.size() < Premises.PLAN_POINTS_MAX) {
       long worstS = 0;
       double worst = 1;
       for (long atS = 5; atS < path.endS(); atS += 10) {
@@ -130,7 +130,7 @@ record RecordedFlight(int number, FlownPath path, List<ExactVolume> route) {
         break;
       }
     }
-    double stepMps = Assumptions.PLAN_SPEED_STEP_KNOTS * MPS_PER_KNOT;
+    double stepMps = Premises.PLAN_SPEED_STEP_KNOTS * MPS_PER_KNOT;
     double meanMps =
         LongStream.range(0, path.endS()).mapToDouble(path::speedMpsAt).average().orElseThrow();
     double speedMps = stepMps * Math.max(1, Math.round(meanMps / stepMps));
@@ -143,7 +143,7 @@ record RecordedFlight(int number, FlownPath path, List<ExactVolume> route) {
               : points.getLast().timeUs() / 1_000_000
                   + (long)
                       Math.ceil(metres(points.getLast().position(), position) / speedMps + 0.01);
-      long step = Assumptions.PLAN_LEVEL_STEP_FT;
+      long step = Premises.PLAN_LEVEL_STEP_FT;
       points.add(
           new PathPoint(
               timeS * 1_000_000, position, step * Math.round(path.feetAt(corner) / step)));

@@ -40,17 +40,17 @@ final class WatchRoom {
   private final List<Aircraft> all;
   private final Map<String, Aircraft> ours = new HashMap<>();
   private final WatchSettings settings;
-  private final Declarations declarations;
-  private final Assumptions assumptions;
+  private final DeclaredFlights declarations;
+  private final Premises premises;
   private final SplittableRandom random;
   private final Map<String, Bias> biases = new HashMap<>();
   private final Map<String, AvoidingAction> passedOn = new HashMap<>();
   private final Set<String> sounds = new HashSet<>();
   private final Set<Set<String>> soundedPairs = new HashSet<>();
 
-  WatchRoom(boolean isNorth, List<Aircraft> all, Assumptions assumptions, SplittableRandom random) {
+  WatchRoom(boolean isNorth, List<Aircraft> all, Premises premises, SplittableRandom random) {
     this.all = all;
-    this.assumptions = assumptions;
+    this.premises = premises;
     this.random = random;
     all.stream()
         .filter(each -> each.sortie.isNorth() == isNorth)
@@ -65,7 +65,7 @@ final class WatchRoom {
             Map.of(),
             ours.keySet().stream().sorted().toList(),
             false);
-    declarations = new Declarations(isNorth, all.stream().map(each -> each.sortie).toList());
+    declarations = new DeclaredFlights(isNorth, all.stream().map(each -> each.sortie).toList());
   }
 
   /** Hears one report of each aircraft, and checks the pairs. */
@@ -93,16 +93,16 @@ final class WatchRoom {
             aircraft.sortie.address(),
             _ ->
                 new Bias(
-                    random.nextGaussian(0, Assumptions.POSITION_BIAS_M),
-                    random.nextGaussian(0, Assumptions.POSITION_BIAS_M),
-                    random.nextGaussian(0, Assumptions.HEIGHT_BIAS_FT)));
+                    random.nextGaussian(0, Premises.POSITION_BIAS_M),
+                    random.nextGaussian(0, Premises.POSITION_BIAS_M),
+                    random.nextGaussian(0, Premises.HEIGHT_BIAS_FT)));
     FlownPath path = aircraft.path();
     Position seen =
         path.positionAt(
             nowS,
-            random.nextGaussian(bias.eastM, Assumptions.POSITION_NOISE_M),
-            random.nextGaussian(bias.northM, Assumptions.POSITION_NOISE_M));
-    int step = Assumptions.HEIGHT_STEP_FT;
+            random.nextGaussian(bias.eastM, Premises.POSITION_NOISE_M),
+            random.nextGaussian(bias.northM, Premises.POSITION_NOISE_M));
+    int step = Premises.HEIGHT_STEP_FT;
     return new TargetReport.Builder(nowS * 1_000_000)
         .aircraft(aircraft.sortie.draw().address())
         .place(new Place(seen.latNanodegrees(), seen.lngNanodegrees()))
@@ -127,7 +127,7 @@ final class WatchRoom {
       }
       boolean isNew = soundedPairs.add(Set.copyOf(alert.trackIds().toList()));
       if (alert.situation().closestApproachUs() == null
-          || (!isNew && nowS % READING_INTERVAL_S >= Assumptions.REPORT_INTERVAL_S)) {
+          || (!isNew && nowS % READING_INTERVAL_S >= Premises.REPORT_INTERVAL_S)) {
         continue;
       }
       for (AircraftAdvice advice :
@@ -139,10 +139,10 @@ final class WatchRoom {
           Track track = picture.find(alert.trackIds()).get(advice.aircraft());
           PilotCall call =
               PilotCalls.of(advice, Surroundings.UNKNOWN, picture.scene(), track, null);
-          long arrivesS = nowS + assumptions.toPilotS();
+          long arrivesS = nowS + premises.toPilotS();
           if (call != null
               && Objects.requireNonNullElse(call.holdsForSeconds(), Integer.MAX_VALUE)
-                  >= assumptions.toPilotS()) {
+                  >= premises.toPilotS()) {
             passedOn.put(advice.aircraft(), Objects.requireNonNull(advice.action()));
             aircraft.call(call.manoeuvre().toString(), arrivesS);
           } else if (passedOn.remove(advice.aircraft()) != null) {

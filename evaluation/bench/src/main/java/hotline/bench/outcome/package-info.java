@@ -1,7 +1,7 @@
 /**
  * Measures how many near collisions the line prevents, and what it costs in disclosure. {@link
- * hotline.bench.outcome.Outcome} describes the study, and {@code Assumptions} holds everything that
- * it assumes about flights, sensors and people.
+ * hotline.bench.outcome.OutcomeStudy} describes the study, and {@code Premises} holds everything
+ * that it assumes about flights, sensors and people.
  */
 @NullMarked
 package hotline.bench.outcome;

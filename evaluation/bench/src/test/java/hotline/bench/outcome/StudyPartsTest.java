@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.within;
 import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
 import hotline.airspace.PathPoint;
-import hotline.bench.outcome.Encounter.Ending;
-import hotline.bench.outcome.Encounter.Origin;
+import hotline.bench.outcome.ArmTally.Sum;
+import hotline.bench.outcome.DayEncounter.Ending;
+import hotline.bench.outcome.DayEncounter.Origin;
 import hotline.bench.outcome.FlownPath.Box;
 import hotline.bench.outcome.Sortie.Draw;
-import hotline.bench.outcome.Tally.Sum;
 import hotline.line.planning.FlightPathConverter;
 import hotline.line.terms.TermsDefaults;
 import hotline.planner.Displacement;
@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 class StudyPartsTest {
   private static final int DURATION_S = 600;
   private static final int MIDDLE_S = 300;
-  private static final Assumptions ALL_FOLLOW = new Assumptions("", 1, 10, 60, 1);
-  private static final Assumptions NONE_FOLLOWS = new Assumptions("", 1, 10, 60, 0);
+  private static final Premises ALL_FOLLOW = new Premises("", 1, 10, 60, 1);
+  private static final Premises NONE_FOLLOWS = new Premises("", 1, 10, 60, 0);
 
   @Test
   void entryAgreesWithBruteForce() {
@@ -96,7 +96,7 @@ class StudyPartsTest {
 
   @Test
   void intervalOfDrawnCollisionsAgreesWithPoisson() {
-    var tally = new Tally();
+    var tally = new ArmTally();
     tally.add(Sum.DRAWN, 2_000);
     for (int i = 0; i < 10; i++) {
       tally.addCollisions(headOn(), Map.of("any", 1.0));
@@ -108,12 +108,12 @@ class StudyPartsTest {
   /** An advice causes a collision of weight 356 / 9 once in a study, on average. */
   @Test
   void intervalCoversARareCollisionOfGreatWeight() {
-    Encounter drawn = headOn();
-    var wider = new Encounter(Origin.WIDER, drawn.north(), drawn.south(), drawn.atS(), 356);
+    DayEncounter drawn = headOn();
+    var wider = new DayEncounter(Origin.WIDER, drawn.north(), drawn.south(), drawn.atS(), 356);
     var random = new SplittableRandom(1);
     int covered = 0;
     for (int study = 0; study < 200; study++) {
-      var tally = new Tally();
+      var tally = new ArmTally();
       tally.add(Sum.DRAWN, 2_000);
       for (int i = 0; i < 2_000; i++) {
         if (random.nextInt(200) == 0) {
@@ -128,8 +128,8 @@ class StudyPartsTest {
 
   @Test
   void watchThatNobodyFollowsChangesNothing() {
-    Encounter.Result result = fly(headOn(), NONE_FOLLOWS);
-    assertThat(result).isEqualTo(new Encounter.Result(Ending.NOT_FOLLOWED, 0, false, false));
+    DayEncounter.Result result = fly(headOn(), NONE_FOLLOWS);
+    assertThat(result).isEqualTo(new DayEncounter.Result(Ending.NOT_FOLLOWED, 0, false, false));
   }
 
   @Test
@@ -140,7 +140,8 @@ class StudyPartsTest {
   @Test
   void planningWithoutDeclarationsChangesNothing() {
     List<Sortie> day = List.of(headOn().north(), headOn().south());
-    assertThat(new Planning(day, false).afterTakeOffs(true, ALL_FOLLOW).sorties()).isEqualTo(day);
+    assertThat(new DayPlanning(day, false).afterTakeOffs(true, ALL_FOLLOW).sorties())
+        .isEqualTo(day);
   }
 
   @Test
@@ -157,16 +158,16 @@ class StudyPartsTest {
     FlownPath climbing = path(0, 0, 20_500, 180, 200, 25).toLevel(19_000, 0);
     Sortie north = sortie(1, true, level(0), -1);
     Sortie south = sortie(2, false, climbing, -1);
-    var pass = new Encounter(Origin.WIDER, north, south, Days.START_S + MIDDLE_S, 100);
+    var pass = new DayEncounter(Origin.WIDER, north, south, Days.START_S + MIDDLE_S, 100);
     assertThat(fly(pass, ALL_FOLLOW).hasManoeuvred()).as("advice is flown").isTrue();
     assertThat(find(north, south)).as("the study flies this pass").isNotEmpty();
   }
 
   @Test
   void pilotWhoFollowsNothingDoesNotChangeLevelInFlight() {
-    Planning planning = lateCrossing();
+    DayPlanning planning = lateCrossing();
     assertThat(planning.conflictCount()).isZero();
-    Planning flown = planning.afterTakeOffs(true, NONE_FOLLOWS);
+    DayPlanning flown = planning.afterTakeOffs(true, NONE_FOLLOWS);
 
     assertThat(flown.sorties()).extracting(Sortie::moved).containsOnly(Displacement.NONE);
   }
@@ -174,7 +175,7 @@ class StudyPartsTest {
   /** Both aircraft are airborne when the conflict appears, so neither can start later. */
   @Test
   void conflictAfterALateTakeOffIsResolvedByLevel() {
-    Planning planning = lateCrossing();
+    DayPlanning planning = lateCrossing();
     assertThat(planning.afterTakeOffs(true, ALL_FOLLOW).sorties())
         .extracting(Sortie::moved)
         .allMatch(each -> each.us() == 0)
@@ -182,26 +183,26 @@ class StudyPartsTest {
   }
 
   /** The flights are planned five minutes apart, and the first takes off five minutes late. */
-  private static Planning lateCrossing() {
+  private static DayPlanning lateCrossing() {
     RecordedFlight north = recorded(1, path(0, -48_000, 20_000, 0, 200, 0));
     RecordedFlight south = recorded(2, path(-48_000, 0, 20_000, 90, 200, 0));
-    return new Planning(
+    return new DayPlanning(
         List.of(
             new Sortie(new Draw(north, 1, true, true, Days.START_S, 5, 0, 0)),
             new Sortie(new Draw(south, 2, false, true, Days.START_S - 1, 0, 0, 0))),
         false);
   }
 
-  private static Encounter.Result fly(Encounter encounter, Assumptions assumptions) {
+  private static DayEncounter.Result fly(DayEncounter encounter, Premises premises) {
     return encounter.fly(
-        List.of(encounter.north(), encounter.south()), assumptions, new SplittableRandom(1));
+        List.of(encounter.north(), encounter.south()), premises, new SplittableRandom(1));
   }
 
-  private static List<Encounter> find(Sortie... day) {
-    return Encounter.findAll(List.of(day), 100, new SplittableRandom(1));
+  private static List<DayEncounter> find(Sortie... day) {
+    return DayEncounter.findAll(List.of(day), 100, new SplittableRandom(1));
   }
 
-  private static Encounter headOn() {
+  private static DayEncounter headOn() {
     return find(sortie(1, true, level(0), 0), sortie(2, false, level(180), 0)).getFirst();
   }
 
@@ -267,7 +268,7 @@ class StudyPartsTest {
   /** Returns the least distance as a share of the box, from a hundred samples in each second. */
   private static double leastByBruteForce(FlownPath one, FlownPath other) {
     List<double[]> offsets = new ArrayList<>();
-    for (int atS = Assumptions.RUN_UP_S; atS <= DURATION_S; atS++) {
+    for (int atS = Premises.RUN_UP_S; atS <= DURATION_S; atS++) {
       var here = one.positionAt(atS, 0, 0);
       var there = other.positionAt(atS, 0, 0);
       double scale = FlownPath.METRES_PER_DEGREE / 1e9 / 152.4;

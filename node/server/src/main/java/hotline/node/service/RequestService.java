@@ -57,6 +57,7 @@ import hotline.node.service.message.MessageService;
 import hotline.node.service.message.PeerClocks;
 import hotline.node.service.message.PhraseReviews;
 import hotline.node.service.message.PostMonitor;
+import hotline.node.service.notice.AsFlownAmendments;
 import hotline.node.service.notice.BulkDeclaration;
 import hotline.node.service.notice.FlightAttentionService;
 import hotline.node.service.notice.KeyedDeclarations;
@@ -112,6 +113,7 @@ public final class RequestService implements Closeable {
   final LineSummaryService lineSummary;
   final PlanningService planning;
   private final KeyedDeclarations keyedDeclarations;
+  private final AsFlownAmendments asFlown;
   final PlanService planner;
   final RunningTasks runningTasks;
   final FlightCheckService flightChecks;
@@ -183,6 +185,7 @@ public final class RequestService implements Closeable {
             messages,
             runningTasks,
             random);
+    asFlown = new AsFlownAmendments(context, services.notices, planning);
     keyedDeclarations =
         new KeyedDeclarations(
             detailExchange.store().declarationKeys(),
@@ -381,8 +384,8 @@ public final class RequestService implements Closeable {
       case NoticeRequest.Declare declare -> planning.declare(declare);
       case NoticeRequest.DeclareImported rows -> imports.declare(rows);
       case NoticeRequest.Shift shift -> planner.shift(shift);
-      case NoticeRequest.MakeExact exact -> planning.makeExact(exact);
-      case NoticeRequest.Retime late -> planning.retime(late);
+      case NoticeRequest.MakeExact exact -> asFlown.makeExact(exact);
+      case NoticeRequest.Retime late -> asFlown.retime(late);
       case NoticeRequest.ChangeState change -> services.notices.changeState(change);
       case NoticeRequest.ConfirmInstructions told -> guidance.confirm(told);
       case NoticeRequest.Dispute dispute -> services.notices.dispute(dispute);

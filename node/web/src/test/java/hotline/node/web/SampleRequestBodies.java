@@ -29,6 +29,7 @@ final class SampleRequestBodies {
           Map.entry("post-notices-batch", "{\"flights\": [{\"category\": \"patrol\"}]}"),
           Map.entry("post-notices-shift", "{\"verticalFeet\": 500}"),
           Map.entry("post-notices-exact", "{}"),
+          Map.entry("post-notices-retime", "{\"seconds\": 420}"),
           Map.entry("post-notices-find-shift", ""),
           Map.entry("post-notices-find-moves", ""),
           Map.entry("post-notices-lock", "{\"level\": true}"),

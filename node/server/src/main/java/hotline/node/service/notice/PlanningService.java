@@ -21,7 +21,6 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Conflict;
 import hotline.line.planning.FlightAirspace;
-import hotline.line.planning.FlightDelay;
 import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
 import hotline.node.base.RuleRefusals;
@@ -47,12 +46,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Previews, declares and amends this party's notices. */
 public final class PlanningService {
@@ -161,7 +158,7 @@ public final class PlanningService {
     };
   }
 
-  private static NoticeRef nextVersionRef(Notice current) {
+  static NoticeRef nextVersionRef(Notice current) {
     return new NoticeRef(current.entity(), current.version() + 1);
   }
 
@@ -369,67 +366,6 @@ public final class PlanningService {
             terms));
   }
 
-  /** Declares the route of a broad flight as its next version. */
-  public Reply makeExact(NoticeRequest.MakeExact request) {
-    return amendAsFlown(
-        new NoticeRequest.Shift(request.entity(), 0L, 0L, request.answers(), request.version()),
-        airspace ->
-            Optional.of(airspace.route())
-                .filter(route -> !route.isEmpty())
-                .map(FlightAirspace::exact),
-        Reply.refused(RefusalCodes.VOLUMES_MISSING, Sentence.of("broad.exact.no-route")));
-  }
-
-  /** Gives a flight the times at which its aircraft is flying. */
-  public Reply retime(NoticeRequest.Retime request) {
-    long shiftUs = TimeUnit.SECONDS.toMicros(request.seconds());
-    if (shiftUs == 0 || shiftUs > FlightDelay.DELAY_MAX_US || shiftUs < -FlightDelay.DELAY_MAX_US) {
-      return Reply.refused(RefusalCodes.SHIFT_NOT_ALLOWED, Sentence.of("notice.retime-limits"));
-    }
-    return amendAsFlown(
-        new NoticeRequest.Shift(request.entity(), 0L, request.seconds(), null, request.version()),
-        airspace -> FlightDelay.retimed(airspace, shiftUs),
-        Reply.refused(RefusalCodes.VOLUMES_MISSING, Sentence.of("notice.volumes-missing")));
-  }
-
-  /**
-   * Amends a flight in a way that changes nothing for its pilot. The amendment is stored as the
-   * given shift, so that the flight keeps the text that was entered for it and its earlier moves.
-   */
-  private Reply amendAsFlown(
-      NoticeRequest.Shift shift,
-      Function<FlightAirspace, Optional<FlightAirspace>> change,
-      Reply ifImpossible) {
-    Terms terms = context.terms().orElse(null);
-    if (terms == null) {
-      return StatementService.refused(Refusals.NO_TERMS);
-    }
-    return amendNotice(
-        shift.entity(),
-        shift.version(),
-        current -> {
-          FlightAirspace earlier = noticeService.ownAirspace(current.versionRef());
-          FlightAirspace next = change.apply(earlier).orElse(null);
-          if (next == null) {
-            return ifImpossible;
-          }
-          ObjectNode stored = JSON_MAPPER.valueToTree(shift);
-          if (earlier.isBroad() && !next.isBroad()) {
-            stored.put("broad", false);
-          }
-          return declare(
-              nextVersionRef(current),
-              current.category(),
-              null,
-              stored.toString(),
-              next,
-              shift.answers(),
-              current.release(),
-              terms,
-              noticeService::submit);
-        });
-  }
-
   private static List<String> normaliseReleaseRecipients(@Nullable List<String> recipients) {
     return recipients == null
         ? List.of()
@@ -454,7 +390,7 @@ public final class PlanningService {
     }
   }
 
-  private Reply declare(
+  Reply declare(
       NoticeRef ref,
       String category,
       @Nullable String label,

@@ -38,7 +38,7 @@ import java.util.Set;
  * routes, and the extents of the other party's flights. A flight is active during its extents, and
  * until its aircraft has flown.
  */
-final class Declarations implements CorridorSource {
+final class DeclaredFlights implements CorridorSource {
   private static final long BUFFER_US = TermsDefaults.SEPARATION.bufferTimeUs();
   private static final long MARGIN_FT = TermsDefaults.SEPARATION.datumMarginFt();
 
@@ -52,7 +52,7 @@ final class Declarations implements CorridorSource {
   private final List<Flight> flights = new ArrayList<>();
   private List<Flight> active = List.of();
 
-  Declarations(boolean isNorth, List<Sortie> sorties) {
+  DeclaredFlights(boolean isNorth, List<Sortie> sorties) {
     for (Sortie each : sorties.stream().filter(Sortie::isDeclared).toList()) {
       Extents extents = Extents.enclosing(each.airspace().declared(), TermsDefaults.GRANULARITY);
       var notice =
@@ -130,7 +130,7 @@ final class Declarations implements CorridorSource {
               notice.entity().hex(), false, List.of(), notice.extents(), Set.of(), true);
       areas.add(new DeclaredArea(notice, titleOf(notice), area));
     }
-    var noLines = new AgreedLineAreas.Watch("", List.of(), Declarations::titleOf, _ -> false);
+    var noLines = new AgreedLineAreas.Watch("", List.of(), DeclaredFlights::titleOf, _ -> false);
     var _ = net.areaCheck().update(net.picture(), own, areas, noLines, this, MARGIN_FT, false);
   }
 

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The sums of one arm. Near collisions are counted in units of the drawn ones. */
-final class Tally {
+final class ArmTally {
   /** What is summed. */
   enum Sum {
     DRAWN,
@@ -30,7 +30,7 @@ final class Tally {
 
   private final Map<Sum, Double> sums = new EnumMap<>(Sum.class);
   private final Map<String, Double> collisionsByCause = new TreeMap<>();
-  private final Map<Encounter.Geometry, Double> collisionsByGeometry = new TreeMap<>();
+  private final Map<DayEncounter.Geometry, Double> collisionsByGeometry = new TreeMap<>();
 
   /** The most that one further near collision could count. */
   private double largestWeight = 1;
@@ -49,17 +49,17 @@ final class Tally {
   }
 
   /** Adds near collisions that come from one encounter, by their causes. */
-  void addCollisions(Encounter encounter, Map<String, Double> weightsByCause) {
+  void addCollisions(DayEncounter encounter, Map<String, Double> weightsByCause) {
     double weight = weightsByCause.values().stream().mapToDouble(each -> each).sum();
     add(Sum.COLLISIONS, weight);
-    boolean isWider = encounter.origin() == Encounter.Origin.WIDER;
+    boolean isWider = encounter.origin() == DayEncounter.Origin.WIDER;
     largestWeight =
         Math.max(
             largestWeight,
             isWider
-                ? encounter.weight() / (Encounter.ENLARGEMENT * Encounter.ENLARGEMENT)
+                ? encounter.weight() / (DayEncounter.ENLARGEMENT * DayEncounter.ENLARGEMENT)
                 : weight);
-    if (encounter.origin() == Encounter.Origin.DRAWN) {
+    if (encounter.origin() == DayEncounter.Origin.DRAWN) {
       add(Sum.DRAWN_COLLISIONS, weight);
     } else {
       add(Sum.CHANCE_VARIANCE, weight * weight);
@@ -68,7 +68,7 @@ final class Tally {
     collisionsByGeometry.merge(encounter.geometry(), weight, Double::sum);
   }
 
-  void addAll(Tally other) {
+  void addAll(ArmTally other) {
     largestWeight = Math.max(largestWeight, other.largestWeight);
     for (Sum each : Sum.values()) {
       add(each, other.get(each));
@@ -100,7 +100,7 @@ final class Tally {
         / get(Sum.DRAWN);
   }
 
-  double collisionsOf(Encounter.Geometry geometry) {
+  double collisionsOf(DayEncounter.Geometry geometry) {
     return collisionsByGeometry.getOrDefault(geometry, 0.0);
   }
 

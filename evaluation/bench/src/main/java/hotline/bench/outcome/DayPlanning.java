@@ -34,7 +34,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /** The officers of both parties, who declare a day's flights and apply the planner's moves. */
-final class Planning {
+final class DayPlanning {
   private static final MoveLimits LIMITS =
       new MoveLimits(
           TermsDefaults.PLANNING.verticalStepFt(),
@@ -54,7 +54,7 @@ final class Planning {
   private int conflictCount;
 
   /** Declares the flights of a day, and resolves their conflicts before the first takes off. */
-  Planning(List<Sortie> drawn, boolean areBroad) {
+  DayPlanning(List<Sortie> drawn, boolean areBroad) {
     for (Sortie each : drawn) {
       var toPlannedTime =
           new Displacement(0, (each.draw().plannedS() - RecordedFlight.ROUTE_START_S) * 1_000_000);
@@ -78,7 +78,7 @@ final class Planning {
     }
   }
 
-  private Planning(Planning planned) {
+  private DayPlanning(DayPlanning planned) {
     sorties.putAll(planned.sorties);
     conflictCount = planned.conflictCount;
   }
@@ -90,17 +90,17 @@ final class Planning {
    * @param areSeen whether a feed shows the aircraft; otherwise, only their activations tell the
    *     time
    */
-  Planning afterTakeOffs(boolean areSeen, Assumptions assumptions) {
-    var day = new Planning(this);
+  DayPlanning afterTakeOffs(boolean areSeen, Premises premises) {
+    var day = new DayPlanning(this);
     while (day.departed.size() < sorties.size()) {
       Sortie next =
           day.sorties.values().stream()
               .filter(each -> !day.departed.contains(each.ref()))
-              .min(Comparator.comparingLong(Planning::takeOffMinuteS))
+              .min(Comparator.comparingLong(DayPlanning::takeOffMinuteS))
               .orElseThrow();
       day.departed.add(next.ref());
-      if (next.isDeclared() && isHeeded(next, assumptions)) {
-        day.takeOff(next, areSeen, assumptions);
+      if (next.isDeclared() && isHeeded(next, premises)) {
+        day.takeOff(next, areSeen, premises);
       }
     }
     return day;
@@ -111,13 +111,13 @@ final class Planning {
     return sortie.flown().startS - sortie.draw().lateSeconds();
   }
 
-  private static boolean isHeeded(Sortie sortie, Assumptions assumptions) {
-    return new SplittableRandom(sortie.draw().address()).nextDouble() < assumptions.followedShare();
+  private static boolean isHeeded(Sortie sortie, Premises premises) {
+    return new SplittableRandom(sortie.draw().address()).nextDouble() < premises.followedShare();
   }
 
-  private void takeOff(Sortie sortie, boolean isSeen, Assumptions assumptions) {
+  private void takeOff(Sortie sortie, boolean isSeen, Premises premises) {
     FlownPath path = sortie.flown();
-    for (int afterS = 0; afterS < Assumptions.RUN_UP_S; afterS += 10) {
+    for (int afterS = 0; afterS < Premises.RUN_UP_S; afterS += 10) {
       long nowUs = (takeOffMinuteS(sortie) + afterS) * 1_000_000;
       long atS = path.startS + afterS;
       OptionalLong delayUs =
@@ -136,7 +136,7 @@ final class Planning {
             FlightDelay.shiftUs(sortie.airspace(), delayUs.getAsLong(), TermsDefaults.SEPARATION);
         if (shiftUs != 0) {
           put(sortie.with(FlightDelay.retimed(sortie.airspace(), shiftUs).orElseThrow()));
-          resolveInFlight(sortie.ref(), nowUs, assumptions);
+          resolveInFlight(sortie.ref(), nowUs, premises);
         }
         return;
       }
@@ -147,7 +147,7 @@ final class Planning {
    * Moves the late flight or else the others, and makes them exact in that order if no move is
    * left.
    */
-  private void resolveInFlight(NoticeRef late, long offeredUs, Assumptions assumptions) {
+  private void resolveInFlight(NoticeRef late, long offeredUs, Premises premises) {
     List<NoticeRef> others = conflictsOf(late);
     conflictCount += others.size();
     for (int round = 0; round < 3 && !others.isEmpty(); round++) {
@@ -155,15 +155,15 @@ final class Planning {
           round == 0 ? List.<NoticeRef>of() : round == 1 ? List.of(late) : others) {
         put(get(each).with(FlightAirspace.exact(get(each).airspace().flown())));
       }
-      long nowUs = offeredUs + (round + 2) * 1_000_000L * Assumptions.AMENDING_S;
-      moveOne(late, nowUs, assumptions);
-      conflictsOf(late).forEach(each -> moveOne(each, nowUs, assumptions));
+      long nowUs = offeredUs + (round + 2) * 1_000_000L * Premises.AMENDING_S;
+      moveOne(late, nowUs, premises);
+      conflictsOf(late).forEach(each -> moveOne(each, nowUs, premises));
       others = conflictsOf(late);
     }
   }
 
   /** Applies the move that clears one flight, if there is one. */
-  private void moveOne(NoticeRef ref, long nowUs, Assumptions assumptions) {
+  private void moveOne(NoticeRef ref, long nowUs, Premises premises) {
     Sortie sortie = get(ref);
     List<Sortie> near = sortiesNear(sortie, LIMITS.limitUs());
     List<OwnFlight<NoticeRef>> own =
@@ -183,11 +183,11 @@ final class Planning {
     var resolution =
         Planner.resolveOne(
             problem(own, declaredBy(!sortie.isNorth(), near), nowUs + 60_000_000), ref);
-    if (resolution.remaining().isEmpty() && isHeeded(sortie, assumptions)) {
+    if (resolution.remaining().isEmpty() && isHeeded(sortie, premises)) {
       resolution
           .moves()
-          .forEach(each ->
-              move(sortie, each.displacement(), nowUs / 1_000_000 + assumptions.toPilotS()));
+          .forEach(
+              each -> move(sortie, each.displacement(), nowUs / 1_000_000 + premises.toPilotS()));
     }
   }
 
@@ -269,7 +269,7 @@ final class Planning {
 
   private static KnownVolumes volumesOf(boolean isNorth, Collection<Sortie> among) {
     return KnownVolumes.of(
-        declaredBy(isNorth, among).stream().map(Planning::toVolumes).toList(),
+        declaredBy(isNorth, among).stream().map(DayPlanning::toVolumes).toList(),
         TermsDefaults.SEPARATION);
   }
 

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
  * @param atS when the near collision begins, or else when the aircraft are closest
  * @param weight for how many drawn near collisions it counts
  */
-record Encounter(Origin origin, Sortie north, Sortie south, long atS, double weight) {
+record DayEncounter(Origin origin, Sortie north, Sortie south, long atS, double weight) {
   /** How long the watch runs before the pass, and for how long the aircraft fly on after it. */
   private static final int WATCHED_S = 200;
 
@@ -62,9 +62,10 @@ record Encounter(Origin origin, Sortie north, Sortie south, long atS, double wei
   record Result(Ending ending, double causedByAdvice, boolean hasManoeuvred, boolean endsCloser) {}
 
   /** Returns the encounters of a day. */
-  static List<Encounter> findAll(List<Sortie> day, double weightOfChance, SplittableRandom random) {
-    List<Encounter> found = new ArrayList<>();
-    List<Encounter> wider = new ArrayList<>();
+  static List<DayEncounter> findAll(
+      List<Sortie> day, double weightOfChance, SplittableRandom random) {
+    List<DayEncounter> found = new ArrayList<>();
+    List<DayEncounter> wider = new ArrayList<>();
     for (Sortie north : day.stream().filter(Sortie::isNorth).toList()) {
       for (Sortie south : day) {
         if (south.isNorth()
@@ -77,7 +78,7 @@ record Encounter(Origin origin, Sortie north, Sortie south, long atS, double wei
             collisionS != FlownPath.NEVER ? collisionS : north.flown().closestS(south.flown());
         if (north.draw().pair() >= 0 && north.draw().pair() == south.draw().pair()) {
           if (atS != FlownPath.NEVER) {
-            found.add(new Encounter(Origin.DRAWN, north, south, atS, 1));
+            found.add(new DayEncounter(Origin.DRAWN, north, south, atS, 1));
           }
           continue;
         }
@@ -85,14 +86,15 @@ record Encounter(Origin origin, Sortie north, Sortie south, long atS, double wei
         if (atS != FlownPath.NEVER
             && collisionS == FlownPath.NEVER
             && !collideWithoutLine(north, south, 0)) {
-          wider.add(new Encounter(Origin.WIDER, north, south, atS, weightOfChance));
+          wider.add(new DayEncounter(Origin.WIDER, north, south, atS, weightOfChance));
         }
       }
     }
     int step = Math.max(1, Math.ceilDiv(wider.size(), WIDER_PASSES_MAX));
     for (int i = random.nextInt(step); i < wider.size(); i += step) {
-      Encounter each = wider.get(i);
-      found.add(new Encounter(Origin.WIDER, each.north, each.south, each.atS, each.weight * step));
+      DayEncounter each = wider.get(i);
+      found.add(
+          new DayEncounter(Origin.WIDER, each.north, each.south, each.atS, each.weight * step));
     }
     return found;
   }
@@ -107,7 +109,7 @@ record Encounter(Origin origin, Sortie north, Sortie south, long atS, double wei
       Sortie south,
       double weightOfChance,
       SplittableRandom random,
-      List<Encounter> into) {
+      List<DayEncounter> into) {
     var reach = new Box(61 * FlownPath.SPEED_MAX_MPS, Double.POSITIVE_INFINITY);
     if (north.flown().entryS(south.flown(), reach) == FlownPath.NEVER) {
       return;
@@ -124,7 +126,8 @@ record Encounter(Origin origin, Sortie north, Sortie south, long atS, double wei
       Sortie chosen = colliding.get(random.nextInt(colliding.size()));
       long atS = north.flown().entryS(chosen.flown(), Box.NEAR_COLLISION);
       into.add(
-          new Encounter(Origin.MOVED, north, chosen, atS, weightOfChance * colliding.size() / 60));
+          new DayEncounter(
+              Origin.MOVED, north, chosen, atS, weightOfChance * colliding.size() / 60));
     }
   }
 
@@ -151,25 +154,25 @@ record Encounter(Origin origin, Sortie north, Sortie south, long atS, double wei
   }
 
   /** Flies the encounter and its surroundings before both parties' live watch. */
-  Result fly(List<Sortie> day, Assumptions assumptions, SplittableRandom random) {
+  Result fly(List<Sortie> day, Premises premises, SplittableRandom random) {
     long fromS = atS - WATCHED_S;
     long untilS = atS + WATCHED_S;
     List<Aircraft> all = new ArrayList<>();
     for (Sortie each : List.of(north, south)) {
-      all.add(new Aircraft(each, random.nextDouble() < assumptions.followedShare()));
+      all.add(new Aircraft(each, random.nextDouble() < premises.followedShare()));
     }
     for (Sortie each : day) {
       if (!each.draw().equals(north.draw())
           && !each.draw().equals(south.draw())
           && isNear(each, fromS, untilS)) {
-        all.add(new Aircraft(each, random.nextDouble() < assumptions.followedShare()));
+        all.add(new Aircraft(each, random.nextDouble() < premises.followedShare()));
       }
     }
     List<WatchRoom> rooms =
         List.of(
-            new WatchRoom(true, all, assumptions, random.split()),
-            new WatchRoom(false, all, assumptions, random.split()));
-    for (long nowS = fromS; nowS < atS; nowS += Assumptions.REPORT_INTERVAL_S) {
+            new WatchRoom(true, all, premises, random.split()),
+            new WatchRoom(false, all, premises, random.split()));
+    for (long nowS = fromS; nowS < atS; nowS += Premises.REPORT_INTERVAL_S) {
       for (Aircraft each : all) {
         each.flyUntil(nowS);
       }

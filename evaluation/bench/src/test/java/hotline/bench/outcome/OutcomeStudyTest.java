@@ -2,7 +2,7 @@ package hotline.bench.outcome;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.bench.outcome.Tally.Sum;
+import hotline.bench.outcome.ArmTally.Sum;
 import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,17 +12,17 @@ import org.junit.jupiter.api.Test;
 
 /** Flies one day of the study, with 25 drawn near collisions, on the demo's recording. */
 @GateTest
-class OutcomeTest {
+class OutcomeStudyTest {
   private static final long SEED = 1;
 
   /** The base case under another name, for which no sounds are counted. */
-  private static final Assumptions ASSUMPTIONS =
-      new Assumptions(
+  private static final Premises PREMISES =
+      new Premises(
           "test",
-          Assumptions.BASE.declaredShare(),
-          Assumptions.BASE.delayMaxMinutes(),
-          Assumptions.BASE.toPilotS(),
-          Assumptions.BASE.followedShare());
+          Premises.BASE.declaredShare(),
+          Premises.BASE.delayMaxMinutes(),
+          Premises.BASE.toPilotS(),
+          Premises.BASE.followedShare());
 
   /** The limits for planning are the documented risk ratios, which also count caused collisions. */
   @Test
@@ -30,7 +30,7 @@ class OutcomeTest {
     Path recording =
         Path.of("../demo/src/main/resources/hotline/demo/stage/swiss-two-hours.csv.gz");
     var days = new Days(RecordedFlight.read(recording), 1, SEED);
-    Map<Arm, Tally> tallies = new Outcome(days, ASSUMPTIONS, SEED).measure(1);
+    Map<Arm, ArmTally> tallies = new OutcomeStudy(days, PREMISES, SEED).measure(1);
 
     assertThat(remaining(tallies, Arm.NO_LINE)).isEqualTo(Days.HOURS);
     assertThat(remaining(tallies, Arm.EXACT)).isLessThanOrEqualTo(Days.HOURS / 2);
@@ -40,7 +40,7 @@ class OutcomeTest {
     assertThat(remaining(tallies, Arm.BROAD_AND_WATCH)).isLessThanOrEqualTo(1);
   }
 
-  private static long remaining(Map<Arm, Tally> tallies, Arm arm) {
+  private static long remaining(Map<Arm, ArmTally> tallies, Arm arm) {
     return Math.round(Objects.requireNonNull(tallies.get(arm)).get(Sum.DRAWN_COLLISIONS));
   }
 }

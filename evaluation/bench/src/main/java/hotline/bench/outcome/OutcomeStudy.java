@@ -1,7 +1,7 @@
 package hotline.bench.outcome;
 
-import hotline.bench.outcome.Encounter.Ending;
-import hotline.bench.outcome.Tally.Sum;
+import hotline.bench.outcome.ArmTally.Sum;
+import hotline.bench.outcome.DayEncounter.Ending;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,12 +18,12 @@ import java.util.stream.IntStream;
  * Flies the same {@link Days} in each {@link Arm}, with the product's conflict check, planner and
  * safety net, and prints the risk ratios. A <em>risk ratio</em> is the number of near collisions
  * (500 ft and 100 ft) divided by their number without a line. It includes those that a move or an
- * advice has caused; see {@link Encounter}.
+ * advice has caused; see {@link DayEncounter}.
  *
- * <p>Usage: {@code Outcome FILE SEED DAYS [DAYS_OF_EACH_VARIATION]}. FILE is a compressed table of
- * recorded traffic. A day has 25 drawn near collisions.
+ * <p>Usage: {@code OutcomeStudy FILE SEED DAYS [DAYS_OF_EACH_VARIATION]}. FILE is a compressed
+ * table of recorded traffic. A day has 25 drawn near collisions.
  */
-public final class Outcome {
+public final class OutcomeStudy {
   /** The sounds are counted in the first hours of every twentieth day of the base case. */
   private static final int HEARD_DAYS_STEP = 20;
 
@@ -31,12 +31,12 @@ public final class Outcome {
   private static final int HEARD_HOURS = 3;
 
   private final Days days;
-  private final Assumptions assumptions;
+  private final Premises premises;
   private final long seed;
 
-  Outcome(Days days, Assumptions assumptions, long seed) {
+  OutcomeStudy(Days days, Premises premises, long seed) {
     this.days = days;
-    this.assumptions = assumptions;
+    this.premises = premises;
     this.seed = seed;
   }
 
@@ -55,35 +55,35 @@ public final class Outcome {
     System.out.printf(
         "%d recorded flights; without a line, one near collision in %.0f hours%n",
         flights.size(), 1 / days.collisionsPerHour());
-    print(Assumptions.BASE, new Outcome(days, Assumptions.BASE, seed).measure(dayCount));
-    for (Assumptions each : variedDayCount == 0 ? List.<Assumptions>of() : Assumptions.VARIATIONS) {
-      print(each, new Outcome(days, each, seed).measure(variedDayCount));
+    print(Premises.BASE, new OutcomeStudy(days, Premises.BASE, seed).measure(dayCount));
+    for (Premises each : variedDayCount == 0 ? List.<Premises>of() : Premises.VARIATIONS) {
+      print(each, new OutcomeStudy(days, each, seed).measure(variedDayCount));
     }
   }
 
-  Map<Arm, Tally> measure(int dayCount) {
-    Map<Arm, Tally> total = new EnumMap<>(Arm.class);
-    for (Map<Arm, Tally> day :
+  Map<Arm, ArmTally> measure(int dayCount) {
+    Map<Arm, ArmTally> total = new EnumMap<>(Arm.class);
+    for (Map<Arm, ArmTally> day :
         IntStream.range(0, dayCount).parallel().mapToObj(this::measureDay).toList()) {
-      day.forEach((arm, tally) -> total.computeIfAbsent(arm, _ -> new Tally()).addAll(tally));
+      day.forEach((arm, tally) -> total.computeIfAbsent(arm, _ -> new ArmTally()).addAll(tally));
     }
     return total;
   }
 
-  private Map<Arm, Tally> measureDay(int day) {
+  private Map<Arm, ArmTally> measureDay(int day) {
 
-    List<Sortie> drawn = days.draw(day, assumptions);
-    var exact = new Planning(drawn, false);
-    var broad = new Planning(drawn, true);
-    Map<Arm, Tally> tallies = new EnumMap<>(Arm.class);
+    List<Sortie> drawn = days.draw(day, premises);
+    var exact = new DayPlanning(drawn, false);
+    var broad = new DayPlanning(drawn, true);
+    Map<Arm, ArmTally> tallies = new EnumMap<>(Arm.class);
     for (Arm arm : Arm.values()) {
-      Planning planning =
+      DayPlanning planning =
           switch (arm) {
             case NO_LINE, WATCH -> null;
-            case EXACT, EXACT_AND_WATCH -> exact.afterTakeOffs(arm.isWatched, assumptions);
-            case BROAD, BROAD_AND_WATCH -> broad.afterTakeOffs(arm.isWatched, assumptions);
+            case EXACT, EXACT_AND_WATCH -> exact.afterTakeOffs(arm.isWatched, premises);
+            case BROAD, BROAD_AND_WATCH -> broad.afterTakeOffs(arm.isWatched, premises);
           };
-      var tally = new Tally();
+      var tally = new ArmTally();
       tally.add(Sum.CONFLICTS, planning == null ? 0 : planning.conflictCount());
       count(arm, day, planning == null ? drawn : planning.sorties(), tally);
       tallies.put(arm, tally);
@@ -91,7 +91,7 @@ public final class Outcome {
     return tallies;
   }
 
-  private void count(Arm arm, int day, List<Sortie> sorties, Tally tally) {
+  private void count(Arm arm, int day, List<Sortie> sorties, ArmTally tally) {
     tally.add(Sum.DRAWN, Days.HOURS);
     tally.add(Sum.FLIGHTS, sorties.size());
     sorties.stream()
@@ -99,34 +99,34 @@ public final class Outcome {
         .forEach(each ->
             tally.add(each.airspace().isBroad() ? Sum.BROAD_FLIGHTS : Sum.EXACT_FLIGHTS, 1));
     var random = new SplittableRandom(seed * 1_000_033 + day);
-    for (Encounter each : Encounter.findAll(sorties, days.weightOfChance(), random.split())) {
+    for (DayEncounter each : DayEncounter.findAll(sorties, days.weightOfChance(), random.split())) {
       if (arm.isWatched) {
         fly(each, sorties, tally, day);
       } else if (each.isCollision()) {
         tally.addCollisions(each, Map.of(causeInPlanning(each), each.weight()));
       }
     }
-    if (arm.isWatched && assumptions.equals(Assumptions.BASE) && day % HEARD_DAYS_STEP == 0) {
+    if (arm.isWatched && premises.equals(Premises.BASE) && day % HEARD_DAYS_STEP == 0) {
       countSounds(sorties, arm == Arm.WATCH ? Days.HOURS : HEARD_HOURS, tally, random);
     }
   }
 
-  private static String causeInPlanning(Encounter encounter) {
+  private static String causeInPlanning(DayEncounter encounter) {
     Sortie north = encounter.north();
     Sortie south = encounter.south();
     String cause;
     if (!north.isDeclared() || !south.isDeclared()) {
       cause = "undeclared";
-    } else if (Planning.areInConflict(north, south)) {
+    } else if (DayPlanning.areInConflict(north, south)) {
       cause = "no move left";
     } else {
       cause = north.isLate() || south.isLate() ? "late take-off" : "flown off the plan";
     }
-    return encounter.origin() == Encounter.Origin.MOVED ? cause + ", after a move" : cause;
+    return encounter.origin() == DayEncounter.Origin.MOVED ? cause + ", after a move" : cause;
   }
 
   /** Flies a near collision of great weight several times, so that no single flight decides. */
-  private void fly(Encounter encounter, List<Sortie> sorties, Tally tally, int day) {
+  private void fly(DayEncounter encounter, List<Sortie> sorties, ArmTally tally, int day) {
     // The same pair meets the same pilots and the same errors of the feeds in every arm.
     var random =
         new SplittableRandom(
@@ -134,7 +134,7 @@ public final class Outcome {
     int runs = encounter.isCollision() ? (int) Math.ceil(encounter.weight()) : 1;
     Map<String, Double> weightsByCause = new HashMap<>();
     for (int run = 0; run < runs; run++) {
-      Encounter.Result result = encounter.fly(sorties, assumptions, random);
+      DayEncounter.Result result = encounter.fly(sorties, premises, random);
       if (result.ending() != Ending.CLEAR) {
         weightsByCause.merge(toWords(result.ending()), encounter.weight() / runs, Double::sum);
       }
@@ -142,7 +142,7 @@ public final class Outcome {
         weightsByCause.merge(
             "caused by advice", result.causedByAdvice() * encounter.weight() / runs, Double::sum);
       }
-      if (encounter.origin() == Encounter.Origin.WIDER && result.hasManoeuvred()) {
+      if (encounter.origin() == DayEncounter.Origin.WIDER && result.hasManoeuvred()) {
         tally.add(Sum.ADVISED_PASSES, 1);
         tally.add(Sum.CLOSER_PASSES, result.endsCloser() ? 1 : 0);
       }
@@ -151,7 +151,8 @@ public final class Outcome {
   }
 
   /** Counts the sounds of both rooms without the drawn pairs. No advice is flown. */
-  private void countSounds(List<Sortie> sorties, int hours, Tally tally, SplittableRandom random) {
+  private void countSounds(
+      List<Sortie> sorties, int hours, ArmTally tally, SplittableRandom random) {
     long untilS = Days.START_S + 3_600L * hours;
     List<Aircraft> heard =
         sorties.stream()
@@ -161,8 +162,8 @@ public final class Outcome {
     long firstS = heard.stream().mapToLong(each -> each.path().startS).min().orElseThrow();
     long lastS = heard.stream().mapToLong(each -> each.path().endS()).max().orElseThrow();
     for (boolean isNorth : List.of(true, false)) {
-      var room = new WatchRoom(isNorth, heard, assumptions, random);
-      for (long nowS = firstS; nowS < lastS; nowS += Assumptions.REPORT_INTERVAL_S) {
+      var room = new WatchRoom(isNorth, heard, premises, random);
+      for (long nowS = firstS; nowS < lastS; nowS += Premises.REPORT_INTERVAL_S) {
         room.update(nowS);
         room.noteSounds();
       }
@@ -171,20 +172,20 @@ public final class Outcome {
     tally.add(Sum.HEARD_FLIGHTS, heard.size());
   }
 
-  private static void print(Assumptions assumptions, Map<Arm, Tally> tallies) {
-    Tally noLine = Objects.requireNonNull(tallies.get(Arm.NO_LINE));
+  private static void print(Premises premises, Map<Arm, ArmTally> tallies) {
+    ArmTally noLine = Objects.requireNonNull(tallies.get(Arm.NO_LINE));
     List<String> kinds = new ArrayList<>();
-    for (Encounter.Geometry each : Encounter.Geometry.values()) {
+    for (DayEncounter.Geometry each : DayEncounter.Geometry.values()) {
       kinds.add("%.0f %s".formatted(noLine.collisionsOf(each), toWords(each)));
     }
-    System.out.printf("%n%s: %s%n", assumptions.name(), String.join(", ", kinds));
+    System.out.printf("%n%s: %s%n", premises.name(), String.join(", ", kinds));
     System.out.println(
         "arm                      risk ratio (95 %)    same  cross  oppos  conflicts sounds  routes blocks  closer");
     tallies.forEach((arm, tally) -> {
       System.out.printf(
           "%-24s %.3f (%.3f to %.3f)",
           arm.title, tally.riskRatio(), tally.riskRatioBound(false), tally.riskRatioBound(true));
-      for (Encounter.Geometry each : Encounter.Geometry.values()) {
+      for (DayEncounter.Geometry each : DayEncounter.Geometry.values()) {
         System.out.printf(" %6.3f", tally.collisionsOf(each) / noLine.collisionsOf(each));
       }
       System.out.printf(

@@ -13,22 +13,22 @@ import java.util.List;
  * @param followedShare the share of aircraft whose officer passes advice on and whose pilot flies
  *     it, and likewise for the offer for a late flight and for a move in flight
  */
-record Assumptions(
+record Premises(
     String name, double declaredShare, int delayMaxMinutes, int toPilotS, double followedShare) {
-  static final Assumptions BASE = new Assumptions("base case", 0.9, 10, 60, 0.9);
+  static final Premises BASE = new Premises("base case", 0.9, 10, 60, 0.9);
 
   /** The cases that differ from the base case in one value. */
-  static final List<Assumptions> VARIATIONS =
+  static final List<Premises> VARIATIONS =
       List.of(
-          new Assumptions("70 % declared", 0.7, 10, 60, 0.9),
-          new Assumptions("100 % declared", 1, 10, 60, 0.9),
-          new Assumptions("no delay", 0.9, 0, 60, 0.9),
-          new Assumptions("delays up to 20 min", 0.9, 20, 60, 0.9),
-          new Assumptions("35 s to the pilot", 0.9, 10, 35, 0.9),
-          new Assumptions("90 s to the pilot", 0.9, 10, 90, 0.9),
+          new Premises("70 % declared", 0.7, 10, 60, 0.9),
+          new Premises("100 % declared", 1, 10, 60, 0.9),
+          new Premises("no delay", 0.9, 0, 60, 0.9),
+          new Premises("delays up to 20 min", 0.9, 20, 60, 0.9),
+          new Premises("35 s to the pilot", 0.9, 10, 35, 0.9),
+          new Premises("90 s to the pilot", 0.9, 10, 90, 0.9),
           // Pilots follow this share of TCAS advisories to climb or descend (Aerospace 10(11),
           // 952).
-          new Assumptions("62 % followed", 0.9, 10, 60, 0.62));
+          new Premises("62 % followed", 0.9, 10, 60, 0.62));
 
   /** The time that an officer needs to shift a late flight, and again for each round of moves. */
   static final int AMENDING_S = 30;
