@@ -114,8 +114,13 @@ public interface ViewContext {
   /** Returns a parser for user input that uses this node's clock and the terms in force. */
   default InputReader inputReader() {
     Optional<Terms> terms = terms();
+    List<Map.Entry<String, Position>> points = new ArrayList<>();
+    for (var point : terms.map(Terms::referencePoints).orElse(List.of())) {
+      points.add(Map.entry(point.name(), point.position()));
+      points.add(Map.entry(point.title(), point.position()));
+    }
     long marginFeet = terms.map(known -> known.separation().datumMarginFt()).orElse(0L);
-    return new InputReader(Micros.fromInstant(clock().instant()), namedPointsOf(terms), marginFeet)
+    return new InputReader(Micros.fromInstant(clock().instant()), points, marginFeet)
         .withGazetteer(
             WorldGazetteer.INSTANCE,
             place ->
@@ -125,16 +130,6 @@ public interface ViewContext {
                             .acceptsBareNameOf(place, this::ownFlightPositions))
                     .isPresent(),
             this::ownFlightPositions);
-  }
-
-  /** Returns the reference points of the terms, each under its name and under its title. */
-  static List<Map.Entry<String, Position>> namedPointsOf(Optional<Terms> terms) {
-    List<Map.Entry<String, Position>> points = new ArrayList<>();
-    for (var point : terms.map(Terms::referencePoints).orElse(List.of())) {
-      points.add(Map.entry(point.name(), point.position()));
-      points.add(Map.entry(point.title(), point.position()));
-    }
-    return points;
   }
 
   /** Returns roughly where some of this party's flights begin and end. */

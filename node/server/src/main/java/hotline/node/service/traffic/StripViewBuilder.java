@@ -1,21 +1,17 @@
 package hotline.node.service.traffic;
 
-import hotline.airspace.Position;
-import hotline.airspace.typed.InputReader;
-import hotline.api.input.FieldReader;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.StripViews;
 import hotline.api.view.StripViews.AircraftStrip;
 import hotline.api.view.StripViews.StripFlight;
 import hotline.api.view.StripViews.StripState;
-import hotline.atlas.WorldGazetteer;
 import hotline.line.base.EntityId;
 import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
+import hotline.node.message.PlaceText;
 import hotline.node.service.common.AircraftText;
 import hotline.node.service.common.NoticeText;
-import hotline.node.service.common.ViewContext;
 import hotline.node.watch.KnownFlights;
 import hotline.node.watch.WatchContext;
 import hotline.safetynet.flight.LastSeen;
@@ -151,7 +147,7 @@ final class StripViewBuilder {
             : Sentence.displayNameOf("strip.expected-loss", strip.expectedLoss());
     PositionFix fix = strip.seen() == null ? null : strip.seen().fix();
     if (strip.state() == Strip.State.NOT_SEEN && fix != null) {
-      Sentence place = describePlace(fix.position());
+      Sentence place = PlaceText.describePosition(fix.position(), context.terms()).text();
       Instant at = AircraftText.toInstant(fix.atUs() + clockOffsetUs);
       state =
           state.followedBy(
@@ -160,15 +156,5 @@ final class StripViewBuilder {
                   : Sentence.of("strip.last-seen.height", at, place, fix.heightFt() + " ft"));
     }
     return strip.isReleased() ? state.followedBy(Sentence.of("strip.released")) : state;
-  }
-
-  /** Describes a position as the pages do, without waiting for the record. */
-  private Sentence describePlace(Position at) {
-    InputReader input =
-        new InputReader(utcUs, ViewContext.namedPointsOf(context.terms()), 0)
-            .withGazetteer(WorldGazetteer.INSTANCE);
-    return new FieldReader(input, _ -> {})
-        .placeReader()
-        .describePosition(at.latNanodegrees(), at.lngNanodegrees());
   }
 }
