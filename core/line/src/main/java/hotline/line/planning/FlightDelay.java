@@ -23,7 +23,8 @@ public final class FlightDelay {
   private static final long STEP_US = 60_000_000;
 
   /**
-   * How far a delay must exceed the buffer, so that a shift by a whole minute is not soon undone.
+   * How far a delay must exceed the buffer before a shift is offered. Without it, a shift that is
+   * rounded up to a minute could be followed at once by an offer to shift back.
    */
   private static final long MARGIN_US = 15_000_000;
 

@@ -32,7 +32,7 @@ final class ArmTally {
   private final Map<String, Double> collisionsByCause = new TreeMap<>();
   private final Map<DayEncounter.Geometry, Double> collisionsByGeometry = new TreeMap<>();
 
-  /** The most that one further near collision could count. */
+  /** The largest weight that one further near collision could have. */
   private double largestWeight = 1;
 
   void add(Sum sum, double amount) {

@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
  * collision can come about in an arm belongs to one {@link Origin}.
  *
  * @param atS when the near collision begins, or else when the aircraft are closest
- * @param weight for how many drawn near collisions it counts
+ * @param weight its weight in the risk ratio; a drawn near collision has the weight 1
  */
 record DayEncounter(Origin origin, Sortie north, Sortie south, long atS, double weight) {
   /** How long the watch runs before the pass, and for how long the aircraft fly on after it. */
@@ -100,9 +100,9 @@ record DayEncounter(Origin origin, Sortie north, Sortie south, long atS, double 
   }
 
   /**
-   * Near collisions by chance are too rare to be counted as they come. No plan depends on the
-   * second of a take-off within its minute, so all sixty are tried, and one that collides stands
-   * for them.
+   * Adds the near collision that moves have caused between two flights, if any. These are rare, so
+   * all sixty seconds of the minute of South's take-off are tried, which changes no plan. One
+   * colliding second is flown, and is weighted by the share of the seconds that collide.
    */
   private static void findCausedByMoves(
       Sortie north,
@@ -198,8 +198,8 @@ record DayEncounter(Origin origin, Sortie north, Sortie south, long atS, double 
   }
 
   /**
-   * Returns how many near collisions the manoeuvres have caused. They are so rare that a pass
-   * counts as a ninth of one if they have brought it into a box three times as wide and as high.
+   * Estimates how many near collisions the manoeuvres have caused. These are too rare to count
+   * directly, so a pair that is brought within three times both distances counts as a ninth of one.
    */
   private static double causedByAdvice(List<Aircraft> all, long untilS) {
     Box wide = Box.NEAR_COLLISION.times(ENLARGEMENT);

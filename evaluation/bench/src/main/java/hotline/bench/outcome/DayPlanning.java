@@ -144,8 +144,8 @@ final class DayPlanning {
   }
 
   /**
-   * Moves the late flight or else the others, and makes them exact in that order if no move is
-   * left.
+   * Resolves the conflicts of a late flight by moving it, or else the other flights. If that fails,
+   * the late flight is made exact, and then the others are.
    */
   private void resolveInFlight(NoticeRef late, long offeredUs, Premises premises) {
     List<NoticeRef> others = conflictsOf(late);

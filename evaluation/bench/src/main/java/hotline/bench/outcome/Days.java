@@ -53,12 +53,15 @@ final class Days {
     return flights.get(random.nextInt(flights.size()));
   }
 
-  /** Returns how many near collisions an hour has without a line, if nothing is timed. */
+  /** Returns the number of near collisions an hour that would occur by chance without a line. */
   double collisionsPerHour() {
     return Premises.FLIGHTS_PER_HOUR * Premises.FLIGHTS_PER_HOUR * probability;
   }
 
-  /** Returns for how many drawn near collisions an event between two other flights counts. */
+  /**
+   * Returns the weight of an event between two flights that were not timed. A drawn near collision
+   * has the weight 1, and is far more frequent in these days than it would be by chance.
+   */
   double weightOfChance() {
     return 1 / (collisionsPerHour() - probability);
   }

@@ -190,7 +190,8 @@ final class FlownPath {
   }
 
   /**
-   * Returns when the aircraft are closest within the minima, or else when they seem about to be.
+   * Returns when the aircraft are closest if they lose separation. Otherwise, returns the time of a
+   * loss that straight flight would predict, or {@link #NEVER}.
    */
   long closestS(FlownPath other) {
     return entryS(other, Box.MINIMA) == NEVER

@@ -27,7 +27,10 @@ public final class OutcomeStudy {
   /** The sounds are counted in the first hours of every twentieth day of the base case. */
   private static final int HEARD_DAYS_STEP = 20;
 
-  /** Without declarations, sounds are so rare and so cheap to count that a whole day is heard. */
+  /**
+   * The number of hours in which sounds are counted. The arm without declarations uses the whole
+   * day instead, because it has few sounds and runs quickly.
+   */
   private static final int HEARD_HOURS = 3;
 
   private final Days days;
@@ -125,7 +128,10 @@ public final class OutcomeStudy {
     return encounter.origin() == DayEncounter.Origin.MOVED ? cause + ", after a move" : cause;
   }
 
-  /** Flies a near collision of great weight several times, so that no single flight decides. */
+  /**
+   * Flies an encounter before the live watch. A near collision of great weight is flown several
+   * times, so that one random draw of pilots does not dominate the result.
+   */
   private void fly(DayEncounter encounter, List<Sortie> sorties, ArmTally tally, int day) {
     // The same pair meets the same pilots and the same errors of the feeds in every arm.
     var random =
@@ -150,7 +156,10 @@ public final class OutcomeStudy {
     tally.addCollisions(encounter, weightsByCause);
   }
 
-  /** Counts the sounds of both rooms without the drawn pairs. No advice is flown. */
+  /**
+   * Counts the alarms at both parties. The drawn near collisions are omitted, because they would
+   * not occur in an ordinary hour, and no pilot follows advice.
+   */
   private void countSounds(
       List<Sortie> sorties, int hours, ArmTally tally, SplittableRandom random) {
     long untilS = Days.START_S + 3_600L * hours;

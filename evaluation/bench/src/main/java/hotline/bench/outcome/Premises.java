@@ -33,7 +33,10 @@ record Premises(
   /** The time that an officer needs to shift a late flight, and again for each round of moves. */
   static final int AMENDING_S = 30;
 
-  /** The flights of each party. It keeps its own aircraft apart, as they were to be flown. */
+  /**
+   * The number of each party's flights. They are drawn so that they keep the minima among
+   * themselves.
+   */
   static final int FLIGHTS_PER_HOUR = 10;
 
   /** Below this pressure altitude, a recorded flight belongs to an airfield and is not flown. */

@@ -24,7 +24,7 @@ import java.util.stream.LongStream;
 import java.util.zip.GZIPInputStream;
 
 /**
- * A recorded flight that begins at the time 0.
+ * A recorded flight whose times are counted from its first position.
  *
  * @param route the volumes that an officer would declare for it; see {@link #plan}
  */

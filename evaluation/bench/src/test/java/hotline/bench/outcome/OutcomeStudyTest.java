@@ -24,7 +24,10 @@ class OutcomeStudyTest {
           Premises.BASE.toPilotS(),
           Premises.BASE.followedShare());
 
-  /** The limits for planning are the documented risk ratios, which also count caused collisions. */
+  /**
+   * The limits for the arms without the watch are the risk ratios in the manual. Those also include
+   * the collisions that moves cause, whereas this test counts only the drawn ones.
+   */
   @Test
   void lineAndWatchPreventNearCollisions() throws IOException {
     Path recording =

@@ -105,7 +105,10 @@ class StudyPartsTest {
     assertThat(2_000 * tally.riskRatioBound(true)).isCloseTo(18.39, within(0.1));
   }
 
-  /** An advice causes a collision of weight 356 / 9 once in a study, on average. */
+  /**
+   * Simulates studies in which advice causes one collision on average, with a weight that is
+   * typical of the Swiss recording. The interval must cover the true ratio even if none occurs.
+   */
   @Test
   void intervalCoversARareCollisionOfGreatWeight() {
     DayEncounter drawn = headOn();
