@@ -192,6 +192,16 @@ class CommandsTest {
   }
 
   @Test
+  void lateOrEarlyFlightIsRetimedBeyondTheLimitOfAMove() {
+    String reference = declareNotice(northDir, "LATE1", "47.6 N 6.1 E");
+    runSuccessfully("notice retime --data", northDir, reference, "25");
+    runSuccessfully("notice retime --data", northDir, reference, "-7");
+    assertThat(runSuccessfully("notice list --data", northDir).out())
+        .containsPattern(reference + " v3.*2030-01-01 10:18:00Z");
+    runSuccessfully("notice end --data", northDir, reference);
+  }
+
+  @Test
   void noticeIsDeclaredAmendedDisputedAndEnded() {
     String reference = declareNotice(northDir, "ABC123", "46.9 N 9.8 E");
     runSuccessfully("notice shift --feet 500 --data", northDir, reference);

@@ -35,6 +35,18 @@ class LateSortieScenesTest extends OwnAircraftScenes {
   }
 
   @Test
+  void offerStaysAndSoundsOnceWhileTheAircraftLeavesItsPathForAMoment() {
+    cruising("HAWK1", 0).at(20).turnsTo(60, 6).at(35).turnsTo(330, 6).at(75).turnsTo(0, 6);
+    var _ = declare(-300);
+    scene.south.submits(new KeepOutRequest.SendKeepOut(AHEAD.toKeepOut(scene.zero()), null));
+    for (int untilS = 15; untilS <= 100; untilS += 5) {
+      scene.playUntil(untilS);
+      assertThat(lateFlights()).as("at %d s", untilS).hasSize(1);
+    }
+    scene.assertSounds(0, 100, "LATE_FLIGHT").hasSize(1);
+  }
+
+  @Test
   void lateFormationIsOfferedOneShift() {
     cruising("HAWK1", 0);
     cruising("HAWK2", 0.3);

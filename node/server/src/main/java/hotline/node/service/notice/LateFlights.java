@@ -46,6 +46,9 @@ public final class LateFlights {
   /** The list is computed at most this often, unless the record changes. */
   private static final long REFRESH_US = 5_000_000;
 
+  /** How long a delay is kept while its aircraft is off the path, as it is in a turn. */
+  private static final long KEPT_US = 180_000_000;
+
   /** The states in which an aircraft is airborne at a trusted position. */
   private static final Set<PlanAdherence> COMPARED =
       EnumSet.of(
@@ -54,16 +57,17 @@ public final class LateFlights {
           PlanAdherence.LEAVING,
           PlanAdherence.OUTSIDE);
 
-  private record Delay(NoticeRef flight, long us, boolean isSeen) {}
+  private record Delay(NoticeRef flight, long us, boolean isSeen, long foundUs) {}
 
-  private record Result(long atUs, long entryCount, List<LateFlight> flights) {}
+  private record Result(
+      long atUs, long entryCount, Map<String, Delay> delaysByTrack, List<LateFlight> flights) {}
 
   private final ViewContext context;
   private final PrivateStore store;
   private final NoticeService notices;
   private final PlanningService planning;
   private final Supplier<TrafficPicture> traffic;
-  private volatile Result last = new Result(0, -1, List.of());
+  private volatile Result last = new Result(0, -1, Map.of(), List.of());
 
   public LateFlights(
       ViewContext context,
@@ -83,24 +87,20 @@ public final class LateFlights {
     long entryCount = context.read(LineState::appliedEntryCount);
     Result known = last;
     if (known.entryCount != entryCount || Math.abs(nowUs - known.atUs) >= REFRESH_US) {
-      known =
-          new Result(
-              nowUs,
-              entryCount,
-              context.terms().map(terms -> find(terms, nowUs)).orElse(List.of()));
+      known = context.terms().map(terms -> find(terms, nowUs, entryCount)).orElse(known);
       last = known;
     }
     return known.flights;
   }
 
-  private List<LateFlight> find(Terms terms, long nowUs) {
+  private Result find(Terms terms, long nowUs, long entryCount) {
     TrafficPicture picture = traffic.get();
     // An aircraft that fits several flights is flying the one that is nearest in time.
     Map<String, Delay> byTrack = new HashMap<>();
     for (ConformanceStatus status : picture.flights().statuses()) {
       Track track = status.track();
       if (track != null && COMPARED.contains(status.state())) {
-        measure(status.notice(), track, picture, terms)
+        measure(status.notice(), track, picture, terms, nowUs)
             .ifPresent(delay ->
                 byTrack.merge(
                     track.mainId(),
@@ -108,6 +108,12 @@ public final class LateFlights {
                     BinaryOperator.minBy(Comparator.comparingLong(each -> Math.abs(each.us)))));
       }
     }
+    last.delaysByTrack.forEach((track, delay) -> {
+      if (Math.abs(nowUs - delay.foundUs) < KEPT_US
+          && byTrack.values().stream().noneMatch(each -> each.flight.equals(delay.flight))) {
+        byTrack.putIfAbsent(track, delay);
+      }
+    });
     List<Delay> delays = new ArrayList<>(byTrack.values());
     Set<EntityId> seen =
         picture.flights().strips().all().stream()
@@ -124,18 +130,23 @@ public final class LateFlights {
         .stream()
         .filter(each -> !seen.contains(each.entity()))
         .forEach(each -> fromActivation(each, nowUs).ifPresent(delays::add));
-    return delays.stream()
-        .sorted(Comparator.comparing(Delay::flight))
-        .flatMap(each -> toView(each, terms).stream())
-        .limit(LISTED_MAX)
-        .toList();
+    return new Result(
+        nowUs,
+        entryCount,
+        byTrack,
+        delays.stream()
+            .sorted(Comparator.comparing(Delay::flight))
+            .flatMap(each -> toView(each, terms).stream())
+            .limit(LISTED_MAX)
+            .toList());
   }
 
   private boolean isOwn(Notice notice) {
     return notice.party().equals(context.party()) && notice.mode() == context.config().mode();
   }
 
-  private Optional<Delay> measure(Notice flight, Track track, TrafficPicture picture, Terms terms) {
+  private Optional<Delay> measure(
+      Notice flight, Track track, TrafficPicture picture, Terms terms, long nowUs) {
     Place place = track.place();
     Integer direction = track.trackMillidegrees();
     if (place == null || direction == null || !isOwn(flight)) {
@@ -148,7 +159,7 @@ public final class LateFlights {
             track.placeUs() + picture.clockOffsetUs(),
             terms.separation())
         .stream()
-        .mapToObj(us -> new Delay(flight.versionRef(), us, true))
+        .mapToObj(us -> new Delay(flight.versionRef(), us, true, nowUs))
         .findAny();
   }
 
@@ -164,7 +175,7 @@ public final class LateFlights {
         .filter(departureUs -> flight.saidUs() < departureUs)
         .map(departureUs -> UntimelyFlight.activatedUs(flight, context) - departureUs)
         .filter(us -> us > 0)
-        .mapToObj(us -> new Delay(flight.versionRef(), us, false))
+        .mapToObj(us -> new Delay(flight.versionRef(), us, false, nowUs))
         .findAny();
   }
 
