@@ -38,7 +38,6 @@ final class ActionPaths {
   private static final int LEVELS_PER_DIRECTION = 3;
   private static final double PASSED_DEGREES = 10;
   private static final double PASSED_FT = 700;
-  private static final double RELATIVE_WORDS_BELOW_FT = 18_000;
 
   /** A smaller difference between the heights of two members can be an error of their reports. */
   private static final double STACK_MIN_FT = 200;
@@ -243,7 +242,8 @@ final class ActionPaths {
               base.northM()[step] - base.northM()[step - 1]);
       drift = Math.toDegrees(track - state.trackRadians());
     } else {
-      boolean isRelative = Math.min(state.heightFt(), action.target()) < RELATIVE_WORDS_BELOW_FT;
+      boolean isRelative =
+          Math.min(state.heightFt(), action.target()) < AvoidingAction.LOCAL_PRESSURE_BELOW_FT;
       drift = isRelative ? base.heightFt()[step] - base.heightFt()[0] : 0;
     }
     return fly(

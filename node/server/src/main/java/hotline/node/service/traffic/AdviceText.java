@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
  * change of level is given as the feet that remain.
  */
 public final class AdviceText {
-  /** The highest transition altitude in common use. */
-  private static final int LOCAL_PRESSURE_BELOW_FT = 18_000;
-
   private static final int HEIGHT_STEP_FT = 100;
   private static final int TURN_STEP_DEGREES = 5;
 
@@ -139,9 +136,9 @@ public final class AdviceText {
         Math.abs(climbFpm) < LEVEL_FPM ? "level-off" : climbFpm > 0 ? "stop-climb" : "stop-descent";
     boolean startsBelow =
         action.manoeuvre() == Manoeuvre.CLIMB
-            && action.target() - feet < LOCAL_PRESSURE_BELOW_FT - HEIGHT_STEP_FT;
+            && action.target() - feet < AvoidingAction.LOCAL_PRESSURE_BELOW_FT - HEIGHT_STEP_FT;
     if (action.manoeuvre() == Manoeuvre.MAINTAIN
-        || (action.target() >= LOCAL_PRESSURE_BELOW_FT && !startsBelow)) {
+        || (action.target() >= AvoidingAction.LOCAL_PRESSURE_BELOW_FT && !startsBelow)) {
       String name =
           switch (action.manoeuvre()) {
             case MAINTAIN -> "hold-level";
