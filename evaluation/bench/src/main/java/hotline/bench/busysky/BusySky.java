@@ -1,11 +1,10 @@
 package hotline.bench.busysky;
 
+import hotline.bench.CompressedTables;
 import hotline.line.terms.Terms;
 import hotline.testkit.link.SimulatedLink;
 import hotline.traffic.RecordedTraffic;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,10 +77,7 @@ public final class BusySky {
   }
 
   private void compareRuns() throws IOException {
-    RecordedTraffic traffic;
-    try (InputStream in = new GZIPInputStream(Files.newInputStream(RECORDING))) {
-      traffic = RecordedTraffic.read(new String(in.readAllBytes(), StandardCharsets.US_ASCII));
-    }
+    RecordedTraffic traffic = CompressedTables.read(RECORDING);
     // A whole hour gives every run the same position within the time steps of the terms.
     Instant begin = Instant.now().plus(Duration.ofHours(4)).truncatedTo(ChronoUnit.HOURS);
     List<String> north = FlightBodies.of(traffic, NORTH_HOUR, begin, flightsMax, copies);

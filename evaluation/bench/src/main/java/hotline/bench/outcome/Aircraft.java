@@ -42,7 +42,6 @@ final class Aircraft {
   }
 
   void call(String words, long arrivesS) {
-
     firstCallS = Math.min(firstCallS, arrivesS);
     if (followsAdvice) {
       calls.add(new Call(arrivesS, words));

@@ -24,13 +24,9 @@ import java.util.stream.IntStream;
  * table of recorded traffic. A day has 25 drawn near collisions.
  */
 public final class OutcomeStudy {
-  /** The sounds are counted in the first hours of every twentieth day of the base case. */
-  private static final int HEARD_DAYS_STEP = 20;
+  /** The sounds are counted in the first hours of every eighth day. */
+  private static final int HEARD_DAYS_STEP = 8;
 
-  /**
-   * The number of hours in which sounds are counted. The arm without declarations uses the whole
-   * day instead, because it has few sounds and runs quickly.
-   */
   private static final int HEARD_HOURS = 3;
 
   private final Days days;
@@ -74,7 +70,6 @@ public final class OutcomeStudy {
   }
 
   private Map<Arm, ArmTally> measureDay(int day) {
-
     List<Sortie> drawn = days.draw(day, premises);
     var exact = new DayPlanning(drawn, false);
     var broad = new DayPlanning(drawn, true);
@@ -109,8 +104,9 @@ public final class OutcomeStudy {
         tally.addCollisions(each, Map.of(causeInPlanning(each), each.weight()));
       }
     }
-    if (arm.isWatched && premises.equals(Premises.BASE) && day % HEARD_DAYS_STEP == 0) {
-      countSounds(sorties, arm == Arm.WATCH ? Days.HOURS : HEARD_HOURS, tally, random);
+    boolean isHeard = premises.equals(Premises.BASE) || premises.soundsAll();
+    if (arm.isWatched && isHeard && day % HEARD_DAYS_STEP == 0) {
+      countSounds(sorties, tally, random);
     }
   }
 
@@ -160,9 +156,8 @@ public final class OutcomeStudy {
    * Counts the alarms at both parties. The drawn near collisions are omitted, because they would
    * not occur in an ordinary hour, and no pilot follows advice.
    */
-  private void countSounds(
-      List<Sortie> sorties, int hours, ArmTally tally, SplittableRandom random) {
-    long untilS = Days.START_S + 3_600L * hours;
+  private void countSounds(List<Sortie> sorties, ArmTally tally, SplittableRandom random) {
+    long untilS = Days.START_S + 3_600L * HEARD_HOURS;
     List<Aircraft> heard =
         sorties.stream()
             .filter(each -> each.draw().pair() < 0 && each.draw().takeOffS() < untilS)
@@ -189,11 +184,15 @@ public final class OutcomeStudy {
     }
     System.out.printf("%n%s: %s%n", premises.name(), String.join(", ", kinds));
     System.out.println(
-        "arm                      risk ratio (95 %)    same  cross  oppos  conflicts sounds  routes blocks  closer");
+        "arm                      risk ratio (95 %)   drawn   same  cross  oppos  conflicts sounds  routes blocks  closer");
     tallies.forEach((arm, tally) -> {
       System.out.printf(
-          "%-24s %.3f (%.3f to %.3f)",
-          arm.title, tally.riskRatio(), tally.riskRatioBound(false), tally.riskRatioBound(true));
+          "%-24s %.3f (%.3f to %.3f) %6.3f",
+          arm.title,
+          tally.riskRatio(),
+          tally.riskRatioBound(false),
+          tally.riskRatioBound(true),
+          tally.ratio(Sum.DRAWN_COLLISIONS, Sum.DRAWN));
       for (DayEncounter.Geometry each : DayEncounter.Geometry.values()) {
         System.out.printf(" %6.3f", tally.collisionsOf(each) / noLine.collisionsOf(each));
       }

@@ -12,12 +12,23 @@ import java.util.List;
  * @param toPilotS the time from a phrase on the screen to the start of the manoeuvre
  * @param followedShare the share of aircraft whose officer passes advice on and whose pilot flies
  *     it, and likewise for the offer for a late flight and for a move in flight
+ * @param soundsAll whether the nodes are set to sound for every alert
  */
 record Premises(
-    String name, double declaredShare, int delayMaxMinutes, int toPilotS, double followedShare) {
+    String name,
+    double declaredShare,
+    int delayMaxMinutes,
+    int toPilotS,
+    double followedShare,
+    boolean soundsAll) {
+  Premises(
+      String name, double declaredShare, int delayMaxMinutes, int toPilotS, double followedShare) {
+    this(name, declaredShare, delayMaxMinutes, toPilotS, followedShare, false);
+  }
+
   static final Premises BASE = new Premises("base case", 0.9, 10, 60, 0.9);
 
-  /** The cases that differ from the base case in one value. */
+  /** The cases that differ from the base case in one value, and the remedy for a slow chain. */
   static final List<Premises> VARIATIONS =
       List.of(
           new Premises("70 % declared", 0.7, 10, 60, 0.9),
@@ -26,6 +37,7 @@ record Premises(
           new Premises("delays up to 20 min", 0.9, 20, 60, 0.9),
           new Premises("35 s to the pilot", 0.9, 10, 35, 0.9),
           new Premises("90 s to the pilot", 0.9, 10, 90, 0.9),
+          new Premises("90 s to the pilot, and every alert sounds", 0.9, 10, 90, 0.9, true),
           // Pilots follow this share of TCAS advisories to climb or descend (Aerospace 10(11),
           // 952).
           new Premises("62 % followed", 0.9, 10, 60, 0.62));

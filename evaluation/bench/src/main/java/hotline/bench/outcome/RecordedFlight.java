@@ -4,6 +4,7 @@ import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
 import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
+import hotline.bench.CompressedTables;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.planning.FlightPathConverter;
 import hotline.line.terms.TermsDefaults;
@@ -11,9 +12,6 @@ import hotline.traffic.RecordedTrack;
 import hotline.traffic.RecordedTraffic;
 import hotline.traffic.TrackPoint;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +19,6 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
-import java.util.zip.GZIPInputStream;
 
 /**
  * A recorded flight whose times are counted from its first position.
@@ -45,10 +42,7 @@ record RecordedFlight(int number, FlownPath path, List<ExactVolume> route) {
 
   /** Reads the unbroken flights of a compressed table. */
   static List<RecordedFlight> read(Path file) throws IOException {
-    RecordedTraffic traffic;
-    try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
-      traffic = RecordedTraffic.read(new String(in.readAllBytes(), StandardCharsets.US_ASCII));
-    }
+    RecordedTraffic traffic = CompressedTables.read(file);
     List<RecordedFlight> flights = new ArrayList<>();
     for (RecordedTrack track : traffic.tracks()) {
       for (List<TrackPoint> piece : unbrokenPieces(track)) {

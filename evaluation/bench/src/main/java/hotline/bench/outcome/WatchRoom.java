@@ -7,6 +7,7 @@ import hotline.node.service.traffic.PilotCalls;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerKind;
+import hotline.safetynet.flight.Strip;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.safetynet.picture.WatchSettings;
 import hotline.traffic.report.Place;
@@ -34,12 +35,14 @@ final class WatchRoom {
   /** How often the officer looks at a card again, after reading it when it sounds. */
   private static final int READING_INTERVAL_S = 10;
 
+  /** How long an aircraft stays on the standing list after its recording has ended. */
+  private static final int LISTED_AFTER_S = 120;
+
   private record Bias(double eastM, double northM, double feet) {}
 
   private final SafetyNet net = new SafetyNet(() -> {}, WorldGazetteer::airportElevationFtNear);
   private final List<Aircraft> all;
   private final Map<String, Aircraft> ours = new HashMap<>();
-  private final WatchSettings settings;
   private final DeclaredFlights declarations;
   private final Premises premises;
   private final SplittableRandom random;
@@ -55,16 +58,6 @@ final class WatchRoom {
     all.stream()
         .filter(each -> each.sortie.isNorth() == isNorth)
         .forEach(each -> ours.put(each.sortie.address(), each));
-    WatchSettings usual = WatchSettings.DEFAULT;
-    settings =
-        new WatchSettings(
-            null,
-            usual.jitterFt(),
-            usual.lookAheadS(),
-            usual.conformance(),
-            Map.of(),
-            ours.keySet().stream().sorted().toList(),
-            false);
     declarations = new DeclaredFlights(isNorth, all.stream().map(each -> each.sortie).toList());
   }
 
@@ -78,13 +71,35 @@ final class WatchRoom {
     net.update(
         nowS * 1_000_000,
         0,
-        settings,
+        settingsAt(nowS),
         declarations.plansAt(nowS),
         FeedOutages.NONE,
         failure -> {
           throw failure;
         });
     declarations.markStrangers(net);
+    // Every recording ends in flight, so the officer releases the aircraft that have gone.
+    var _ =
+        net.stripBoard()
+            .release(each -> each.state() == Strip.State.NOT_SEEN, "officer", nowS * 1_000_000);
+  }
+
+  /** Returns the default settings, with those of our aircraft that have lately been flying. */
+  private WatchSettings settingsAt(long nowS) {
+    WatchSettings usual = WatchSettings.DEFAULT;
+    return new WatchSettings(
+        null,
+        usual.jitterFt(),
+        usual.lookAheadS(),
+        usual.conformance(),
+        Map.of(),
+        ours.values().stream()
+            .filter(
+                each -> each.path().startS <= nowS && nowS < each.path().endS() + LISTED_AFTER_S)
+            .map(each -> each.sortie.address())
+            .sorted()
+            .toList(),
+        premises.soundsAll());
   }
 
   private TargetReport reportOf(Aircraft aircraft, long nowS) {

@@ -1,5 +1,6 @@
 package hotline.bench.planning;
 
+import hotline.bench.CompressedTables;
 import hotline.line.terms.Planning;
 import hotline.line.terms.TermsDefaults;
 import hotline.planner.Displacement;
@@ -13,9 +14,6 @@ import hotline.planner.PlanningProblem;
 import hotline.planner.Resolution;
 import hotline.traffic.RecordedTraffic;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +25,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.GZIPInputStream;
 
 /**
  * Compares the planner with {@link SingleShiftBaseline} on recorded traffic, under the default
@@ -76,10 +73,7 @@ public final class PlannerRounds {
       System.out.println("Usage: PlannerRounds FILE.csv.gz [HOUR+HOUR[xCOPIES]]...");
       System.exit(2);
     }
-    RecordedTraffic traffic;
-    try (InputStream in = new GZIPInputStream(Files.newInputStream(Path.of(args[0])))) {
-      traffic = RecordedTraffic.read(new String(in.readAllBytes(), StandardCharsets.US_ASCII));
-    }
+    RecordedTraffic traffic = CompressedTables.read(Path.of(args[0]));
     System.out.printf(
         Locale.ROOT,
         ROW_FORMAT,

@@ -1,5 +1,6 @@
 package hotline.bench.privacy;
 
+import hotline.bench.CompressedTables;
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
@@ -10,9 +11,6 @@ import hotline.traffic.RecordedTrack;
 import hotline.traffic.RecordedTraffic;
 import hotline.traffic.TrackPoint;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.zip.GZIPInputStream;
 
 /**
  * Measures how accurately flights can be reconstructed from their notices in the record (see
@@ -106,10 +103,7 @@ public final class Privacy {
   }
 
   private static List<DeclaredFlight> readFlights(Path file) throws IOException {
-    RecordedTraffic traffic;
-    try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
-      traffic = RecordedTraffic.read(new String(in.readAllBytes(), StandardCharsets.US_ASCII));
-    }
+    RecordedTraffic traffic = CompressedTables.read(file);
     long firstUs = NORTH_HOUR_START.getEpochSecond() * 1_000_000;
     long secondUs = SOUTH_HOUR_START.getEpochSecond() * 1_000_000;
     List<DeclaredFlight> flights = new ArrayList<>();
