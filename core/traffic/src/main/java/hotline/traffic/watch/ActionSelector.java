@@ -33,7 +33,9 @@ final class ActionSelector {
   private static final double TERRAIN_TOLERANCE_FT = 100;
 
   private static final int HOLDS_STEP_S = 10;
-  private static final int HOLDS_MAX_S = 120;
+
+  /** The latest start that is checked, which lies beyond the foresight for a course. */
+  private static final int HOLDS_MAX_S = (int) CourseTracker.FORESIGHT_S + HOLDS_STEP_S;
 
   // A late action may cost a quarter of the distance, within these shares of the minima.
   private static final double HOLDS_LOSS_MIN = 0.05;

@@ -4,29 +4,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.airspace.Minima;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Tests the time for which a phrase holds, by flying it at the end of that time. */
+/** Begins phrases at times that their labels permit, and looks for aircraft that end closer. */
 class PhraseTimeTest {
   private static final Minima MINIMA = new Minima(9_260_000, 800);
   private static final int NEVER = 1_000;
+  private static final int CASES = 200;
 
-  /** An aircraft in level flight near 0° N 0° E. */
-  private record Flight(double eastM, double northM, double feet, double mps, double degrees) {
-    /** Returns the aircraft that reaches a point after the given time. */
-    static Flight reaching(double eastM, double feet, double mps, double degrees, int afterS) {
+  /** An aircraft near 0° N 0° E. */
+  private record Flight(
+      double eastM, double northM, double feet, double mps, double degrees, double climbFps) {
+    /** Returns this aircraft as it was some seconds earlier. */
+    Flight before(int seconds) {
       double radians = Math.toRadians(degrees);
       return new Flight(
-          eastM - afterS * mps * Math.sin(radians),
-          -afterS * mps * Math.cos(radians),
-          feet,
+          eastM - seconds * mps * Math.sin(radians),
+          northM - seconds * mps * Math.cos(radians),
+          feet - seconds * climbFps,
           mps,
-          degrees);
+          degrees,
+          climbFps);
     }
 
     AircraftSnapshot toSnapshot() {
@@ -36,15 +40,15 @@ class PhraseTimeTest {
           feet,
           mps,
           Math.toRadians(degrees),
-          0,
-          0,
+          climbFps,
+          climbFps,
           0,
           Double.NaN);
     }
 
     Flight afterOneSecond(@Nullable AvoidingAction action) {
       double turn = 0;
-      double climb = 0;
+      double climb = climbFps;
       if (action != null && action.isTurn()) {
         turn = Math.clamp(Math.IEEEremainder(action.target() - degrees, 360), -2, 2);
       } else if (action != null) {
@@ -56,83 +60,164 @@ class PhraseTimeTest {
           northM + mps * Math.cos(radians),
           feet + climb,
           mps,
-          degrees + turn);
+          degrees + turn,
+          climbFps);
     }
   }
+
+  /** A pair and any third aircraft. The pair passes after the given time. */
+  private record Pass(int afterS, List<Flight> flights) {}
 
   @Test
   void phraseForACollisionCourseIsNeverWithheld() {
-    assertThat(Arrays.asList(headOn(120), headOn(90), headOn(60), headOn(30))).containsOnlyNulls();
+    for (int afterS : List.of(120, 90, 60, 30)) {
+      Flight one = new Flight(0, 0, 30_000, 230, 0, 0).before(afterS);
+      Flight other = new Flight(0, 0, 30_000, 230, 180, 0).before(afterS);
+      assertThat(advise(List.of(one, other)).getFirst().holdsForS()).isNull();
+    }
   }
 
   @Test
-  void phraseThatOnePilotBeginsInTimeBringsNobodyCloser() {
-    assertThat(closerPairs(false)).isEmpty();
+  void onePilotMayBeginAtAnyPermittedTimeInLevelFlight() {
+    assertThat(closerPairs(random -> pair(random, 50, 120, 0), false)).isEmpty();
   }
 
   @Test
-  void phrasesThatBothPilotsBeginInTimeBringNobodyCloser() {
-    assertThat(closerPairs(true)).isEmpty();
+  void bothPilotsMayBeginAtDifferentPermittedTimesInLevelFlight() {
+    assertThat(closerPairs(random -> pair(random, 50, 120, 0), true)).isEmpty();
   }
 
-  private static @Nullable Integer headOn(int afterS) {
-    return advise(
-            Flight.reaching(0, 30_000, 230, 0, afterS),
-            Flight.reaching(0, 30_000, 230, 180, afterS))
-        .getFirst()
-        .holdsForS();
+  @Test
+  void phraseThatHoldsUntilThePassHoldsAfterTwoMinutes() {
+    assertThat(closerPairs(random -> pair(random, 150, 190, 0), false)).isEmpty();
   }
 
-  private static List<String> closerPairs(boolean doBothFly) {
+  @Test
+  void onePilotMayBeginAtAnyPermittedTimeAgainstAClimbingAircraft() {
+    assertThat(closerPairs(random -> pair(random, 70, 120, 25), false)).isEmpty();
+  }
+
+  /** A label does not allow for the other pilot's late manoeuvre. The manual gives this figure. */
+  @Test
+  void twoLatePilotsRarelyEndCloserIfOneClimbs() {
+    assertThat(closerPairs(random -> pair(random, 70, 120, 25), true)).hasSizeLessThanOrEqualTo(3);
+  }
+
+  /** The pair is on a collision course, and a third aircraft flies on an adjacent level. */
+  @Test
+  void permittedStartLeadsIntoNoNearCollisionWithAThirdAircraft() {
     var random = new SplittableRandom(1);
-    List<String> closer = new ArrayList<>();
-    int limited = 0;
-    for (int i = 0; i < 300; i++) {
-      int afterS = random.nextInt(50, 150);
-      Flight one = Flight.reaching(0, 25_000, random.nextInt(80, 240), 0, afterS);
-      Flight other =
-          Flight.reaching(
-              random.nextInt(-6_000, 6_000),
-              25_000 + random.nextInt(-5, 6) * 100,
-              random.nextInt(80, 240),
-              random.nextInt(360),
-              afterS);
-      List<AircraftAdvice> advice = advise(one, other);
-      limited += advice.getFirst().holdsForS() == null ? 0 : 1;
-      int firstS = latestStartS(advice.getFirst(), afterS);
-      int secondS = doBothFly ? latestStartS(advice.getLast(), afterS) : NEVER;
-      double before = leastShare(one, other, advice, NEVER, NEVER);
-      double after = leastShare(one, other, advice, firstS, secondS);
-      if (after < before - 0.1) {
-        closer.add("%d: %.2f to %.2f".formatted(i, before, after));
+    List<String> found = new ArrayList<>();
+    for (int i = 0; i < 3 * CASES; i++) {
+      int afterS = random.nextInt(90, 125);
+      int meetsS = random.nextInt(60, 130);
+      Flight one = new Flight(0, 0, 25_000, 220, 0, 0).before(afterS);
+      Flight other = new Flight(0, 0, 25_000, 220, random.nextInt(60, 300), 0).before(afterS);
+      double thirdFt = random.nextBoolean() ? 26_000 : 24_000;
+      Flight third =
+          new Flight(0, 220.0 * (meetsS - afterS), thirdFt, 220, random.nextInt(60, 300), 0)
+              .before(meetsS);
+      AircraftAdvice advice = advise(List.of(one, other, third)).getFirst();
+      for (int startS : permittedStarts(advice, afterS)) {
+        double least = leastShare(one, advice, startS, third, advice, NEVER);
+        if (least < 0.125) {
+          found.add("%d: %s after %d s leaves %.2f".formatted(i, advice.action(), startS, least));
+          break;
+        }
       }
     }
-    assertThat(limited).isPositive();
+    assertThat(found).isEmpty();
+  }
+
+  private static Pass pair(SplittableRandom random, int fromS, int untilS, double climbFps) {
+    int afterS = random.nextInt(fromS, untilS);
+    return new Pass(
+        afterS,
+        List.of(
+            new Flight(0, 0, 25_000, random.nextInt(80, 240), 0, 0).before(afterS),
+            new Flight(
+                    random.nextInt(-6_000, 6_000),
+                    0,
+                    25_000 + random.nextInt(-7, 8) * 100,
+                    random.nextInt(80, 240),
+                    random.nextInt(360),
+                    climbFps)
+                .before(afterS)));
+  }
+
+  /** Describes the passes that lose more than a label permits, which is a tenth of the minima. */
+  private static List<String> closerPairs(
+      Function<SplittableRandom, Pass> passes, boolean doBothFly) {
+    var random = new SplittableRandom(2);
+    List<String> closer = new ArrayList<>();
+    for (int i = 0; i < CASES; i++) {
+      Pass pass = passes.apply(random);
+      Flight one = pass.flights.getFirst();
+      Flight other = pass.flights.getLast();
+      List<AircraftAdvice> advice = advise(pass.flights);
+      AircraftAdvice first = advice.getFirst();
+      AircraftAdvice second = advice.getLast();
+      double before = leastShare(one, first, NEVER, other, second, NEVER);
+      double worst = before - 0.1;
+      String words = null;
+      for (int firstS : permittedStarts(first, pass.afterS)) {
+        for (int secondS : doBothFly ? permittedStarts(second, pass.afterS) : new int[] {NEVER}) {
+          double after = leastShare(one, first, firstS, other, second, secondS);
+          if (after < worst) {
+            worst = after;
+            words =
+                "%d: pass at %d s, %.2f to %.2f; %s at %d s (holds %s); %s at %d s (holds %s)%n"
+                    .formatted(
+                        i,
+                        pass.afterS,
+                        before,
+                        after,
+                        first.action(),
+                        firstS,
+                        first.holdsForS(),
+                        second.action(),
+                        secondS,
+                        second.holdsForS());
+          }
+        }
+      }
+      if (words != null) {
+        closer.add(words);
+      }
+    }
     return closer;
   }
 
-  private static int latestStartS(AircraftAdvice advice, int passS) {
-    return Objects.requireNonNullElse(advice.holdsForS(), Math.min(120, passS - 30));
+  private static int[] permittedStarts(AircraftAdvice advice, int passS) {
+    int lastS = Objects.requireNonNullElse(advice.holdsForS(), passS);
+    return IntStream.iterate(20, each -> each <= lastS, each -> each + 10).toArray();
   }
 
   private static double leastShare(
-      Flight one, Flight other, List<AircraftAdvice> advice, int firstS, int secondS) {
+      Flight one,
+      AircraftAdvice first,
+      int firstS,
+      Flight other,
+      AircraftAdvice second,
+      int secondS) {
     double least = 1;
     for (int atS = 0; atS < 300; atS++) {
-      one = one.afterOneSecond(atS < firstS ? null : advice.getFirst().action());
-      other = other.afterOneSecond(atS < secondS ? null : advice.getLast().action());
-      double metres = Math.hypot(one.eastM - other.eastM, one.northM - other.northM);
+      one = one.afterOneSecond(atS < firstS ? null : first.action());
+      other = other.afterOneSecond(atS < secondS ? null : second.action());
+      double east = one.eastM - other.eastM;
+      double north = one.northM - other.northM;
+      double metres = Math.sqrt(east * east + north * north);
       least = Math.min(least, Math.max(metres / 9_260, Math.abs(one.feet - other.feet) / 800));
     }
     return least;
   }
 
-  private static List<AircraftAdvice> advise(Flight one, Flight other) {
+  private static List<AircraftAdvice> advise(List<Flight> flights) {
     var scene =
         new Scene(
             0,
-            List.of("4b0000", "4b0001"),
-            List.of(one.toSnapshot(), other.toSnapshot()),
+            IntStream.range(0, flights.size()).mapToObj(i -> "4b000" + i).toList(),
+            flights.stream().map(Flight::toSnapshot).toList(),
             MINIMA,
             (_, _) -> MINIMA,
             120);
