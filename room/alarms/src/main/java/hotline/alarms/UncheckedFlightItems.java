@@ -110,7 +110,7 @@ final class UncheckedFlightItems {
     TodoItem item =
         TodoItem.of(
             ItemKind.LATE_FLIGHT,
-            "late:" + flight.entity() + "-" + flight.version(),
+            "late:%s-%d-%d".formatted(flight.entity(), flight.version(), flight.warningCount()),
             flight,
             title);
     return flight.conflicts().isEmpty() && flight.keepOuts().isEmpty()

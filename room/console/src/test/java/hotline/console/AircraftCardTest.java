@@ -57,7 +57,7 @@ class AircraftCardTest extends EncounterFixture {
     String flight = "ab".repeat(16);
     line.lateFlights.add(
         new FlightAttentionApi.LateFlight(
-            flight, "NOR1", 3, 420, true, false, List.of("N-8ZHAX"), List.of()));
+            flight, "NOR1", 3, 420, true, false, List.of("N-8ZHAX"), List.of(), 1));
     assertThat(onlyItemWith("is 7 min late"))
         .contains("may conflict with", "/act/notices/" + flight + "/retime", "7 min later");
 

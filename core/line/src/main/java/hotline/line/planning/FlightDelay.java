@@ -118,9 +118,10 @@ public final class FlightDelay {
 
   /**
    * Returns the shift, in whole minutes, that a delay calls for. It is 0 while the buffer in time
-   * or the blocks of a broad flight still cover the aircraft.
+   * or the blocks of a broad flight cover the rest of the flight.
    */
-  public static long shiftUs(FlightAirspace airspace, long delayUs, SeparationTerms terms) {
+  public static long shiftUs(
+      FlightAirspace airspace, long delayUs, long nowUs, SeparationTerms terms) {
     long bufferUs =
         airspace.flown().stream()
             .mapToLong(each -> each.timeBufferUs(terms.bufferTimeUs()))
@@ -136,7 +137,8 @@ public final class FlightDelay {
                 .map(GridBlocks::spanOf)
                 .filter(span -> {
                   var period = GridBlocks.spanOf(airspace.declared());
-                  return period.startUs() <= span.startUs() && span.endUs() <= period.endUs();
+                  return period.startUs() <= Math.max(span.startUs(), nowUs)
+                      && span.endUs() <= period.endUs();
                 })
                 .isPresent();
     return isInBlocks ? 0 : shiftUs;

@@ -44,14 +44,14 @@ class FlightDelayTest {
   @Test
   void nothingIsShiftedWhileTheDeclarationCoversTheAircraft() {
     var exact = FlightAirspace.exact(route(47, 47.5));
-    assertThat(FlightDelay.shiftUs(exact, 25_000_000, SEPARATION)).isZero();
-    assertThat(FlightDelay.shiftUs(exact, 100_000_000, SEPARATION)).isEqualTo(2 * MINUTE_US);
-    assertThat(FlightDelay.shiftUs(exact, 61 * MINUTE_US, SEPARATION)).isZero();
+    assertThat(FlightDelay.shiftUs(exact, 25_000_000, 0, SEPARATION)).isZero();
+    assertThat(FlightDelay.shiftUs(exact, 100_000_000, 0, SEPARATION)).isEqualTo(2 * MINUTE_US);
+    assertThat(FlightDelay.shiftUs(exact, 61 * MINUTE_US, 0, SEPARATION)).isZero();
 
     var broad = FlightAirspace.broad(route(47, 47.5));
     assertThat(FlightDelay.departureUs(broad)).isEmpty();
-    assertThat(FlightDelay.shiftUs(broad, 7 * MINUTE_US, SEPARATION)).isZero();
-    assertThat(FlightDelay.shiftUs(broad, 8 * MINUTE_US, SEPARATION)).isEqualTo(8 * MINUTE_US);
+    assertThat(FlightDelay.shiftUs(broad, 7 * MINUTE_US, 0, SEPARATION)).isZero();
+    assertThat(FlightDelay.shiftUs(broad, 8 * MINUTE_US, 0, SEPARATION)).isEqualTo(8 * MINUTE_US);
   }
 
   @Test

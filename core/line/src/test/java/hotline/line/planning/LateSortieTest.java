@@ -65,7 +65,9 @@ class LateSortieTest {
             START_US + atS * SECOND_US,
             SEPARATION)
         .stream()
-        .map(delayUs -> FlightDelay.shiftUs(flight, delayUs, SEPARATION) / SECOND_US)
+        .map(delayUs ->
+            FlightDelay.shiftUs(flight, delayUs, START_US + atS * SECOND_US, SEPARATION)
+                / SECOND_US)
         .sum();
   }
 

@@ -10,15 +10,13 @@ import hotline.testkit.GateTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Flies a route at another time than declared. It leads north from the origin at 300 kt. */
+/** Flies a route at another time than declared. */
 @GateTest
-class LateFlightScenesTest extends OwnAircraftScenes {
-  private static final int DURATION_S = 480;
-
+class LateFlightScenesTest extends LateRouteScenes {
   @Test
   void lateAircraftIsOfferedItsFlightAtTheTimeItFlies() {
     cruising("HAWK1", 0);
-    String flight = declare(-240, false);
+    String flight = declare(-240, 40, false);
     scene.playUntil(15);
     scene.mustList("LATE_FLIGHT HAWK1 is 4 min late");
     scene.assertSounds().isEmpty();
@@ -36,7 +34,7 @@ class LateFlightScenesTest extends OwnAircraftScenes {
   @Test
   void offerSoundsIfTheShiftedFlightMeetsAnotherParty() {
     cruising("HAWK1", 0);
-    String flight = declare(-300, false);
+    String flight = declare(-300, 40, false);
     var block = SceneArea.circle(2).around(0, 35).between(14_300, 15_700).from(360).until(600);
     scene.south.submits(
         new NoticeRequest.Declare(
@@ -54,15 +52,15 @@ class LateFlightScenesTest extends OwnAircraftScenes {
   @Test
   void aircraftThatFliesItsNextFlightOnTimeIsNotLateForTheLast() {
     cruising("HAWK1", 0);
-    var _ = declare(-400, false);
-    var _ = declare(0, false);
+    var _ = declare(-400, 40, false);
+    var _ = declare(0, 40, false);
     scene.playUntil(15);
     assertThat(lateFlights()).isEmpty();
   }
 
   @Test
   void lateActivationOfAnUnseenFlightCountsAsItsTakeOff() {
-    String flight = declare(0, false);
+    String flight = declare(0, 40, false);
     scene.playUntil(115);
     assertThat(lateFlights()).isEmpty();
 
@@ -76,7 +74,7 @@ class LateFlightScenesTest extends OwnAircraftScenes {
 
   @Test
   void flightThatWasDeclaredUnderWayIsNotLate() {
-    String flight = declare(-240, false);
+    String flight = declare(-240, 40, false);
     scene.north.submits(new NoticeRequest.ChangeState(flight, NoticeStatus.ACTIVATED));
     assertThat(lateFlights()).isEmpty();
   }
@@ -84,7 +82,7 @@ class LateFlightScenesTest extends OwnAircraftScenes {
   @Test
   void broadFlightStaysBroadAndOnTheQuarters() {
     cruising("HAWK1", 0);
-    String flight = declare(-60, true);
+    String flight = declare(-60, 40, true);
     scene.north.submits(new NoticeRequest.Retime(flight, 23 * 60, null));
     scene.restartNorth();
     assertThat(own(flight).broad()).isNotNull();
@@ -94,35 +92,7 @@ class LateFlightScenesTest extends OwnAircraftScenes {
         .isFalse();
   }
 
-  private String declare(int startS, boolean isBroad) {
-    var route =
-        new NoticeRequest.Route(
-            List.of(
-                SceneArea.place(0, 0).typedPlace(),
-                SceneArea.place(0, DURATION_S / 12.0).typedPlace()),
-            "FL150",
-            null,
-            null,
-            scene.zero().plusSeconds(startS).toString(),
-            scene.zero().plusSeconds(startS + DURATION_S).toString(),
-            null);
-    scene.north.submits(NoticeRequest.Declare.of("transit", "HAWK1", route).withBroad(isBroad));
-    return scene.north.api().notices().notices(false).stream()
-        .filter(FlightViews.Notice::own)
-        .findFirst()
-        .orElseThrow()
-        .entity();
-  }
-
   private void accept(LateFlight offer) {
     scene.north.submits(new NoticeRequest.Retime(offer.entity(), offer.seconds(), offer.version()));
-  }
-
-  private List<LateFlight> lateFlights() {
-    return scene.north.api().flightAttention().lateFlights();
-  }
-
-  private FlightViews.Notice own(String flight) {
-    return scene.north.api().notices().notice(flight).orElseThrow();
   }
 }

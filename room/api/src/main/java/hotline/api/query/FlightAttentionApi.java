@@ -112,6 +112,7 @@ public interface FlightAttentionApi {
    * @param conflicts the references of the first few flights with which the shifted flight may
    *     conflict. No enquiry has been sent, but it is clear if there are none.
    * @param keepOuts a warning for each keep-out that only the shifted flight crosses
+   * @param warningCount how many different conflicts and keep-outs the offer has named so far
    */
   record LateFlight(
       String entity,
@@ -121,5 +122,6 @@ public interface FlightAttentionApi {
       boolean seen,
       boolean broad,
       List<String> conflicts,
-      List<Sentence> keepOuts) {}
+      List<Sentence> keepOuts,
+      int warningCount) {}
 }

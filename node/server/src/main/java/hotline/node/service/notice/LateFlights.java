@@ -7,6 +7,7 @@ import hotline.line.LineState;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
+import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.line.planning.FlightAirspace;
 import hotline.line.planning.FlightDelay;
@@ -18,12 +19,14 @@ import hotline.safetynet.flight.ConformanceStatus;
 import hotline.safetynet.flight.PlanAdherence;
 import hotline.safetynet.flight.Strips;
 import hotline.safetynet.picture.TrafficPicture;
+import hotline.text.Sentence;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +49,7 @@ public final class LateFlights {
   /** The list is computed at most this often, unless the record changes. */
   private static final long REFRESH_US = 5_000_000;
 
-  /** How long a delay is kept while its aircraft is off the path, as it is in a turn. */
+  /** How long a delay is kept while its aircraft is seen off the path, as it is in a turn. */
   private static final long KEPT_US = 180_000_000;
 
   /** The states in which an aircraft is airborne at a trusted position. */
@@ -59,15 +62,25 @@ public final class LateFlights {
 
   private record Delay(NoticeRef flight, long us, boolean isSeen, long foundUs) {}
 
+  /**
+   * The offers at one time.
+   *
+   * @param delaysByTrack the delays that tracks have shown
+   * @param warnings the conflicts and keep-outs that each offer has named since it appeared
+   */
   private record Result(
-      long atUs, long entryCount, Map<String, Delay> delaysByTrack, List<LateFlight> flights) {}
+      long atUs,
+      long entryCount,
+      Map<String, Delay> delaysByTrack,
+      Map<NoticeRef, Set<Object>> warnings,
+      List<LateFlight> flights) {}
 
   private final ViewContext context;
   private final PrivateStore store;
   private final NoticeService notices;
   private final PlanningService planning;
   private final Supplier<TrafficPicture> traffic;
-  private volatile Result last = new Result(0, -1, Map.of(), List.of());
+  private volatile Result last = new Result(0, -1, Map.of(), Map.of(), List.of());
 
   public LateFlights(
       ViewContext context,
@@ -95,11 +108,46 @@ public final class LateFlights {
 
   private Result find(Terms terms, long nowUs, long entryCount) {
     TrafficPicture picture = traffic.get();
-    // An aircraft that fits several flights is flying the one that is nearest in time.
+    Map<String, Delay> byTrack = findByTrack(picture, terms, nowUs);
+    List<Delay> delays = new ArrayList<>(byTrack.values());
+    Set<EntityId> seen =
+        picture.flights().strips().all().stream()
+            .map(Strips.Followed::strip)
+            .filter(each -> each.seen() != null)
+            .flatMap(picture.flights().strips()::flightsOf)
+            .map(each -> new EntityId(HexFormat.of().parseHex(each)))
+            .collect(Collectors.toCollection(HashSet::new));
+    delays.forEach(each -> seen.add(each.flight.entity()));
+    context
+        .read(state ->
+            state.notices().liveNotices().stream()
+                .filter(each -> isOwn(each) && each.state() == NoticeState.ACTIVATED)
+                .toList())
+        .stream()
+        .filter(each -> !seen.contains(each.entity()))
+        .forEach(each -> fromActivation(each, nowUs).ifPresent(delays::add));
+    Map<NoticeRef, Set<Object>> warnings = new HashMap<>();
+    List<LateFlight> offers =
+        delays.stream()
+            .sorted(Comparator.comparing(Delay::flight))
+            .flatMap(each -> toOffer(each, terms, nowUs, warnings).stream())
+            .limit(LISTED_MAX)
+            .toList();
+    byTrack.values().removeIf(each -> !warnings.containsKey(each.flight));
+    return new Result(nowUs, entryCount, byTrack, warnings, offers);
+  }
+
+  /**
+   * Returns the delay of each aircraft. One that fits several flights is flying the one that is
+   * nearest in time. An aircraft whose track is lost or doubtful keeps its last delay.
+   */
+  private Map<String, Delay> findByTrack(TrafficPicture picture, Terms terms, long nowUs) {
     Map<String, Delay> byTrack = new HashMap<>();
+    Set<String> compared = new HashSet<>();
     for (ConformanceStatus status : picture.flights().statuses()) {
       Track track = status.track();
       if (track != null && COMPARED.contains(status.state())) {
+        compared.add(track.mainId());
         measure(status.notice(), track, picture, terms, nowUs)
             .ifPresent(delay ->
                 byTrack.merge(
@@ -109,36 +157,12 @@ public final class LateFlights {
       }
     }
     last.delaysByTrack.forEach((track, delay) -> {
-      if (Math.abs(nowUs - delay.foundUs) < KEPT_US
+      if ((!compared.contains(track) || Math.abs(nowUs - delay.foundUs) < KEPT_US)
           && byTrack.values().stream().noneMatch(each -> each.flight.equals(delay.flight))) {
         byTrack.putIfAbsent(track, delay);
       }
     });
-    List<Delay> delays = new ArrayList<>(byTrack.values());
-    Set<EntityId> seen =
-        picture.flights().strips().all().stream()
-            .map(Strips.Followed::strip)
-            .filter(each -> each.seen() != null)
-            .flatMap(picture.flights().strips()::flightsOf)
-            .map(each -> new EntityId(HexFormat.of().parseHex(each)))
-            .collect(Collectors.toSet());
-    context
-        .read(state ->
-            state.notices().liveNotices().stream()
-                .filter(each -> isOwn(each) && each.state() == NoticeState.ACTIVATED)
-                .toList())
-        .stream()
-        .filter(each -> !seen.contains(each.entity()))
-        .forEach(each -> fromActivation(each, nowUs).ifPresent(delays::add));
-    return new Result(
-        nowUs,
-        entryCount,
-        byTrack,
-        delays.stream()
-            .sorted(Comparator.comparing(Delay::flight))
-            .flatMap(each -> toView(each, terms).stream())
-            .limit(LISTED_MAX)
-            .toList());
+    return byTrack;
   }
 
   private boolean isOwn(Notice notice) {
@@ -179,33 +203,52 @@ public final class LateFlights {
         .findAny();
   }
 
-  private Optional<LateFlight> toView(Delay delay, Terms terms) {
+  /** Checks the part of a shifted flight that has yet to be flown, and notes its warnings. */
+  private Optional<LateFlight> toOffer(
+      Delay delay, Terms terms, long nowUs, Map<NoticeRef, Set<Object>> warnings) {
     FlightAirspace airspace = notices.ownAirspace(delay.flight);
-    long shiftUs = FlightDelay.shiftUs(airspace, delay.us, terms.separation());
+    long shiftUs = FlightDelay.shiftUs(airspace, delay.us, nowUs, terms.separation());
     Notice flight =
         context
             .read(state -> state.notices().findLive(delay.flight.entity()))
             .filter(each -> shiftUs != 0 && each.versionRef().equals(delay.flight))
             .orElse(null);
-    if (flight == null) {
+    FlightAirspace retimed =
+        flight == null ? null : FlightDelay.retimed(airspace, shiftUs).orElse(null);
+    if (flight == null || retimed == null) {
       return Optional.empty();
     }
-    return FlightDelay.retimed(airspace, shiftUs)
-        .map(retimed ->
-            new LateFlight(
-                flight.entity().hex(),
-                UndeclaredFlights.displayName(store, flight.entity()),
-                Math.toIntExact(flight.version()),
-                TimeUnit.MICROSECONDS.toSeconds(shiftUs),
-                delay.isSeen,
-                airspace.isBroad(),
-                planning.previewAmendment(flight, retimed, terms).conflicts().stream()
-                    .map(FlightViews.Conflict::otherReference)
-                    .limit(CONFLICTS_NAMED_MAX)
-                    .toList(),
-                planning.keepOutWarnings(retimed.flown(), terms).stream()
-                    .filter(
-                        Predicate.not(planning.keepOutWarnings(airspace.flown(), terms)::contains))
-                    .toList()));
+    List<ExactVolume> ahead =
+        retimed.flown().stream().filter(each -> each.volume().times().endUs() > nowUs).toList();
+    if (ahead.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> conflicts =
+        planning
+            .previewAmendment(
+                flight, retimed.isBroad() ? retimed : FlightAirspace.exact(ahead), terms)
+            .conflicts()
+            .stream()
+            .map(FlightViews.Conflict::otherReference)
+            .toList();
+    List<Sentence> keepOuts =
+        planning.keepOutWarnings(ahead, terms).stream()
+            .filter(Predicate.not(planning.keepOutWarnings(airspace.flown(), terms)::contains))
+            .toList();
+    Set<Object> named = new HashSet<>(last.warnings.getOrDefault(delay.flight, Set.of()));
+    named.addAll(conflicts);
+    named.addAll(keepOuts);
+    warnings.put(delay.flight, named);
+    return Optional.of(
+        new LateFlight(
+            flight.entity().hex(),
+            UndeclaredFlights.displayName(store, flight.entity()),
+            Math.toIntExact(flight.version()),
+            TimeUnit.MICROSECONDS.toSeconds(shiftUs),
+            delay.isSeen,
+            airspace.isBroad(),
+            conflicts.stream().limit(CONFLICTS_NAMED_MAX).toList(),
+            keepOuts,
+            named.size()));
   }
 }
