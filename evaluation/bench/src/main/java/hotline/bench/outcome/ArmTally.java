@@ -52,13 +52,7 @@ final class ArmTally {
   void addCollisions(DayEncounter encounter, Map<String, Double> weightsByCause) {
     double weight = weightsByCause.values().stream().mapToDouble(each -> each).sum();
     add(Sum.COLLISIONS, weight);
-    boolean isWider = encounter.origin() == DayEncounter.Origin.WIDER;
-    largestWeight =
-        Math.max(
-            largestWeight,
-            isWider
-                ? encounter.weight() / (DayEncounter.ENLARGEMENT * DayEncounter.ENLARGEMENT)
-                : weight);
+    allowFor(weight);
     if (encounter.origin() == DayEncounter.Origin.DRAWN) {
       add(Sum.DRAWN_COLLISIONS, weight);
     } else {
@@ -68,8 +62,15 @@ final class ArmTally {
     collisionsByGeometry.merge(encounter.geometry(), weight, Double::sum);
   }
 
+  /**
+   * Widens the interval for a further near collision of this weight, which may have been missed.
+   */
+  void allowFor(double weight) {
+    largestWeight = Math.max(largestWeight, weight);
+  }
+
   void addAll(ArmTally other) {
-    largestWeight = Math.max(largestWeight, other.largestWeight);
+    allowFor(other.largestWeight);
     for (Sum each : Sum.values()) {
       add(each, other.get(each));
     }

@@ -1,26 +1,24 @@
 package hotline.bench.outcome;
 
 import hotline.bench.outcome.FlownPath.Box;
+import hotline.planner.Displacement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A pass between aircraft of the two parties, as they fly without advice. Every way in which a near
- * collision can come about in an arm belongs to one {@link Origin}.
+ * A pass between two aircraft, as they fly without advice. Every way in which a near collision can
+ * come about in an arm belongs to one {@link Origin}.
  *
  * @param atS when the near collision begins, or else when the aircraft are closest
  * @param weight its weight in the risk ratio; a drawn near collision has the weight 1
  */
-record DayEncounter(Origin origin, Sortie north, Sortie south, long atS, double weight) {
+record DayEncounter(Origin origin, Sortie first, Sortie second, long atS, double weight) {
   /** How long the watch runs before the pass, and for how long the aircraft fly on after it. */
   private static final int WATCHED_S = 200;
 
   /** Another aircraft is flown too if it comes this near to one of the pair. */
   private static final Box SURROUNDINGS = new Box(25_000, 5_000);
-
-  /** By how much the box of a near collision is enlarged to count those that advice causes. */
-  static final int ENLARGEMENT = 3;
 
   /** The largest number of wider passes that are flown for a day. */
   private static final int WIDER_PASSES_MAX = Days.HOURS;
@@ -28,7 +26,10 @@ record DayEncounter(Origin origin, Sortie north, Sortie south, long atS, double 
   enum Origin {
     /** A drawn near collision, which the moves may have turned into a wider pass. */
     DRAWN,
-    /** A near collision of two other flights, which would not occur without a move. */
+    /**
+     * A near collision of two other flights, which would not occur without a move. They may belong
+     * to the same party.
+     */
     MOVED,
     /**
      * A real or predicted loss of separation between two other flights, which advice could make
@@ -56,37 +57,49 @@ record DayEncounter(Origin origin, Sortie north, Sortie south, long atS, double 
   /**
    * The result of flying an encounter.
    *
+   * @param causedCollisions the near collisions that the manoeuvres have made of near passes
+   * @param causedNearPasses the other pairs that they have brought within {@link Box#NEAR_PASS}.
+   *     Advice causes near collisions too rarely to count them directly.
    * @param endsCloser whether the manoeuvres have reduced the least distance by over a quarter, or
    *     by over a tenth of the minima
    */
-  record Result(Ending ending, double causedByAdvice, boolean hasManoeuvred, boolean endsCloser) {}
+  record Result(
+      Ending ending,
+      int causedCollisions,
+      int causedNearPasses,
+      boolean hasManoeuvred,
+      boolean endsCloser) {}
 
   /** Returns the encounters of a day. */
   static List<DayEncounter> findAll(
       List<Sortie> day, double weightOfChance, SplittableRandom random) {
     List<DayEncounter> found = new ArrayList<>();
     List<DayEncounter> wider = new ArrayList<>();
-    for (Sortie north : day.stream().filter(Sortie::isNorth).toList()) {
-      for (Sortie south : day) {
-        if (south.isNorth()
-            || Math.abs(north.flown().startS - south.flown().startS) > RecordedFlight.DURATION_MAX_S
-            || north.draw().recorded().number() == south.draw().recorded().number()) {
+    for (int i = 0; i < day.size(); i++) {
+      Sortie first = day.get(i);
+      for (Sortie second : day.subList(i + 1, day.size())) {
+        if (Math.abs(first.flown().startS - second.flown().startS) > RecordedFlight.DURATION_MAX_S
+            || first.draw().recorded().number() == second.draw().recorded().number()) {
           continue;
         }
-        long collisionS = north.flown().entryS(south.flown(), Box.NEAR_COLLISION);
+        if (first.isNorth() == second.isNorth()) {
+          findCausedByMoves(first, second, weightOfChance, random, found);
+          continue;
+        }
+        long collisionS = first.flown().entryS(second.flown(), Box.NEAR_COLLISION);
         long atS =
-            collisionS != FlownPath.NEVER ? collisionS : north.flown().closestS(south.flown());
-        if (north.draw().pair() >= 0 && north.draw().pair() == south.draw().pair()) {
+            collisionS != FlownPath.NEVER ? collisionS : first.flown().closestS(second.flown());
+        if (first.draw().pair() >= 0 && first.draw().pair() == second.draw().pair()) {
           if (atS != FlownPath.NEVER) {
-            found.add(new DayEncounter(Origin.DRAWN, north, south, atS, 1));
+            found.add(new DayEncounter(Origin.DRAWN, first, second, atS, 1));
           }
           continue;
         }
-        findCausedByMoves(north, south, weightOfChance, random, found);
+        findCausedByMoves(first, second, weightOfChance, random, found);
         if (atS != FlownPath.NEVER
             && collisionS == FlownPath.NEVER
-            && !collideWithoutLine(north, south, 0)) {
-          wider.add(new DayEncounter(Origin.WIDER, north, south, atS, weightOfChance));
+            && !collideWithoutLine(first, second, 0)) {
+          wider.add(new DayEncounter(Origin.WIDER, first, second, atS, weightOfChance));
         }
       }
     }
@@ -94,45 +107,46 @@ record DayEncounter(Origin origin, Sortie north, Sortie south, long atS, double 
     for (int i = random.nextInt(step); i < wider.size(); i += step) {
       DayEncounter each = wider.get(i);
       found.add(
-          new DayEncounter(Origin.WIDER, each.north, each.south, each.atS, each.weight * step));
+          new DayEncounter(Origin.WIDER, each.first, each.second, each.atS, each.weight * step));
     }
     return found;
   }
 
   /**
    * Adds the near collision that moves have caused between two flights, if any. These are rare, so
-   * all sixty seconds of the minute of South's take-off are tried, which changes no plan. One
-   * colliding second is flown, and is weighted by the share of the seconds that collide.
+   * all sixty seconds of the minute of one take-off are tried, which changes no plan. One colliding
+   * second is flown, and is weighted by the share of the seconds that collide.
    */
   private static void findCausedByMoves(
-      Sortie north,
-      Sortie south,
+      Sortie first,
+      Sortie second,
       double weightOfChance,
       SplittableRandom random,
       List<DayEncounter> into) {
     var reach = new Box(61 * FlownPath.SPEED_MAX_MPS, Double.POSITIVE_INFINITY);
-    if (north.flown().entryS(south.flown(), reach) == FlownPath.NEVER) {
+    if ((first.moved().equals(Displacement.NONE) && second.moved().equals(Displacement.NONE))
+        || first.flown().entryS(second.flown(), reach) == FlownPath.NEVER) {
       return;
     }
     List<Sortie> colliding = new ArrayList<>();
-    for (int second = -30; second < 30; second++) {
-      int laterS = second - south.draw().lateSeconds();
-      if (collide(north.flown(), south.flown().delayed(laterS))
-          && !collideWithoutLine(north, south, laterS)) {
-        colliding.add(south.delayed(laterS));
+    for (int offsetS = -30; offsetS < 30; offsetS++) {
+      int laterS = offsetS - second.draw().lateSeconds();
+      if (collide(first.flown(), second.flown().delayed(laterS))
+          && !collideWithoutLine(first, second, laterS)) {
+        colliding.add(second.delayed(laterS));
       }
     }
     if (!colliding.isEmpty()) {
       Sortie chosen = colliding.get(random.nextInt(colliding.size()));
-      long atS = north.flown().entryS(chosen.flown(), Box.NEAR_COLLISION);
+      long atS = first.flown().entryS(chosen.flown(), Box.NEAR_COLLISION);
       into.add(
           new DayEncounter(
-              Origin.MOVED, north, chosen, atS, weightOfChance * colliding.size() / 60));
+              Origin.MOVED, first, chosen, atS, weightOfChance * colliding.size() / 60));
     }
   }
 
-  private static boolean collideWithoutLine(Sortie north, Sortie south, int laterS) {
-    return collide(north.draw().path(), south.draw().path().delayed(laterS));
+  private static boolean collideWithoutLine(Sortie first, Sortie second, int laterS) {
+    return collide(first.draw().path(), second.draw().path().delayed(laterS));
   }
 
   private static boolean collide(FlownPath one, FlownPath other) {
@@ -140,14 +154,14 @@ record DayEncounter(Origin origin, Sortie north, Sortie south, long atS, double 
   }
 
   boolean isCollision() {
-    return collide(north.flown(), south.flown());
+    return collide(first.flown(), second.flown());
   }
 
   Geometry geometry() {
     double degrees =
         Math.abs(
             Math.IEEEremainder(
-                north.flown().trackDegreesAt(atS) - south.flown().trackDegreesAt(atS), 360));
+                first.flown().trackDegreesAt(atS) - second.flown().trackDegreesAt(atS), 360));
     return degrees < 45
         ? Geometry.SAME_DIRECTION
         : degrees < 135 ? Geometry.CROSSING : Geometry.OPPOSITE;
@@ -158,12 +172,12 @@ record DayEncounter(Origin origin, Sortie north, Sortie south, long atS, double 
     long fromS = atS - WATCHED_S;
     long untilS = atS + WATCHED_S;
     List<Aircraft> all = new ArrayList<>();
-    for (Sortie each : List.of(north, south)) {
+    for (Sortie each : List.of(first, second)) {
       all.add(new Aircraft(each, random.nextDouble() < premises.followedShare()));
     }
     for (Sortie each : day) {
-      if (!each.draw().equals(north.draw())
-          && !each.draw().equals(south.draw())
+      if (!each.draw().equals(first.draw())
+          && !each.draw().equals(second.draw())
           && isNear(each, fromS, untilS)) {
         all.add(new Aircraft(each, random.nextDouble() < premises.followedShare()));
       }
@@ -183,35 +197,34 @@ record DayEncounter(Origin origin, Sortie north, Sortie south, long atS, double 
     }
     all.forEach(each -> each.flyUntil(untilS));
 
-    double before = north.flown().leastShare(south.flown(), fromS, untilS);
+    double before = first.flown().leastShare(second.flown(), fromS, untilS);
     double after = all.get(0).path().leastShare(all.get(1).path(), fromS, untilS);
     return new Result(
         endingOf(all, rooms, untilS),
-        causedByAdvice(all, untilS),
+        countCaused(all, untilS, /* wereNear= */ true),
+        countCaused(all, untilS, /* wereNear= */ false),
         all.stream().limit(2).anyMatch(each -> !each.path().equals(each.sortie.flown())),
         after < 0.75 * before || after < before - 0.1);
   }
 
   private boolean isNear(Sortie third, long fromS, long untilS) {
-    return north.flown().entryS(third.flown(), SURROUNDINGS, fromS, untilS) != FlownPath.NEVER
-        || south.flown().entryS(third.flown(), SURROUNDINGS, fromS, untilS) != FlownPath.NEVER;
+    return first.flown().entryS(third.flown(), SURROUNDINGS, fromS, untilS) != FlownPath.NEVER
+        || second.flown().entryS(third.flown(), SURROUNDINGS, fromS, untilS) != FlownPath.NEVER;
   }
 
-  /**
-   * Estimates how many near collisions the manoeuvres have caused. These are too rare to count
-   * directly, so a pair that is brought within three times both distances counts as a ninth of one.
-   */
-  private static double causedByAdvice(List<Aircraft> all, long untilS) {
-    Box wide = Box.NEAR_COLLISION.times(ENLARGEMENT);
-    double count = 0;
+  /** Counts the pairs for one of the two sums of a {@link Result}. */
+  private static int countCaused(List<Aircraft> all, long untilS, boolean wereNear) {
+    Box box = wereNear ? Box.NEAR_COLLISION : Box.NEAR_PASS;
+    int count = 0;
     for (int i = 0; i < 2; i++) {
       Aircraft one = all.get(i);
       for (Aircraft other : all.subList(i + 1, all.size())) {
-        boolean wasNear = one.sortie.flown().entryS(other.sortie.flown(), wide) != FlownPath.NEVER;
-        if (!collide(one.sortie.flown(), other.sortie.flown())
-            && one.path().entryS(other.path(), wasNear ? Box.NEAR_COLLISION : wide, 0, untilS)
-                != FlownPath.NEVER) {
-          count += wasNear ? 1 : 1.0 / (ENLARGEMENT * ENLARGEMENT);
+        if (wereNear
+                == (one.sortie.flown().entryS(other.sortie.flown(), Box.NEAR_PASS)
+                    != FlownPath.NEVER)
+            && !collide(one.sortie.flown(), other.sortie.flown())
+            && one.path().entryS(other.path(), box, 0, untilS) != FlownPath.NEVER) {
+          count++;
         }
       }
     }
@@ -227,7 +240,7 @@ record DayEncounter(Origin origin, Sortie north, Sortie south, long atS, double 
     }
     List<Aircraft> called = pair.stream().filter(each -> each.firstCallS() < atS).toList();
     if (called.isEmpty()) {
-      return rooms.stream().anyMatch(each -> each.hasSoundedFor(north, south))
+      return rooms.stream().anyMatch(each -> each.hasSoundedFor(first, second))
           ? Ending.NO_PHRASE_IN_TIME
           : Ending.NO_SOUND;
     }

@@ -133,7 +133,8 @@ final class DayPlanning {
                   .findAny();
       if (delayUs.isPresent()) {
         long shiftUs =
-            FlightDelay.shiftUs(sortie.airspace(), delayUs.getAsLong(), TermsDefaults.SEPARATION);
+            FlightDelay.shiftUs(
+                sortie.airspace(), delayUs.getAsLong(), nowUs, TermsDefaults.SEPARATION);
         if (shiftUs != 0) {
           put(sortie.with(FlightDelay.retimed(sortie.airspace(), shiftUs).orElseThrow()));
           resolveInFlight(sortie.ref(), nowUs, premises);

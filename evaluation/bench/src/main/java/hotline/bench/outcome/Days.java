@@ -27,11 +27,15 @@ final class Days {
   /** The probability that two flights of the same hour nearly collide. */
   private final double probability;
 
+  /** The share of near collisions among the passes within {@link Box#NEAR_PASS}. */
+  final double collisionShareOfNearPasses;
+
   Days(List<RecordedFlight> flights, int count, long seed) {
     this.flights = flights;
     this.seed = seed;
     var random = new SplittableRandom(seed);
     long trials = 0;
+    long nearPasses = 0;
     while (pairs.size() < count * HOURS) {
       if (++trials > TRIALS_MAX) {
         throw new IllegalArgumentException(
@@ -40,12 +44,16 @@ final class Days {
       RecordedFlight north = anyFlight(random);
       RecordedFlight south = anyFlight(random);
       int laterS = random.nextInt(-RecordedFlight.DURATION_MAX_S, RecordedFlight.DURATION_MAX_S);
+      FlownPath later = south.path().delayed(laterS);
       if (north.number() != south.number()
-          && north.path().entryS(south.path().delayed(laterS), Box.NEAR_COLLISION)
-              != FlownPath.NEVER) {
-        pairs.add(new Pair(north, south, laterS));
+          && north.path().entryS(later, Box.NEAR_PASS) != FlownPath.NEVER) {
+        nearPasses++;
+        if (north.path().entryS(later, Box.NEAR_COLLISION) != FlownPath.NEVER) {
+          pairs.add(new Pair(north, south, laterS));
+        }
       }
     }
+    collisionShareOfNearPasses = (double) pairs.size() / nearPasses;
     probability = 2.0 * RecordedFlight.DURATION_MAX_S / 3_600 * pairs.size() / trials;
   }
 

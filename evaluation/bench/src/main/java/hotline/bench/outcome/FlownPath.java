@@ -12,11 +12,13 @@ final class FlownPath {
 
   static final double METRES_PER_DEGREE = 111_200;
   static final double SPEED_MAX_MPS = 330;
+  private static final double GRAVITY_MPS2 = 9.81;
   private static final int PREDICTED_S = 75;
 
   /** The distances within which two aircraft pass. */
   record Box(double metres, double feet) {
     static final Box NEAR_COLLISION = new Box(152.4, 100);
+    static final Box NEAR_PASS = NEAR_COLLISION.times(3);
 
     /** The default minima, less the jitter of two recorded heights. */
     static final Box MINIMA = new Box(9_260, 900);
@@ -119,8 +121,11 @@ final class FlownPath {
   FlownPath turned(double degrees, long fromS) {
     var next = new FlownPath(startS, lat.clone(), lng.clone(), feet);
     double firstTrack = trackDegreesAt(fromS);
+    double sidewaysMps2 = GRAVITY_MPS2 * Math.tan(Math.toRadians(Premises.BANK_MAX_DEGREES));
+    double degreesPerS =
+        Math.min(Premises.TURN_DEGREES_PER_S, Math.toDegrees(sidewaysMps2 / speedMpsAt(fromS)));
     for (long atS = fromS; atS < endS(); atS++) {
-      double turnedMax = (atS - fromS + 0.5) * Premises.TURN_DEGREES_PER_S;
+      double turnedMax = (atS - fromS + 0.5) * degreesPerS;
       double track = Math.toRadians(firstTrack + Math.clamp(degrees, -turnedMax, turnedMax));
       int i = (int) (atS - startS);
       double metres = speedMpsAt(atS);

@@ -111,15 +111,17 @@ public final class OutcomeStudy {
   }
 
   private static String causeInPlanning(DayEncounter encounter) {
-    Sortie north = encounter.north();
-    Sortie south = encounter.south();
+    Sortie first = encounter.first();
+    Sortie second = encounter.second();
     String cause;
-    if (!north.isDeclared() || !south.isDeclared()) {
+    if (first.isNorth() == second.isNorth()) {
+      cause = "same party";
+    } else if (!first.isDeclared() || !second.isDeclared()) {
       cause = "undeclared";
-    } else if (DayPlanning.areInConflict(north, south)) {
+    } else if (DayPlanning.areInConflict(first, second)) {
       cause = "no move left";
     } else {
-      cause = north.isLate() || south.isLate() ? "late take-off" : "flown off the plan";
+      cause = first.isLate() || second.isLate() ? "late take-off" : "flown off the plan";
     }
     return encounter.origin() == DayEncounter.Origin.MOVED ? cause + ", after a move" : cause;
   }
@@ -132,7 +134,7 @@ public final class OutcomeStudy {
     // The same pair meets the same pilots and the same errors of the feeds in every arm.
     var random =
         new SplittableRandom(
-            Objects.hash(seed, day, encounter.north().address(), encounter.south().address()));
+            Objects.hash(seed, day, encounter.first().address(), encounter.second().address()));
     int runs = encounter.isCollision() ? (int) Math.ceil(encounter.weight()) : 1;
     Map<String, Double> weightsByCause = new HashMap<>();
     for (int run = 0; run < runs; run++) {
@@ -140,11 +142,13 @@ public final class OutcomeStudy {
       if (result.ending() != Ending.CLEAR) {
         weightsByCause.merge(toWords(result.ending()), encounter.weight() / runs, Double::sum);
       }
-      if (result.causedByAdvice() > 0) {
-        weightsByCause.merge(
-            "caused by advice", result.causedByAdvice() * encounter.weight() / runs, Double::sum);
+      double caused =
+          result.causedCollisions() + result.causedNearPasses() * days.collisionShareOfNearPasses;
+      if (caused > 0) {
+        weightsByCause.merge("caused by advice", caused * encounter.weight() / runs, Double::sum);
       }
       if (encounter.origin() == DayEncounter.Origin.WIDER && result.hasManoeuvred()) {
+        tally.allowFor(encounter.weight() * days.collisionShareOfNearPasses);
         tally.add(Sum.ADVISED_PASSES, 1);
         tally.add(Sum.CLOSER_PASSES, result.endsCloser() ? 1 : 0);
       }

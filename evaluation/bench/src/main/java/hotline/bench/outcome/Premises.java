@@ -5,6 +5,7 @@ import java.util.List;
 /**
  * What the study assumes about flights, sensors and people. The nodes use the default terms and
  * settings, and know no terrain. No controller separates the parties, and no aircraft has TCAS.
+ * Each room knows all its aircraft from its standing list, even if their flights are undeclared.
  *
  * @param declaredShare the share of each party's flights that it declares
  * @param delayMaxMinutes a take-off is late by a whole number of minutes up to this one, and by up
@@ -73,5 +74,6 @@ record Premises(
 
   // A pilot flies the words of the phrase at these rates, and holds the new track or level.
   static final double TURN_DEGREES_PER_S = 2;
+  static final double BANK_MAX_DEGREES = 25;
   static final double CLIMB_FT_PER_S = 1_500 / 60.0;
 }

@@ -3,29 +3,20 @@ package hotline.bench.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import hotline.airspace.Datum;
-import hotline.airspace.FlightPath;
-import hotline.airspace.PathPoint;
 import hotline.bench.outcome.ArmTally.Sum;
 import hotline.bench.outcome.DayEncounter.Ending;
 import hotline.bench.outcome.DayEncounter.Origin;
 import hotline.bench.outcome.FlownPath.Box;
 import hotline.bench.outcome.Sortie.Draw;
-import hotline.line.planning.FlightPathConverter;
-import hotline.line.terms.TermsDefaults;
 import hotline.planner.Displacement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests the parts of the study on straight flights, for which the answers are known. */
-class StudyPartsTest {
-  private static final int DURATION_S = 600;
-  private static final int MIDDLE_S = 300;
-  private static final Premises ALL_FOLLOW = new Premises("", 1, 10, 60, 1);
+/** Tests the parts of the study. */
+class StudyPartsTest extends StraightFlights {
   private static final Premises NONE_FOLLOWS = new Premises("", 1, 10, 60, 0);
 
   @Test
@@ -61,7 +52,7 @@ class StudyPartsTest {
   void pilotTurnsWhenThePhraseArrives() {
     FlownPath path = told(level(0), "turn left 60 degrees");
     assertThat(path.trackDegreesAt(99)).isCloseTo(0, within(0.1));
-    assertThat(path.trackDegreesAt(115)).isCloseTo(-31, within(0.5));
+    assertThat(path.trackDegreesAt(115)).isCloseTo(-20.3, within(0.5));
     assertThat(path.trackDegreesAt(200)).isCloseTo(-60, within(0.1));
     assertThat(path.speedMpsAt(200)).isCloseTo(200, within(0.5));
   }
@@ -112,12 +103,13 @@ class StudyPartsTest {
   @Test
   void intervalCoversARareCollisionOfGreatWeight() {
     DayEncounter drawn = headOn();
-    var wider = new DayEncounter(Origin.WIDER, drawn.north(), drawn.south(), drawn.atS(), 356);
+    var wider = new DayEncounter(Origin.WIDER, drawn.first(), drawn.second(), drawn.atS(), 356);
     var random = new SplittableRandom(1);
     int covered = 0;
     for (int study = 0; study < 200; study++) {
       var tally = new ArmTally();
       tally.add(Sum.DRAWN, 2_000);
+      tally.allowFor(356 / 9.0);
       for (int i = 0; i < 2_000; i++) {
         if (random.nextInt(200) == 0) {
           tally.addCollisions(drawn, Map.of("any", 1.0));
@@ -132,7 +124,7 @@ class StudyPartsTest {
   @Test
   void watchThatNobodyFollowsChangesNothing() {
     DayEncounter.Result result = fly(headOn(), NONE_FOLLOWS);
-    assertThat(result).isEqualTo(new DayEncounter.Result(Ending.NOT_FOLLOWED, 0, false, false));
+    assertThat(result).isEqualTo(new DayEncounter.Result(Ending.NOT_FOLLOWED, 0, 0, false, false));
   }
 
   @Test
@@ -142,7 +134,7 @@ class StudyPartsTest {
 
   @Test
   void planningWithoutDeclarationsChangesNothing() {
-    List<Sortie> day = List.of(headOn().north(), headOn().south());
+    List<Sortie> day = List.of(headOn().first(), headOn().second());
     assertThat(new DayPlanning(day, false).afterTakeOffs(true, ALL_FOLLOW).sorties())
         .isEqualTo(day);
   }
@@ -196,15 +188,6 @@ class StudyPartsTest {
         false);
   }
 
-  private static DayEncounter.Result fly(DayEncounter encounter, Premises premises) {
-    return encounter.fly(
-        List.of(encounter.north(), encounter.south()), premises, new SplittableRandom(1));
-  }
-
-  private static List<DayEncounter> find(Sortie... day) {
-    return DayEncounter.findAll(List.of(day), 100, new SplittableRandom(1));
-  }
-
   private static DayEncounter headOn() {
     return find(sortie(1, true, level(0), 0), sortie(2, false, level(180), 0)).getFirst();
   }
@@ -222,50 +205,6 @@ class StudyPartsTest {
     aircraft.call(words, Days.START_S + 100);
     aircraft.flyUntil(Days.START_S + 100);
     return aircraft.path().delayed(-Days.START_S);
-  }
-
-  private static Sortie sortie(int number, boolean isNorth, FlownPath path, int pair) {
-    return new Sortie(
-        new Draw(
-            recorded(number, path), 0x4b0000 + number, isNorth, false, Days.START_S, 0, 0, pair));
-  }
-
-  private static RecordedFlight recorded(int number, FlownPath path) {
-    List<PathPoint> points =
-        LongStream.of(0, DURATION_S)
-            .mapToObj(atS ->
-                new PathPoint(
-                    (RecordedFlight.ROUTE_START_S + atS) * 1_000_000,
-                    path.positionAt(atS, 0, 0),
-                    Math.round(path.feetAt(atS))))
-            .toList();
-    var route =
-        FlightPathConverter.toVolumes(
-            new FlightPath(points, Datum.STANDARD_PRESSURE),
-            TermsDefaults.SEPARATION,
-            TermsDefaults.PLANNING,
-            TermsDefaults.LIMITS);
-    return new RecordedFlight(number, path, ((FlightPathConverter.Result.Volumes) route).volumes());
-  }
-
-  private static FlownPath level(int degrees) {
-    return path(0, 0, 20_000, degrees, 200, 0);
-  }
-
-  /** Returns a straight flight near 0° N 8° E, which has the given position in its middle. */
-  private static FlownPath path(
-      double eastM, double northM, double middleFt, int degrees, double mps, double climbFps) {
-    var lat = new double[DURATION_S + 1];
-    var lng = new double[DURATION_S + 1];
-    var feet = new double[DURATION_S + 1];
-    for (int i = 0; i <= DURATION_S; i++) {
-      double flownM = (i - MIDDLE_S) * mps;
-      lat[i] = (northM + flownM * Math.cos(Math.toRadians(degrees))) / FlownPath.METRES_PER_DEGREE;
-      lng[i] =
-          8 + (eastM + flownM * Math.sin(Math.toRadians(degrees))) / FlownPath.METRES_PER_DEGREE;
-      feet[i] = middleFt + (i - MIDDLE_S) * climbFps;
-    }
-    return new FlownPath(0, lat, lng, feet);
   }
 
   /** Returns the least distance as a share of the box, from a hundred samples in each second. */
