@@ -81,8 +81,8 @@ public final class IncidentChapter implements Chapter {
                 Caption.of(
                     "They pass %s apart. North opens an incident."
                         .formatted(pass.describeDistance()),
-                    "Each side hands over its tracks, and both see them in one picture. South's simulated"
-                        + " radar is 0.4 NM off, and its clock is 7 s slow. The page says so, and blames nobody."))
+                    "Both sides see each other's tracks, and the distance according to North and to South."
+                        + " South's simulated radar is 0.4 NM off and 7 s slow. The page says so, and blames nobody."))
             .pointingAt(DemoNames.SOUTH, "#incident-head", "according to North"));
   }
 
