@@ -28,21 +28,29 @@ class DemoPicturesTest {
   private final AnimatedGif animation = new AnimatedGif();
 
   @Test
-  void conflictStopAndKeepOutFitIntoTwoMegabytes() throws Exception {
-    try (DemoVisitor visitor = DemoVisitor.start("--only", "conflict,stop,suspension")) {
-      Page page = visitor.openGuide();
-      page.setViewportSize(1_440, 900);
-      visitor.pause();
-      visitor.advance("#start");
+  void guideShowsAConflictAndAStop() throws Exception {
+    try (DemoVisitor visitor = DemoVisitor.start("--only", "conflict,stop")) {
+      Page page = begin(visitor);
       advanceTo(visitor, page, "Two declared flights conflict");
       visitor.room("north").locator("#side-view form.commits").first().waitFor();
-      record(page);
       saveWatchPage(page, visitor.room("north").url());
       advanceTo(visitor, page, "STOP sounds");
-      record(page);
       visitor.screenshot("stop");
+    }
+  }
+
+  @Test
+  void storyFitsIntoTwoMegabytes() throws Exception {
+    try (DemoVisitor visitor = DemoVisitor.start("--only", "collision,broad,suspension")) {
+      Page page = begin(visitor);
       for (String title :
-          List.of("South has suspended", "The keep-out still arrives", "NOR3 climbs")) {
+          List.of(
+              "North's room sees",
+              "The collision is averted",
+              "broadly",
+              "South asks for everything",
+              "The keep-out still arrives",
+              "climbs to")) {
         advanceTo(visitor, page, title);
         record(page);
       }
@@ -53,6 +61,14 @@ class DemoPicturesTest {
     if (folder != null) {
       Files.write(Path.of(folder, "demo.gif"), gif);
     }
+  }
+
+  private static Page begin(DemoVisitor visitor) throws IOException {
+    Page page = visitor.openGuide();
+    page.setViewportSize(1_440, 900);
+    visitor.pause();
+    visitor.advance("#start");
+    return page;
   }
 
   private static void advanceTo(DemoVisitor visitor, Page page, String title) {
