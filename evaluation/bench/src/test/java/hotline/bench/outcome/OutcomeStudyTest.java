@@ -25,8 +25,8 @@ class OutcomeStudyTest {
           Premises.BASE.followedShare());
 
   /**
-   * The limits for the arms without the watch are the risk ratios in the manual. Those also include
-   * the collisions that moves cause, whereas this test counts only the drawn ones.
+   * Only the drawn near collisions are counted. At the rates in the manual, a day exceeds each
+   * limit with a probability of under 2 %.
    */
   @Test
   void lineAndWatchPreventNearCollisions() throws IOException {
@@ -36,8 +36,8 @@ class OutcomeStudyTest {
     Map<Arm, ArmTally> tallies = new OutcomeStudy(days, PREMISES, SEED).measure(1);
 
     assertThat(remaining(tallies, Arm.NO_LINE)).isEqualTo(Days.HOURS);
-    assertThat(remaining(tallies, Arm.EXACT)).isLessThanOrEqualTo(Days.HOURS / 2);
-    assertThat(remaining(tallies, Arm.BROAD)).isLessThanOrEqualTo(Days.HOURS / 3);
+    assertThat(remaining(tallies, Arm.EXACT)).isLessThanOrEqualTo(11);
+    assertThat(remaining(tallies, Arm.BROAD)).isLessThanOrEqualTo(5);
     assertThat(remaining(tallies, Arm.WATCH)).isLessThanOrEqualTo(2);
     assertThat(remaining(tallies, Arm.EXACT_AND_WATCH)).isLessThanOrEqualTo(1);
     assertThat(remaining(tallies, Arm.BROAD_AND_WATCH)).isLessThanOrEqualTo(1);
