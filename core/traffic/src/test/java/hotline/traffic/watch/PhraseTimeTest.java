@@ -78,6 +78,15 @@ class PhraseTimeTest {
   }
 
   @Test
+  void somePhrasesHoldOnlyForALimitedTime() {
+    var random = new SplittableRandom(1);
+    assertThat(
+            IntStream.range(0, CASES)
+                .mapToObj(_ -> advise(pair(random, 50, 150, 0).flights).getFirst()))
+        .anyMatch(each -> each.holdsForS() != null);
+  }
+
+  @Test
   void onePilotMayBeginAtAnyPermittedTimeInLevelFlight() {
     assertThat(closerPairs(random -> pair(random, 50, 120, 0), false)).isEmpty();
   }
