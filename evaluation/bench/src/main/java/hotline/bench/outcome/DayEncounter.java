@@ -114,8 +114,8 @@ record DayEncounter(Origin origin, Sortie first, Sortie second, long atS, double
 
   /**
    * Adds the near collision that moves have caused between two flights, if any. These are rare, so
-   * all sixty seconds of the minute of one take-off are tried, which changes no plan. One colliding
-   * second is flown, and is weighted by the share of the seconds that collide.
+   * the second flight's take-off is tried at each second of its minute; the plans do not depend on
+   * it. One of the colliding take-offs is kept, and is weighted by their share of the minute.
    */
   private static void findCausedByMoves(
       Sortie first,
@@ -212,7 +212,12 @@ record DayEncounter(Origin origin, Sortie first, Sortie second, long atS, double
         || second.flown().entryS(third.flown(), SURROUNDINGS, fromS, untilS) != FlownPath.NEVER;
   }
 
-  /** Counts the pairs for one of the two sums of a {@link Result}. */
+  /**
+   * Counts the pairs that the manoeuvres have brought closer.
+   *
+   * @param wereNear whether to count the near passes that became near collisions, instead of the
+   *     wider passes that became near passes
+   */
   private static int countCaused(List<Aircraft> all, long untilS, boolean wereNear) {
     Box box = wereNear ? Box.NEAR_COLLISION : Box.NEAR_PASS;
     int count = 0;

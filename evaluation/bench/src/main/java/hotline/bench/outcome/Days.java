@@ -27,7 +27,7 @@ final class Days {
   /** The probability that two flights of the same hour nearly collide. */
   private final double probability;
 
-  /** The share of near collisions among the passes within {@link Box#NEAR_PASS}. */
+  /** The fraction of the {@linkplain Box#NEAR_PASS near passes} that are near collisions. */
   final double collisionShareOfNearPasses;
 
   Days(List<RecordedFlight> flights, int count, long seed) {

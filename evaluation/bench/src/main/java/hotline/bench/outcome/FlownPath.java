@@ -18,6 +18,8 @@ final class FlownPath {
   /** The distances within which two aircraft pass. */
   record Box(double metres, double feet) {
     static final Box NEAR_COLLISION = new Box(152.4, 100);
+
+    /** A pass within three times the distances of a near collision. */
     static final Box NEAR_PASS = NEAR_COLLISION.times(3);
 
     /** The default minima, less the jitter of two recorded heights. */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 
-/** Straight flights for the tests of the study, on which the answers are known. */
+/** Builds straight flights, for which the tests can compute the expected results by hand. */
 abstract class StraightFlights {
   static final int DURATION_S = 600;
   static final int MIDDLE_S = 300;

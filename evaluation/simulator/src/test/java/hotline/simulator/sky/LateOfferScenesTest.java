@@ -142,7 +142,7 @@ class LateOfferScenesTest extends LateRouteScenes {
         .matches(each -> each.text().contains("not flying as declared"));
   }
 
-  /** The officer has not activated the flight, which the aircraft flies 3 NM beside its path. */
+  /** The aircraft flies 3 NM beside its path, and the officer has not activated its flight. */
   @Test
   void lateAircraftBesideAFlightThatIsNotActivatedIsListed() {
     cruising("HAWK1", 3);
