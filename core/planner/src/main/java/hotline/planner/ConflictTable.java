@@ -16,8 +16,8 @@ final class ConflictTable {
   private static final ConflictTable EMPTY = new ConflictTable(new int[0]);
 
   /**
-   * The conflicting moves as disjoint ranges. Each range takes three elements: the level step, the
-   * first time step and the last time step.
+   * The conflicting moves as ranges. Each range takes three elements: the level step, the first
+   * time step and the last time step.
    */
   private final int[] conflictRanges;
 
@@ -179,6 +179,26 @@ final class ConflictTable {
       swappedRanges[i + 2] = -conflictRanges[i + 1];
     }
     return new ConflictTable(swappedRanges);
+  }
+
+  /**
+   * Returns a table in which each conflict begins earlier and ends later by the same number of
+   * steps. That number is reduced as far as is necessary to keep the unmoved flights clear. The
+   * ranges of the result may overlap, so a weight may be added to a cell more than once.
+   */
+  ConflictTable widenedInTime(int stepsMax) {
+    int steps = stepsMax;
+    for (int i = 0; i < conflictRanges.length; i += 3) {
+      if (conflictRanges[i] == 0) {
+        steps = Math.clamp(Math.max(conflictRanges[i + 1], -conflictRanges[i + 2]) - 1L, 0, steps);
+      }
+    }
+    int[] widened = conflictRanges.clone();
+    for (int i = 0; i < widened.length; i += 3) {
+      widened[i + 1] -= steps;
+      widened[i + 2] += steps;
+    }
+    return new ConflictTable(widened);
   }
 
   boolean isEmpty() {

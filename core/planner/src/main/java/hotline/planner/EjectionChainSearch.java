@@ -133,7 +133,7 @@ final class EjectionChainSearch {
     }
   }
 
-  private void choose(int flight, int cell) {
+  void choose(int flight, int cell) {
     MoveGrid grid = searchSpace.gridOf(flight);
     chosenCellByFlight[flight] = cell;
     chosenLevelByFlight[flight] = grid.levelStepOf(cell);

@@ -21,6 +21,13 @@ record MoveRules(
   private static final int BASE_MOVE_COST = 10;
   private static final int HALF_LEVEL_EXTRA_COST = 5;
   private static final int OPPOSED_LEVEL_EXTRA_COST = 6;
+
+  /**
+   * The extra cost of a change of time, which makes it dearer than a change of up to 2,000 ft. A
+   * late take-off undoes a change of time, whereas flights at different levels stay apart.
+   */
+  private static final int TIME_EXTRA_COST = 15;
+
   private static final long FEET_PER_COST_POINT = 250;
   private static final long US_PER_COST_POINT = 60_000_000;
   private static final long LEVEL_SPACING_FEET = 1_000;
@@ -75,6 +82,7 @@ record MoveRules(
         BASE_MOVE_COST
             + Math.ceilDiv(Math.abs(move.feet()), FEET_PER_COST_POINT)
             + Math.ceilDiv(Math.abs(move.us()), US_PER_COST_POINT)
+            + (move.us() != 0 ? TIME_EXTRA_COST : 0)
             + (halfLevel ? HALF_LEVEL_EXTRA_COST : 0)
             + (opposedLevel ? OPPOSED_LEVEL_EXTRA_COST : 0);
     return (int) Math.min(points, MOVE_COST_MAX);

@@ -10,10 +10,11 @@ import java.util.Objects;
  * Plans the moves of one party's flights against the known volumes of the other parties.
  *
  * <p>The planner first minimises the number of remaining conflicts, and then the total cost of the
- * moves. No move creates a conflict between two flights that have none now. Two own flights that
- * are already in conflict are left to their party, but no move makes their aircraft lose a
- * separation that they have. An airborne flight changes its level only if the way there is clear. A
- * broad flight is compared with other parties as its blocks, and with its own party as its route.
+ * moves, which it may raise again to leave time between own flights. No move creates a conflict
+ * between two flights that have none now. Two own flights that are already in conflict are left to
+ * their party, but no move makes their aircraft lose a separation that they have. An airborne
+ * flight changes its level only if the way there is clear. A broad flight is compared with other
+ * parties as its blocks, and with its own party as its route.
  *
  * <p>This class is thread-safe.
  */
@@ -43,6 +44,7 @@ public final class Planner {
     EjectionChainSearch search = new EjectionChainSearch(space);
     search.optimiseAll(effort);
     for (Effort next = effort; ; next = Effort.BRIEF) {
+      new TimeMargins(space, search).reviseAll();
       Map<K, Displacement> moves = chosenMoves(problem, space, search);
       List<Rejection<K>> blocked = space.clearance().findBlockedLevelChanges(moves);
       if (blocked.isEmpty()) {
@@ -87,6 +89,7 @@ public final class Planner {
     SearchSpace<K> space = new SearchSpace<>(problem);
     EjectionChainSearch search = new EjectionChainSearch(space);
     search.tryImproveFlight(index);
+    new TimeMargins(space, search).revise(index);
     ResolutionBuilder<K> builder = new ResolutionBuilder<>(problem, space, search);
     builder.addFlightResult(index);
     return builder.build();

@@ -197,7 +197,7 @@ final class BruteForceOracle {
       Displacement move = moves.getOrDefault(flight.id(), Displacement.NONE);
       if (!move.equals(Displacement.NONE)) {
         cost += 10 + (long) Math.ceil(Math.abs(move.feet()) / 250.0);
-        cost += Math.abs(move.us()) / RandomProblems.MINUTE_US;
+        cost += move.us() == 0 ? 0 : 15 + Math.abs(move.us()) / RandomProblems.MINUTE_US;
         cost += move.feet() != 0 && (flight.offset().feet() + move.feet()) % 1_000 != 0 ? 5 : 0;
       }
     }

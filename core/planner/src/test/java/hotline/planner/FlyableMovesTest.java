@@ -109,6 +109,65 @@ class FlyableMovesTest {
   }
 
   @Test
+  void changeOfLevelIsPreferredToAMinuteThatALateTakeOffWouldUndo() {
+    var own = List.of(proposable("a", cruise(CENTRE, EAST, 31_000, 60), false));
+    var leaving = new OtherFlight<>("x", block(30_900, 31_100, 30, 61));
+    var levelLocked =
+        new OwnFlight<>("a", own.getFirst().volumes(), Displacement.NONE, true, false);
+    assertThat(plan(List.of(levelLocked), List.of(leaving)))
+        .isEqualTo(Map.of("a", new Displacement(0, MINUTE_US)));
+    assertThat(plan(own, List.of(leaving))).isEqualTo(Map.of("a", new Displacement(2_000, 0)));
+  }
+
+  @Test
+  void moveLeavesTimeToAnOwnFlightUnlessNoOtherMoveResolvesTheConflict() {
+    var a = proposable("a", cruise(CENTRE, EAST, 31_000, 60), false);
+    var x = new OtherFlight<>("x", block(30_900, 31_100, 0, 200));
+    var below = new OtherFlight<>("below", block(25_000, 29_900, 0, 200));
+    var up = Map.of("a", new Displacement(2_000, 0));
+    var down = Map.of("a", new Displacement(-2_000, 0));
+
+    var soonAfter = List.of(a, fixed("b", cruise(CENTRE, EAST, 33_000, 74)));
+    assertThat(plan(soonAfter, List.of(x))).isEqualTo(down);
+    assertThat(Planner.resolveOne(problem(soonAfter, List.of(x)), "a").displacements())
+        .isEqualTo(down);
+    assertThat(plan(soonAfter, List.of(x, below)).get("a"))
+        .extracting(Displacement::feet)
+        .isEqualTo(2_000L);
+
+    var longAfter = List.of(a, fixed("b", cruise(CENTRE, EAST, 33_000, 82)));
+    assertThat(plan(longAfter, List.of(x))).isEqualTo(up);
+  }
+
+  @Test
+  void ownFlightsThatWereDeclaredInTrailStayAtOneLevel() {
+    var own =
+        List.of(
+            proposable("a", cruise(CENTRE, EAST, 31_000, 60), false),
+            proposable("b", cruise(CENTRE, EAST, 31_000, 73), false));
+    var climb = new Displacement(2_000, 0);
+    assertThat(plan(own, List.of(new OtherFlight<>("x", block(30_900, 31_100, 0, 200)))))
+        .isEqualTo(Map.of("a", climb, "b", climb));
+  }
+
+  @Test
+  void flightDoesNotMoveMerelyToRestoreAMargin() {
+    var own =
+        List.of(
+            proposable("a", cruise(CENTRE, EAST, 31_000, 1), true),
+            proposable("b", cruise(CENTRE, EAST, 33_000, 13), false));
+    var others =
+        List.of(
+            new OtherFlight<>("belowA", block(25_000, 31_100, 8, 200)),
+            new OtherFlight<>("aroundB", block(32_000, 40_000, 12, 200)));
+    assertThat(plan(own, others)).containsOnlyKeys("a");
+  }
+
+  private static OwnFlight<String> fixed(String id, List<FlightVolume> volumes) {
+    return new OwnFlight<>(id, volumes, Displacement.NONE, true, true);
+  }
+
+  @Test
   void airborneFlightIsNotMovedThroughAnotherAircraft() {
     var own = List.of(proposable("a", cruise(CENTRE, EAST, 30_000, -1), true));
     var ahead = new OtherFlight<>("ahead", block(29_900, 30_100, 7, 9));

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
@@ -74,6 +75,51 @@ class PlannerPropertiesTest {
       assertThat(Planner.check(problem, moves)).isEmpty();
       assertThat(Planner.resolve(problem)).isEqualTo(resolution);
     });
+  }
+
+  @GateTest
+  @Test
+  void marginsBetweenOwnFlightsCreateNoConflictAndLeaveNoneThatOneMoveResolves() {
+    forEachSeed(seed -> {
+      PlanningProblem<String> problem =
+          withUsableMovesOnly(RandomProblems.randomProblemWithoutRounding(Chance.of(seed), 10, 8));
+      BruteForceOracle oracle = new BruteForceOracle(problem);
+      Map<String, Displacement> moves = Planner.resolve(problem).displacements();
+      assertThat(oracle.newConflicts(moves)).as("%s", moves).isEmpty();
+      assertThat(Planner.check(problem, moves)).isEmpty();
+
+      OwnFlight<String> first = problem.own().getFirst();
+      int fewest =
+          oracle.permittedMoves(first).stream()
+              .map(move -> Map.of(first.id(), move))
+              .filter(move -> Planner.check(problem, move).isEmpty())
+              .mapToInt(move -> oracle.conflictsWithOthers(move).size())
+              .reduce(oracle.conflictsWithOthers(Map.of()).size(), Math::min);
+      assertThat(
+              oracle.conflictsWithOthers(Planner.resolveOne(problem, first.id()).displacements()))
+          .hasSize(fewest);
+    });
+  }
+
+  private static PlanningProblem<String> withUsableMovesOnly(PlanningProblem<String> problem) {
+    long any = MoveConstraints.UNLIMITED_FEET;
+    var usable = new MoveConstraints(any, any, true, OptionalLong.empty());
+    return new PlanningProblem<>(
+        problem.own().stream()
+            .map(each ->
+                new OwnFlight<>(
+                    each.id(),
+                    each.volumes(),
+                    each.offset(),
+                    each.levelLocked(),
+                    each.timeLocked(),
+                    usable))
+            .toList(),
+        problem.others(),
+        problem.minima(),
+        problem.limits(),
+        problem.nowUs(),
+        problem.restrictions());
   }
 
   @GateTest

@@ -1,0 +1,81 @@
+package hotline.planner;
+
+import hotline.planner.FlightOptions.PotentialConflict;
+
+/**
+ * Revises the chosen moves so that they leave time between a party's own flights, without resolving
+ * fewer conflicts. A move that only just clears an own flight is unsafe if either takes off late,
+ * and the node lists no conflicts within a party.
+ */
+final class TimeMargins {
+  /** The margin that two own flights should keep, unless they have less without the moves. */
+  private static final long MARGIN_US = 600_000_000;
+
+  /** The cost of a move for each own flight from which it does not keep the margin. */
+  private static final long LOST_MARGIN_COST = 30;
+
+  private final SearchSpace<?> space;
+  private final EjectionChainSearch search;
+
+  TimeMargins(SearchSpace<?> space, EjectionChainSearch search) {
+    this.space = space;
+    this.search = search;
+  }
+
+  /**
+   * Revises one flight at a time until none has a better move. This terminates because every
+   * revision lowers the sum of the scores and the costs of lost margins.
+   */
+  void reviseAll() {
+    for (boolean isRevised = true; isRevised; ) {
+      isRevised = false;
+      for (int flight = 0; flight < space.ownFlightCount(); flight++) {
+        isRevised |= revise(flight);
+      }
+    }
+  }
+
+  /**
+   * Revises the move of one flight while all others keep theirs, and returns whether it changed.
+   */
+  boolean revise(int flight) {
+    FlightOptions options = space.optionsOf(flight);
+    int chosen = search.chosenCell(flight);
+    if (options.score(chosen) == 0 || !options.rules().flight().constraints().usableMovesOnly()) {
+      return false;
+    }
+    long[] penalties = penaltiesOf(flight);
+    int best = options.findCheapestPermittedCell(penalties);
+    // A flight never moves merely to restore a margin, because every move must be told to a pilot.
+    long trafficScoreMax =
+        options.trafficScore(chosen) - (chosen == options.grid().noMoveCell() ? 1 : 0);
+    boolean isBetter =
+        best >= 0
+            && options.trafficScore(best) <= trafficScoreMax
+            && options.score(best) + penalties[best] < options.score(chosen) + penalties[chosen];
+    if (isBetter) {
+      search.choose(flight, best);
+    }
+    return isBetter;
+  }
+
+  /** Returns the penalty of each move for the own flights in its way, or within their margin. */
+  private long[] penaltiesOf(int flight) {
+    MoveGrid grid = space.gridOf(flight);
+    var sums = new CellSums(grid);
+    for (PotentialConflict other : space.neighboursOf(flight)) {
+      MoveGrid otherGrid = space.gridOf(other.flightIndex());
+      int cell = search.chosenCell(other.flightIndex());
+      int level = otherGrid.levelStepOf(cell);
+      int time = otherGrid.timeStepOf(cell);
+      ConflictTable table = other.table();
+      table.addWeightToConflictingCells(sums, level, time, FlightOptions.EXCLUDED_MOVE_SCORE);
+      table
+          .widenedInTime(Math.toIntExact(MARGIN_US / grid.stepUs()))
+          .addWeightToConflictingCells(sums, level, time, LOST_MARGIN_COST);
+    }
+    long[] penalties = new long[grid.cellCount()];
+    sums.drainTo(penalties);
+    return penalties;
+  }
+}
