@@ -44,7 +44,7 @@ public final class Planner {
     EjectionChainSearch search = new EjectionChainSearch(space);
     search.optimiseAll(effort);
     for (Effort next = effort; ; next = Effort.BRIEF) {
-      new TimeMargins(space, search).reviseAll();
+      new OwnFlightMargins(space, search).reviseAll();
       Map<K, Displacement> moves = chosenMoves(problem, space, search);
       List<Rejection<K>> blocked = space.clearance().findBlockedLevelChanges(moves);
       if (blocked.isEmpty()) {
@@ -89,7 +89,7 @@ public final class Planner {
     SearchSpace<K> space = new SearchSpace<>(problem);
     EjectionChainSearch search = new EjectionChainSearch(space);
     search.tryImproveFlight(index);
-    new TimeMargins(space, search).revise(index);
+    new OwnFlightMargins(space, search).revise(index);
     ResolutionBuilder<K> builder = new ResolutionBuilder<>(problem, space, search);
     builder.addFlightResult(index);
     return builder.build();

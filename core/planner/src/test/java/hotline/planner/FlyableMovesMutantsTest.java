@@ -22,7 +22,7 @@ class FlyableMovesMutantsTest {
           MoveClearance#leavesNoGap | return false | FlyableMovesTest#moveInTimeLeavesAGapBetweenBlocks
           CruisingLevel#existsAfter | return true | FlyableMovesTest#levelThatDoesNotExistIsRejected
           CruisingLevel#isOpposedAfter | return false | FlyableMovesTest#levelFlightEndsAtACruisingLevelForItsDirection
-          TimeMargins#revise | return false | FlyableMovesTest#moveLeavesTimeToAnOwnFlightUnlessNoOtherMoveResolvesTheConflict
+          OwnFlightMargins#revise | return false | FlyableMovesTest#moveLeavesTimeToAnOwnFlightUnlessNoOtherMoveResolvesTheConflict
           PathSpacing#requireLargestSpacingKept | return nothing | FlyableMovesTest#ownFlightsOneLevelApartShareALevelOnlyAtTheFullHorizontalMinimum
           """)
   void testFailsOnTheMutant(String mutatedMethod, String change, String test)

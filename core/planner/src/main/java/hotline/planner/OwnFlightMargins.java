@@ -7,7 +7,7 @@ import hotline.planner.FlightOptions.PotentialConflict;
  * fewer conflicts. A move that only just clears an own flight is unsafe if either takes off late,
  * and the node lists no conflicts within a party.
  */
-final class TimeMargins {
+final class OwnFlightMargins {
   /** The margin that two own flights should keep, unless they have less without the moves. */
   private static final long MARGIN_US = 600_000_000;
 
@@ -17,7 +17,7 @@ final class TimeMargins {
   private final SearchSpace<?> space;
   private final EjectionChainSearch search;
 
-  TimeMargins(SearchSpace<?> space, EjectionChainSearch search) {
+  OwnFlightMargins(SearchSpace<?> space, EjectionChainSearch search) {
     this.space = space;
     this.search = search;
   }
