@@ -183,8 +183,9 @@ final class ConflictTable {
 
   /**
    * Returns a table in which each conflict begins earlier and ends later by the same number of
-   * steps. That number is reduced as far as is necessary to keep the unmoved flights clear. The
-   * ranges of the result may overlap, so a weight may be added to a cell more than once.
+   * steps. That number is at most {@code stepsMax}, and is small enough that the flights do not
+   * conflict if neither moves. The ranges of the result may overlap, so a weight may be added to a
+   * cell more than once.
    */
   ConflictTable widenedInTime(int stepsMax) {
     int steps = stepsMax;

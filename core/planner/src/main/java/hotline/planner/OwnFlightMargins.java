@@ -8,10 +8,13 @@ import hotline.planner.FlightOptions.PotentialConflict;
  * and the node lists no conflicts within a party.
  */
 final class OwnFlightMargins {
-  /** The margin that two own flights should keep, unless they have less without the moves. */
+  /**
+   * The delay that two own flights should be able to absorb without a conflict. Flights that were
+   * declared closer together only keep the margin that they have.
+   */
   private static final long MARGIN_US = 600_000_000;
 
-  /** The cost of a move for each own flight from which it does not keep the margin. */
+  /** The cost that is added to a move for each margin that it infringes. */
   private static final long LOST_MARGIN_COST = 30;
 
   private final SearchSpace<?> space;
@@ -59,7 +62,10 @@ final class OwnFlightMargins {
     return isBetter;
   }
 
-  /** Returns the penalty of each move for the own flights in its way, or within their margin. */
+  /**
+   * Returns the penalty of each move. A conflict with an own flight excludes the move, and an
+   * infringed margin adds to its cost.
+   */
   private long[] penaltiesOf(int flight) {
     MoveGrid grid = space.gridOf(flight);
     var sums = new CellSums(grid);

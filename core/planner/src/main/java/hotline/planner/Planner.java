@@ -10,11 +10,11 @@ import java.util.Objects;
  * Plans the moves of one party's flights against the known volumes of the other parties.
  *
  * <p>The planner first minimises the number of remaining conflicts, and then the total cost of the
- * moves, which it may raise again to leave time between own flights. No move creates a conflict
- * between two flights that have none now. Two own flights that are already in conflict are left to
- * their party, but no move makes their aircraft lose a separation that they have. An airborne
- * flight changes its level only if the way there is clear. A broad flight is compared with other
- * parties as its blocks, and with its own party as its route.
+ * moves. It then accepts a costlier move if that leaves more time between own flights. No move
+ * creates a conflict between two flights that have none now. Two own flights that are already in
+ * conflict are left to their party, but no move makes their aircraft lose a separation that they
+ * have. An airborne flight changes its level only if the way there is clear. A broad flight is
+ * compared with other parties as its blocks, and with its own party as its route.
  *
  * <p>This class is thread-safe.
  */
