@@ -2,6 +2,7 @@ package hotline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,6 +91,7 @@ class SeveralReceiversTest {
     assertThat(Cli.run("replay", save()).err()).contains("several receivers", "different rates");
   }
 
+  @GateTest
   @Test
   void baseStationFromTwoClocksIsRefusedWithTheReason() throws IOException {
     List<String> lines = new ArrayList<>();

@@ -18,6 +18,7 @@ import hotline.node.message.KeepOutWording;
 import hotline.node.service.guidance.KeepOutCall;
 import hotline.node.service.message.KeepOutLabels;
 import hotline.terrain.Terrain;
+import hotline.testkit.GateTest;
 import hotline.text.Languages;
 import hotline.text.Sentence;
 import java.time.Instant;
@@ -271,6 +272,7 @@ class KeepOutCallTest {
     return KeepOutCall.of(wording.label(area, null, null), area.times(), NOW_US);
   }
 
+  @GateTest
   @Test
   void callContainsTheAreaLevelsAndPeriodInEveryLanguage() {
     assertThat(WORDS).containsOnlyKeys(Languages.BUILT_IN.codes());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hotline.line.body.NoticeState;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -300,6 +301,7 @@ class StripBoardTest extends StripFixture {
    * The oracle knows only the truth: an aircraft that has been ours in flight is ours whenever it
    * is seen, and is not seen while it has vanished in flight, whatever happens to the flights.
    */
+  @GateTest
   @ParameterizedTest
   @MethodSource("seeds")
   void noChangeOfTheFlightsEndsTheWatchOverAFlyingAircraft(long seed) {

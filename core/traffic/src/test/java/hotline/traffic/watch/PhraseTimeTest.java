@@ -3,6 +3,7 @@ package hotline.traffic.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.airspace.Minima;
+import hotline.testkit.GateTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -77,6 +78,7 @@ class PhraseTimeTest {
     }
   }
 
+  @GateTest
   @Test
   void somePhrasesHoldOnlyForALimitedTime() {
     var random = new SplittableRandom(1);
@@ -86,33 +88,39 @@ class PhraseTimeTest {
         .anyMatch(each -> each.holdsForS() != null);
   }
 
+  @GateTest
   @Test
   void onePilotMayBeginAtAnyPermittedTimeInLevelFlight() {
     assertThat(closerPairs(random -> pair(random, 50, 120, 0), false)).isEmpty();
   }
 
+  @GateTest
   @Test
   void bothPilotsMayBeginAtDifferentPermittedTimesInLevelFlight() {
     assertThat(closerPairs(random -> pair(random, 50, 120, 0), true)).isEmpty();
   }
 
+  @GateTest
   @Test
   void phraseThatHoldsUntilThePassHoldsAfterTwoMinutes() {
     assertThat(closerPairs(random -> pair(random, 150, 190, 0), false)).isEmpty();
   }
 
+  @GateTest
   @Test
   void onePilotMayBeginAtAnyPermittedTimeAgainstAClimbingAircraft() {
     assertThat(closerPairs(random -> pair(random, 70, 120, 25), false)).isEmpty();
   }
 
   /** A label does not allow for the other pilot's late manoeuvre. The manual gives this figure. */
+  @GateTest
   @Test
   void twoLatePilotsRarelyEndCloserIfOneClimbs() {
     assertThat(closerPairs(random -> pair(random, 70, 120, 25), true)).hasSizeLessThanOrEqualTo(3);
   }
 
   /** The pair is on a collision course, and a third aircraft flies on an adjacent level. */
+  @GateTest
   @Test
   void permittedStartLeadsIntoNoNearCollisionWithAThirdAircraft() {
     var random = new SplittableRandom(1);

@@ -13,6 +13,7 @@ import hotline.api.request.KeepOutRequest.KeepOutVolume;
 import hotline.line.message.KeepOutArea;
 import hotline.line.message.KeepOutText;
 import hotline.node.service.message.KeepOutGeometry;
+import hotline.testkit.GateTest;
 import hotline.text.BadInput;
 import java.io.IOException;
 import java.util.List;
@@ -78,6 +79,7 @@ class NoticeWordingsTest {
     return KeepOutText.format(area, Optional.empty());
   }
 
+  @GateTest
   @ParameterizedTest
   @MethodSource("cases")
   void noticeIsUnderstoodCompletelyOrRefused(String line) {
