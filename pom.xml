@@ -25,6 +25,7 @@
     <module>core/planner</module>
     <module>core/terrain</module>
     <module>core/line</module>
+    <module>core/flight</module>
     <module>core/positions</module>
     <module>core/safetynet</module>
     <module>room/api</module>
@@ -110,6 +111,7 @@
       <dependency><groupId>hotline</groupId><artifactId>hotline-connectors</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-voice</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-oidc</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-flight</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-positions</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-safetynet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-alarms</artifactId><version>${project.version}</version></dependency>

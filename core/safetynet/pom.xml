@@ -16,6 +16,7 @@
     <dependency><groupId>hotline</groupId><artifactId>hotline-record</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-traffic</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-line</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-flight</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-positions</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>

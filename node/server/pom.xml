@@ -26,6 +26,7 @@
     <dependency><groupId>hotline</groupId><artifactId>hotline-terrain</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-spreadsheet</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-connectors</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-flight</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-positions</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-safetynet</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-alarms</artifactId></dependency>

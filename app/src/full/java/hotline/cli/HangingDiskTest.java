@@ -194,7 +194,11 @@ class HangingDiskTest {
             null);
     for (LineApi party : List.of(one, other)) {
       Reply reply =
-          party.submit(new NoticeRequest.Declare(null, "transit", "HAWK1", List.of(circle), null));
+          party.submit(
+              NoticeRequest.Declare.builder("transit")
+                  .label("HAWK1")
+                  .volumes(List.of(circle))
+                  .build());
       assertThat(reply.done()).as("%s", reply).isTrue();
     }
     awaitCondition(

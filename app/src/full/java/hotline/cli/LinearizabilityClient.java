@@ -223,24 +223,23 @@ final class LinearizabilityClient implements Runnable {
    * end time is unique, because a version that changes nothing would not make other notices stale.
    */
   private NoticeRequest.Declare overlappingNoticeRequest(@Nullable String entity) {
-    return new NoticeRequest.Declare(
-        entity,
-        "transit",
-        null,
-        List.of(
-            new NoticeRequest.Volume(
-                List.of("47.2N 8.2E"),
-                "3 NM",
-                "11000 ft STD",
-                "13000 ft STD",
-                noticeStartTime.toString(),
-                noticeStartTime
-                    .plus(
-                        60 + (declarationCount++ * CLIENTS_MAX + clientNumber) % 1_200,
-                        ChronoUnit.MINUTES)
-                    .toString(),
-                null)),
-        null);
+    return NoticeRequest.Declare.builder("transit")
+        .entity(entity)
+        .volumes(
+            List.of(
+                new NoticeRequest.Volume(
+                    List.of("47.2N 8.2E"),
+                    "3 NM",
+                    "11000 ft STD",
+                    "13000 ft STD",
+                    noticeStartTime.toString(),
+                    noticeStartTime
+                        .plus(
+                            60 + (declarationCount++ * CLIENTS_MAX + clientNumber) % 1_200,
+                            ChronoUnit.MINUTES)
+                        .toString(),
+                    null)))
+        .build();
   }
 
   private void readRecordSize(NodeSubprocess.NodeRun process) {

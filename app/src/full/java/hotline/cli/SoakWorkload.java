@@ -147,7 +147,11 @@ final class SoakWorkload {
             null);
     Reply reply =
         line.api(party)
-            .submit(new NoticeRequest.Declare(null, "transit", "SOAK01", List.of(volume), null));
+            .submit(
+                NoticeRequest.Declare.builder("transit")
+                    .label("SOAK01")
+                    .volumes(List.of(volume))
+                    .build());
     trackIfAcknowledged(party, reply);
     return reply;
   }

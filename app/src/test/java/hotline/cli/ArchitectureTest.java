@@ -51,11 +51,12 @@ class ArchitectureTest {
     "connectors, text airspace api",
     "line, text record airspace traffic",
     "positions, text record airspace traffic line",
-    "safetynet, text record airspace traffic line positions",
+    "flight, text airspace planner line",
+    "safetynet, text record airspace traffic line flight positions",
     "voice, text record api line",
     "oidc, text api",
     "alarms, text api",
-    "node, safetynet positions alarms oidc voice text atlas record airspace traffic planner terrain formats spreadsheet connectors api line",
+    "node, safetynet flight positions alarms oidc voice text atlas record airspace traffic planner terrain formats spreadsheet connectors api line",
     "console, text atlas api alarms",
     "simulator, text record airspace api line node",
     "casebook, text airspace api line node console simulator",
@@ -182,6 +183,7 @@ class ArchitectureTest {
             "hotline.airspace..",
             "hotline.traffic..",
             "hotline.planner..",
+            "hotline.flight..",
             "hotline.positions..",
             "hotline.safetynet..")
         .should()

@@ -310,7 +310,9 @@ class BusyDayOutageTest {
     var circle =
         new NoticeRequest.Volume(
             List.of(centre), "5 NM", "FL200", "FL220", minutesFromNow(1), minutesFromNow(30), null);
-    submit(party, new NoticeRequest.Declare(null, "transit", label, List.of(circle), null));
+    submit(
+        party,
+        NoticeRequest.Declare.builder("transit").label(label).volumes(List.of(circle)).build());
     awaitSettled();
     return party.notices().notices(false).stream()
         .filter(each -> each.own() && label.equals(each.label()))

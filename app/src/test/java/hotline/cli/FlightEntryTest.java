@@ -171,7 +171,7 @@ class FlightEntryTest {
   void routeThatNeedsTooManyVolumesIsRefusedWithTheLimit() {
     var slow =
         new NoticeRequest.Route(List.of(ZURICH_ROUTE), "FL050", null, null, "+30", null, "10 kt");
-    Reply reply = northApi.submit(NoticeRequest.Declare.of("patrol", null, slow));
+    Reply reply = northApi.submit(NoticeRequest.Declare.builder("patrol").route(slow).build());
     assertThat(reply.code()).isEqualTo("too-many-volumes");
     assertThat(reply.sentence()).contains("8 h 32 min", "declare the route in parts");
   }
@@ -197,7 +197,9 @@ class FlightEntryTest {
                     null))
             .toList();
     assertThat(
-            northApi.submit(new NoticeRequest.Declare(null, "patrol", "LEGS", legs, null)).done())
+            northApi
+                .submit(NoticeRequest.Declare.builder("patrol").label("LEGS").volumes(legs).build())
+                .done())
         .isTrue();
     assertThat(findNoticeByLabel(northApi, "LEGS").volumes())
         .extracting(volume -> Duration.between(now, volume.start()).toMinutes())
@@ -274,7 +276,9 @@ class FlightEntryTest {
         new NoticeRequest.Route(
             List.of("30N 30E", "30N 31E"), null, "FL100", "FL120", noon.toString(), null, "300 kt");
     FlightCheck check =
-        southApi.flightChecks().checkFlight(NoticeRequest.Declare.of("transit", null, route));
+        southApi
+            .flightChecks()
+            .checkFlight(NoticeRequest.Declare.builder("transit").route(route).build());
     assertThat(check.free()).isFalse();
 
     // The corridor begins 30 s before the departure, and the move leaves a gap of a minute.

@@ -254,7 +254,7 @@ class FlightPagesTest {
     var route =
         new NoticeRequest.Route(
             List.of("10N 10E", "10N 11E"), null, "fl100", "FL120", start.toString(), "+15", null);
-    submit(north, NoticeRequest.Declare.of("transit", "BLOCKS", route));
+    submit(north, NoticeRequest.Declare.builder("transit").label("BLOCKS").route(route).build());
     var flight = flightNamed("BLOCKS");
 
     var entered = north.notices().enteredFlight(flight.entity(), 1).orElseThrow();
@@ -277,7 +277,7 @@ class FlightPagesTest {
   void recordedPathIsDescribedAndMovedAsAWhole() {
     var model = declare("MODEL", "where=" + ROUTE + "&levels=FL400&when=+40&speed=400 kt");
     var volumes = model.volumes().stream().map(FieldReader::toExactRequestVolume).toList();
-    submit(north, new NoticeRequest.Declare(null, "transit", "PATH", volumes, null));
+    submit(north, NoticeRequest.Declare.builder("transit").label("PATH").volumes(volumes).build());
     var flight = flightNamed("PATH");
 
     assertThat(visible(get(pathOf(flight))))
@@ -335,7 +335,9 @@ class FlightPagesTest {
     var area =
         new NoticeRequest.Volume(
             List.of("5 NM around 30N 30E"), null, "FL100", "FL110", "+30", "for 1 h", null);
-    submit(south, new NoticeRequest.Declare(null, "patrol", "SECRET", List.of(area), null));
+    submit(
+        south,
+        NoticeRequest.Declare.builder("patrol").label("SECRET").volumes(List.of(area)).build());
     submit(south, MessageRequest.Send.toAll(MessageKind.TEXT, "Good morning.", null));
     var flight = declare("CLASH", "where=5 NM around 30N 30E&levels=FL100-110&when=+30 for 1 h");
     TwoPartyLine.awaitJson(

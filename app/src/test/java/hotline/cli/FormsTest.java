@@ -94,7 +94,11 @@ class FormsTest {
     var volumes = List.of(FieldReader.toExactRequestVolume(first.volumes().getFirst()));
     for (Request old :
         List.of(
-            new NoticeRequest.Declare(entity, "patrol", null, volumes, null, null, 1, null),
+            NoticeRequest.Declare.builder("patrol")
+                .entity(entity)
+                .volumes(volumes)
+                .version(1)
+                .build(),
             new NoticeRequest.Shift(entity, 1_000L, null, null, 1))) {
       assertThat(northApi.submit(old).code()).isEqualTo("version-outdated");
     }
@@ -170,7 +174,11 @@ class FormsTest {
     var both = List.of(FieldReader.toExactRequestVolume(one.volumes().getFirst()), more);
     assertThat(
             northApi
-                .submit(new NoticeRequest.Declare(one.entity(), "patrol", null, both, null))
+                .submit(
+                    NoticeRequest.Declare.builder("patrol")
+                        .entity(one.entity())
+                        .volumes(both)
+                        .build())
                 .done())
         .isTrue();
     var before = northApi.notices().notice(one.entity()).orElseThrow().volumes();

@@ -145,7 +145,7 @@ class ListPagingTest {
             start.toString(),
             start.plusSeconds(600).toString(),
             null);
-    return new NoticeRequest.Declare(null, "transit", label, List.of(circle), null);
+    return NoticeRequest.Declare.builder("transit").label(label).volumes(List.of(circle)).build();
   }
 
   /** Presses "Acknowledge" on the item whose key has the given prefix. */

@@ -164,8 +164,10 @@ class OfferedActionsTest {
       String advanced = declare(reader(), "transit");
       accepted(
           reader(),
-          new NoticeRequest.Declare(
-              advanced, "transit", null, flight("transit", Duration.ofMinutes(1)).volumes(), null));
+          NoticeRequest.Declare.builder("transit")
+              .entity(advanced)
+              .volumes(flight("transit", Duration.ofMinutes(1)).volumes())
+              .build());
       line.clockOffset = Duration.ofMinutes(179);
       accepted(reader(), new NoticeRequest.Shift(moved, 1_000L, null, null, null, null));
       for (LineApi party : parties) {
@@ -334,7 +336,10 @@ class OfferedActionsTest {
             start.toString(),
             start.plusSeconds(600).toString(),
             null);
-    return new NoticeRequest.Declare(null, category, "T" + flightCount, List.of(volume), null);
+    return NoticeRequest.Declare.builder(category)
+        .label("T" + flightCount)
+        .volumes(List.of(volume))
+        .build();
   }
 
   private static StatusRequest.State status(Stance stance) {

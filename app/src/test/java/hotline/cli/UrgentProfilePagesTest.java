@@ -50,7 +50,10 @@ class UrgentProfilePagesTest {
               null);
       assertThat(
               api.submit(
-                      new NoticeRequest.Declare(null, "transit", "TEST01", List.of(volume), null))
+                      NoticeRequest.Declare.builder("transit")
+                          .label("TEST01")
+                          .volumes(List.of(volume))
+                          .build())
                   .done())
           .isTrue();
 

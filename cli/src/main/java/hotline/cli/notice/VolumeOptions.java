@@ -123,7 +123,9 @@ final class VolumeOptions {
     if (broad && exact) {
       throw node.usageError("Give either --broad or --exact.");
     }
-    return buildFlight(node, entity, answers, version).withBroad((broad || exact) ? broad : null);
+    return buildFlight(node, entity, answers, version).toBuilder()
+        .broad((broad || exact) ? broad : null)
+        .build();
   }
 
   private NoticeRequest.Declare buildFlight(
@@ -136,32 +138,31 @@ final class VolumeOptions {
           "No category is specified. Give --category NAME, with a category from the terms.");
     }
     if (!routePoints.isEmpty()) {
-      return new NoticeRequest.Declare(
-              entity,
-              category,
-              label,
-              List.of(),
-              answers,
-              releaseRecipients,
-              version,
-              enteredLater,
-              buildRoute(node))
-          .withMembers(members);
+      return NoticeRequest.Declare.builder(category)
+          .entity(entity)
+          .label(label)
+          .answers(answers)
+          .release(releaseRecipients)
+          .version(version)
+          .enteredLater(enteredLater)
+          .route(buildRoute(node))
+          .members(members)
+          .build();
     }
     if (level != null || speed != null) {
       throw node.usageError(
           "--level and --speed apply to a route only. Give --route, or remove them.");
     }
-    return new NoticeRequest.Declare(
-            entity,
-            category,
-            label,
-            buildVolumes(node),
-            answers,
-            releaseRecipients,
-            version,
-            enteredLater)
-        .withMembers(members);
+    return NoticeRequest.Declare.builder(category)
+        .entity(entity)
+        .label(label)
+        .volumes(buildVolumes(node))
+        .answers(answers)
+        .release(releaseRecipients)
+        .version(version)
+        .enteredLater(enteredLater)
+        .members(members)
+        .build();
   }
 
   private NoticeRequest.Route buildRoute(NodeOptions node) {

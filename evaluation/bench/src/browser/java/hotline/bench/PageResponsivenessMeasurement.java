@@ -69,20 +69,19 @@ final class PageResponsivenessMeasurement {
           line.node(party)
               .api()
               .submit(
-                  new NoticeRequest.Declare(
-                      null,
-                      "transit",
-                      "F" + i,
-                      List.of(
-                          new NoticeRequest.Volume(
-                              List.of(formatPosition(lat, lng)),
-                              "3 NM",
-                              "FL100",
-                              "FL120",
-                              start.toString(),
-                              start.plus(2, ChronoUnit.HOURS).toString(),
-                              null)),
-                      null)));
+                  NoticeRequest.Declare.builder("transit")
+                      .label("F" + i)
+                      .volumes(
+                          List.of(
+                              new NoticeRequest.Volume(
+                                  List.of(formatPosition(lat, lng)),
+                                  "3 NM",
+                                  "FL100",
+                                  "FL120",
+                                  start.toString(),
+                                  start.plus(2, ChronoUnit.HOURS).toString(),
+                                  null)))
+                      .build()));
     }
     LineApi south = line.node(LoopbackLine.SOUTH).api();
     LoopbackLine.await(() -> south.notices().notices(false).size() >= notices);

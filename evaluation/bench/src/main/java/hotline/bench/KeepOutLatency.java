@@ -75,7 +75,9 @@ public final class KeepOutLatency {
               "+" + (10 + random.nextInt(60)),
               null,
               "450 kt");
-      line.submit(SOUTH, NoticeRequest.Declare.of("transit", "SOU" + i, route)).join();
+      line.submit(
+              SOUTH, NoticeRequest.Declare.builder("transit").label("SOU" + i).route(route).build())
+          .join();
     }
     line.submit(NORTH, new StatusRequest.State(PartyState.SUSPENDED, null, null, "")).join();
     await(line::isSettled);

@@ -348,7 +348,8 @@ public final class Links {
               start.toString(),
               start.plus(1, ChronoUnit.HOURS).toString(),
               null);
-      requests.add(new NoticeRequest.Declare(null, "transit", "F" + i, List.of(volume), null));
+      requests.add(
+          NoticeRequest.Declare.builder("transit").label("F" + i).volumes(List.of(volume)).build());
     }
     pair.api(SOUTH).submitAll(requests).forEach(LoopbackLine::requireDone);
     double rest = pair.secondsUntil(() -> pair.api(SOUTH).line().outbox().waiting() == 0);

@@ -67,7 +67,8 @@ final class PlanRehearsal {
         new NoticeRequest.Route(points, "FL300", null, null, departure.toString(), null, "400 kt");
     Reply _ =
         side.submitOrFail(
-            "declare", NoticeRequest.Declare.of(DemoNames.TRANSIT_CATEGORY, null, route));
+            "declare",
+            NoticeRequest.Declare.builder(DemoNames.TRANSIT_CATEGORY).route(route).build());
   }
 
   private static PlanViews.Plan awaitPlan(DemoParty side) {

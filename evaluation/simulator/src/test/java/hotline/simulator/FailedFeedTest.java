@@ -88,7 +88,11 @@ class FailedFeedTest {
             start.plusSeconds(900).toString(),
             null);
     assertThat(
-            api.submit(new NoticeRequest.Declare(null, "transit", "OURS", List.of(circle), null))
+            api.submit(
+                    NoticeRequest.Declare.builder("transit")
+                        .label("OURS")
+                        .volumes(List.of(circle))
+                        .build())
                 .done())
         .isTrue();
     boolean _ = world.runUntil(Duration.ofSeconds(3), () -> false, _ -> {});

@@ -55,19 +55,18 @@ public record FlightRow(
   /** Returns the request that declares this flight, or that amends {@code amended}. */
   NoticeRequest.Declare toRequest(InputReader input, @Nullable DeclaredFlight amended) {
     boolean isPath = route && radius.isEmpty();
-    return new NoticeRequest.Declare(
-        amended == null ? null : amended.entity(),
-        category,
-        label.isEmpty() && amended == null ? null : label,
-        isPath ? List.of() : volumes(input),
-        null,
-        amended == null ? null : amended.release(),
-        amended == null ? null : amended.version(),
-        null,
-        isPath
-            ? new NoticeRequest.Route(
-                points, null, floor, ceiling, start.toString(), end.toString(), null)
-            : null);
+    return NoticeRequest.Declare.builder(category)
+        .entity(amended == null ? null : amended.entity())
+        .label(label.isEmpty() && amended == null ? null : label)
+        .volumes(isPath ? List.of() : volumes(input))
+        .release(amended == null ? null : amended.release())
+        .version(amended == null ? null : amended.version())
+        .route(
+            isPath
+                ? new NoticeRequest.Route(
+                    points, null, floor, ceiling, start.toString(), end.toString(), null)
+                : null)
+        .build();
   }
 
   /**

@@ -112,9 +112,11 @@ public final class RowDecision {
   public Optional<NoticeRequest> request(InputReader input) {
     return switch (change()) {
       case NEW ->
-          Optional.ofNullable(row).map(each -> each.toRequest(input, null).withBroad(broad));
+          Optional.ofNullable(row)
+              .map(each -> each.toRequest(input, null).toBuilder().broad(broad).build());
       case CHANGED ->
-          Optional.ofNullable(row).map(each -> each.toRequest(input, flight).withBroad(broad));
+          Optional.ofNullable(row)
+              .map(each -> each.toRequest(input, flight).toBuilder().broad(broad).build());
       case CANCELLED, MISSING ->
           Optional.ofNullable(flight)
               .map(f -> new NoticeRequest.ChangeState(f.entity(), NoticeStatus.ENDED, f.version()));

@@ -2,9 +2,9 @@ package hotline.safetynet.flight;
 
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
+import hotline.flight.FlightAirspace;
+import hotline.flight.GridBlocks;
 import hotline.line.commitment.ExactVolume;
-import hotline.line.planning.FlightAirspace;
-import hotline.line.planning.GridBlocks;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package hotline.safetynet.flight;
 
 import hotline.airspace.Volume;
+import hotline.flight.FlightAirspace;
 import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
-import hotline.line.planning.FlightAirspace;
 import hotline.traffic.watch.DeclaredWay;
 import java.util.Comparator;
 import java.util.List;

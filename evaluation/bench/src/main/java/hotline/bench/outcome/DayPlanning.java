@@ -2,16 +2,16 @@ package hotline.bench.outcome;
 
 import hotline.airspace.TimeInterval;
 import hotline.api.request.NoticeRequest;
+import hotline.flight.FlightAirspace;
+import hotline.flight.FlightDelay;
+import hotline.flight.GridBlocks;
+import hotline.flight.MovedVolumes;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.planning.Conflict;
-import hotline.line.planning.FlightAirspace;
-import hotline.line.planning.FlightDelay;
-import hotline.line.planning.GridBlocks;
 import hotline.line.planning.KnownVolumes;
 import hotline.line.planning.NoticeVolumes;
 import hotline.line.terms.TermsDefaults;
-import hotline.node.service.common.MovedVolumes;
 import hotline.node.service.guidance.TerrainConstraints;
 import hotline.planner.Displacement;
 import hotline.planner.FlightVolume;
@@ -44,7 +44,7 @@ final class DayPlanning {
 
   /** A request without heights above the ground, so that only the volumes limit a descent. */
   private static final NoticeRequest.Declare IN_FLIGHT_LEVELS =
-      new NoticeRequest.Declare(null, "", null, List.of(), null);
+      NoticeRequest.Declare.builder("").build();
 
   private final Map<NoticeRef, Sortie> sorties = new LinkedHashMap<>();
 

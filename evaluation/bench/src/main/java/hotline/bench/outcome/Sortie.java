@@ -1,9 +1,9 @@
 package hotline.bench.outcome;
 
+import hotline.flight.FlightAirspace;
+import hotline.flight.GridBlocks;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
-import hotline.line.planning.FlightAirspace;
-import hotline.line.planning.GridBlocks;
 import hotline.line.terms.TermsDefaults;
 import hotline.planner.Displacement;
 import java.nio.ByteBuffer;

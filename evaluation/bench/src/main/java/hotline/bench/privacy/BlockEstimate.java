@@ -3,7 +3,7 @@ package hotline.bench.privacy;
 import hotline.airspace.TimeInterval;
 import hotline.api.view.FlightViews;
 import hotline.bench.privacy.PlaneProjection.PlanePoint;
-import hotline.line.planning.GridBlocks;
+import hotline.flight.GridBlocks;
 import hotline.line.terms.TermsDefaults;
 import java.util.ArrayList;
 import java.util.Comparator;

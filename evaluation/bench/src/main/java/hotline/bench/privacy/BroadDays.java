@@ -126,7 +126,9 @@ final class BroadDays {
                   .api()
                   .flightChecks()
                   .checkFlight(
-                      new NoticeRequest.Declare(null, "transit", null, List.of(everywhere), null));
+                      NoticeRequest.Declare.builder("transit")
+                          .volumes(List.of(everywhere))
+                          .build());
           south.pause(Duration.ofSeconds(2));
         }
         List<FlightViews.Volume> volumes = south.flight(flight.entity()).volumes();

@@ -115,13 +115,11 @@ final class SimulatedParty {
 
   void declare(RecordedTrack track, List<ExactVolume> volumes, boolean isBroad) {
     submit(
-        new NoticeRequest.Declare(
-                null,
-                "transit",
-                track.callsign(),
-                volumes.stream().map(VolumeRequests::toRequestVolume).toList(),
-                null)
-            .withBroad(isBroad));
+        NoticeRequest.Declare.builder("transit")
+            .label(track.callsign())
+            .volumes(volumes.stream().map(VolumeRequests::toRequestVolume).toList())
+            .broad(isBroad)
+            .build());
     pause(Duration.ofSeconds(3));
     tracksByLabel.put(track.callsign(), track);
   }

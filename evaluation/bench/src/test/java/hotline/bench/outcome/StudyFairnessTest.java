@@ -7,7 +7,7 @@ import hotline.bench.outcome.DayEncounter.Ending;
 import hotline.bench.outcome.DayEncounter.Origin;
 import hotline.bench.outcome.FlownPath.Box;
 import hotline.bench.outcome.Sortie.Draw;
-import hotline.line.planning.FlightDelay;
+import hotline.flight.FlightDelay;
 import hotline.planner.Displacement;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -79,7 +79,7 @@ final class Case18KeepOut implements Scenario {
 
   private static void declare(DutyRoom room, String label, String place) {
     var volumes = room.buildFlightRequest(place, Duration.ofMinutes(35), List.of()).volumes();
-    room.declare(new NoticeRequest.Declare(null, "transit", label, volumes, null));
+    room.declare(NoticeRequest.Declare.builder("transit").label(label).volumes(volumes).build());
   }
 
   private static KeepOutRequest.KeepOutVolume area(String end) {

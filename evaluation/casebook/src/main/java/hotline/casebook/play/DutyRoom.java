@@ -132,7 +132,10 @@ public final class DutyRoom {
     var volume =
         new NoticeRequest.Volume(
             List.of(place), "1 km", "FL100", "FL120", start.toString(), end, null);
-    return new NoticeRequest.Declare(null, "transit", null, List.of(volume), null, releasedTo);
+    return NoticeRequest.Declare.builder("transit")
+        .volumes(List.of(volume))
+        .release(releasedTo)
+        .build();
   }
 
   /** Declares a flight, and returns it as this party's node shows it. */

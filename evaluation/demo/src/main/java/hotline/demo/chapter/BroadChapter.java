@@ -40,8 +40,11 @@ public final class BroadChapter implements Chapter {
             null,
             "280 kt");
     NoticeRequest.Declare flight =
-        NoticeRequest.Declare.of(DemoNames.TRANSIT_CATEGORY, CALLSIGN, route);
-    demo.north().submitOrFail("declare a broad flight", flight.withBroad(true));
+        NoticeRequest.Declare.builder(DemoNames.TRANSIT_CATEGORY)
+            .label(CALLSIGN)
+            .route(route)
+            .build();
+    demo.north().submitOrFail("declare a broad flight", flight.toBuilder().broad(true).build());
     String entity = demo.north().awaitNoticeId(CALLSIGN);
     FlightViews.Notice own = demo.north().client().notices().notice(entity).orElseThrow();
     blocks = own.volumes();

@@ -200,8 +200,10 @@ public final class NoticesChapter implements Chapter {
 
   /** Returns the request that declares a recorded flight. */
   public static NoticeRequest.Declare toRequest(String category, RecordedTrack track) {
-    return new NoticeRequest.Declare(
-        null, category, labelOf(track), VolumeRequests.toRequestVolumes(toVolumes(track)), null);
+    return NoticeRequest.Declare.builder(category)
+        .label(labelOf(track))
+        .volumes(VolumeRequests.toRequestVolumes(toVolumes(track)))
+        .build();
   }
 
   /** Returns the label of a flight: its call sign, by which its node recognises the aircraft. */

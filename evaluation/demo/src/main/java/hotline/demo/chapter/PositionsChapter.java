@@ -120,8 +120,10 @@ public final class PositionsChapter implements Chapter {
         Map.of(
             side,
             List.of(
-                new NoticeRequest.Declare(
-                    null, DemoNames.PATROL_CATEGORY, patrol.callsign(), List.of(area), null))));
+                NoticeRequest.Declare.builder(DemoNames.PATROL_CATEGORY)
+                    .label(patrol.callsign())
+                    .volumes(List.of(area))
+                    .build())));
     String flight = side.awaitNoticeId(patrol.callsign());
     side.submitOrFail(
         "activate its patrol", new NoticeRequest.ChangeState(flight, NoticeStatus.ACTIVATED));

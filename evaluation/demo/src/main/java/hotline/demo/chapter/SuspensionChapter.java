@@ -154,7 +154,10 @@ public final class SuspensionChapter implements Chapter {
             start.toString(),
             start.plus(Duration.ofMinutes(20)).toString(),
             null);
-    return new NoticeRequest.Declare(null, category, category + " of today", List.of(volume), null);
+    return NoticeRequest.Declare.builder(category)
+        .label(category + " of today")
+        .volumes(List.of(volume))
+        .build();
   }
 
   @Override

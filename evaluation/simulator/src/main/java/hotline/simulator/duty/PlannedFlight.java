@@ -38,7 +38,7 @@ public record PlannedFlight(
             start.toString(),
             end().toString(),
             null);
-    return new NoticeRequest.Declare(null, "transit", label, List.of(volume), null);
+    return NoticeRequest.Declare.builder("transit").label(label).volumes(List.of(volume)).build();
   }
 
   Instant end() {

@@ -60,7 +60,8 @@ final class GreedyParty extends DishonestParty {
       Reply reply =
           machine
               .api()
-              .submit(new NoticeRequest.Declare(null, "transit", null, List.of(largeVolume), null));
+              .submit(
+                  NoticeRequest.Declare.builder("transit").volumes(List.of(largeVolume)).build());
       world
           .eventQueue()
           .appendToTrace(party() + " declares: " + reply.state() + " " + reply.code());

@@ -255,6 +255,11 @@ class BoundaryWorkTest {
             start.plusSeconds(900).toString(),
             null);
     sky.submit(
-        "south", new NoticeRequest.Declare(entity, "transit", "CROSSER", List.of(volume), null));
+        "south",
+        NoticeRequest.Declare.builder("transit")
+            .entity(entity)
+            .label("CROSSER")
+            .volumes(List.of(volume))
+            .build());
   }
 }

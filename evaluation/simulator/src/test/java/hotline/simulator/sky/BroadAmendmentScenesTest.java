@@ -22,7 +22,7 @@ class BroadAmendmentScenesTest extends OwnAircraftScenes {
 
   @Test
   void amendmentOfTheLevelKeepsThePeriodOfMovedBlocks() {
-    String flight = declare(route(null, 15_000, START_S).withBroad(true));
+    String flight = declare(route(null, 15_000, START_S).toBuilder().broad(true).build());
     scene.north.submits(new NoticeRequest.Shift(flight, null, 360L, null));
     FlightViews.Volume moved = own(flight).volumes().getFirst();
     scene.restartNorth();
@@ -34,7 +34,7 @@ class BroadAmendmentScenesTest extends OwnAircraftScenes {
 
   @Test
   void clientThatRaisesTheBlocksDoesNotTurnThemIntoTheRoute() {
-    String flight = declare(route(null, 15_000, START_S).withBroad(true));
+    String flight = declare(route(null, 15_000, START_S).toBuilder().broad(true).build());
     FlightViews.Notice before = own(flight);
     List<NoticeRequest.Volume> raised =
         OpenFlight.declarationOf(before).volumes().stream()
@@ -42,7 +42,12 @@ class BroadAmendmentScenesTest extends OwnAircraftScenes {
                 new NoticeRequest.Volume(
                     each.outline(), null, "FL185", "FL195", each.start(), each.end(), null))
             .toList();
-    scene.north.submits(new NoticeRequest.Declare(flight, "transit", "HAWK1", raised, null));
+    scene.north.submits(
+        NoticeRequest.Declare.builder("transit")
+            .entity(flight)
+            .label("HAWK1")
+            .volumes(raised)
+            .build());
 
     assertThat(own(flight).cellTokens()).isEqualTo(before.cellTokens());
     assertThat(Objects.requireNonNull(own(flight).broad()).privateVolumes())
@@ -52,7 +57,7 @@ class BroadAmendmentScenesTest extends OwnAircraftScenes {
 
   @Test
   void movedFlightIsCopiedWithTheSameBlocksAndRoute() {
-    String flight = declare(route(null, 15_000, START_S).withBroad(true));
+    String flight = declare(route(null, 15_000, START_S).toBuilder().broad(true).build());
     scene.north.submits(new NoticeRequest.Shift(flight, 1_000L, 360L, null));
 
     assertIsCopiedUnchanged(flight);
@@ -60,7 +65,7 @@ class BroadAmendmentScenesTest extends OwnAircraftScenes {
 
   @Test
   void climbingFlightIsCopiedWithTheSameBlocksAndRoute() {
-    String flight = declare(route(null, 15_000, 0).withBroad(true));
+    String flight = declare(route(null, 15_000, 0).toBuilder().broad(true).build());
     scene.north.submits(new NoticeRequest.ChangeState(flight, NoticeStatus.ACTIVATED));
     scene.north.submits(new NoticeRequest.Shift(flight, 2_000L, null, null, null, true));
     scene.restartNorth();
@@ -71,7 +76,7 @@ class BroadAmendmentScenesTest extends OwnAircraftScenes {
   @Test
   void latestChoiceOutlastsMovesAndRestarts() {
     String flight = declare(route(null, 15_000, START_S));
-    scene.north.submits(route(flight, 15_000, START_S).withBroad(true));
+    scene.north.submits(route(flight, 15_000, START_S).toBuilder().broad(true).build());
     scene.north.submits(new NoticeRequest.Shift(flight, 1_000L, null, null));
     scene.restartNorth();
     scene.north.submits(route(flight, 19_000, START_S));
@@ -87,7 +92,7 @@ class BroadAmendmentScenesTest extends OwnAircraftScenes {
   @ValueSource(strings = {"above", "after"})
   void choiceClearsAnObstacleOfTheBlocksOnceItIsEntered(String direction) {
     declareForSouth(SceneArea.circle(2).around(24, 20).between(14_300, 15_700), 7_200, 8_000);
-    String flight = declare(route(null, 15_000, START_S).withBroad(true));
+    String flight = declare(route(null, 15_000, START_S).toBuilder().broad(true).build());
     scene.playUntil(0);
     FlightObstacle.Choice choice =
         scene.north.api().guidance().obstacles(flight).getFirst().choices().stream()
@@ -132,8 +137,11 @@ class BroadAmendmentScenesTest extends OwnAircraftScenes {
             scene.zero().plusSeconds(startS).toString(),
             scene.zero().plusSeconds(startS + 480).toString(),
             null);
-    return new NoticeRequest.Declare(
-        amended, "transit", "HAWK1", List.of(), null, null, null, null, route);
+    return NoticeRequest.Declare.builder("transit")
+        .entity(amended)
+        .label("HAWK1")
+        .route(route)
+        .build();
   }
 
   /** Declares a flight of North, and returns its id. */
@@ -146,7 +154,7 @@ class BroadAmendmentScenesTest extends OwnAircraftScenes {
   private void declareForSouth(SceneArea area, int startS, int endS) {
     var volume = area.from(startS).until(endS).toVolume(scene.zero());
     scene.south.submits(
-        new NoticeRequest.Declare(null, "transit", null, List.of(volume), null).withBroad(false));
+        NoticeRequest.Declare.builder("transit").volumes(List.of(volume)).broad(false).build());
   }
 
   private List<String> ownFlights() {

@@ -31,7 +31,7 @@ class BroadImportScenesTest extends OwnAircraftScenes {
   }
 
   private FlightViews.Notice importBroadly() {
-    scene.north.submits(imported("HAWK1", "20:10:00").withBroad(true));
+    scene.north.submits(imported("HAWK1", "20:10:00").toBuilder().broad(true).build());
     return scene.north.api().notices().notices(false).getFirst();
   }
 

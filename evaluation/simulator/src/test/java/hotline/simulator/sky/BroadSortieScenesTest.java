@@ -94,7 +94,11 @@ class BroadSortieScenesTest extends OwnAircraftScenes {
     String flight = scene.north.flightId(ours);
     List<NoticeRequest.Volume> blocks = CarryOver.OpenFlight.declarationOf(notice(ours)).volumes();
     scene.north.submits(
-        new NoticeRequest.Declare(flight, "transit", "HAWK1", blocks, null)
+        NoticeRequest.Declare.builder("transit")
+            .entity(flight)
+            .label("HAWK1")
+            .volumes(blocks)
+            .build()
             .asBlocksAround(List.of()));
     assertThat(notice(ours).flownVolumes()).isEqualTo(notice(ours).volumes());
     scene.playUntil(140);
@@ -224,9 +228,11 @@ class BroadSortieScenesTest extends OwnAircraftScenes {
     scene.north.launchesOnRoute(30, ours);
     var next = SceneArea.circle(10).around(0, 18).between(14_000, 16_000).from(110).until(600);
     scene.north.submits(
-        new NoticeRequest.Declare(
-                null, "transit", "HAWK1", List.of(next.toVolume(scene.zero())), null)
-            .withBroad(false));
+        NoticeRequest.Declare.builder("transit")
+            .label("HAWK1")
+            .volumes(List.of(next.toVolume(scene.zero())))
+            .broad(false)
+            .build());
     scene.playUntil(150);
 
     assertThat(strips()).extracting(AircraftStrip::offer).containsExactly(NoticeStatus.ACTIVATED);

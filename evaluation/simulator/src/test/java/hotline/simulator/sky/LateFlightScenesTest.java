@@ -37,8 +37,9 @@ class LateFlightScenesTest extends LateRouteScenes {
     String flight = declare(-300, 40, false);
     var block = SceneArea.circle(2).around(0, 35).between(14_300, 15_700).from(360).until(600);
     scene.south.submits(
-        new NoticeRequest.Declare(
-            null, "transit", null, List.of(block.toVolume(scene.zero())), null));
+        NoticeRequest.Declare.builder("transit")
+            .volumes(List.of(block.toVolume(scene.zero())))
+            .build());
     scene.playUntil(15);
     assertThat(own(flight).conflicts()).isZero();
     scene.mustHaveSounded(0, 15, "LATE_FLIGHT");

@@ -17,8 +17,9 @@ abstract class LateRouteScenes extends OwnAircraftScenes {
 
   void southDeclares(SceneArea block) {
     scene.south.submits(
-        new NoticeRequest.Declare(
-            null, "transit", null, List.of(block.toVolume(scene.zero())), null));
+        NoticeRequest.Declare.builder("transit")
+            .volumes(List.of(block.toVolume(scene.zero())))
+            .build());
   }
 
   String declare(int startS, int lengthNm, boolean isBroad) {
@@ -31,7 +32,12 @@ abstract class LateRouteScenes extends OwnAircraftScenes {
             scene.zero().plusSeconds(startS).toString(),
             scene.zero().plusSeconds(startS + 12L * lengthNm).toString(),
             null);
-    scene.north.submits(NoticeRequest.Declare.of("transit", "HAWK1", route).withBroad(isBroad));
+    scene.north.submits(
+        NoticeRequest.Declare.builder("transit")
+            .label("HAWK1")
+            .route(route)
+            .broad(isBroad)
+            .build());
     return scene.north.api().notices().notices(false).stream()
         .filter(FlightViews.Notice::own)
         .findFirst()

@@ -129,13 +129,19 @@ abstract class RandomCollisionScenes {
   }
 
   private void declare(String party, SceneAircraft leader, SceneArea block, List<String> members) {
-    scene.sky().submit(party, declaration(null, leader, block).withMembers(members));
+    scene
+        .sky()
+        .submit(party, declaration(null, leader, block).toBuilder().members(members).build());
   }
 
   private NoticeRequest.Declare declaration(
       @Nullable String id, SceneAircraft leader, SceneArea block) {
     var volumes = List.of(block.toVolume(scene.zero()));
-    return new NoticeRequest.Declare(id, "transit", leader.callsign, volumes, null);
+    return NoticeRequest.Declare.builder("transit")
+        .entity(id)
+        .label(leader.callsign)
+        .volumes(volumes)
+        .build();
   }
 
   private int awaitRecorded() {

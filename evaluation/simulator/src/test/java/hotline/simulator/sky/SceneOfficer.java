@@ -73,13 +73,19 @@ final class SceneOfficer {
             scene.zero().toString(),
             scene.zero().plusSeconds(endS).toString(),
             null);
-    declares(NoticeRequest.Declare.of("transit", leader.callsign, route), leader, members);
+    declares(
+        NoticeRequest.Declare.builder("transit").label(leader.callsign).route(route).build(),
+        leader,
+        members);
     changesState(leader, NoticeStatus.ACTIVATED);
   }
 
   private void declares(
       NoticeRequest.Declare request, SceneAircraft leader, SceneAircraft... members) {
-    submits(request.withMembers(Stream.of(members).map(each -> each.callsign).toList()));
+    submits(
+        request.toBuilder()
+            .members(Stream.of(members).map(each -> each.callsign).toList())
+            .build());
     flightIds.put(
         leader,
         api().notices().notices(false).stream()
@@ -96,8 +102,11 @@ final class SceneOfficer {
 
   private NoticeRequest.Declare declaration(
       @Nullable String id, SceneArea block, SceneAircraft leader) {
-    return new NoticeRequest.Declare(
-        id, "transit", leader.callsign, List.of(block.toVolume(scene.zero())), null);
+    return NoticeRequest.Declare.builder("transit")
+        .entity(id)
+        .label(leader.callsign)
+        .volumes(List.of(block.toVolume(scene.zero())))
+        .build();
   }
 
   void changesState(SceneAircraft leader, NoticeStatus state) {

@@ -162,8 +162,10 @@ final class SimulatedSky implements AutoCloseable {
             null);
     submit(
         flight.party(),
-        new NoticeRequest.Declare(
-            null, "transit", flight.aircraft().callsign, List.of(volume), null));
+        NoticeRequest.Declare.builder("transit")
+            .label(flight.aircraft().callsign)
+            .volumes(List.of(volume))
+            .build());
   }
 
   private void activate(Flight flight, String id) {

@@ -174,12 +174,11 @@ class TerminalTrafficTest {
         () ->
             sky.submit(
                 "north",
-                new NoticeRequest.Declare(
-                    null,
-                    "transit",
-                    label,
-                    result.volumes().stream().map(VolumeRequests::toRequestVolume).toList(),
-                    null)));
+                NoticeRequest.Declare.builder("transit")
+                    .label(label)
+                    .volumes(
+                        result.volumes().stream().map(VolumeRequests::toRequestVolume).toList())
+                    .build()));
     at(startS - 10, () -> change(label, NoticeStatus.ACTIVATED));
     at(secondOf(flown.getLast()) + 5, () -> change(label, NoticeStatus.ENDED));
   }

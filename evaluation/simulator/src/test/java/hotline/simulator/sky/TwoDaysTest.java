@@ -36,10 +36,12 @@ class TwoDaysTest {
       for (int i = 0; i < places.size(); i += 2) {
         points.add(SceneArea.place(places.get(i), places.get(i + 1)).typedPlace());
       }
-      return NoticeRequest.Declare.of(
-          "transit",
-          label,
-          new NoticeRequest.Route(points, level, null, null, timeAt(startS), timeAt(endS), null));
+      return NoticeRequest.Declare.builder("transit")
+          .label(label)
+          .route(
+              new NoticeRequest.Route(
+                  points, level, null, null, timeAt(startS), timeAt(endS), null))
+          .build();
     }
   }
 
@@ -172,8 +174,11 @@ class TwoDaysTest {
       scene.north.submits(new NoticeRequest.Shift(flight, -2_000L, null, null));
       NoticeRequest.Declare amended = secrets.amended().declare("HAWK2", "FL230");
       scene.north.submits(
-          new NoticeRequest.Declare(
-              flight, "transit", "HAWK2", List.of(), null, null, null, null, amended.route()));
+          NoticeRequest.Declare.builder("transit")
+              .entity(flight)
+              .label("HAWK2")
+              .route(amended.route())
+              .build());
       scene.north.submits(new NoticeRequest.Shift(flight, null, 180L, null));
       scene.south.submits(
           MessageRequest.Send.readBack(
@@ -184,13 +189,10 @@ class TwoDaysTest {
     }
 
     private NoticeRequest.Declare forSouth(SceneArea area, int startS) {
-      return new NoticeRequest.Declare(
-              null,
-              "transit",
-              null,
-              List.of(area.from(startS).until(9_000).toVolume(SimClock.SIMULATION_START)),
-              null)
-          .withBroad(false);
+      return NoticeRequest.Declare.builder("transit")
+          .volumes(List.of(area.from(startS).until(9_000).toVolume(SimClock.SIMULATION_START)))
+          .broad(false)
+          .build();
     }
 
     private void declareForSouth(SceneArea area) {

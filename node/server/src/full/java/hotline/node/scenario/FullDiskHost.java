@@ -160,19 +160,18 @@ public final class FullDiskHost {
 
   private static NoticeRequest.Declare noticeRequest() {
     Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(3_600);
-    return new NoticeRequest.Declare(
-        null,
-        "transit",
-        "TEST01",
-        List.of(
-            new NoticeRequest.Volume(
-                List.of("47.0 N 8.0 E"),
-                "5 NM",
-                "10000 ft STD",
-                "12000 ft STD",
-                start.toString(),
-                start.plusSeconds(600).toString(),
-                null)),
-        null);
+    return NoticeRequest.Declare.builder("transit")
+        .label("TEST01")
+        .volumes(
+            List.of(
+                new NoticeRequest.Volume(
+                    List.of("47.0 N 8.0 E"),
+                    "5 NM",
+                    "10000 ft STD",
+                    "12000 ft STD",
+                    start.toString(),
+                    start.plusSeconds(600).toString(),
+                    null)))
+        .build();
   }
 }

@@ -1,10 +1,10 @@
 package hotline.node.details;
 
+import hotline.flight.FlightAirspace;
+import hotline.flight.GridBlocks;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.commitment.VolumeCodec;
-import hotline.line.planning.FlightAirspace;
-import hotline.line.planning.GridBlocks;
 import hotline.node.base.BoundedMap;
 import hotline.node.store.NodeDatabase;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package hotline.node.details;
 
 import hotline.airspace.Extent;
+import hotline.flight.FlightAirspace;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
@@ -8,7 +9,6 @@ import hotline.line.commitment.VolumeCodec;
 import hotline.line.disclosure.DetailAnswer;
 import hotline.line.disclosure.DetailRequest;
 import hotline.line.disclosure.Document;
-import hotline.line.planning.FlightAirspace;
 import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.base.Threads;

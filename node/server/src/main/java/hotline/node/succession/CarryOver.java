@@ -90,13 +90,11 @@ public record CarryOver(
     /** Returns the request that would declare exactly this notice. */
     public static NoticeRequest.Declare declarationOf(FlightViews.Notice notice) {
       var request =
-          new NoticeRequest.Declare(
-              null,
-              notice.category(),
-              notice.label(),
-              toRequests(notice.volumes()),
-              null,
-              notice.release());
+          NoticeRequest.Declare.builder(notice.category())
+              .label(notice.label())
+              .volumes(toRequests(notice.volumes()))
+              .release(notice.release())
+              .build();
       return notice.broad() == null
           ? request
           : request.asBlocksAround(toRequests(notice.broad().privateVolumes()));
@@ -107,7 +105,7 @@ public record CarryOver(
      * default does not apply to it.
      */
     public static NoticeRequest.Declare withChoice(NoticeRequest.Declare saved) {
-      return saved.withBroad(Boolean.TRUE.equals(saved.broad()));
+      return saved.toBuilder().broad(Boolean.TRUE.equals(saved.broad())).build();
     }
 
     private static List<NoticeRequest.Volume> toRequests(List<FlightViews.Volume> volumes) {

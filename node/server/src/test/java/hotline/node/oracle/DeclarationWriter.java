@@ -71,7 +71,10 @@ record DeclarationWriter(Site site, Flight flight) {
       case UNBUFFERED_TRACK, STRAY_TRACK ->
           buildDeclareRequest(flight.pieces().stream().map(this::narrowVolume).toList());
       case ROUTE_AT_LEVEL, ROUTE_IN_BAND ->
-          NoticeRequest.Declare.of(CATEGORY, flight.label(), routeRequest(first));
+          NoticeRequest.Declare.builder(CATEGORY)
+              .label(flight.label())
+              .route(routeRequest(first))
+              .build();
       case GEOJSON_POLYGON, GEOJSON_CORRIDOR -> declareFromFile(nodeApi, formatGeoJson(first));
       case KML_POLYGON -> declareFromFile(nodeApi, formatKml(first));
       case OPENAIR_CIRCLE -> declareFromFile(nodeApi, formatOpenAir(first));
@@ -80,7 +83,7 @@ record DeclarationWriter(Site site, Flight flight) {
   }
 
   private NoticeRequest.Declare buildDeclareRequest(List<NoticeRequest.Volume> volumes) {
-    return new NoticeRequest.Declare(null, CATEGORY, flight.label(), volumes, null);
+    return NoticeRequest.Declare.builder(CATEGORY).label(flight.label()).volumes(volumes).build();
   }
 
   private NoticeRequest.Route routeRequest(FlightSegment first) {

@@ -101,8 +101,9 @@ public final class SeparationOracle {
       for (Flight flight : requireNonNull(enteredFlightsBySeed.get(seed))) {
         NoticeRequest.Declare request =
             new DeclarationWriter(Site.of(seed, scenarioStartTime), flight)
-                .buildRequest(driver.api(flight.party()))
-                .withBroad(isBroad.test(flight));
+                .buildRequest(driver.api(flight.party())).toBuilder()
+                    .broad(isBroad.test(flight))
+                    .build();
         if (seed % 2 != 0 && earlierFlights.size() == PRECHECKED_FLIGHT_INDEX) {
           earlierFlights.add(checkAndDeclare(flight, request, earlierFlights));
         } else {

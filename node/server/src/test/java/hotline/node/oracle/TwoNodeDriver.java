@@ -98,7 +98,10 @@ record TwoNodeDriver(Map<String, Node> nodes) {
     for (String party : PARTY_NAMES) {
       submit(
           party,
-          new NoticeRequest.Declare(null, "transit", MARKER_FLIGHT_LABEL, List.of(volume), null));
+          NoticeRequest.Declare.builder("transit")
+              .label(MARKER_FLIGHT_LABEL)
+              .volumes(List.of(volume))
+              .build());
     }
     Map<String, String> markers = new HashMap<>();
     for (String party : PARTY_NAMES) {

@@ -48,7 +48,7 @@ public final class PlannerFixture {
             baseTime.plus(startMinutes, ChronoUnit.MINUTES).toString(),
             baseTime.plus(endMinutes, ChronoUnit.MINUTES).toString(),
             null);
-    return new NoticeRequest.Declare(null, "transit", label, List.of(volume), null);
+    return NoticeRequest.Declare.builder("transit").label(label).volumes(List.of(volume)).build();
   }
 
   /**

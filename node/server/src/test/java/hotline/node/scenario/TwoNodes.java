@@ -422,20 +422,19 @@ public final class TwoNodes implements AutoCloseable {
   public static NoticeRequest.Declare circleNotice(
       Instant startTime, String position, String radius, int floorFeet) {
     Instant start = startTime.truncatedTo(ChronoUnit.SECONDS);
-    return new NoticeRequest.Declare(
-        null,
-        "transit",
-        "TEST01",
-        List.of(
-            new NoticeRequest.Volume(
-                List.of(position),
-                radius,
-                floorFeet + " ft STD",
-                floorFeet + 2000 + " ft STD",
-                start.toString(),
-                start.plusSeconds(600).toString(),
-                null)),
-        null);
+    return NoticeRequest.Declare.builder("transit")
+        .label("TEST01")
+        .volumes(
+            List.of(
+                new NoticeRequest.Volume(
+                    List.of(position),
+                    radius,
+                    floorFeet + " ft STD",
+                    floorFeet + 2000 + " ft STD",
+                    start.toString(),
+                    start.plusSeconds(600).toString(),
+                    null)))
+        .build();
   }
 
   public FlightViews.Notice findNotice(LineApi api, String entityId) {

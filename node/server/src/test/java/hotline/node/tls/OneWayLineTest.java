@@ -143,7 +143,11 @@ class OneWayLineTest {
             null);
     for (String party : PARTIES) {
       submitAndGetId(
-          party, new NoticeRequest.Declare(null, "transit", "TEST01", List.of(volume), null));
+          party,
+          NoticeRequest.Declare.builder("transit")
+              .label("TEST01")
+              .volumes(List.of(volume))
+              .build());
     }
     for (String party : PARTIES) {
       line.waitUntil(

@@ -63,20 +63,19 @@ class SecuredLineTest {
       assertSucceeded(
           line.api(party)
               .submit(
-                  new NoticeRequest.Declare(
-                      null,
-                      "transit",
-                      "TEST01",
-                      List.of(
-                          new NoticeRequest.Volume(
-                              List.of("47.0 N 8.0 E"),
-                              "5 NM",
-                              "10000 ft STD",
-                              "12000 ft STD",
-                              start.toString(),
-                              start.plusSeconds(600).toString(),
-                              null)),
-                      null)));
+                  NoticeRequest.Declare.builder("transit")
+                      .label("TEST01")
+                      .volumes(
+                          List.of(
+                              new NoticeRequest.Volume(
+                                  List.of("47.0 N 8.0 E"),
+                                  "5 NM",
+                                  "10000 ft STD",
+                                  "12000 ft STD",
+                                  start.toString(),
+                                  start.plusSeconds(600).toString(),
+                                  null)))
+                      .build()));
     }
     for (String party : List.of(NORTH, SOUTH)) {
       line.waitUntil(

@@ -56,62 +56,14 @@ public sealed interface NoticeRequest extends Request {
       volumes = Objects.requireNonNullElse(volumes, List.of());
     }
 
-    /** Creates a request that names no members. */
-    public Declare(
-        @Nullable String entity,
-        String category,
-        @Nullable String label,
-        List<Volume> volumes,
-        @Nullable String answers,
-        @Nullable List<String> release,
-        @Nullable Integer version,
-        @Nullable Boolean enteredLater,
-        @Nullable Route route) {
-      this(
-          entity,
-          category,
-          label,
-          volumes,
-          answers,
-          release,
-          version,
-          enteredLater,
-          route,
-          null,
-          null,
-          null);
+    /** Begins a new request. */
+    public static DeclarationBuilder builder(String category) {
+      return new DeclarationBuilder(category);
     }
 
-    public Declare withMembers(@Nullable List<String> names) {
-      return new Declare(
-          entity,
-          category,
-          label,
-          volumes,
-          answers,
-          release,
-          version,
-          enteredLater,
-          route,
-          names,
-          broad,
-          privateVolumes);
-    }
-
-    public Declare withBroad(@Nullable Boolean choice) {
-      return new Declare(
-          entity,
-          category,
-          label,
-          volumes,
-          answers,
-          release,
-          version,
-          enteredLater,
-          route,
-          members,
-          choice,
-          privateVolumes);
+    /** Begins a copy of this request, which keeps every member that is not set again. */
+    public DeclarationBuilder toBuilder() {
+      return new DeclarationBuilder(this);
     }
 
     /**
@@ -119,80 +71,14 @@ public sealed interface NoticeRequest extends Request {
      * route is the given one.
      */
     public Declare asBlocksAround(List<Volume> flown) {
-      return new Declare(
-          entity,
-          category,
-          label,
-          volumes,
-          answers,
-          release,
-          version,
-          enteredLater,
-          route,
-          members,
-          true,
-          flown);
+      return toBuilder().broad(true).privateVolumes(flown).build();
     }
 
     /** Returns the request as an officer would have entered it, which is without blocks. */
     public Declare withoutBlocks() {
       return privateVolumes == null
           ? this
-          : new Declare(
-              entity,
-              category,
-              label,
-              privateVolumes,
-              answers,
-              release,
-              version,
-              enteredLater,
-              route,
-              members,
-              broad,
-              null);
-    }
-
-    /** Returns the request for a new flight along a route. */
-    public static Declare of(String category, @Nullable String label, Route route) {
-      return new Declare(null, category, label, List.of(), null, null, null, null, route);
-    }
-
-    /** Creates the request for a flight that is given as volumes. */
-    public Declare(
-        @Nullable String entity,
-        String category,
-        @Nullable String label,
-        List<Volume> volumes,
-        @Nullable String answers,
-        @Nullable List<String> release,
-        @Nullable Integer version,
-        @Nullable Boolean enteredLater) {
-      this(entity, category, label, volumes, answers, release, version, enteredLater, null);
-    }
-
-    /**
-     * Creates the request for a current or future flight. If it amends a notice, it applies to
-     * whichever version is the newest.
-     */
-    public Declare(
-        @Nullable String entity,
-        String category,
-        @Nullable String label,
-        List<Volume> volumes,
-        @Nullable String answers,
-        @Nullable List<String> release) {
-      this(entity, category, label, volumes, answers, release, null, null);
-    }
-
-    /** Creates the request for a notice that may not be relayed to any third party. */
-    public Declare(
-        @Nullable String entity,
-        String category,
-        @Nullable String label,
-        List<Volume> volumes,
-        @Nullable String answers) {
-      this(entity, category, label, volumes, answers, null);
+          : toBuilder().volumes(privateVolumes).privateVolumes(null).build();
     }
   }
 

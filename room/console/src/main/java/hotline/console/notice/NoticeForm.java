@@ -214,19 +214,18 @@ public final class NoticeForm {
             locationLines(), null, levels.from(), levels.to(), times.from(), times.to(), null);
     Optional<List<NoticeRequest.Volume>> kept = keptVolumes();
     boolean isRoute = isRoute();
-    return new NoticeRequest.Declare(
-        TypedText.nullIfBlank(form.formField("entity")),
-        form.formField("category"),
-        readLabel(),
-        isRoute ? List.of() : kept.orElse(List.of(typed)),
-        TypedText.nullIfBlank(form.formField("answers")),
-        fieldLines(form.form(), "release"),
-        FlightShift.readVersion(form),
-        isEnteredLater(),
-        isRoute ? readRoute() : null,
-        readMembers(),
-        readBroad(),
-        null);
+    return NoticeRequest.Declare.builder(form.formField("category"))
+        .entity(TypedText.nullIfBlank(form.formField("entity")))
+        .label(readLabel())
+        .volumes(isRoute ? List.of() : kept.orElse(List.of(typed)))
+        .answers(TypedText.nullIfBlank(form.formField("answers")))
+        .release(fieldLines(form.form(), "release"))
+        .version(FlightShift.readVersion(form))
+        .enteredLater(isEnteredLater())
+        .route(isRoute ? readRoute() : null)
+        .members(readMembers())
+        .broad(readBroad())
+        .build();
   }
 
   /** Returns the choice. A page of an older release has none, and must not make a flight exact. */

@@ -47,19 +47,18 @@ final class AlternativeRequests {
                 - bufferUs);
     ExactVolume first = move.volumes().getFirst();
     NoticeRequest.Declare request =
-        new NoticeRequest.Declare(
-            original.entity(),
-            original.category(),
-            original.label(),
-            route == null ? toRequestVolumes(move.volumes()) : List.of(),
-            original.answers(),
-            original.release(),
-            original.version(),
-            original.enteredLater(),
-            route == null ? null : movedRoute(route, first, move.feet(), start, end),
-            original.members(),
-            original.broad(),
-            null);
+        NoticeRequest.Declare.builder(original.category())
+            .entity(original.entity())
+            .label(original.label())
+            .volumes(route == null ? toRequestVolumes(move.volumes()) : List.of())
+            .answers(original.answers())
+            .release(original.release())
+            .version(original.version())
+            .enteredLater(original.enteredLater())
+            .route(route == null ? null : movedRoute(route, first, move.feet(), start, end))
+            .members(original.members())
+            .broad(original.broad())
+            .build();
     Sentence description =
         Sentence.of(
             "notice.check.move",

@@ -167,24 +167,24 @@ final class ItemReview {
     NoticeRequest.ChangeState end = null;
     if (errors.isEmpty() && supersededNotice == null) {
       declare =
-          new NoticeRequest.Declare(
-                  null, category, label.isEmpty() ? null : label, List.copyOf(volumes), null)
-              .withBroad(replacesBroadFlight(label) ? Boolean.TRUE : context.mapping().isBroad());
+          NoticeRequest.Declare.builder(category)
+              .label(label.isEmpty() ? null : label)
+              .volumes(List.copyOf(volumes))
+              .broad(replacesBroadFlight(label) ? Boolean.TRUE : context.mapping().isBroad())
+              .build();
     } else if (errors.isEmpty() && supersededNotice != null && endsSupersededFlight) {
       end =
           new NoticeRequest.ChangeState(
               supersededNotice.entity(), NoticeStatus.ENDED, supersededNotice.version());
     } else if (errors.isEmpty() && supersededNotice != null) {
       declare =
-          new NoticeRequest.Declare(
-              supersededNotice.entity(),
-              category,
-              label,
-              List.copyOf(volumes),
-              null,
-              supersededNotice.release(),
-              supersededNotice.version(),
-              null);
+          NoticeRequest.Declare.builder(category)
+              .entity(supersededNotice.entity())
+              .label(label)
+              .volumes(List.copyOf(volumes))
+              .release(supersededNotice.release())
+              .version(supersededNotice.version())
+              .build();
     }
     String key =
         ImportService.hashHex((itemNumber + " " + declare + end).getBytes(StandardCharsets.UTF_8));

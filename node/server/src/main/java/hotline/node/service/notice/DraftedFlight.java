@@ -1,8 +1,8 @@
 package hotline.node.service.notice;
 
+import hotline.flight.FlightAirspace;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
-import hotline.line.planning.FlightAirspace;
 import hotline.line.terms.Terms;
 import hotline.text.Sentence;
 import java.util.List;

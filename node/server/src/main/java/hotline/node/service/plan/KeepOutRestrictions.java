@@ -1,8 +1,8 @@
 package hotline.node.service.plan;
 
+import hotline.flight.FlightAirspace;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
-import hotline.line.planning.FlightAirspace;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.service.common.KeepOutCrossing;

@@ -3,15 +3,15 @@ package hotline.node.service.plan;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
+import hotline.flight.FlightAirspace;
+import hotline.flight.MovedVolumes;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
-import hotline.line.planning.FlightAirspace;
 import hotline.node.details.MoveRestrictionStore.FlightLocks;
 import hotline.node.details.PrivateStore;
 import hotline.node.details.VolumeRequests;
-import hotline.node.service.common.MovedVolumes;
 import hotline.planner.Displacement;
 import hotline.planner.LevelChange;
 import hotline.text.Sentence;
@@ -93,8 +93,9 @@ record MovableFlight(
             FlightAirspace.exact(airspace.declared()),
             offset,
             locks,
-            new NoticeRequest.Declare(
-                null, "", null, VolumeRequests.toRequestVolumes(airspace.declared()), null),
+            NoticeRequest.Declare.builder("")
+                .volumes(VolumeRequests.toRequestVolumes(airspace.declared()))
+                .build(),
             awaitsPermission)
         : this;
   }

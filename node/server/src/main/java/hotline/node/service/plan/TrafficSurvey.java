@@ -2,6 +2,7 @@ package hotline.node.service.plan;
 
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
+import hotline.flight.FlightAirspace;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.Activity;
 import hotline.line.body.Condition;
@@ -9,7 +10,6 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Coverage;
 import hotline.line.notice.Notice;
-import hotline.line.planning.FlightAirspace;
 import hotline.line.planning.NoticeVolumes;
 import hotline.line.rule.Refusals;
 import hotline.line.terms.Planning;

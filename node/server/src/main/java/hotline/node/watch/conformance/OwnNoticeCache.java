@@ -1,8 +1,8 @@
 package hotline.node.watch.conformance;
 
+import hotline.flight.FlightAirspace;
 import hotline.line.base.EntityId;
 import hotline.line.notice.Notice;
-import hotline.line.planning.FlightAirspace;
 import hotline.node.details.PrivateStore;
 import hotline.node.watch.KnownFlights;
 import hotline.node.watch.WatchContext;

@@ -296,7 +296,9 @@ class CaseworkTest {
               Instant.now().toString(),
               Instant.now().plusSeconds(3_600).toString(),
               null);
-      submitForId(north, new NoticeRequest.Declare(null, "transit", "NORTH1", List.of(area), null));
+      submitForId(
+          north,
+          NoticeRequest.Declare.builder("transit").label("NORTH1").volumes(List.of(area)).build());
       FlightViews.Notice flight = north.notices().notices(false).getFirst();
       submitForId(north, new NoticeRequest.ChangeState(flight.entity(), NoticeStatus.ACTIVATED));
       submitForId(

@@ -54,8 +54,10 @@ class MapLayerTest {
     assertSucceeded(
         line.north()
             .submit(
-                new NoticeRequest.Declare(
-                    null, "transit", HOSTILE_LABEL, List.of(triangle), null)));
+                NoticeRequest.Declare.builder("transit")
+                    .label(HOSTILE_LABEL)
+                    .volumes(List.of(triangle))
+                    .build()));
     assertSucceeded(
         line.south().submit(TwoNodes.circleNotice(start, "47.03 N 8.05 E", "2 NM", 10_411)));
     line.waitUntil(

@@ -111,7 +111,11 @@ class HealthChecksTest {
       NoticeRequest.Declare flight = line.circleNotice("47.0 N 8.0 E", "5 NM", 10_000, 60);
       var _ =
           line.south()
-              .submit(new NoticeRequest.Declare(null, "transit", "LOST", flight.volumes(), null));
+              .submit(
+                  NoticeRequest.Declare.builder("transit")
+                      .label("LOST")
+                      .volumes(flight.volumes())
+                      .build());
       line.advanceClockMinutes(2);
       line.waitUntil(() -> !southUndeclaredFlights(line).isEmpty(), "the notice is withdrawn");
       // Stopping the node waits for the background task that is withdrawing the notice.

@@ -91,7 +91,9 @@ class KeepOutTest {
   private static void declare(TwoNodes line, String label, String centre, int floorFt) {
     var volumes = line.circleNotice(centre, "2 NM", floorFt, 10).volumes();
     assertSucceeded(
-        line.north().submit(new NoticeRequest.Declare(null, "transit", label, volumes, null)));
+        line.north()
+            .submit(
+                NoticeRequest.Declare.builder("transit").label(label).volumes(volumes).build()));
   }
 
   @Test

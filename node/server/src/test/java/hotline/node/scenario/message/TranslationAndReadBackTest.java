@@ -108,8 +108,10 @@ class TranslationAndReadBackTest {
       assertSucceeded(
           line.north()
               .submit(
-                  new NoticeRequest.Declare(
-                      null, "transit", null, List.of(volume), null, List.of())));
+                  NoticeRequest.Declare.builder("transit")
+                      .volumes(List.of(volume))
+                      .release(List.of())
+                      .build()));
       line.waitUntil(
           () -> !line.south().notices().notices(false).isEmpty(), "south has the notice");
       String noticeId = line.south().notices().notices(false).getFirst().entity();

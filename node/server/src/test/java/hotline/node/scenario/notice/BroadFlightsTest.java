@@ -57,7 +57,7 @@ class BroadFlightsTest {
 
   @Test
   void checkOfEverythingObtainsOnlyTheBlocks() {
-    String flight = declare(route("HAWK1", "FL120").withBroad(true));
+    String flight = declare(route("HAWK1", "FL120").toBuilder().broad(true).build());
     var _ = line.south().flightChecks().checkFlight(block(ON_ROUTE, "100 NM"));
 
     FlightViews.Notice own = own(flight);
@@ -79,10 +79,13 @@ class BroadFlightsTest {
 
   @Test
   void moveClearsTheOtherPartyAsBlocksAndOurOwnFlightsAsRoutes() {
-    String flight = declare(route("HAWK1", "FL120").withBroad(true));
+    String flight = declare(route("HAWK1", "FL120").toBuilder().broad(true).build());
     // Every level above is in the blocks of our other flights, and every level below on a route.
     for (String level : List.of("FL130", "FL140")) {
-      declare(route(List.of(BESIDE_ROUTE, "47.38 N 8.3 E"), "ABOVE", level).withBroad(true));
+      declare(
+          route(List.of(BESIDE_ROUTE, "47.38 N 8.3 E"), "ABOVE", level).toBuilder()
+              .broad(true)
+              .build());
     }
     declare(route("BELOW", "FL110"));
     declare(route("BELOW", "FL100"));
@@ -103,7 +106,7 @@ class BroadFlightsTest {
 
   @Test
   void makingTheFlightExactIsPreviewedAndClearsAConflictOfTheBlocks() {
-    String flight = declare(route("HAWK1", "FL120").withBroad(true));
+    String flight = declare(route("HAWK1", "FL120").toBuilder().broad(true).build());
     String beside = obstruct(flight, BESIDE_ROUTE);
     String across = obstruct(flight, ON_ROUTE);
     List<FlightViews.Volume> route = own(flight).flownVolumes();
@@ -129,7 +132,9 @@ class BroadFlightsTest {
     line.waitUntil(() -> !line.north().notices().notices(false).isEmpty(), "North sees the flight");
 
     FlightCheck check =
-        line.north().flightChecks().checkFlight(route("HAWK1", "FL120").withBroad(true));
+        line.north()
+            .flightChecks()
+            .checkFlight(route("HAWK1", "FL120").toBuilder().broad(true).build());
     assertThat(check.free()).isFalse();
     assertThat(Objects.requireNonNull(check.preview().broad()).conflictsOfBlocks()).isOne();
     NoticeRequest.Declare alternative = Objects.requireNonNull(check.alternative()).notice();
@@ -139,7 +144,7 @@ class BroadFlightsTest {
 
   @Test
   void flightStaysBroadWhenAClientThatKnowsNothingOfItAmendsIt() throws IOException {
-    String flight = declare(route("HAWK1", "FL120").withBroad(true));
+    String flight = declare(route("HAWK1", "FL120").toBuilder().broad(true).build());
     restartNorth();
     FlightViews.Notice first = own(flight);
     assertThat(first.flownVolumes()).isNotEqualTo(first.volumes());
@@ -163,7 +168,13 @@ class BroadFlightsTest {
             block.end().toString(),
             null);
     FlightViews.Notice renamed =
-        amend(flight, new NoticeRequest.Declare(flight, "training", "HAWK2", List.of(echo), null));
+        amend(
+            flight,
+            NoticeRequest.Declare.builder("training")
+                .entity(flight)
+                .label("HAWK2")
+                .volumes(List.of(echo))
+                .build());
     assertThat(renamed.flownVolumes())
         .as("restating the blocks keeps the route")
         .isEqualTo(first.flownVolumes());
@@ -181,13 +192,14 @@ class BroadFlightsTest {
         .reload(() -> line.config(TwoNodes.NORTH));
 
     assertThat(own(declare(route("HAWK2", "FL160"))).broad()).isNotNull();
-    assertThat(own(declare(route("HAWK3", "FL200").withBroad(false))).broad()).isNull();
+    assertThat(own(declare(route("HAWK3", "FL200").toBuilder().broad(false).build())).broad())
+        .isNull();
     assertThat(amend(earlier, amendment(earlier, "FL240")).broad()).isNull();
   }
 
   @Test
   void tablesOfEarlierReleasesHoldOnlyTheBlocksWhichOutliveTheRoute() throws Exception {
-    String flight = declare(route("HAWK1", "FL120").withBroad(true));
+    String flight = declare(route("HAWK1", "FL120").toBuilder().broad(true).build());
     List<FlightViews.Volume> blocks = own(flight).volumes();
     line.stop(TwoNodes.NORTH);
     Path file = line.dataFolder(TwoNodes.NORTH).resolve("private.db");
@@ -210,7 +222,7 @@ class BroadFlightsTest {
 
   @Test
   void flightStaysBroadAfterARestoreHasLostItsVolumes() throws Exception {
-    String broad = declare(route("HAWK1", "FL120").withBroad(true));
+    String broad = declare(route("HAWK1", "FL120").toBuilder().broad(true).build());
     String exact = declare(route("HAWK2", "FL160"));
     line.stop(TwoNodes.NORTH);
     Files.delete(line.dataFolder(TwoNodes.NORTH).resolve("private.db"));
@@ -223,7 +235,7 @@ class BroadFlightsTest {
   @Test
   void makingAnExactFlightBroadSaysThatNothingIsTakenBack() {
     NoticeRequest.Declare broadly =
-        amendment(declare(route("HAWK1", "FL120")), "FL120").withBroad(true);
+        amendment(declare(route("HAWK1", "FL120")), "FL120").toBuilder().broad(true).build();
 
     assertThat(assertSucceeded(line.north().submit(broadly)).sentence())
         .asString()
@@ -238,7 +250,10 @@ class BroadFlightsTest {
     assertThat(line.north().noticePreviews().preview(nearRiver).crossings()).isEmpty();
     assertThat(
             Objects.requireNonNull(
-                    line.north().noticePreviews().preview(nearRiver.withBroad(true)).broad())
+                    line.north()
+                        .noticePreviews()
+                        .preview(nearRiver.toBuilder().broad(true).build())
+                        .broad())
                 .brokenRules())
         .singleElement()
         .asString()
@@ -247,7 +262,7 @@ class BroadFlightsTest {
 
   @Test
   void activationAndEndAreDueWithTheBlocks() {
-    String flight = declare(route("HAWK1", "FL120").withBroad(true));
+    String flight = declare(route("HAWK1", "FL120").toBuilder().broad(true).build());
     line.advanceClockMinutes((int) Duration.between(line.clock.instant(), hour).toMinutes() - 5);
     assertThat(line.north().flightAttention().broadFlightsDue()).isEmpty();
 
@@ -277,24 +292,20 @@ class BroadFlightsTest {
   }
 
   private NoticeRequest.Declare route(List<String> points, String label, String level) {
-    return NoticeRequest.Declare.of(
-        "transit",
-        label,
-        new NoticeRequest.Route(
-            points, level, null, null, timeAt(7).toString(), timeAt(19).toString(), null));
+    return NoticeRequest.Declare.builder("transit")
+        .label(label)
+        .route(
+            new NoticeRequest.Route(
+                points, level, null, null, timeAt(7).toString(), timeAt(19).toString(), null))
+        .build();
   }
 
   private NoticeRequest.Declare amendment(String flight, String level) {
-    return new NoticeRequest.Declare(
-        flight,
-        "transit",
-        "HAWK1",
-        List.of(),
-        null,
-        null,
-        null,
-        null,
-        route("HAWK1", level).route());
+    return NoticeRequest.Declare.builder("transit")
+        .entity(flight)
+        .label("HAWK1")
+        .route(route("HAWK1", level).route())
+        .build();
   }
 
   private NoticeRequest.Declare block(String centre, String radius) {
@@ -307,7 +318,7 @@ class BroadFlightsTest {
             timeAt(0).toString(),
             timeAt(30).toString(),
             null);
-    return new NoticeRequest.Declare(null, "transit", null, List.of(volume), null);
+    return NoticeRequest.Declare.builder("transit").volumes(List.of(volume)).build();
   }
 
   /** Declares a flight of North, and returns its id once South sees it. */

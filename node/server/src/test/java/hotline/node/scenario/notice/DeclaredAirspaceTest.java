@@ -110,7 +110,10 @@ class DeclaredAirspaceTest {
             line.south()
                 .flightChecks()
                 .checkFlight(
-                    new NoticeRequest.Declare(null, "transit", "IN", List.of(inside), null))
+                    NoticeRequest.Declare.builder("transit")
+                        .label("IN")
+                        .volumes(List.of(inside))
+                        .build())
                 .free())
         .isFalse();
     assertThat(line.north().flightChecks().checkFlight(box).preview().route())
@@ -126,7 +129,7 @@ class DeclaredAirspaceTest {
 
   private static NoticeRequest.Declare outline(String label, List<String> corners) {
     var volume = new NoticeRequest.Volume(corners, null, "FL100", "FL110", "+60", "+120", null);
-    return new NoticeRequest.Declare(null, "transit", label, List.of(volume), null);
+    return NoticeRequest.Declare.builder("transit").label(label).volumes(List.of(volume)).build();
   }
 
   @Test
@@ -236,10 +239,11 @@ class DeclaredAirspaceTest {
   }
 
   private static NoticeRequest.Declare route(String label, String from, String to, String start) {
-    return NoticeRequest.Declare.of(
-        "transit",
-        label,
-        new NoticeRequest.Route(List.of(from, to), "FL300", null, null, start, null, "480 kt"));
+    return NoticeRequest.Declare.builder("transit")
+        .label(label)
+        .route(
+            new NoticeRequest.Route(List.of(from, to), "FL300", null, null, start, null, "480 kt"))
+        .build();
   }
 
   /** Two aircraft in trail, 100 s or 13 NM apart. They keep 5 NM even if they gain 30 s. */
@@ -285,7 +289,7 @@ class DeclaredAirspaceTest {
     for (String place : places) {
       volumes.addAll(planner.blockNotice(label, place, floor, ceiling, 60, 180).volumes());
     }
-    return new NoticeRequest.Declare(null, "transit", label, volumes, null);
+    return NoticeRequest.Declare.builder("transit").label(label).volumes(volumes).build();
   }
 
   /** In each pair, one flight can only climb to the other's level, and the other only descend. */

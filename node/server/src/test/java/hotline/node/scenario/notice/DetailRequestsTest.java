@@ -61,7 +61,9 @@ class DetailRequestsTest {
     volumes.addAll(line.circleNotice("47.0 N 8.0 E", "3 NM", 10_000, 30).volumes());
     volumes.addAll(line.circleNotice("47.5 N 8.0 E", "3 NM", 10_000, 30).volumes());
     assertSucceeded(
-        line.north().submit(new NoticeRequest.Declare(null, "transit", "SECRET", volumes, null)));
+        line.north()
+            .submit(
+                NoticeRequest.Declare.builder("transit").label("SECRET").volumes(volumes).build()));
     line.waitUntil(
         () -> line.south().notices().notices(false).size() == 1, "South sees the notice");
     return line.south().notices().notices(false).getFirst();

@@ -69,7 +69,10 @@ class FlyableMovesScenarioTest {
     var volume =
         new NoticeRequest.Volume(
             List.of(centre), "3 NM", floor, ceiling, "+" + 60 * hour, "for 30 min", null);
-    return new NoticeRequest.Declare(null, "transit", "F" + flightCount++, List.of(volume), null);
+    return NoticeRequest.Declare.builder("transit")
+        .label("F" + flightCount++)
+        .volumes(List.of(volume))
+        .build();
   }
 
   /** Declares North's flight and then South's, and returns the change of level offered to South. */
@@ -201,7 +204,7 @@ class FlyableMovesScenarioTest {
     var route =
         new NoticeRequest.Route(
             List.of(WEST_POSITION, EAST_POSITION), level, null, null, start, null, "300 kt");
-    return NoticeRequest.Declare.of("transit", label, route);
+    return NoticeRequest.Declare.builder("transit").label(label).route(route).build();
   }
 
   @Test

@@ -79,7 +79,8 @@ class GivenVolumesTest {
         new NoticeRequest.Route(
             List.of("47.0 N 7.0 E", "47.0 N 9.0 E"), "FL120", null, null, "+120", null, "250 kt");
     TwoNodes.assertSucceeded(
-        line.north().submit(NoticeRequest.Declare.of("transit", "HAWK1", route)));
+        line.north()
+            .submit(NoticeRequest.Declare.builder("transit").label("HAWK1").route(route).build()));
     line.waitUntil(() -> !line.south().notices().notices(false).isEmpty(), "South sees the flight");
     return line.south().notices().notices(false).getFirst().entity();
   }
@@ -94,7 +95,7 @@ class GivenVolumesTest {
   private static NoticeRequest.Declare block(String centre, String radius) {
     var volume =
         new NoticeRequest.Volume(List.of(centre), radius, "FL100", "FL140", "+100", "+160", null);
-    return new NoticeRequest.Declare(null, "transit", null, List.of(volume), null);
+    return NoticeRequest.Declare.builder("transit").volumes(List.of(volume)).build();
   }
 
   /** Leaves North with only the log, as release 0.7.0 writes it. */

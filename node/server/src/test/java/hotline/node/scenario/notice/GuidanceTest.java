@@ -30,11 +30,12 @@ class GuidanceTest {
   @TempDir Path folder;
 
   private static NoticeRequest.Declare route(String label, String level, Instant start) {
-    return NoticeRequest.Declare.of(
-        "transit",
-        label,
-        new NoticeRequest.Route(
-            List.of(ROUTE), level, null, null, start.toString(), null, "300 kt"));
+    return NoticeRequest.Declare.builder("transit")
+        .label(label)
+        .route(
+            new NoticeRequest.Route(
+                List.of(ROUTE), level, null, null, start.toString(), null, "300 kt"))
+        .build();
   }
 
   private static Instant inMinutes(TwoNodes line, int minutes) {

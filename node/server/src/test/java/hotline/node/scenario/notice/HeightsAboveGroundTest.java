@@ -54,7 +54,7 @@ class HeightsAboveGroundTest {
     var volume =
         new NoticeRequest.Volume(
             List.of(centre), "3 NM", floor, ceiling, "+" + 60 * hour, "for 20 min", null);
-    return new NoticeRequest.Declare(null, "transit", null, List.of(volume), null);
+    return NoticeRequest.Declare.builder("transit").volumes(List.of(volume)).build();
   }
 
   private static FlightViews.Notice declare(LineApi api, NoticeRequest.Declare request) {
@@ -165,7 +165,7 @@ class HeightsAboveGroundTest {
     List<String> path = List.of("+600 " + PLAIN + " 300 ft AGL", "+610 " + HILLS + " 300 ft AGL");
     var volume =
         new NoticeRequest.Volume(List.of(PLAIN), "30 NM", "GND", "FL100", "+600", "+20", path);
-    var request = new NoticeRequest.Declare(null, "transit", null, List.of(volume), null);
+    var request = NoticeRequest.Declare.builder("transit").volumes(List.of(volume)).build();
     assertThat(line.north().submit(request).sentence().toString()).contains("W84", "enter a route");
   }
 
@@ -180,8 +180,7 @@ class HeightsAboveGroundTest {
             "+420",
             null,
             "100 kt");
-    var request =
-        new NoticeRequest.Declare(null, "transit", null, List.of(), null, null, null, null, route);
+    var request = NoticeRequest.Declare.builder("transit").route(route).build();
     List<FlightViews.Volume> blocks = declare(line.north(), request).volumes();
     assertThat(blocks.getLast().band().floor()).isGreaterThan(blocks.getFirst().band().ceiling());
 

@@ -50,7 +50,7 @@ class MinimaTest {
             from.toString(),
             from.plus(duration).toString(),
             null);
-    return new NoticeRequest.Declare(null, "transit", null, List.of(volume), null);
+    return NoticeRequest.Declare.builder("transit").volumes(List.of(volume)).build();
   }
 
   private NoticeRequest.Declare blockNotice(String centre, String floor, String ceiling) {

@@ -107,7 +107,13 @@ class PlannerTest {
       assertThat(further.sentence()).contains("already been moved 3000 ft up");
 
       var again = planner.blockNotice("S", WEST_POSITION, 210, 250, 60, 120).volumes();
-      assertSucceeded(south.submit(new NoticeRequest.Declare(flight, "transit", "S", again, null)));
+      assertSucceeded(
+          south.submit(
+              NoticeRequest.Declare.builder("transit")
+                  .entity(flight)
+                  .label("S")
+                  .volumes(again)
+                  .build()));
       line.waitUntil(
           () -> line.findNotice(south, flight).version() == 3, "the flight is declared again");
       assertSucceeded(south.submit(new NoticeRequest.Shift(flight, 500L, null, null)));

@@ -163,8 +163,11 @@ class PlanningTest {
 
       FlightViews.Conflict open = firstOpenConflict(line.north()).orElseThrow();
       NoticeRequest.Declare amended =
-          new NoticeRequest.Declare(
-              open.ownEntity(), request.category(), request.label(), request.volumes(), null);
+          NoticeRequest.Declare.builder(request.category())
+              .entity(open.ownEntity())
+              .label(request.label())
+              .volumes(request.volumes())
+              .build();
       NoticePreview amendedPreview = line.north().noticePreviews().preview(amended);
       assertThat(amendedPreview.seen().version()).isEqualTo(2);
       assertThat(amendedPreview.conflicts())

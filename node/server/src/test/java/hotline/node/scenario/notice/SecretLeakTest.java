@@ -248,13 +248,15 @@ class SecretLeakTest {
             "15347 ft STD",
             "16653 ft STD",
             baseTime.plusNanos(29_471_826_000L));
-    return new NoticeRequest.Declare(
-        null, "training", "OSPREY 19 YANKEE", List.of(flight, area), null);
+    return NoticeRequest.Declare.builder("training")
+        .label("OSPREY 19 YANKEE")
+        .volumes(List.of(flight, area))
+        .build();
   }
 
   private static NoticeRequest.Declare noticeRequest(
       String label, NoticeRequest.Volume... volumes) {
-    return new NoticeRequest.Declare(null, "transit", label, List.of(volumes), null);
+    return NoticeRequest.Declare.builder("transit").label(label).volumes(List.of(volumes)).build();
   }
 
   private static NoticeRequest.Volume tenMinuteVolume(

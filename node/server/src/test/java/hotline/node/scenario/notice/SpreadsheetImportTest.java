@@ -169,9 +169,7 @@ class SpreadsheetImportTest {
       var route = new NoticeRequest.Route(points, level, null, null, start, end, null);
       assertSucceeded(
           line.south()
-              .submit(
-                  new NoticeRequest.Declare(
-                      null, "transit", level, List.of(), null, null, null, null, route)));
+              .submit(NoticeRequest.Declare.builder("transit").label(level).route(route).build()));
     }
     List<NoticeRequest.Volume> areas =
         List.of(
@@ -179,7 +177,9 @@ class SpreadsheetImportTest {
             new NoticeRequest.Volume(
                 List.of("47.4 N 8 E"), "4 NM", "FL230", "FL240", end, day + "T13:00Z", null));
     assertSucceeded(
-        line.south().submit(new NoticeRequest.Declare(null, "transit", "AREAS", areas, null)));
+        line.south()
+            .submit(
+                NoticeRequest.Declare.builder("transit").label("AREAS").volumes(areas).build()));
     awaitRecorded(line);
 
     byte[] export = line.south().imports().exportDay("all");

@@ -331,13 +331,10 @@ class TermsAndStatusNegotiationTest {
       assertSucceeded(
           line.north()
               .submit(
-                  new NoticeRequest.Declare(
-                      null,
-                      circle.category(),
-                      null,
-                      line.circleNotice("47.3 N 8.4 E", "1 NM", 30_000, 10).volumes(),
-                      null,
-                      List.of("rescue"))));
+                  NoticeRequest.Declare.builder(circle.category())
+                      .volumes(line.circleNotice("47.3 N 8.4 E", "1 NM", 30_000, 10).volumes())
+                      .release(List.of("rescue"))
+                      .build()));
       line.waitUntil(
           () -> line.south().notices().notices(false).size() == 2, "South sees both notices");
       for (FlightViews.Notice each : line.south().notices().notices(false)) {

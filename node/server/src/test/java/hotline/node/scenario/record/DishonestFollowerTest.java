@@ -95,20 +95,19 @@ class DishonestFollowerTest {
 
   private static NoticeRequest.Declare circleNotice() {
     Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1_800);
-    return new NoticeRequest.Declare(
-        null,
-        "transit",
-        "TEST01",
-        List.of(
-            new NoticeRequest.Volume(
-                List.of("47.0 N 8.0 E"),
-                "5 NM",
-                "9000 ft STD",
-                "11000 ft STD",
-                start.toString(),
-                start.plusSeconds(600).toString(),
-                null)),
-        null);
+    return NoticeRequest.Declare.builder("transit")
+        .label("TEST01")
+        .volumes(
+            List.of(
+                new NoticeRequest.Volume(
+                    List.of("47.0 N 8.0 E"),
+                    "5 NM",
+                    "9000 ft STD",
+                    "11000 ft STD",
+                    start.toString(),
+                    start.plusSeconds(600).toString(),
+                    null)))
+        .build();
   }
 
   /**

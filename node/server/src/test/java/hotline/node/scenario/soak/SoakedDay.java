@@ -124,8 +124,11 @@ final class SoakedDay {
             null);
     line.submit(
         flight.party(),
-        new NoticeRequest.Declare(null, "transit", flight.label(), List.of(volume), null)
-            .withMembers(flight.members()));
+        NoticeRequest.Declare.builder("transit")
+            .label(flight.label())
+            .volumes(List.of(volume))
+            .members(flight.members())
+            .build());
   }
 
   private void activate(Flight flight) {

@@ -83,31 +83,30 @@ class DeclaredIntentTest {
    */
   private static NoticeRequest.Declare climbNotice(TwoNodes line) {
     Instant start = line.clock.instant().truncatedTo(ChronoUnit.SECONDS).plusSeconds(10);
-    return new NoticeRequest.Declare(
-        null,
-        "transit",
-        "TEST01",
-        List.of(
-            new NoticeRequest.Volume(
-                List.of("46.1 N 7 E"),
-                "40 NM",
-                "29000 ft STD",
-                "33000 ft STD",
-                start.toString(),
-                start.plusSeconds(300).toString(),
-                List.of(
-                    formatPathPoint(start, 46 - 20 * LATITUDE_DEGREES_PER_S, 300),
-                    formatPathPoint(
-                        start.plusSeconds(20 + CLIMB_START_S),
-                        46 + CLIMB_START_S * LATITUDE_DEGREES_PER_S,
-                        300),
-                    formatPathPoint(
-                        start.plusSeconds(50 + CLIMB_START_S),
-                        46 + (30 + CLIMB_START_S) * LATITUDE_DEGREES_PER_S,
-                        320),
-                    formatPathPoint(
-                        start.plusSeconds(300), 46 + 280 * LATITUDE_DEGREES_PER_S, 320)))),
-        null);
+    return NoticeRequest.Declare.builder("transit")
+        .label("TEST01")
+        .volumes(
+            List.of(
+                new NoticeRequest.Volume(
+                    List.of("46.1 N 7 E"),
+                    "40 NM",
+                    "29000 ft STD",
+                    "33000 ft STD",
+                    start.toString(),
+                    start.plusSeconds(300).toString(),
+                    List.of(
+                        formatPathPoint(start, 46 - 20 * LATITUDE_DEGREES_PER_S, 300),
+                        formatPathPoint(
+                            start.plusSeconds(20 + CLIMB_START_S),
+                            46 + CLIMB_START_S * LATITUDE_DEGREES_PER_S,
+                            300),
+                        formatPathPoint(
+                            start.plusSeconds(50 + CLIMB_START_S),
+                            46 + (30 + CLIMB_START_S) * LATITUDE_DEGREES_PER_S,
+                            320),
+                        formatPathPoint(
+                            start.plusSeconds(300), 46 + 280 * LATITUDE_DEGREES_PER_S, 320)))))
+        .build();
   }
 
   private static void assertDeclaredPathRaisesAlert(TwoNodes line) {

@@ -123,20 +123,19 @@ class FailedPartsTest extends OutageScenario {
       LineApi north = start(line).north();
       var circle = line.circleNotice("46.5 N 8.5 E", "2 NM", 0, 10).volumes().getFirst();
       var low =
-          new NoticeRequest.Declare(
-              null,
-              "transit",
-              "LOW",
-              List.of(
-                  new NoticeRequest.Volume(
-                      circle.outline(),
-                      circle.radius(),
-                      "GND",
-                      "500 ft AGL",
-                      circle.start(),
-                      circle.end(),
-                      null)),
-              null);
+          NoticeRequest.Declare.builder("transit")
+              .label("LOW")
+              .volumes(
+                  List.of(
+                      new NoticeRequest.Volume(
+                          circle.outline(),
+                          circle.radius(),
+                          "GND",
+                          "500 ft AGL",
+                          circle.start(),
+                          circle.end(),
+                          null)))
+              .build();
 
       assertStopSounds(line);
       Predicate<TodoItem> isFailure = warning("terrain-unusable").or(warning("sso-not-started"));

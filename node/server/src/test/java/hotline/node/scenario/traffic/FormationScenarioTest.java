@@ -67,15 +67,13 @@ class FormationScenarioTest {
       LineApi north = line.north();
       String flight = ScriptedFlights.activate(line, north, "LEAD", "46 N 7 E", 30_000);
       NoticeRequest.Declare amendment =
-          new NoticeRequest.Declare(
-              flight,
-              "transit",
-              null,
-              line.circleNotice("46 N 7 E", "3 NM", 30_000, 0).volumes(),
-              null);
-      assertThat(north.submit(amendment.withMembers(List.of("WING TWO"))).code())
+          NoticeRequest.Declare.builder("transit")
+              .entity(flight)
+              .volumes(line.circleNotice("46 N 7 E", "3 NM", 30_000, 0).volumes())
+              .build();
+      assertThat(north.submit(amendment.toBuilder().members(List.of("WING TWO")).build()).code())
           .isEqualTo("not-understood");
-      assertSucceeded(north.submit(amendment.withMembers(List.of("wing"))));
+      assertSucceeded(north.submit(amendment.toBuilder().members(List.of("wing")).build()));
       assertSucceeded(north.submit(new TrafficRequest.RunFeed("own", true)));
 
       List<String> expected =

@@ -188,12 +188,11 @@ class OrdinaryTrafficTest {
         new PlannerFixture(line)
             .declareFlight(
                 party,
-                new NoticeRequest.Declare(
-                    null,
-                    "transit",
-                    label,
-                    result.volumes().stream().map(VolumeRequests::toRequestVolume).toList(),
-                    null));
+                NoticeRequest.Declare.builder("transit")
+                    .label(label)
+                    .volumes(
+                        result.volumes().stream().map(VolumeRequests::toRequestVolume).toList())
+                    .build());
     assertSucceeded(
         party.submit(new TrafficRequest.FlownBy(flight, null, track.aircraft(), null, null)));
     assertSucceeded(party.submit(new NoticeRequest.ChangeState(flight, NoticeStatus.ACTIVATED)));

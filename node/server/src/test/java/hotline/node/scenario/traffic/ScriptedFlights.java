@@ -64,7 +64,11 @@ final class ScriptedFlights {
   static String activate(TwoNodes line, LineApi party, String label, String centre, int floorFt) {
     NoticeRequest.Declare circle = line.circleNotice(centre, "4 NM", floorFt, 0);
     assertSucceeded(
-        party.submit(new NoticeRequest.Declare(null, "transit", label, circle.volumes(), null)));
+        party.submit(
+            NoticeRequest.Declare.builder("transit")
+                .label(label)
+                .volumes(circle.volumes())
+                .build()));
     line.waitUntil(() -> findByLabel(party, label).isPresent(), "the flight is recorded");
     String entity = findByLabel(party, label).orElseThrow();
     assertSucceeded(party.submit(new NoticeRequest.ChangeState(entity, NoticeStatus.ACTIVATED)));

@@ -99,8 +99,11 @@ class IdempotentRequestsTest {
     assertThat(codes).contains("ok").isSubsetOf("ok", "key-in-progress");
     line.waitUntil(() -> !recordedFlights().isEmpty(), "the flight is recorded");
     var amendment =
-        new NoticeRequest.Declare(
-            recordedFlights().getFirst().entity(), "transit", "TWO", flight.volumes(), null);
+        NoticeRequest.Declare.builder("transit")
+            .entity(recordedFlights().getFirst().entity())
+            .label("TWO")
+            .volumes(flight.volumes())
+            .build();
     assertSucceeded(south().submit("a", "m", amendment));
     assertSucceeded(south().submit("a", "m", amendment));
     line.waitUntil(() -> recordedFlights().getFirst().version() > 1, "the amendment is recorded");
@@ -110,7 +113,10 @@ class IdempotentRequestsTest {
   @Test
   void refusedDeclarationLeavesItsKeyUnused() {
     var invalid =
-        new NoticeRequest.Declare(null, "no-such-category", "ONE", flight("ONE").volumes(), null);
+        NoticeRequest.Declare.builder("no-such-category")
+            .label("ONE")
+            .volumes(flight("ONE").volumes())
+            .build();
     assertThat(south().submit("a", "k", invalid).done()).isFalse();
     assertSucceeded(south().submit("a", "k", flight("ONE")));
     assertThatThrownBy(() -> south().submit("a", "", flight("ONE")))
@@ -121,7 +127,8 @@ class IdempotentRequestsTest {
   void repeatedBatchDeclaresAndAmendsEachFlightOnceAcrossARestart() throws IOException {
     assertSucceeded(line.south().submit(flight("OLD")));
     line.waitUntil(() -> !recordedFlights().isEmpty(), "the flight is recorded");
-    var invalid = new NoticeRequest.Declare(null, "unknown", "BAD", flight("").volumes(), null);
+    var invalid =
+        NoticeRequest.Declare.builder("unknown").label("BAD").volumes(flight("").volumes()).build();
     var twin = flight("TWIN");
     var batch = List.of(twin, invalid, amendment("NEW \uD83D\uDE81"), twin);
     for (int attempt = 0; attempt < 2; attempt++) {
@@ -176,8 +183,11 @@ class IdempotentRequestsTest {
   }
 
   private NoticeRequest.Declare amendment(String label) {
-    return new NoticeRequest.Declare(
-        recordedFlights().getFirst().entity(), "transit", label, flight(label).volumes(), null);
+    return NoticeRequest.Declare.builder("transit")
+        .entity(recordedFlights().getFirst().entity())
+        .label(label)
+        .volumes(flight(label).volumes())
+        .build();
   }
 
   private static MessageRequest.Stop stop(String text) {

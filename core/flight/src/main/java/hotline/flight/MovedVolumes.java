@@ -1,7 +1,6 @@
-package hotline.node.service.common;
+package hotline.flight;
 
 import hotline.line.commitment.ExactVolume;
-import hotline.line.planning.FlightAirspace;
 import hotline.planner.Displacement;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package hotline.line.planning;
+package hotline.flight;
 
 import hotline.airspace.Footprint;
 import hotline.airspace.Outline;

@@ -1,4 +1,4 @@
-package hotline.line.planning;
+package hotline.flight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

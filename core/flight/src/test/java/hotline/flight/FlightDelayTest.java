@@ -1,4 +1,4 @@
-package hotline.line.planning;
+package hotline.flight;
 
 import static hotline.line.terms.TermsDefaults.SEPARATION;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +9,7 @@ import hotline.airspace.FlightPath;
 import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
 import hotline.line.commitment.ExactVolume;
+import hotline.line.planning.FlightPathConverter;
 import hotline.line.terms.TermsDefaults;
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,4 +1,4 @@
-package hotline.line.planning;
+package hotline.flight;
 
 import hotline.airspace.FlightPath;
 import hotline.airspace.PathPoint;

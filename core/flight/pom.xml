@@ -1,0 +1,20 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>hotline</groupId>
+    <artifactId>hotline</artifactId>
+    <version>0.9.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>hotline-flight</artifactId>
+  <description>The model of a party's own flight: its route, its declared volumes, its moves and its delay.</description>
+
+  <dependencies>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-airspace</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-planner</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-line</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>
