@@ -273,7 +273,10 @@ class ArchitectureTest {
         Operations.all().stream()
             .map(each -> MAIN_CLASSES.get(each.type()))
             .filter(type ->
-                type.getConstructorCallsToSelf().stream()
+                Stream.concat(
+                        type.getConstructorCallsToSelf().stream(),
+                        type.getMethodCallsToSelf().stream()
+                            .filter(call -> call.getName().equals("builder")))
                     .noneMatch(call ->
                         call.getOriginOwner().getName().contains("Command")
                             || call.getOriginOwner().getName().endsWith("Options")));
