@@ -12,8 +12,10 @@ import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import hotline.api.request.NoticeRequest;
 import hotline.api.request.Operations;
 import hotline.node.base.DiskThread;
+import hotline.node.peer.PeerEndpoints;
 import hotline.testkit.GateTest;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -250,6 +252,45 @@ class ArchitectureTest {
             + "|.*\\.LocalRecord\\.(?!facts|recordedKeys).*";
     return CallGraph.findPaths(
         roots, target -> target.getFullName().matches(forbidden), isIgnored, DiskThread.class);
+  }
+
+  /** Follows every call that another party's node can cause, from each handler that is wired. */
+  @Test
+  void noAnswerToAnotherPartyCanReachARoute() {
+    List<JavaCodeUnit> handlers =
+        MAIN_CLASSES.stream()
+            .filter(type -> type.getName().startsWith("hotline.node."))
+            .flatMap(type -> type.getCodeUnits().stream())
+            .filter(
+                method -> method.getRawReturnType().isEquivalentTo(PeerEndpoints.PeerReply.class))
+            .toList();
+
+    assertThat(handlers)
+        .extracting(JavaCodeUnit::getName)
+        .contains("handleDetailRequest", "receiveBatch", "receiveTelemetry");
+    assertThat(findPathsToRoute(handlers)).isEmpty();
+    assertThat(findPathsToRoute(findMethods("service.notice.NoticeService#.*")))
+        .as("the same search finds the calls of a class that does read routes")
+        .anyMatch(path -> path.contains("FlightAirspace.flown"));
+  }
+
+  private static List<String> findPathsToRoute(List<JavaCodeUnit> roots) {
+    return CallGraph.findPaths(
+        roots,
+        target -> target.getOwner().getName().matches("hotline\\.(flight|node\\.own)\\..*"),
+        type -> type.getName().startsWith("hotline.simulator."),
+        Void.class);
+  }
+
+  /** Any other call of the constructor could drop a member that is added later. */
+  @Test
+  void onlyTheBuilderConstructsADeclaration() {
+    JavaClass declaration = MAIN_CLASSES.get(NoticeRequest.Declare.class);
+
+    assertThat(declaration.getConstructors()).hasSize(1);
+    assertThat(declaration.getConstructorCallsToSelf())
+        .extracting(call -> call.getOriginOwner().getSimpleName())
+        .containsOnly("DeclarationBuilder");
   }
 
   @Test

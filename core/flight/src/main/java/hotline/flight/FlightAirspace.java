@@ -4,6 +4,7 @@ import hotline.airspace.Footprint;
 import hotline.line.commitment.ExactVolume;
 import hotline.text.BadInput;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -15,20 +16,36 @@ import java.util.function.UnaryOperator;
  * {@link #declared}. The checks that concern only this party use {@link #flown}.
  *
  * @param declared the volumes that are committed to and disclosed
- * @param route the volumes that an officer entered for a broad flight. It is empty for an exact
- *     flight, and if the route has been lost.
+ * @param flown where the aircraft flies, as closely as this node knows it
  */
-public record FlightAirspace(List<ExactVolume> declared, boolean isBroad, List<ExactVolume> route) {
+public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form form) {
+  /** How the declared volumes relate to the route. */
+  public enum Form {
+    /** The route is declared. */
+    EXACT,
+    /** Blocks around the route are declared. */
+    BROAD,
+    /** Blocks are declared, and stand in for a route that this node no longer has. */
+    BROAD_WITHOUT_ROUTE
+  }
+
   /** The airspace of a flight whose volumes this node does not have. */
   public static final FlightAirspace UNKNOWN = exact(List.of());
 
   public FlightAirspace {
     declared = List.copyOf(declared);
-    route = List.copyOf(route);
   }
 
   public static FlightAirspace exact(List<ExactVolume> volumes) {
-    return new FlightAirspace(volumes, false, List.of());
+    var route = new FlownRoute(volumes);
+    return new FlightAirspace(route.volumes(), route, Form.EXACT);
+  }
+
+  /** Returns a broad flight as it was stored. Its route is empty if it has been lost. */
+  public static FlightAirspace ofBlocks(List<ExactVolume> blocks, List<ExactVolume> route) {
+    return route.isEmpty()
+        ? new FlightAirspace(blocks, new FlownRoute(blocks), Form.BROAD_WITHOUT_ROUTE)
+        : new FlightAirspace(blocks, new FlownRoute(route), Form.BROAD);
   }
 
   /**
@@ -49,7 +66,7 @@ public record FlightAirspace(List<ExactVolume> declared, boolean isBroad, List<E
     if (!GridBlocks.contain(blocks, route)) {
       throw new BadInput("broad.not-contained");
     }
-    return new FlightAirspace(blocks, true, route);
+    return ofBlocks(blocks, route);
   }
 
   /**
@@ -58,30 +75,34 @@ public record FlightAirspace(List<ExactVolume> declared, boolean isBroad, List<E
    * other heights or times, the route is no longer known.
    */
   public FlightAirspace amendedBroadly(List<ExactVolume> entered) {
-    if (!isBroad) {
-      return new FlightAirspace(GridBlocks.around(entered, List.of()), true, entered);
+    if (!isBroad()) {
+      return ofBlocks(GridBlocks.around(entered, List.of()), entered);
     }
+    List<ExactVolume> route = privateRoute().map(FlownRoute::volumes).orElse(List.of());
     if (entered.equals(route) || entered.equals(declared)) {
       return this;
     }
     boolean changesOnlyBlocks =
         footprintsOf(entered).equals(footprintsOf(declared))
             && !footprintsOf(entered).equals(footprintsOf(route));
-    return new FlightAirspace(
-        GridBlocks.around(entered, declared), true, changesOnlyBlocks ? List.of() : entered);
+    return ofBlocks(GridBlocks.around(entered, declared), changesOnlyBlocks ? List.of() : entered);
   }
 
   private static List<Footprint> footprintsOf(List<ExactVolume> volumes) {
     return volumes.stream().map(each -> each.volume().footprint()).toList();
   }
 
-  /** Returns where the aircraft flies, as closely as this node knows it. */
-  public List<ExactVolume> flown() {
-    return route.isEmpty() ? declared : route;
+  public boolean isBroad() {
+    return form != Form.EXACT;
   }
 
   public boolean hasLostRoute() {
-    return isBroad && route.isEmpty();
+    return form == Form.BROAD_WITHOUT_ROUTE;
+  }
+
+  /** Returns the route of a broad flight, or empty if the flight is exact or has lost its route. */
+  public Optional<FlownRoute> privateRoute() {
+    return form == Form.BROAD ? Optional.of(flown) : Optional.empty();
   }
 
   /**
@@ -89,7 +110,10 @@ public record FlightAirspace(List<ExactVolume> declared, boolean isBroad, List<E
    * because they would then reveal where the route lies within them.
    */
   public FlightAirspace map(UnaryOperator<List<ExactVolume>> change) {
+    List<ExactVolume> changed = change.apply(declared);
     return new FlightAirspace(
-        change.apply(declared), isBroad, route.isEmpty() ? route : change.apply(route));
+        changed,
+        new FlownRoute(form == Form.BROAD ? change.apply(flown.volumes()) : changed),
+        form);
   }
 }

@@ -123,7 +123,7 @@ public final class FlightDelay {
   public static long shiftUs(
       FlightAirspace airspace, long delayUs, long nowUs, SeparationTerms terms) {
     long bufferUs =
-        airspace.flown().stream()
+        airspace.flown().volumes().stream()
             .mapToLong(each -> each.timeBufferUs(terms.bufferTimeUs()))
             .min()
             .orElse(DELAY_MAX_US);
@@ -133,7 +133,7 @@ public final class FlightDelay {
     }
     boolean isInBlocks =
         airspace.isBroad()
-            && shifted(airspace.flown(), shiftUs)
+            && shifted(airspace.flown().volumes(), shiftUs)
                 .map(GridBlocks::spanOf)
                 .filter(span -> {
                   var period = GridBlocks.spanOf(airspace.declared());
@@ -149,7 +149,7 @@ public final class FlightDelay {
    * flight are rounded afresh, because shifting them would reveal the delay to the minute.
    */
   public static Optional<FlightAirspace> retimed(FlightAirspace airspace, long shiftUs) {
-    return shifted(airspace.flown(), shiftUs)
+    return shifted(airspace.flown().volumes(), shiftUs)
         .map(route ->
             airspace.isBroad() ? airspace.amendedBroadly(route) : FlightAirspace.exact(route));
   }

@@ -25,7 +25,8 @@ public final class MovedVolumes {
   public static Optional<FlightAirspace> of(FlightAirspace airspace, Displacement move) {
     return of(airspace.declared(), move)
         .flatMap(declared ->
-            of(airspace.route(), move)
-                .map(route -> new FlightAirspace(declared, airspace.isBroad(), route)));
+            of(airspace.flown().volumes(), move)
+                .map(
+                    route -> new FlightAirspace(declared, new FlownRoute(route), airspace.form())));
   }
 }

@@ -29,7 +29,7 @@ class BroadFlightDelayTest {
     var broad = FlightAirspace.broad(route(1, 47, 47.5, 48, 48.5));
     long delayUs =
         FlightDelay.measure(
-                broad.flown(),
+                broad.flown().volumes(),
                 Position.ofDegrees(48.25, 8),
                 0,
                 QUARTER_US + 14 * MINUTE_US,

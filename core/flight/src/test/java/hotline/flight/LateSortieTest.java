@@ -60,7 +60,7 @@ class LateSortieTest {
 
   private static long offeredS(FlightAirspace flight, double lat, int degrees, int atS) {
     return FlightDelay.measure(
-            flight.flown(),
+            flight.flown().volumes(),
             Position.ofDegrees(lat, 8),
             1_000 * degrees,
             START_US + atS * SECOND_US,

@@ -25,7 +25,7 @@ public record BroadPlan(List<Volume> blocks, TimeInterval routeTimes, long dueUs
    * time in the first quarter of an hour of the blocks.
    */
   static BroadPlan of(FlightAirspace airspace, long timeBufferUs) {
-    TimeInterval times = GridBlocks.spanOf(airspace.flown());
+    TimeInterval times = GridBlocks.spanOf(airspace.flown().volumes());
     long marginUs = 2 * timeBufferUs;
     return new BroadPlan(
         airspace.declared().stream().map(ExactVolume::volume).toList(),

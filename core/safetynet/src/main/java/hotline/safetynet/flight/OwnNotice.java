@@ -54,7 +54,7 @@ public record OwnNotice(
       FlightAirspace airspace,
       List<String> members,
       long timeBufferUs) {
-    List<ExactVolume> exact = airspace.flown();
+    List<ExactVolume> exact = airspace.flown().volumes();
     PositionFix routeEnd =
         exact.stream()
             .max(Comparator.comparingLong(each -> each.volume().times().endUs()))

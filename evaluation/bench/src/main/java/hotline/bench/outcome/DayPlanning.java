@@ -123,7 +123,7 @@ final class DayPlanning {
       OptionalLong delayUs =
           isSeen
               ? FlightDelay.measure(
-                  sortie.airspace().flown(),
+                  sortie.airspace().flown().volumes(),
                   path.positionAt(atS, 0, 0),
                   (int) (1_000 * path.trackDegreesAt(atS)),
                   nowUs,
@@ -154,7 +154,7 @@ final class DayPlanning {
     for (int round = 0; round < 3 && !others.isEmpty(); round++) {
       for (NoticeRef each :
           round == 0 ? List.<NoticeRef>of() : round == 1 ? List.of(late) : others) {
-        put(get(each).with(FlightAirspace.exact(get(each).airspace().flown())));
+        put(get(each).with(FlightAirspace.exact(get(each).airspace().flown().volumes())));
       }
       long nowUs = offeredUs + (round + 2) * 1_000_000L * Premises.AMENDING_S;
       moveOne(late, nowUs, premises);
@@ -176,7 +176,7 @@ final class DayPlanning {
                         departed.contains(ref) ? OptionalLong.of(nowUs) : OptionalLong.empty())
                     : new OwnFlight<>(
                         each.ref(),
-                        toFlightVolumes(each.airspace().flown()),
+                        toFlightVolumes(each.airspace().flown().volumes()),
                         Displacement.NONE,
                         true,
                         true))
@@ -245,7 +245,7 @@ final class DayPlanning {
     KnownVolumes others = volumesOf(!isNorth, sorties.values());
     for (Sortie each : declaredBy(isNorth, sorties.values())) {
       if (others.conflictsWith(each.airspace().declared())) {
-        put(each.with(FlightAirspace.exact(each.airspace().flown())));
+        put(each.with(FlightAirspace.exact(each.airspace().flown().volumes())));
       }
     }
   }
@@ -295,10 +295,13 @@ final class DayPlanning {
     FlightAirspace airspace = sortie.airspace();
     var terrain =
         TerrainConstraints.of(
-            IN_FLIGHT_LEVELS, airspace.flown(), null, TermsDefaults.SEPARATION.datumMarginFt());
+            IN_FLIGHT_LEVELS,
+            airspace.flown().volumes(),
+            null,
+            TermsDefaults.SEPARATION.datumMarginFt());
     return new OwnFlight<>(
         sortie.ref(),
-        toFlightVolumes(airspace.flown()),
+        toFlightVolumes(airspace.flown().volumes()),
         toFlightVolumes(airspace.declared()),
         sortie.moved(),
         false,

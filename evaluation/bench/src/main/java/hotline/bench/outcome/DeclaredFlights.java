@@ -144,7 +144,7 @@ final class DeclaredFlights implements CorridorSource {
     return new DeclaredCorridor(
         active.stream()
             .filter(each -> each.isOwn && each.sortie.ref().equals(flight))
-            .flatMap(each -> each.sortie.airspace().flown().stream())
+            .flatMap(each -> each.sortie.airspace().flown().volumes().stream())
             .toList(),
         BUFFER_US);
   }

@@ -64,7 +64,7 @@ record Sortie(Draw draw, FlownPath flown, FlightAirspace airspace, Displacement 
   boolean isLate() {
     return Math.abs(
             flown.startS
-                - GridBlocks.spanOf(airspace.flown()).startUs() / 1_000_000
+                - GridBlocks.spanOf(airspace.flown().volumes()).startUs() / 1_000_000
                 - TermsDefaults.SEPARATION.bufferTimeUs() / 1_000_000)
         > 60;
   }

@@ -13,7 +13,7 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PlanViews;
 import hotline.line.commitment.ExactVolume;
-import hotline.node.details.VolumeRequests;
+import hotline.node.own.VolumeRequests;
 import hotline.node.watch.feed.FeedDriver;
 import hotline.simulator.world.Machine;
 import hotline.simulator.world.World;

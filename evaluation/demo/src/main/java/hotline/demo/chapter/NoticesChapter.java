@@ -17,7 +17,7 @@ import hotline.demo.stage.SwissHours;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.planning.FlightPathConverter;
 import hotline.line.terms.TermsDefaults;
-import hotline.node.details.VolumeRequests;
+import hotline.node.own.VolumeRequests;
 import hotline.traffic.RecordedTrack;
 import java.time.Duration;
 import java.time.Instant;

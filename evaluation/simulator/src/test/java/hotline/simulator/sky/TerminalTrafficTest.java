@@ -11,7 +11,7 @@ import hotline.api.view.NoticeStatus;
 import hotline.api.view.StripViews;
 import hotline.line.planning.FlightPathConverter;
 import hotline.line.terms.TermsDefaults;
-import hotline.node.details.VolumeRequests;
+import hotline.node.own.VolumeRequests;
 import hotline.simulator.Simulator;
 import hotline.testkit.LongTest;
 import hotline.testkit.ProjectRoot;

@@ -14,7 +14,7 @@ import hotline.line.disclosure.RecordedNotice;
 import hotline.node.base.BoundedMap;
 import hotline.node.details.DetailExchange.DetailsSetup;
 import hotline.node.details.DetailExchange.InvalidAnswerException;
-import hotline.node.details.PrivateStore.DisclosureLogEntry;
+import hotline.node.details.ExchangeStore.DisclosureLogEntry;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.peer.PeerProblems;

@@ -24,7 +24,7 @@ import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.base.Threads;
 import hotline.node.config.NodeConfig;
-import hotline.node.details.PrivateStore.DisclosureLogEntry;
+import hotline.node.details.ExchangeStore.DisclosureLogEntry;
 import hotline.node.keys.PartyKeys;
 import hotline.node.peer.Claimed;
 import hotline.node.peer.PeerEndpoints;
@@ -34,12 +34,10 @@ import hotline.node.peer.PeerTransport;
 import hotline.node.record.EvidenceStore;
 import hotline.node.record.LocalRecord;
 import hotline.node.record.keys.Keyring;
-import hotline.node.store.NodeDatabase;
 import hotline.record.cbor.CborMap;
 import hotline.record.cbor.Decoded;
 import hotline.record.statement.LineId;
 import hotline.record.statement.Statement;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -64,7 +62,7 @@ import org.slf4j.LoggerFactory;
  * requests, verifies and stores the answers, and answers the requests of others. Each exchange of
  * volumes is logged in the private database.
  */
-public final class DetailExchange implements Closeable {
+public final class DetailExchange {
   private static final Logger LOG = LoggerFactory.getLogger(DetailExchange.class);
 
   /**
@@ -78,7 +76,7 @@ public final class DetailExchange implements Closeable {
   /** The latest end of a notice that has been treated as expired. */
   private final AtomicLong latestExpiredEndUs = new AtomicLong(Long.MIN_VALUE);
 
-  private final PrivateStore store;
+  private final ExchangeStore store;
   private final DisclosureSecret disclosureSecret;
   private final CommitmentCache commitments = new CommitmentCache();
   private final RecentDigests seenRequestDigests = new RecentDigests();
@@ -109,10 +107,9 @@ public final class DetailExchange implements Closeable {
       InstantSource clock,
       SecureRandom random,
       Threads threads,
-      NodeDatabase.Opener database,
       Runnable changeListener) {}
 
-  private DetailExchange(Path dataDirectory, DetailsSetup setup, PrivateStore store) {
+  public DetailExchange(Path dataDirectory, DetailsSetup setup, ExchangeStore store) {
     EvidenceStore evidence = new EvidenceStore(dataDirectory.resolve("evidence"), setup.line());
     this.falseDetailsAccuser =
         new FalseDetailsAccuser(evidence, setup.record(), setup.keyring(), setup.transport());
@@ -124,14 +121,6 @@ public final class DetailExchange implements Closeable {
     this.client = new DetailClient(this, setup, falseDetailsAccuser);
   }
 
-  /** Opens the exchange, with its private database in {@code dataDirectory}. */
-  public static DetailExchange open(Path dataDirectory, DetailsSetup setup) throws IOException {
-    return new DetailExchange(
-        dataDirectory,
-        setup,
-        PrivateStore.open(dataDirectory.resolve("private.db"), setup.database()));
-  }
-
   /** Sets which parties are sent telemetry, and a listener for the verified telemetry of others. */
   public void routeTelemetry(
       Predicate<String> maySendTo, BiConsumer<Document, Telemetry> listener) {
@@ -139,17 +128,8 @@ public final class DetailExchange implements Closeable {
     telemetryListener = listener;
   }
 
-  /** Returns the private database. */
-  public PrivateStore store() {
+  ExchangeStore store() {
     return store;
-  }
-
-  /**
-   * Creates a conflict journal in the private database. The caller must close it before closing
-   * this exchange.
-   */
-  public ConflictJournal createConflictJournal() {
-    return store.createConflictJournal(setup.clock(), setup.threads());
   }
 
   /**
@@ -438,7 +418,7 @@ public final class DetailExchange implements Closeable {
     @Override
     public Optional<List<ExactVolume>> ownVolumes(NoticeRef notice) {
       try {
-        return store.declaredVolumes(notice);
+        return store.declared().find(notice);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -456,10 +436,5 @@ public final class DetailExchange implements Closeable {
    */
   boolean canAsk(String party) {
     return setup.config().runsFullNode(party);
-  }
-
-  @Override
-  public void close() throws IOException {
-    store.close();
   }
 }

@@ -58,7 +58,7 @@ public final class GivenVolumeIndex {
                   new LoggedAnswer(
                       row.getLong(1), Micros.toInstant(row.getLong(2)), row.getString(3)),
               lastId,
-              PrivateStore.DisclosureLogEntry.GIVEN,
+              ExchangeStore.DisclosureLogEntry.GIVEN,
               BATCH_SIZE);
       if (batch.isEmpty()) {
         return;

@@ -63,7 +63,7 @@ final class OmissionMonitor {
   record Finding(String party, NoticeRef notice, boolean lied, List<Opening> further) {}
 
   private final DetailsSetup setup;
-  private final PrivateStore store;
+  private final ExchangeStore store;
   private final FalseDetailsAccuser accuser;
   private final OmissionProofs proofs;
   private final AccusationQuota searchQuota = new AccusationQuota();
@@ -71,7 +71,7 @@ final class OmissionMonitor {
   private final Queue<Finding> findings = new LinkedBlockingQueue<>(QUEUE_CAPACITY);
   private volatile Runnable onWork = () -> {};
 
-  OmissionMonitor(DetailsSetup setup, PrivateStore store, FalseDetailsAccuser accuser) {
+  OmissionMonitor(DetailsSetup setup, ExchangeStore store, FalseDetailsAccuser accuser) {
     this.setup = setup;
     this.store = store;
     this.accuser = accuser;
@@ -85,14 +85,14 @@ final class OmissionMonitor {
 
   /** What to store of one notice in an answer, what to report, and what the requester is told. */
   private record Judgement(
-      PrivateStore.Disclosed disclosed, Optional<Finding> finding, DisclosureResult result) {}
+      ExchangeStore.Disclosed disclosed, Optional<Finding> finding, DisclosureResult result) {}
 
   /**
    * Logs an exchange and stores its verified volumes. The requested extents count as answered only
    * for the notices whose returned result is {@link DisclosureResult.Volumes}.
    */
   synchronized SortedMap<NoticeRef, DisclosureResult> accept(
-      PrivateStore.DisclosureLogEntry exchange,
+      ExchangeStore.DisclosureLogEntry exchange,
       SortedMap<NoticeRef, DisclosureResult> results,
       Map<NoticeRef, RecordedNotice> notices,
       List<Extent> requested,
@@ -138,7 +138,7 @@ final class OmissionMonitor {
             ? new DisclosureResult.Invalid(OMITTED_CODE, OMITTED_REASON)
             : new DisclosureResult.Withheld(IMPLAUSIBLE_CODE);
     return new Judgement(
-        new PrivateStore.Disclosed(ref, answer.byItem(), believed ? requested : List.of()),
+        new ExchangeStore.Disclosed(ref, answer.byItem(), believed ? requested : List.of()),
         lied || touchesAny(answered, learned, marginFt)
             ? Optional.of(new Finding(notice.party(), ref, lied, List.of()))
             : Optional.empty(),
@@ -263,7 +263,7 @@ final class OmissionMonitor {
           new TreeMap<>(Map.of(opening.volumeIndex(), volume));
       store.saveDisclosedVolumes(
           null,
-          List.of(new PrivateStore.Disclosed(ref, volumes, List.of())),
+          List.of(new ExchangeStore.Disclosed(ref, volumes, List.of())),
           0,
           setup.clock().instant());
       report(

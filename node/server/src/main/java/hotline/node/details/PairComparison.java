@@ -170,7 +170,7 @@ final class PairComparison {
   private ConflictAssessment assessDisclosedVolumes(
       PairState pairState, Terms currentTerms, ConflictAssessment fallback) throws IOException {
     NoticeRef own = pairState.own();
-    Optional<List<ExactVolume>> ownVolumes = detailExchange.store().declaredVolumes(own);
+    Optional<List<ExactVolume>> ownVolumes = detailExchange.store().declared().find(own);
     if (ownVolumes.isEmpty()) {
       return new ConflictAssessment.Possible("the own volumes are not here");
     }

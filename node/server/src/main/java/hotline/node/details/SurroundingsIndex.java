@@ -38,7 +38,7 @@ public final class SurroundingsIndex {
     }
   }
 
-  private final PrivateStore store;
+  private final ExchangeStore store;
 
   /**
    * The inputs from which the surroundings of each indexed notice were computed. This map and the
@@ -48,7 +48,7 @@ public final class SurroundingsIndex {
 
   private final VolumeIndex<EntityId> index = new VolumeIndex<>();
 
-  public SurroundingsIndex(PrivateStore store) {
+  public SurroundingsIndex(ExchangeStore store) {
     this.store = store;
   }
 
@@ -99,7 +99,7 @@ public final class SurroundingsIndex {
       }
     }
     try {
-      var volumes = store.declaredVolumes(own);
+      var volumes = store.declared().find(own);
       if (volumes.isPresent()) {
         return Extents.enclosingWithMinima(volumes.get(), inputs.minima(), inputs.granularity());
       }

@@ -1,5 +1,5 @@
 /**
- * Manages the data that stays out of the record: this party's exact volumes, the volumes disclosed
+ * Exchanges the data that stays out of the record: this party's declared volumes, those disclosed
  * by others, and the disclosure log. Volumes leave the node only through {@code
  * hotline.line.disclosure.DisclosurePolicy}, signed and logged. An unknown volume is always treated
  * as a possible conflict.

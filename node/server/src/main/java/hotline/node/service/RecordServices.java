@@ -3,6 +3,7 @@ package hotline.node.service;
 import hotline.node.details.ConflictTracker;
 import hotline.node.details.DetailExchange;
 import hotline.node.message.OpenUrgentMessages;
+import hotline.node.own.PrivateStore;
 import hotline.node.record.snapshot.PastStates;
 import hotline.node.service.common.FlightHistory;
 import hotline.node.service.common.ServiceContext;
@@ -59,15 +60,16 @@ final class RecordServices {
       ServiceContext context,
       OpenUrgentMessages urgentMessages,
       DetailExchange detailExchange,
+      PrivateStore store,
       ConflictTracker conflictTracker,
       PastStates pastStates) {
     flightHistory = new FlightHistory(context.record());
-    notices = new NoticeService(context, detailExchange, conflictTracker, flightHistory);
+    notices = new NoticeService(context, detailExchange, store, conflictTracker, flightHistory);
     permissions = new PermissionService(context);
     ReferenceResolver referenceResolver = new ReferenceResolver(context, notices);
     SealedFiles sealedFiles = new SealedFiles(context.config().data());
     VolumeDisclosure volumeDisclosure =
-        new VolumeDisclosure(context, detailExchange, notices, pastStates);
+        new VolumeDisclosure(context, detailExchange, store, notices, pastStates);
     breachService = new BreachService(context, notices::findLatestNoticeRef);
     incidents = new IncidentViews(context, referenceResolver, sealedFiles);
     incidentService =
@@ -78,7 +80,7 @@ final class RecordServices {
             sealedFiles,
             volumeDisclosure,
             new ExchangeEvidence(
-                detailExchange.store().exchangeLog(), sealedFiles, notices::findLatestNoticeRef));
+                store.exchanges().exchangeLog(), sealedFiles, notices::findLatestNoticeRef));
     fileService = new IncidentAndCaseService(context, referenceResolver);
     cases = new CaseService(context, referenceResolver);
     statisticsViews = new StatisticsViews(context.view());
@@ -93,11 +95,11 @@ final class RecordServices {
     messageViews =
         new MessageViews(context, urgentMessages, flight -> notices.ownAirspace(flight).declared());
     conflicts = new ConflictViews(context, conflictTracker, messageViews);
-    disclosures = new DisclosureService(detailExchange.store(), notices, context.clock());
+    disclosures = new DisclosureService(store, notices, context.clock());
     statuses = new StatusService(context);
     terms = new TermsService(context, context.record(), context.follower());
     rules = new RulesService(context);
-    watches = new WatchService(context, context.record(), detailExchange.store().handoverNotes());
+    watches = new WatchService(context, context.record(), store.handoverNotes());
     recordService = new RecordService(context);
     statusHistory = new StatusHistoryViews(context, recordService);
     excludedNoticeViews = new ExcludedNoticeViews(context);

@@ -36,6 +36,7 @@ import hotline.node.base.RunningTasks;
 import hotline.node.details.DetailExchange;
 import hotline.node.message.OpenUrgentMessages;
 import hotline.node.message.StatementText;
+import hotline.node.own.PrivateStore;
 import hotline.node.record.snapshot.PastStates;
 import hotline.node.service.boundary.BoundaryService;
 import hotline.node.service.boundary.OwnershipQuestions;
@@ -97,6 +98,7 @@ public final class RequestService implements Closeable {
   private final ServiceContext context;
   private final MessageService messages;
   private final DetailExchange detailExchange;
+  private final PrivateStore store;
   private final NoticeFollowUp noticeFollowUp;
   private final PastStates pastStates;
   private final TrafficRecorder trafficRecorder;
@@ -136,6 +138,7 @@ public final class RequestService implements Closeable {
       OpenUrgentMessages urgentMessages,
       PeerClocks peerClocks,
       DetailExchange detailExchange,
+      PrivateStore store,
       NoticeFollowUp noticeFollowUp,
       UndeclaredFlights undeclaredFlights,
       WatchServices watch,
@@ -149,8 +152,14 @@ public final class RequestService implements Closeable {
     pastStates = new PastStates(context.record());
     services =
         new RecordServices(
-            context, urgentMessages, detailExchange, noticeFollowUp.conflictTracker(), pastStates);
+            context,
+            urgentMessages,
+            detailExchange,
+            store,
+            noticeFollowUp.conflictTracker(),
+            pastStates);
     this.detailExchange = detailExchange;
+    this.store = store;
     this.noticeFollowUp = noticeFollowUp;
     runningTasks = noticeFollowUp.runningTasks();
     this.trafficRecorder = trafficRecorder;
@@ -158,8 +167,7 @@ public final class RequestService implements Closeable {
     this.publisher = publisher;
     LiveTraffic traffic = watch.live;
     identifierStorage =
-        new ConformanceService.Storage(
-            detailExchange.store().aircraftIdentifiers(), services.notices, publisher);
+        new ConformanceService.Storage(store.aircraftIdentifiers(), services.notices, publisher);
     messages =
         new MessageService(
             context,
@@ -180,6 +188,7 @@ public final class RequestService implements Closeable {
         new PlanningService(
             context,
             detailExchange,
+            store,
             services.notices,
             services.conflicts,
             messages,
@@ -188,16 +197,14 @@ public final class RequestService implements Closeable {
     asFlown = new AsFlownAmendments(context, services.notices, planning);
     keyedDeclarations =
         new KeyedDeclarations(
-            detailExchange.store().declarationKeys(),
-            context.statements(),
-            planning,
-            services.notices);
+            store.declarationKeys(), context.statements(), planning, services.notices);
     planner =
         new PlanService(
             context,
             context.threads(),
             context.changes(),
             detailExchange,
+            store,
             context.urgent()::roundTripTime,
             noticeFollowUp.conflictTracker(),
             new PlanService.Collaborators(
@@ -225,9 +232,7 @@ public final class RequestService implements Closeable {
             services.excludedNoticeViews,
             keys,
             services.watches);
-    guidance =
-        new GuidanceService(
-            context, context.changes(), detailExchange.store(), services.notices, planning);
+    guidance = new GuidanceService(context, context.changes(), store, services.notices, planning);
     flightChecks =
         new FlightCheckService(
             context, lineSummary, planning, planner.advisor(), guidance.obstacleFinder());
@@ -236,15 +241,11 @@ public final class RequestService implements Closeable {
     flightAttention =
         new FlightAttentionService(
             context,
-            detailExchange.store(),
+            store,
             undeclaredFlights,
-            new FlightCoverageService(context, detailExchange.store(), traffic, watch.positions)
-                ::compute,
-            new LateFlights(
-                context, detailExchange.store(), services.notices, planning, traffic::picture));
-    keepOutEffects =
-        new KeepOutEffects(
-            context, detailExchange.store(), traffic, flightAttention::flightCoverage);
+            new FlightCoverageService(context, store, traffic, watch.positions)::compute,
+            new LateFlights(context, store, services.notices, planning, traffic::picture));
+    keepOutEffects = new KeepOutEffects(context, store, traffic, flightAttention::flightCoverage);
     health = HealthService.withRecord(context, traffic.feeds());
     imports =
         new ImportService(
@@ -252,12 +253,12 @@ public final class RequestService implements Closeable {
             () -> services.notices.notices(false),
             new SpreadsheetFlights(
                 context,
-                detailExchange.store(),
+                store,
                 services.notices,
                 planning,
                 guidance::previewWithKeepOuts,
                 services.conflicts),
-            detailExchange.store().enteredFlights());
+            store.enteredFlights());
     casework =
         new CaseworkService(
             context,
@@ -420,6 +421,7 @@ public final class RequestService implements Closeable {
               past,
               services.messageViews.urgent(),
               detailExchange,
+              store,
               pastConflictTracker,
               pastStates);
       return new PastService(

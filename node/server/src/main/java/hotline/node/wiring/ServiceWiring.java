@@ -9,6 +9,7 @@ import hotline.node.base.EntryCounts;
 import hotline.node.config.NodeConfig;
 import hotline.node.details.DetailExchange;
 import hotline.node.direct.DirectExchange;
+import hotline.node.own.PrivateStore;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.node.peer.PeerEndpoints.PeerReply;
@@ -87,22 +88,24 @@ final class ServiceWiring implements Closeable {
                   context.keyring(),
                   baseWiring.warnings(),
                   environment.threads()));
-      detailExchange =
+      PrivateStore store =
           resources.register(
-              DetailExchange.open(
-                  data,
-                  new DetailExchange.DetailsSetup(
-                      baseWiring.genesis().lineId(),
-                      config,
-                      baseWiring.keys(),
-                      context.keyring(),
-                      context.record(),
-                      baseWiring.transport(),
-                      environment.clock(),
-                      environment.random(),
-                      environment.threads(),
-                      environment.databaseOpener(),
-                      baseWiring.changes()::increment)));
+              PrivateStore.open(data.resolve("private.db"), environment.databaseOpener()));
+      detailExchange =
+          new DetailExchange(
+              data,
+              new DetailExchange.DetailsSetup(
+                  baseWiring.genesis().lineId(),
+                  config,
+                  baseWiring.keys(),
+                  context.keyring(),
+                  context.record(),
+                  baseWiring.transport(),
+                  environment.clock(),
+                  environment.random(),
+                  environment.threads(),
+                  baseWiring.changes()::increment),
+              store.exchanges());
       directExchange = resources.register(createDirectExchange());
       noticeFollowUp =
           resources.register(
@@ -112,6 +115,7 @@ final class ServiceWiring implements Closeable {
                   context.changes(),
                   context.warnings(),
                   detailExchange,
+                  store,
                   entryCounts,
                   this::writePublicVerificationFiles));
       termsScheduler =
@@ -122,8 +126,7 @@ final class ServiceWiring implements Closeable {
                   new TermsService(context, context.record(), context.follower())));
       suspensionMonitor = resources.register(new SuspensionMonitor(context));
       UndeclaredFlights undeclaredFlights =
-          new UndeclaredFlights(
-              context, context.warnings(), context.changes(), detailExchange.store());
+          new UndeclaredFlights(context, context.warnings(), context.changes(), store);
       overdueNoticeMonitor =
           resources.register(
               new OverdueNoticeMonitor(
@@ -137,7 +140,7 @@ final class ServiceWiring implements Closeable {
           resources.register(
               new FlightPublisher(
                   context,
-                  detailExchange.store(),
+                  store,
                   noticeFollowUp.conflictTracker(),
                   () -> RulesService.findObstacleToSharing(context),
                   watch.proximity()::flightsOffTheirPaths,
@@ -162,6 +165,7 @@ final class ServiceWiring implements Closeable {
                   baseWiring.urgentMessages(),
                   baseWiring.peerClocks(),
                   detailExchange,
+                  store,
                   noticeFollowUp,
                   undeclaredFlights,
                   watch.services(),

@@ -10,8 +10,8 @@ import hotline.api.request.NoticeRequest;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.node.base.Micros;
-import hotline.node.details.PrivateStore;
 import hotline.node.keys.PartyKeys;
+import hotline.node.own.PrivateStore;
 import hotline.node.store.NodeDatabase;
 import hotline.node.wiring.Node;
 import hotline.record.cbor.CborArray;
@@ -84,7 +84,7 @@ public final class PlantedCanaries {
     try (PrivateStore store =
         PrivateStore.open(
             line.dataFolder(NORTH).resolve("private.db"), NodeDatabase.Opener.FILE_OPENER)) {
-      exactVolumes = store.declaredVolumes(ref).orElseThrow();
+      exactVolumes = store.exchanges().declared().find(ref).orElseThrow();
     }
     for (int volumeIndex = 0; volumeIndex < exactVolumes.size(); volumeIndex++) {
       NoticeRequest.Volume typed = declaration.volumes().get(volumeIndex);

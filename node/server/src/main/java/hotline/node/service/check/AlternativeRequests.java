@@ -47,17 +47,10 @@ final class AlternativeRequests {
                 - bufferUs);
     ExactVolume first = move.volumes().getFirst();
     NoticeRequest.Declare request =
-        NoticeRequest.Declare.builder(original.category())
-            .entity(original.entity())
-            .label(original.label())
+        original.toBuilder()
             .volumes(route == null ? toRequestVolumes(move.volumes()) : List.of())
-            .answers(original.answers())
-            .release(original.release())
-            .version(original.version())
-            .enteredLater(original.enteredLater())
             .route(route == null ? null : movedRoute(route, first, move.feet(), start, end))
-            .members(original.members())
-            .broad(original.broad())
+            .privateVolumes(null)
             .build();
     Sentence description =
         Sentence.of(

@@ -19,8 +19,8 @@ import hotline.line.terms.Terms;
 import hotline.node.base.BoundedMap;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Micros;
-import hotline.node.details.PilotInstructionStore;
-import hotline.node.details.PrivateStore;
+import hotline.node.own.PilotInstructionStore;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.FlightTimes;
 import hotline.node.service.common.KeepOutCrossing;
 import hotline.node.service.common.NoticeText;
@@ -197,7 +197,7 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
     if (cached != null) {
       return cached;
     }
-    List<ExactVolume> volumes = notices.ownAirspace(pair.flight()).flown();
+    List<ExactVolume> volumes = notices.ownAirspace(pair.flight()).flown().volumes();
     long passedAtUs = KeepOutCrossing.of(pair.keepOut(), terms).passedAtUs(volumes);
     if (!volumes.isEmpty()) {
       passedAtUsByPair.put(pair, passedAtUs);
@@ -233,7 +233,7 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
     List<AmendmentWording.Version> versions = new ArrayList<>();
     for (long version = current.version(); version >= oldest; version--) {
       List<ExactVolume> volumes =
-          notices.ownAirspace(new NoticeRef(current.entity(), version)).flown();
+          notices.ownAirspace(new NoticeRef(current.entity(), version)).flown().volumes();
       if (volumes.isEmpty()) {
         return AmendmentWording.Instruction.UNSPECIFIC;
       }

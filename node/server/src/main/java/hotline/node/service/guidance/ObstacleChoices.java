@@ -51,7 +51,7 @@ final class ObstacleChoices {
   private final List<DeclaredVolume> protectedObstacle;
 
   ObstacleChoices(FlightAirspace airspace, List<ExactVolume> obstacle, AgreedMinima minima) {
-    flight = airspace.flown();
+    flight = airspace.flown().volumes();
     declared = airspace.declared();
     isBroad = airspace.isBroad();
     this.obstacle = obstacle;

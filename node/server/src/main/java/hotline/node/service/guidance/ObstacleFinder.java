@@ -12,7 +12,7 @@ import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
-import hotline.node.details.PrivateStore;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.KeepOutCrossing;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
@@ -87,7 +87,7 @@ public final class ObstacleFinder {
         flight
             .airspace()
             .map(all -> all.stream().filter(each -> each.occupiedTimes().endUs() > nowUs).toList());
-    List<ExactVolume> remaining = ahead.flown();
+    List<ExactVolume> remaining = ahead.flown().volumes();
     if (remaining.isEmpty()) {
       return List.of();
     }
@@ -155,7 +155,7 @@ public final class ObstacleFinder {
 
   private List<ExactVolume> disclosedVolumes(Notice other) {
     try {
-      return List.copyOf(store.disclosedVolumes(other.versionRef()).values());
+      return List.copyOf(store.exchanges().disclosedVolumes(other.versionRef()).values());
     } catch (IOException e) {
       // The conflict check reports the failure, and the flight's conflict remains listed.
       return List.of();
@@ -167,7 +167,7 @@ public final class ObstacleFinder {
     TerrainConstraints terrain =
         TerrainConstraints.of(
             flight.entered(),
-            flight.airspace().flown(),
+            flight.airspace().flown().volumes(),
             context.bandReader().surface(),
             terms.separation().datumMarginFt());
     boolean isAirborne =
@@ -198,11 +198,12 @@ public final class ObstacleFinder {
 
   /** Returns the start as an officer enters it. A route's volumes begin before its departure. */
   private static Instant startOf(Flight flight) {
-    Instant start = new FlightParts(NoticeService.toVolumeViews(flight.airspace().flown())).start();
+    Instant start =
+        new FlightParts(NoticeService.toVolumeViews(flight.airspace().flown().volumes())).start();
     NoticeRequest.Declare entered = flight.entered();
     return entered != null
             && entered.route() != null
-            && flight.airspace().flown().getFirst().path() == null
+            && flight.airspace().flown().volumes().getFirst().path() == null
         ? start.plus(flight.terms().separation().bufferTimeUs(), ChronoUnit.MICROS)
         : start;
   }

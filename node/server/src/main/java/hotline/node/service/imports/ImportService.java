@@ -10,7 +10,7 @@ import hotline.formats.AirspaceFile;
 import hotline.formats.AirspaceItem;
 import hotline.line.terms.Terms;
 import hotline.node.base.RequestMemory;
-import hotline.node.details.EnteredFlightStore;
+import hotline.node.own.EnteredFlightStore;
 import hotline.node.service.common.LineArea;
 import hotline.node.service.common.ViewContext;
 import hotline.record.merkle.Merkle;

@@ -19,7 +19,7 @@ import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
-import hotline.node.details.PrivateStore;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.watch.feed.LiveTraffic;
@@ -170,7 +170,7 @@ public final class KeepOutEffects {
 
   private Optional<List<ExactVolume>> readVolumes(OwnFlight flight) {
     try {
-      return Optional.of(store.ownAirspace(flight.notice()).flown())
+      return Optional.of(store.ownAirspace(flight.notice()).flown().volumes())
           .filter(volumes -> !volumes.isEmpty());
     } catch (IOException _) {
       return Optional.empty();

@@ -32,10 +32,7 @@ public final class AsFlownAmendments {
   public Reply makeExact(NoticeRequest.MakeExact request) {
     return amend(
         new NoticeRequest.Shift(request.entity(), 0L, 0L, request.answers(), request.version()),
-        airspace ->
-            Optional.of(airspace.route())
-                .filter(route -> !route.isEmpty())
-                .map(FlightAirspace::exact),
+        airspace -> airspace.privateRoute().map(route -> FlightAirspace.exact(route.volumes())),
         Reply.refused(RefusalCodes.VOLUMES_MISSING, Sentence.of("broad.exact.no-route")));
   }
 

@@ -46,7 +46,7 @@ final class BlockRules {
     route =
         new Activity(
             blocks.category(),
-            Extents.enclosing(flight.airspace().flown(), terms.granularity()).list());
+            Extents.enclosing(flight.airspace().flown().volumes(), terms.granularity()).list());
   }
 
   /** Describes each rule that only the blocks fail. */
@@ -100,7 +100,7 @@ final class BlockRules {
     FlightAirspace airspace = flight.airspace();
     if (DeclaredExtents.isRefusedBySuspension(context, flight.notice(), airspace.declared(), terms)
         && !DeclaredExtents.isRefusedBySuspension(
-            context, flight.notice(), airspace.flown(), terms)) {
+            context, flight.notice(), airspace.flown().volumes(), terms)) {
       broken.add(Sentence.of("broad.rule.suspension"));
     }
   }
@@ -115,7 +115,8 @@ final class BlockRules {
 
   private void checkAgreedLines() {
     NoticeRef ref = flight.notice().versionRef();
-    List<Crossing> ofRoute = notices.agreedLineCrossings(ref, flight.airspace().flown(), terms);
+    List<Crossing> ofRoute =
+        notices.agreedLineCrossings(ref, flight.airspace().flown().volumes(), terms);
     for (Crossing each : notices.agreedLineCrossings(ref, flight.airspace().declared(), terms)) {
       if (ofRoute.stream()
           .noneMatch(same -> same.line().equals(each.line()) && same.late() == each.late())) {

@@ -6,6 +6,7 @@ import hotline.api.view.BroadViews;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
 import hotline.flight.FlightAirspace;
+import hotline.flight.FlownRoute;
 import hotline.flight.GridBlocks;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
@@ -22,6 +23,7 @@ import hotline.node.config.TrafficConfig;
 import hotline.node.details.DetailExchange;
 import hotline.node.details.DetailLoop;
 import hotline.node.message.PlaceText;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.ViewContext;
 import hotline.text.Sentence;
 import java.io.IOException;
@@ -45,11 +47,17 @@ final class BroadFlights {
 
   private final ViewContext context;
   private final DetailExchange detailExchange;
+  private final PrivateStore store;
   private final NoticeService notices;
 
-  BroadFlights(ViewContext context, DetailExchange detailExchange, NoticeService notices) {
+  BroadFlights(
+      ViewContext context,
+      DetailExchange detailExchange,
+      PrivateStore store,
+      NoticeService notices) {
     this.context = context;
     this.detailExchange = detailExchange;
+    this.store = store;
     this.notices = notices;
   }
 
@@ -57,7 +65,8 @@ final class BroadFlights {
     List<String> squares = GridBlocks.designatorsOf(airspace.declared());
     TimeInterval times = GridBlocks.spanOf(airspace.declared());
     return new BroadViews.BroadFlight(
-        NoticeService.toVolumeViews(airspace.route()),
+        NoticeService.toVolumeViews(
+            airspace.privateRoute().map(FlownRoute::volumes).orElse(List.of())),
         squares,
         Sentence.of(
             "broad.learns",
@@ -131,7 +140,7 @@ final class BroadFlights {
   Optional<BroadViews.ExactPreview> previewExact(Notice flight, ConflictViews conflicts) {
     FlightAirspace airspace = notices.ownAirspace(flight.versionRef());
     Terms terms = context.terms().orElse(null);
-    if (terms == null || airspace.route().isEmpty()) {
+    if (terms == null || airspace.privateRoute().isEmpty()) {
       return Optional.empty();
     }
     List<FlightViews.Conflict> open =
@@ -173,14 +182,15 @@ final class BroadFlights {
       return results;
     }
     List<Extents> surroundings =
-        Stream.of(airspace.flown(), airspace.declared())
+        Stream.of(airspace.flown().volumes(), airspace.declared())
             .map(each -> Extents.enclosingWithMinima(each, terms.minima(), terms.granularity()))
             .toList();
     for (FlightViews.Conflict each : conflicts) {
       RouteResult result =
           notices
               .findLiveNotice(each.otherEntity())
-              .map(other -> compareRoute(own, airspace.flown(), surroundings, other, terms))
+              .map(other ->
+                  compareRoute(own, airspace.flown().volumes(), surroundings, other, terms))
               .orElse(RouteResult.UNKNOWN);
       results.computeIfAbsent(result, _ -> new ArrayList<>()).add(each.otherReference());
     }
@@ -201,7 +211,7 @@ final class BroadFlights {
     long nowUs = Micros.fromInstant(context.clock().instant());
     try {
       List<ExactVolume> disclosed =
-          List.copyOf(detailExchange.store().disclosedVolumes(other.versionRef()).values());
+          List.copyOf(store.exchanges().disclosedVolumes(other.versionRef()).values());
       if (DetailLoop.findConflict(own, route, other.versionRef(), disclosed, terms).isPresent()) {
         return RouteResult.CONFLICT;
       }

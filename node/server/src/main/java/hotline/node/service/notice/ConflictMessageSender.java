@@ -18,7 +18,7 @@ import hotline.node.base.Threads;
 import hotline.node.details.ConflictTracker;
 import hotline.node.details.ConflictTracker.ConflictAssessment;
 import hotline.node.details.ConflictTracker.PairState;
-import hotline.node.details.PrivateStore;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.SigningContext;
 import hotline.record.cbor.Decoded;
 import hotline.record.statement.Statement;
@@ -224,8 +224,8 @@ final class ConflictMessageSender {
     long marginFt = terms.separation().datumMarginFt();
     try {
       Collection<ExactVolume> otherVolumes =
-          privateStore.disclosedVolumes(pairState.other()).values();
-      return privateStore.declaredVolumes(pairState.own()).orElse(List.of()).stream()
+          privateStore.exchanges().disclosedVolumes(pairState.other()).values();
+      return privateStore.exchanges().declared().find(pairState.own()).orElse(List.of()).stream()
           .map(ExactVolume::volume)
           .anyMatch(
               own -> otherVolumes.stream().anyMatch(each -> own.overlaps(each.volume(), marginFt)));

@@ -7,7 +7,7 @@ import hotline.api.view.DisclosureDirection;
 import hotline.api.view.DisclosureViews;
 import hotline.api.view.FlightViews;
 import hotline.line.base.NoticeRef;
-import hotline.node.details.PrivateStore;
+import hotline.node.own.PrivateStore;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,7 +32,10 @@ public final class DisclosureService implements NodeQueries.DisclosureQueries {
   @Override
   public List<FlightViews.Disclosure> disclosures(int limit) {
     try {
-      return store.recentExchanges(Math.clamp(limit, 1, LISTED_DISCLOSURES_MAX)).stream()
+      return store
+          .exchanges()
+          .recentExchanges(Math.clamp(limit, 1, LISTED_DISCLOSURES_MAX))
+          .stream()
           .map(each ->
               new FlightViews.Disclosure(
                   each.at(),
@@ -52,6 +55,7 @@ public final class DisclosureService implements NodeQueries.DisclosureQueries {
   public List<DisclosureViews.DisclosureTotal> disclosureTotals() {
     try {
       return store
+          .exchanges()
           .givenVolumes()
           .totalsSince(clock.instant().minus(Duration.ofDays(DisclosureViews.TOTAL_DAYS)));
     } catch (IOException e) {
@@ -65,7 +69,7 @@ public final class DisclosureService implements NodeQueries.DisclosureQueries {
     try {
       return notice.isEmpty()
           ? List.of()
-          : store.givenVolumes().findByFlight(notice.get().entity());
+          : store.exchanges().givenVolumes().findByFlight(notice.get().entity());
     } catch (IOException e) {
       throw unreadable(e);
     }

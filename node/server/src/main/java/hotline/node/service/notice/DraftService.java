@@ -11,8 +11,8 @@ import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.details.ConflictTracker.ConflictAssessment;
 import hotline.node.details.ConflictTracker.PairState;
-import hotline.node.details.DetailExchange;
 import hotline.node.details.DetailLoop;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.ViewContext;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -35,17 +35,17 @@ final class DraftService {
   private static final long MICROS_PER_SECOND = 1_000_000;
 
   private final ViewContext context;
-  private final DetailExchange detailExchange;
+  private final PrivateStore store;
   private final NoticeService noticeService;
   private final ConflictViews conflictViews;
 
   DraftService(
       ViewContext context,
-      DetailExchange detailExchange,
+      PrivateStore store,
       NoticeService noticeService,
       ConflictViews conflictViews) {
     this.context = context;
-    this.detailExchange = detailExchange;
+    this.store = store;
     this.noticeService = noticeService;
     this.conflictViews = conflictViews;
   }
@@ -72,7 +72,7 @@ final class DraftService {
     found.sort(ConflictViews.SOONEST_FIRST);
     return new NoticePreview(
             noticeService.agreedLineCrossings(
-                draftNotice.versionRef(), flight.airspace().flown(), terms),
+                draftNotice.versionRef(), flight.airspace().flown().volumes(), terms),
             found,
             nearbyNotices.size() - compared.size(),
             noticeService.viewForOtherParties(draftNotice, found.size(), terms),
@@ -164,7 +164,7 @@ final class DraftService {
       Notice own, List<ExactVolume> volumes, Notice other, Terms terms) {
     try {
       List<ExactVolume> otherVolumes =
-          List.copyOf(detailExchange.store().disclosedVolumes(other.versionRef()).values());
+          List.copyOf(store.exchanges().disclosedVolumes(other.versionRef()).values());
       return DetailLoop.findConflict(
               own.versionRef(), volumes, other.versionRef(), otherVolumes, terms)
           .map(Conflict::withUnknownVolumes)

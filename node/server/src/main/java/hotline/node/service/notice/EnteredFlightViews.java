@@ -21,8 +21,8 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Terms;
 import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
-import hotline.node.details.EnteredFlightStore;
-import hotline.node.details.PrivateStore;
+import hotline.node.own.EnteredFlightStore;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.LongEdges;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.terms.TermsService;
@@ -116,7 +116,7 @@ final class EnteredFlightViews {
       return false;
     }
     FlightAirspace previous = store.ownAirspace(previousVersion(entry.notice()));
-    return Stream.of(previous.flown(), previous.declared())
+    return Stream.of(previous.flown().volumes(), previous.declared())
         .map(volumes ->
             NoticeService.toVolumeViews(volumes).stream()
                 .map(FieldReader::toExactRequestVolume)
@@ -129,7 +129,7 @@ final class EnteredFlightViews {
   }
 
   private List<ExactVolume> volumesOf(NoticeRef notice) throws IOException {
-    return store.ownAirspace(notice).flown();
+    return store.ownAirspace(notice).flown().volumes();
   }
 
   private Optional<EnteredFlight> describe(

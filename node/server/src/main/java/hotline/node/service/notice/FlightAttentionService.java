@@ -10,7 +10,7 @@ import hotline.flight.GridBlocks;
 import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
-import hotline.node.details.PrivateStore;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
 import hotline.record.statement.Mode;

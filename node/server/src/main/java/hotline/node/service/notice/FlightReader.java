@@ -12,7 +12,7 @@ import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.config.Disclosure;
-import hotline.node.details.PrivateStore;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.ViewContext;
 import hotline.safetynet.flight.MemberNames;
 import hotline.text.BadInput;

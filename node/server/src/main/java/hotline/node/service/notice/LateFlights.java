@@ -13,7 +13,7 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
-import hotline.node.details.PrivateStore;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.ViewContext;
 import hotline.safetynet.flight.ConformanceStatus;
 import hotline.safetynet.flight.PlanAdherence;
@@ -177,7 +177,7 @@ public final class LateFlights {
       return Optional.empty();
     }
     return FlightDelay.measure(
-            notices.ownAirspace(flight.versionRef()).flown(),
+            notices.ownAirspace(flight.versionRef()).flown().volumes(),
             new Position(place.latNanodegrees(), place.lngNanodegrees()),
             direction,
             track.placeUs() + picture.clockOffsetUs(),
@@ -219,7 +219,9 @@ public final class LateFlights {
       return Optional.empty();
     }
     List<ExactVolume> ahead =
-        retimed.flown().stream().filter(each -> each.volume().times().endUs() > nowUs).toList();
+        retimed.flown().volumes().stream()
+            .filter(each -> each.volume().times().endUs() > nowUs)
+            .toList();
     if (ahead.isEmpty()) {
       return Optional.empty();
     }
@@ -233,7 +235,9 @@ public final class LateFlights {
             .toList();
     List<Sentence> keepOuts =
         planning.keepOutWarnings(ahead, terms).stream()
-            .filter(Predicate.not(planning.keepOutWarnings(airspace.flown(), terms)::contains))
+            .filter(
+                Predicate.not(
+                    planning.keepOutWarnings(airspace.flown().volumes(), terms)::contains))
             .toList();
     Set<Object> named = new HashSet<>(last.warnings.getOrDefault(delay.flight, Set.of()));
     named.addAll(conflicts);

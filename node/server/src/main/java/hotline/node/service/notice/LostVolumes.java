@@ -7,8 +7,8 @@ import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
 import hotline.node.base.Warnings;
-import hotline.node.details.PrivateStore;
 import hotline.node.keys.OwnerOnlyJsonFile;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.ViewContext;
 import hotline.text.Sentence;
 import java.io.IOException;
@@ -101,7 +101,7 @@ final class LostVolumes {
             && (notice.state() != NoticeState.ACCEPTED
                 || notice.endUs() > Micros.fromInstant(context.clock().instant()));
     try {
-      return isCurrent && store.declaredVolumes(notice.versionRef()).isEmpty();
+      return isCurrent && store.exchanges().declared().find(notice.versionRef()).isEmpty();
     } catch (IOException _) {
       return true;
     }

@@ -29,6 +29,7 @@ import hotline.node.details.ConflictTracker.PairState;
 import hotline.node.details.DetailExchange;
 import hotline.node.details.DetailLoop;
 import hotline.node.details.SurroundingsIndex;
+import hotline.node.own.PrivateStore;
 import hotline.node.record.ApplyResult;
 import hotline.node.service.common.SigningContext;
 import hotline.record.statement.Lane;
@@ -109,6 +110,7 @@ public final class NoticeFollowUp implements Closeable {
       ChangeCounter changeCounter,
       Warnings warnings,
       DetailExchange detailExchange,
+      PrivateStore store,
       EntryCounts entryCounts,
       Runnable termsChangedListener) {
     this.context = context;
@@ -117,10 +119,10 @@ public final class NoticeFollowUp implements Closeable {
     this.loop = threads.newLoop("effects", this::processEffectsAndGetNextDelay);
     this.termsChangedListener = termsChangedListener;
     this.detailExchange = detailExchange;
-    conflictJournal = detailExchange.createConflictJournal();
+    conflictJournal = store.exchanges().createConflictJournal(context.clock(), threads);
     conflictTracker = new ConflictTracker(conflictJournal::append);
-    surroundingsIndex = new SurroundingsIndex(detailExchange.store());
-    lostVolumes = new LostVolumes(context, detailExchange.store(), warnings);
+    surroundingsIndex = new SurroundingsIndex(store.exchanges());
+    lostVolumes = new LostVolumes(context, store, warnings);
     runningTasks = new RunningTasks(threads::nanoTime, changeCounter::increment);
     runningTasks.setRestoringConflicts(true);
     this.detailLoop =
@@ -133,8 +135,7 @@ public final class NoticeFollowUp implements Closeable {
             threads,
             runningTasks,
             this::onPairChanged);
-    conflictSender =
-        new ConflictMessageSender(context, threads, conflictTracker, detailExchange.store());
+    conflictSender = new ConflictMessageSender(context, threads, conflictTracker, store);
     this.entryCounts = entryCounts;
   }
 

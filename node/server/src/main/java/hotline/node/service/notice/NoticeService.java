@@ -34,6 +34,7 @@ import hotline.node.base.Micros;
 import hotline.node.details.ConflictTracker;
 import hotline.node.details.DetailExchange;
 import hotline.node.message.PlaceText;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.AircraftText;
 import hotline.node.service.common.FlightHistory;
 import hotline.node.service.common.NoticeText;
@@ -71,6 +72,7 @@ public final class NoticeService implements LineQueries.NoticeQueries {
 
   private final SigningContext context;
   private final DetailExchange detailExchange;
+  private final PrivateStore store;
   private final ConflictTracker conflictTracker;
   private final LineCrossingFinder crossingFinder;
   private final ShortNotice shortNotice;
@@ -79,14 +81,16 @@ public final class NoticeService implements LineQueries.NoticeQueries {
   public NoticeService(
       SigningContext context,
       DetailExchange detailExchange,
+      PrivateStore store,
       ConflictTracker conflictTracker,
       FlightHistory history) {
     this.context = context;
     crossingFinder = new LineCrossingFinder(history);
     shortNotice = new ShortNotice(history);
     this.detailExchange = detailExchange;
+    this.store = store;
     this.conflictTracker = conflictTracker;
-    enteredFlights = new EnteredFlightViews(context, detailExchange.store());
+    enteredFlights = new EnteredFlightViews(context, store);
   }
 
   @Override
@@ -292,7 +296,7 @@ public final class NoticeService implements LineQueries.NoticeQueries {
         Math.toIntExact(notice.version()),
         NoticeStatus.valueOf(notice.state().name()),
         notice.category(),
-        own ? detailExchange.store().label(notice.entity()).orElse(null) : null,
+        own ? store.label(notice.entity()).orElse(null) : null,
         PlaceText.describeBand(enclosingBand(notice.extents())),
         start,
         Micros.toInstant(notice.endUs()),
@@ -322,7 +326,7 @@ public final class NoticeService implements LineQueries.NoticeQueries {
         terms
             .map(known ->
                 own
-                    ? crossingFinder.crossingsOfOwnNotice(notice, airspace.flown(), known)
+                    ? crossingFinder.crossingsOfOwnNotice(notice, airspace.flown().volumes(), known)
                     : crossingFinder.crossingsOfOtherPartyNotice(notice, disclosed.values(), known))
             .orElse(List.of()),
         detailExchange
@@ -437,7 +441,7 @@ public final class NoticeService implements LineQueries.NoticeQueries {
   /** Returns the airspace of one of this party's notices, which is unknown if it cannot be read. */
   public FlightAirspace ownAirspace(NoticeRef notice) {
     try {
-      return detailExchange.store().ownAirspace(notice);
+      return store.ownAirspace(notice);
     } catch (IOException e) {
       return FlightAirspace.UNKNOWN;
     }
@@ -447,8 +451,8 @@ public final class NoticeService implements LineQueries.NoticeQueries {
     try {
       Optional<Instant> past = context.view().pastInstant();
       return past.isEmpty()
-          ? detailExchange.store().disclosedVolumes(notice)
-          : detailExchange.store().volumesDisclosedAsOf(notice, past.get());
+          ? store.exchanges().disclosedVolumes(notice)
+          : store.exchanges().volumesDisclosedAsOf(notice, past.get());
     } catch (IOException e) {
       return Map.of();
     }

@@ -25,9 +25,10 @@ import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
 import hotline.node.base.RuleRefusals;
 import hotline.node.base.RunningTasks;
-import hotline.node.details.AircraftIdentifierStore;
 import hotline.node.details.DetailExchange;
 import hotline.node.message.StatementText;
+import hotline.node.own.AircraftIdentifierStore;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.FlightTimes;
 import hotline.node.service.common.KeepOutCrossing;
 import hotline.node.service.common.NoticeText;
@@ -57,6 +58,7 @@ public final class PlanningService {
 
   private final ServiceContext context;
   private final DetailExchange detailExchange;
+  private final PrivateStore store;
   private final NoticeService noticeService;
   private final MessageService messageService;
   private final RunningTasks runningTasks;
@@ -72,6 +74,7 @@ public final class PlanningService {
   public PlanningService(
       ServiceContext context,
       DetailExchange detailExchange,
+      PrivateStore store,
       NoticeService noticeService,
       ConflictViews conflicts,
       MessageService messageService,
@@ -79,14 +82,15 @@ public final class PlanningService {
       SecureRandom random) {
     this.context = context;
     this.detailExchange = detailExchange;
+    this.store = store;
     this.noticeService = noticeService;
     this.messageService = messageService;
     this.runningTasks = runningTasks;
     this.random = random;
     this.conflicts = conflicts;
-    draftService = new DraftService(context, detailExchange, noticeService, conflicts);
-    flightReader = new FlightReader(context, detailExchange.store());
-    broadFlights = new BroadFlights(context, detailExchange, noticeService);
+    draftService = new DraftService(context, store, noticeService, conflicts);
+    flightReader = new FlightReader(context, store);
+    broadFlights = new BroadFlights(context, detailExchange, store, noticeService);
   }
 
   RunningTasks.Reporter newProgressReporter() {
@@ -149,7 +153,7 @@ public final class PlanningService {
               && next.extents().stream()
                   .anyMatch(each -> FlightTimes.isImminent(each.times().startUs(), nowUs)))) {
         try {
-          detailExchange.store().pilotInstructions().addAmendment(current.versionRef(), planned);
+          store.pilotInstructions().addAmendment(current.versionRef(), planned);
         } catch (IOException e) {
           return Reply.refused(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
         }
@@ -216,8 +220,8 @@ public final class PlanningService {
       FlightReader.Flight flight = flightReader.read(request, amended, terms);
       NoticeRef ref = refOf(amended);
       List<String> members = flight.members();
-      AircraftIdentifierStore identifiers = detailExchange.store().aircraftIdentifiers();
-      detailExchange.store().enteredFlights().saveSource(ref, request);
+      AircraftIdentifierStore identifiers = store.aircraftIdentifiers();
+      store.enteredFlights().saveSource(ref, request);
       if (members != null && amended == null) {
         identifiers.putMembers(ref.entity(), members);
       }
@@ -323,8 +327,7 @@ public final class PlanningService {
       Sentence readBack,
       Terms terms) {
     NoticeBody.Declare body =
-        buildDeclarationBody(
-            ref, category, airspace.declared(), Optional.empty(), releaseRecipients, terms);
+        buildDeclarationBody(ref, category, airspace, Optional.empty(), releaseRecipients, terms);
     Notice notice =
         Notice.fromDeclaration(
             body,
@@ -407,18 +410,19 @@ public final class PlanningService {
     }
     NoticeBody.Declare body =
         buildDeclarationBody(
-            ref, category, airspace.declared(), answeredStatementId, releaseRecipients, terms);
+            ref, category, airspace, answeredStatementId, releaseRecipients, terms);
     try {
       // Committed volumes must be on disk before any party can ask for them.
-      detailExchange.store().saveOwnNotice(ref, label, requestJson, airspace);
+      store.saveOwnNotice(ref, label, requestJson, airspace);
     } catch (IOException e) {
       return Reply.refused(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
     }
     Reply reply = submitter.apply(body);
-    for (Crossing each : noticeService.agreedLineCrossings(ref, airspace.flown(), terms)) {
+    for (Crossing each :
+        noticeService.agreedLineCrossings(ref, airspace.flown().volumes(), terms)) {
       reply = withNoteIfSuccessful(reply, Sentence.of("notice.crossing", each.words()));
     }
-    for (Sentence warning : keepOutWarnings(airspace.flown(), terms)) {
+    for (Sentence warning : keepOutWarnings(airspace.flown().volumes(), terms)) {
       reply = withNoteIfSuccessful(reply, warning);
     }
     return reply.done() && answeredMessageId != null
@@ -445,10 +449,11 @@ public final class PlanningService {
   private NoticeBody.Declare buildDeclarationBody(
       NoticeRef ref,
       String category,
-      List<ExactVolume> volumes,
+      FlightAirspace airspace,
       Optional<StatementId> answeredStatementId,
       List<String> releaseRecipients,
       Terms terms) {
+    List<ExactVolume> volumes = airspace.declared();
     Commitment commitment =
         Commitment.of(
             new CommitmentSubject(context.genesis().lineId(), context.party(), ref),

@@ -10,7 +10,7 @@ import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
-import hotline.node.details.PrivateStore;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
 import java.io.IOException;
@@ -129,8 +129,8 @@ final class UntimelyFlightViews {
     try {
       Collection<ExactVolume> volumes =
           isOwn(notice)
-              ? store.ownAirspace(notice.versionRef()).flown()
-              : store.disclosedVolumes(notice.versionRef()).values();
+              ? store.ownAirspace(notice.versionRef()).flown().volumes()
+              : store.exchanges().disclosedVolumes(notice.versionRef()).values();
       return !volumes.isEmpty() && volumes.stream().allMatch(each -> each.path() != null);
     } catch (IOException unreadable) {
       return false;

@@ -11,6 +11,7 @@ import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.node.base.RuleRefusals;
 import hotline.node.details.DetailExchange;
+import hotline.node.own.PrivateStore;
 import hotline.node.record.snapshot.PastStates;
 import hotline.node.service.common.ViewContext;
 import hotline.record.cbor.Decoded;
@@ -28,16 +29,19 @@ import org.jspecify.annotations.Nullable;
 public final class VolumeDisclosure {
   private final ViewContext context;
   private final DetailExchange detailExchange;
+  private final PrivateStore store;
   private final NoticeService noticeService;
   private final PastStates pastStates;
 
   public VolumeDisclosure(
       ViewContext context,
       DetailExchange detailExchange,
+      PrivateStore store,
       NoticeService noticeService,
       PastStates pastStates) {
     this.context = context;
     this.detailExchange = detailExchange;
+    this.store = store;
     this.noticeService = noticeService;
     this.pastStates = pastStates;
   }
@@ -75,7 +79,7 @@ public final class VolumeDisclosure {
       throw new RefusedException(
           RefusalCodes.NOT_YOURS, Sentence.of("notice.open.not-yours", notice.party()));
     }
-    List<ExactVolume> volumes = detailExchange.store().declaredVolumes(noticeRef).orElse(List.of());
+    List<ExactVolume> volumes = store.exchanges().declared().find(noticeRef).orElse(List.of());
     if (volumeIndex < 0 || volumeIndex >= volumes.size()) {
       throw new RefusedException(
           RefusalCodes.ITEM_UNKNOWN,

@@ -12,8 +12,8 @@ import hotline.line.notice.Notice;
 import hotline.line.planning.Conflict;
 import hotline.line.planning.KnownVolumes;
 import hotline.line.planning.NoticeVolumes;
-import hotline.node.details.EnteredFlightStore;
-import hotline.node.details.MoveRestrictionStore.FlightLocks;
+import hotline.node.own.EnteredFlightStore;
+import hotline.node.own.MoveRestrictionStore.FlightLocks;
 import hotline.planner.Displacement;
 import hotline.planner.MoveLimits;
 import hotline.planner.MoveRestrictions;
@@ -125,7 +125,9 @@ public final class FlightAdvisor {
                     .after(displacement)
                     .map(moved ->
                         new Alternative(
-                            displacement.feet(), timeShiftSeconds(displacement), moved.flown()))));
+                            displacement.feet(),
+                            timeShiftSeconds(displacement),
+                            moved.flown().volumes()))));
   }
 
   /**
@@ -137,7 +139,7 @@ public final class FlightAdvisor {
     return !draft.airspace().isBroad()
         || draft
             .after(move)
-            .filter(moved -> draft.airspace().amendedBroadly(moved.flown()).equals(moved))
+            .filter(moved -> draft.airspace().amendedBroadly(moved.flown().volumes()).equals(moved))
             .isPresent();
   }
 

@@ -11,8 +11,8 @@ import hotline.line.planning.KnownVolumes;
 import hotline.line.planning.NoticeVolumes;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
-import hotline.node.details.AppliedPlanStore.DependentMove;
-import hotline.node.details.PrivateStore;
+import hotline.node.own.AppliedPlanStore.DependentMove;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.plan.ProposedPlan.Move;
@@ -180,7 +180,8 @@ final class InterruptedPlans {
       return Optional.empty();
     }
     Optional<List<ExactVolume>> volumes =
-        Optional.of(store.ownAirspace(notice.versionRef()).flown()).filter(each -> !each.isEmpty());
+        Optional.of(store.ownAirspace(notice.versionRef()).flown().volumes())
+            .filter(each -> !each.isEmpty());
     return volumes.map(each -> new NoticeVolumes(notice.versionRef(), each));
   }
 

@@ -1,6 +1,5 @@
 package hotline.node.service.plan;
 
-import hotline.flight.FlightAirspace;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Terms;
@@ -53,7 +52,7 @@ final class KeepOutRestrictions {
             flight.ref(),
             _ ->
                 keepOuts.stream()
-                    .filter(each -> !each.isCrossedBy(flight.airspace().flown(), nowUs))
+                    .filter(each -> !each.isCrossedBy(flight.airspace().flown().volumes(), nowUs))
                     .toList());
     if (avoided.isEmpty()) {
       return false;
@@ -61,7 +60,7 @@ final class KeepOutRestrictions {
     List<ExactVolume> moved =
         flight
             .afterLevelChange(move, nowUs, clearedByUs)
-            .map(FlightAirspace::flown)
+            .map(after -> after.flown().volumes())
             .orElse(List.of());
     boolean enters = avoided.stream().anyMatch(each -> each.isCrossedBy(moved, nowUs));
     if (enters) {

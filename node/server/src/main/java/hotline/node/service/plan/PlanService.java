@@ -21,8 +21,9 @@ import hotline.node.base.RunningTasks;
 import hotline.node.base.Threads;
 import hotline.node.details.ConflictTracker;
 import hotline.node.details.DetailExchange;
-import hotline.node.details.MoveRestrictionStore;
-import hotline.node.details.MoveRestrictionStore.FlightLocks;
+import hotline.node.own.MoveRestrictionStore;
+import hotline.node.own.MoveRestrictionStore.FlightLocks;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.message.MessageService;
@@ -103,6 +104,7 @@ public final class PlanService implements PlanApi, Closeable {
       Threads threads,
       ChangeCounter changeCounter,
       DetailExchange detailExchange,
+      PrivateStore store,
       Function<String, Duration> roundTripByParty,
       ConflictTracker conflictTracker,
       Collaborators services,
@@ -114,12 +116,12 @@ public final class PlanService implements PlanApi, Closeable {
     this.random = random;
     noticeService = services.notices();
     progressReporter = services.runningTasks().newReporter();
-    moveRestrictions = detailExchange.store().moveRestrictions();
+    moveRestrictions = store.moveRestrictions();
     surveyFactory =
         new TrafficSurvey.Factory(
             context,
             threads,
-            detailExchange.store(),
+            store,
             new EnquiryClient(context, threads, detailExchange, roundTripByParty));
     advisor = new FlightAdvisor(surveyFactory);
     moveSearches = new MoveSearches(advisor, context.clock());
@@ -127,7 +129,7 @@ public final class PlanService implements PlanApi, Closeable {
     conflictAnswers =
         new ConflictAnswers(
             context.party(), conflictTracker, services.messageViews(), services.messages());
-    interruptedPlans = new InterruptedPlans(context, detailExchange.store());
+    interruptedPlans = new InterruptedPlans(context, store);
     currentPlan = interruptedPlans.restore().orElse(null);
   }
 

@@ -4,7 +4,7 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.view.PlanViews.RemainingReason;
 import hotline.line.base.NoticeRef;
-import hotline.node.details.MoveRestrictionStore.FlightLocks;
+import hotline.node.own.MoveRestrictionStore.FlightLocks;
 import hotline.node.service.common.NoticeText;
 import hotline.planner.Obstacle;
 import hotline.planner.Rejection;
@@ -46,7 +46,7 @@ final class PlanText {
     if (survey.terrainConstraintsOf(flight).descentMaxFeet() == 0) {
       general = general.followedBy(Sentence.of("plan.terrain"));
     }
-    return flight.airspace().route().isEmpty()
+    return flight.airspace().privateRoute().isEmpty()
         ? general
         : general.followedBy(Sentence.of("broad.plan"));
   }

@@ -17,9 +17,9 @@ import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.base.RuleRefusals;
 import hotline.node.base.Threads;
-import hotline.node.details.MoveRestrictionStore.FlightLocks;
-import hotline.node.details.PrivateStore;
 import hotline.node.details.RateLimitedException;
+import hotline.node.own.MoveRestrictionStore.FlightLocks;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.ViewContext;
@@ -224,7 +224,9 @@ final class TrafficSurvey {
     try {
       List<NoticeVolumes> known = new ArrayList<>();
       for (NoticeRef each : otherPartyNotices.keySet()) {
-        known.add(new NoticeVolumes(each, List.copyOf(store.disclosedVolumes(each).values())));
+        known.add(
+            new NoticeVolumes(
+                each, List.copyOf(store.exchanges().disclosedVolumes(each).values())));
       }
       return known;
     } catch (IOException e) {
@@ -284,7 +286,7 @@ final class TrafficSurvey {
         _ ->
             TerrainConstraints.of(
                 flight.entered(),
-                flight.airspace().flown(),
+                flight.airspace().flown().volumes(),
                 context.bandReader().surface(),
                 terms.separation().datumMarginFt()));
   }
@@ -297,7 +299,7 @@ final class TrafficSurvey {
       MovableFlight flight, FlightLocks locks, MoveConstraints constraints) {
     return new OwnFlight<>(
         flight.ref(),
-        toFlightVolumes(flight.airspace().flown()),
+        toFlightVolumes(flight.airspace().flown().volumes()),
         toFlightVolumes(flight.airspace().declared()),
         flight.offset(),
         locks.level(),
@@ -337,7 +339,7 @@ final class TrafficSurvey {
     try {
       FlightAirspace airspace = store.ownAirspace(ref);
       Optional<List<ExactVolume>> volumes =
-          Optional.of(ignoresRoutes ? airspace.declared() : airspace.flown())
+          Optional.of(ignoresRoutes ? airspace.declared() : airspace.flown().volumes())
               .filter(each -> !each.isEmpty());
       if (volumes.isEmpty()
           && movableFlights.keySet().stream()
@@ -370,7 +372,7 @@ final class TrafficSurvey {
     for (Held held : heldAirspaceByFlight.computeIfAbsent(ref, _ -> heldAirspaceNear(flight))) {
       FlightAirspace moved = flight.after(move).orElse(FlightAirspace.UNKNOWN);
       if (UntimelyFlight.isEntered(
-          held.surroundings(), held.isOwn() ? moved.flown() : moved.declared(), terms)) {
+          held.surroundings(), held.isOwn() ? moved.flown().volumes() : moved.declared(), terms)) {
         return Permission.OCCUPIED;
       }
     }

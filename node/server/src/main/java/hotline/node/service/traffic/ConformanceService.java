@@ -19,7 +19,7 @@ import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Micros;
-import hotline.node.details.AircraftIdentifierStore;
+import hotline.node.own.AircraftIdentifierStore;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.StatementService;
 import hotline.node.service.notice.NoticeService;

@@ -17,7 +17,7 @@ import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
 import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
-import hotline.node.details.PrivateStore;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
 import hotline.node.watch.feed.LiveTraffic;

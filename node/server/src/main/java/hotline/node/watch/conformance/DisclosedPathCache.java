@@ -2,7 +2,7 @@ package hotline.node.watch.conformance;
 
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
-import hotline.node.details.PrivateStore;
+import hotline.node.own.PrivateStore;
 import hotline.node.watch.KnownFlights;
 import hotline.node.watch.KnownNotices;
 import hotline.safetynet.flight.DeclaredPaths;
@@ -46,11 +46,11 @@ final class DisclosedPathCache {
    * read, it returns those that were read last.
    */
   Map<NoticeRef, KnownFlights.Disclosure> refresh(KnownNotices live) {
-    long count = store.disclosureCount();
+    long count = store.exchanges().disclosureCount();
     boolean hasChanged = count != loadedDisclosureCount;
     try {
       if (hasChanged) {
-        disclosedNotices = store.recentlyDisclosedNotices(CACHED_NOTICES_MAX);
+        disclosedNotices = store.exchanges().recentlyDisclosedNotices(CACHED_NOTICES_MAX);
       }
       Map<NoticeRef, KnownFlights.Disclosure> next = new LinkedHashMap<>();
       for (NoticeRef each : disclosedNotices) {
@@ -71,7 +71,7 @@ final class DisclosedPathCache {
 
   private KnownFlights.Disclosure load(NoticeRef notice, KnownFlights.@Nullable Disclosure known)
       throws IOException {
-    List<ExactVolume> volumes = List.copyOf(store.disclosedVolumes(notice).values());
+    List<ExactVolume> volumes = List.copyOf(store.exchanges().disclosedVolumes(notice).values());
     return known != null && known.volumes().equals(volumes)
         ? known
         : new KnownFlights.Disclosure(volumes, DeclaredPaths.fromVolumes(volumes, false));

@@ -8,7 +8,7 @@ import hotline.line.notice.NoticeEffect;
 import hotline.node.base.Loop;
 import hotline.node.base.Micros;
 import hotline.node.details.ConflictTracker;
-import hotline.node.details.PrivateStore;
+import hotline.node.own.PrivateStore;
 import hotline.node.record.ApplyResult;
 import hotline.node.service.common.ViewContext;
 import hotline.node.watch.KnownFlights;

@@ -3,7 +3,7 @@ package hotline.node.watch.conformance;
 import hotline.flight.FlightAirspace;
 import hotline.line.base.EntityId;
 import hotline.line.notice.Notice;
-import hotline.node.details.PrivateStore;
+import hotline.node.own.PrivateStore;
 import hotline.node.watch.KnownFlights;
 import hotline.node.watch.WatchContext;
 import hotline.safetynet.flight.AircraftIdentifiers;
@@ -84,7 +84,7 @@ final class OwnNoticeCache {
             airspace,
             store.aircraftIdentifiers().membersOf(notice.entity()),
             watch.terms().map(terms -> terms.separation().bufferTimeUs()).orElse(0L));
-    return new KnownFlights.OwnFlight(plan, airspace.flown());
+    return new KnownFlights.OwnFlight(plan, airspace.flown().volumes());
   }
 
   private FlightAirspace readAirspace(Notice notice) {

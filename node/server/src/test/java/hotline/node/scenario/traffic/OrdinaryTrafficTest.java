@@ -18,7 +18,7 @@ import hotline.line.terms.TermsDefaults;
 import hotline.node.config.ConformanceConfig;
 import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
-import hotline.node.details.VolumeRequests;
+import hotline.node.own.VolumeRequests;
 import hotline.node.scenario.PlannerFixture;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.LongTest;

@@ -1,11 +1,13 @@
-package hotline.node.details;
+package hotline.node.own;
 
 import hotline.flight.FlightAirspace;
+import hotline.flight.FlownRoute;
 import hotline.flight.GridBlocks;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
-import hotline.line.commitment.VolumeCodec;
 import hotline.node.base.BoundedMap;
+import hotline.node.details.DeclaredVolumeStore;
+import hotline.node.details.VolumeTable;
 import hotline.node.store.NodeDatabase;
 import java.io.IOException;
 import java.util.List;
@@ -34,8 +36,8 @@ final class OwnAirspaceStore {
       "CREATE TABLE IF NOT EXISTS private_route (entity BLOB NOT NULL, version INTEGER NOT NULL,"
           + " declared TEXT NOT NULL, typed TEXT NOT NULL, volumes INTEGER NOT NULL,"
           + " PRIMARY KEY (entity, version)) STRICT";
-  static final String CREATE_VOLUME_TABLE_SQL = createVolumeTableSql("own_volume");
-  static final String CREATE_PRIVATE_VOLUME_TABLE_SQL = createVolumeTableSql("private_volume");
+  private static final VolumeTable ROUTES = new VolumeTable("private_volume");
+  static final String CREATE_PRIVATE_VOLUME_TABLE_SQL = ROUTES.createSql();
 
   /**
    * A subquery that returns the original request of each version. The number of a refused version
@@ -51,48 +53,47 @@ final class OwnAirspaceStore {
   private static final int CACHED_NOTICES_MAX = 10_000;
 
   private final NodeDatabase database;
+  private final DeclaredVolumeStore declaredVolumes;
   private final Map<NoticeRef, FlightAirspace> cache =
       BoundedMap.evictingLeastRecentlyUsed(CACHED_NOTICES_MAX);
 
-  OwnAirspaceStore(NodeDatabase database) {
+  OwnAirspaceStore(NodeDatabase database, DeclaredVolumeStore declaredVolumes) {
+    this.declaredVolumes = declaredVolumes;
     this.database = database;
-  }
-
-  private static String createVolumeTableSql(String name) {
-    return "CREATE TABLE IF NOT EXISTS "
-        + name
-        + " (entity BLOB NOT NULL, version INTEGER NOT NULL, item INTEGER NOT NULL,"
-        + " bytes BLOB NOT NULL, PRIMARY KEY (entity, version, item)) STRICT";
   }
 
   void save(NoticeRef notice, @Nullable String label, String request, FlightAirspace airspace)
       throws IOException {
     byte[] entity = notice.entity().bytes();
     String declared = airspace.isBroad() ? withoutRoute(request, airspace) : request;
-    database.inTransaction(() -> {
-      int _ =
-          database.executeUpdate(
-              "INSERT OR REPLACE INTO own_notice VALUES (?, ?, ?, ?)",
-              entity,
-              notice.version(),
-              label,
-              declared);
-      replaceVolumes("own_volume", notice, airspace.declared());
-      int _ =
-          database.executeUpdate(
-              "DELETE FROM private_route" + OF_VERSION, entity, notice.version());
-      replaceVolumes("private_volume", notice, airspace.route());
-      if (airspace.isBroad()) {
-        int _ =
-            database.executeUpdate(
-                "INSERT INTO private_route VALUES (?, ?, ?, ?, ?)",
-                entity,
-                notice.version(),
-                declared,
-                request,
-                airspace.route().size());
-      }
-    });
+    List<ExactVolume> route = airspace.privateRoute().map(FlownRoute::volumes).orElse(List.of());
+    declaredVolumes.save(
+        notice,
+        airspace.declared(),
+        () -> {
+          int _ =
+              database.executeUpdate(
+                  "INSERT OR REPLACE INTO own_notice VALUES (?, ?, ?, ?)",
+                  entity,
+                  notice.version(),
+                  label,
+                  declared);
+
+          int _ =
+              database.executeUpdate(
+                  "DELETE FROM private_route" + OF_VERSION, entity, notice.version());
+          ROUTES.replace(database, notice, route);
+          if (airspace.isBroad()) {
+            int _ =
+                database.executeUpdate(
+                    "INSERT INTO private_route VALUES (?, ?, ?, ?, ?)",
+                    entity,
+                    notice.version(),
+                    declared,
+                    request,
+                    route.size());
+          }
+        });
     cache.put(notice, airspace);
   }
 
@@ -113,32 +114,17 @@ final class OwnAirspaceStore {
     return json.writeValueAsString(members);
   }
 
-  private void replaceVolumes(String table, NoticeRef notice, List<ExactVolume> volumes)
-      throws IOException {
-    byte[] entity = notice.entity().bytes();
-    int _ = database.executeUpdate("DELETE FROM " + table + OF_VERSION, entity, notice.version());
-    for (int item = 0; item < volumes.size(); item++) {
-      int _ =
-          database.executeUpdate(
-              "INSERT INTO " + table + " VALUES (?, ?, ?, ?)",
-              entity,
-              notice.version(),
-              item,
-              VolumeCodec.encode(volumes.get(item)));
-    }
-  }
-
   Optional<FlightAirspace> find(NoticeRef notice) throws IOException {
     FlightAirspace airspace = cache.get(notice);
     if (airspace == null) {
-      List<ExactVolume> declared = readVolumes("own_volume", notice);
+      List<ExactVolume> declared = declaredVolumes.find(notice).orElse(List.of());
       if (declared.isEmpty()) {
         return Optional.empty();
       }
       // An older release may have replaced the blocks with exact volumes.
       airspace =
           wasLastDeclaredBroadly(notice) && GridBlocks.areBlocks(declared)
-              ? new FlightAirspace(declared, true, readRoute(notice))
+              ? FlightAirspace.ofBlocks(declared, readRoute(notice))
               : FlightAirspace.exact(declared);
       cache.put(notice, airspace);
     }
@@ -163,7 +149,7 @@ final class OwnAirspaceStore {
 
   /** Returns the whole route, or nothing, because a part of it would hide dangers. */
   private List<ExactVolume> readRoute(NoticeRef notice) throws IOException {
-    List<ExactVolume> route = readVolumes("private_volume", notice);
+    List<ExactVolume> route = ROUTES.read(database, notice);
     return database
         .readFirst(
             "SELECT volumes FROM " + REQUESTS_SQL + OF_VERSION,
@@ -173,17 +159,5 @@ final class OwnAirspaceStore {
         .filter(count -> count == route.size())
         .map(_ -> route)
         .orElse(List.of());
-  }
-
-  private List<ExactVolume> readVolumes(String table, NoticeRef notice) throws IOException {
-    return database
-        .read(
-            "SELECT bytes FROM " + table + OF_VERSION + " ORDER BY item",
-            row -> row.getBytes(1),
-            notice.entity().bytes(),
-            notice.version())
-        .stream()
-        .flatMap(bytes -> VolumeCodec.decode(bytes).toOptional().stream())
-        .toList();
   }
 }

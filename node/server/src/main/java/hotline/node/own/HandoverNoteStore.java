@@ -1,4 +1,4 @@
-package hotline.node.details;
+package hotline.node.own;
 
 import hotline.node.store.NodeDatabase;
 import java.io.IOException;

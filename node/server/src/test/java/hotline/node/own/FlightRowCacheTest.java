@@ -1,4 +1,4 @@
-package hotline.node.details;
+package hotline.node.own;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package hotline.node.details;
+package hotline.node.own;
 
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;

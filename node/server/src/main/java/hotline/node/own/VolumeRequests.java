@@ -1,4 +1,4 @@
-package hotline.node.details;
+package hotline.node.own;
 
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;

@@ -1,7 +1,6 @@
 package hotline.node.details;
 
 import hotline.airspace.Extent;
-import hotline.flight.FlightAirspace;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
@@ -14,9 +13,7 @@ import hotline.node.base.Micros;
 import hotline.node.base.Threads;
 import hotline.node.store.NodeDatabase;
 import hotline.record.cbor.Decoded;
-import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -30,18 +27,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The database of data that stays out of the record: exact volumes, labels, the original input of
- * notices, and the disclosure log.
+ * The part of the private database that concerns the exchange with other parties: the volumes that
+ * this party has declared, those that others have disclosed, and the disclosure log. It gives no
+ * access to a route or a label. This class is thread-safe.
  */
-public final class PrivateStore implements Closeable {
+public final class ExchangeStore {
   private static final int CACHED_NOTICES_MAX = 10_000;
 
-  private static final List<String> SCHEMA_SQL =
+  public static final List<String> SCHEMA_SQL =
       List.of(
-          OwnAirspaceStore.CREATE_NOTICE_TABLE_SQL,
-          OwnAirspaceStore.CREATE_VOLUME_TABLE_SQL,
-          OwnAirspaceStore.CREATE_ROUTE_TABLE_SQL,
-          OwnAirspaceStore.CREATE_PRIVATE_VOLUME_TABLE_SQL,
+          DeclaredVolumeStore.CREATE_TABLE_SQL,
           "CREATE TABLE IF NOT EXISTS opened (entity BLOB NOT NULL, version INTEGER NOT NULL,"
               + " item INTEGER NOT NULL, bytes BLOB NOT NULL, at_us INTEGER NOT NULL,"
               + " PRIMARY KEY (entity, version, item)) STRICT",
@@ -53,135 +48,30 @@ public final class PrivateStore implements Closeable {
               + " opened INTEGER NOT NULL, withheld INTEGER NOT NULL, digest TEXT NOT NULL,"
               + " request BLOB NOT NULL, answer BLOB NOT NULL) STRICT",
           AnsweredExtents.CREATE_TABLE_SQL,
-          AircraftIdentifierStore.CREATE_TABLE_SQL,
-          AircraftIdentifierStore.CREATE_MEMBERS_TABLE_SQL,
-          MoveRestrictionStore.CREATE_TABLE_SQL,
-          EnteredFlightStore.CREATE_TABLE_SQL,
-          AppliedPlanStore.CREATE_PLAN_TABLE_SQL,
-          AppliedPlanStore.CREATE_PAIR_TABLE_SQL,
-          DeclarationKeyStore.CREATE_TABLE_SQL,
-          HandoverNoteStore.CREATE_TABLE_SQL,
-          PilotInstructionStore.CREATE_AMENDMENT_TABLE_SQL,
-          PilotInstructionStore.CREATE_KEEP_OUT_TABLE_SQL,
-          ImportedRowStore.CREATE_TABLE_SQL,
-          ImportedRowStore.CREATE_PRIVATE_TABLE_SQL,
           GivenVolumeIndex.CREATE_TABLE_SQL,
           GivenVolumeIndex.CREATE_INDEX_SQL,
           ConflictJournal.CREATE_TABLE_SQL,
           ConflictJournal.CREATE_MINIMA_TABLE_SQL,
-          ConflictJournal.CREATE_INDEX_SQL,
-          NodeDatabase.CHECKPOINT_EVERY_COMMIT);
+          ConflictJournal.CREATE_INDEX_SQL);
 
   private final NodeDatabase database;
-
-  private final OwnAirspaceStore ownAirspace;
-
+  private final DeclaredVolumeStore declared;
+  private final AnsweredExtents answeredExtents;
   private final Map<NoticeRef, SortedMap<Integer, ExactVolume>> disclosedVolumeCache =
       BoundedMap.evictingLeastRecentlyUsed(CACHED_NOTICES_MAX);
 
   private volatile long disclosureCount;
 
-  private final FlightRowCache<String> labelsByNotice;
-
-  private final AircraftIdentifierStore aircraftIdentifiers;
-  private final AnsweredExtents answeredExtents;
-  private final MoveRestrictionStore moveRestrictions;
-  private final EnteredFlightStore enteredFlights;
-  private final HandoverNoteStore handoverNotes;
-  private final PilotInstructionStore pilotInstructions;
-
-  private PrivateStore(NodeDatabase database) throws IOException {
+  /** Creates the store on a database that has the tables of {@link #SCHEMA_SQL}. */
+  public ExchangeStore(NodeDatabase database) throws IOException {
     this.database = database;
-    ownAirspace = new OwnAirspaceStore(database);
-    aircraftIdentifiers = new AircraftIdentifierStore(database);
+    declared = new DeclaredVolumeStore(database);
     answeredExtents = new AnsweredExtents(database);
-    moveRestrictions = new MoveRestrictionStore(database);
-    enteredFlights = new EnteredFlightStore(database);
-    handoverNotes = new HandoverNoteStore(database);
-    pilotInstructions = new PilotInstructionStore(database);
-    labelsByNotice =
-        new FlightRowCache<>(
-            database,
-            "SELECT entity, label FROM own_notice WHERE label IS NOT NULL",
-            row -> row.getString(2));
     givenVolumes().catchUp(exchangeLog());
   }
 
-  /** Opens the database, creating it if necessary. */
-  public static PrivateStore open(Path file, NodeDatabase.Opener opener) throws IOException {
-    return new PrivateStore(NodeDatabase.open(file, opener, SCHEMA_SQL));
-  }
-
-  /**
-   * Stores the volumes of one of this party's notices. Call this before submitting the notice.
-   *
-   * @param input the request as JSON, retained for this party's own reference
-   */
-  public synchronized void saveOwnNotice(
-      NoticeRef notice, @Nullable String label, String input, FlightAirspace airspace)
-      throws IOException {
-    ownAirspace.save(notice, label, input, airspace);
-    if (label != null) {
-      labelsByNotice.put(notice.entity(), label);
-    }
-  }
-
-  /**
-   * Returns the store that records which of this party's flights have a locked level or time, and
-   * how far each has already been moved.
-   */
-  public MoveRestrictionStore moveRestrictions() {
-    return moveRestrictions;
-  }
-
-  /** Returns this party's flights as they were entered. */
-  public EnteredFlightStore enteredFlights() {
-    return enteredFlights;
-  }
-
-  /** Returns the store of the plan that is being applied. */
-  public AppliedPlanStore appliedPlans() {
-    return new AppliedPlanStore(database);
-  }
-
-  /** Returns the store of the idempotency keys of declarations. */
-  public DeclarationKeyStore declarationKeys() {
-    return new DeclarationKeyStore(database);
-  }
-
-  public PilotInstructionStore pilotInstructions() {
-    return pilotInstructions;
-  }
-
-  public HandoverNoteStore handoverNotes() {
-    return handoverNotes;
-  }
-
-  /** Returns the spreadsheet rows from which this party's flights were declared. */
-  public ImportedRowStore importedRows() {
-    return new ImportedRowStore(database);
-  }
-
-  /** Returns the identifiers of this party's aircraft. */
-  public AircraftIdentifierStore aircraftIdentifiers() {
-    return aircraftIdentifiers;
-  }
-
-  /**
-   * Returns the volumes to which one of this party's notices commits, or empty if they are not
-   * stored here. For a broad flight, they are the blocks.
-   */
-  public synchronized Optional<List<ExactVolume>> declaredVolumes(NoticeRef notice)
-      throws IOException {
-    return ownAirspace.find(notice).map(FlightAirspace::declared);
-  }
-
-  /**
-   * Returns the airspace of one of this party's notices, which may be {@link
-   * FlightAirspace#UNKNOWN}.
-   */
-  public synchronized FlightAirspace ownAirspace(NoticeRef notice) throws IOException {
-    return ownAirspace.find(notice).orElse(FlightAirspace.UNKNOWN);
+  public DeclaredVolumeStore declared() {
+    return declared;
   }
 
   private SortedMap<Integer, ExactVolume> readVolumesOfNotice(String sql, NoticeRef notice)
@@ -201,11 +91,6 @@ public final class PrivateStore implements Closeable {
       }
     }
     return volumes;
-  }
-
-  /** Returns the private label of one of this party's notices. */
-  public synchronized Optional<String> label(EntityId entity) {
-    return labelsByNotice.find(entity).filter(label -> !label.isEmpty());
   }
 
   /**
@@ -334,8 +219,8 @@ public final class PrivateStore implements Closeable {
         Micros.fromInstant(at));
   }
 
-  /** Creates a conflict journal that uses this database. */
-  ConflictJournal createConflictJournal(InstantSource clock, Threads threads) {
+  /** Creates a conflict journal, which the caller must close before the database. */
+  public ConflictJournal createConflictJournal(InstantSource clock, Threads threads) {
     return new ConflictJournal(database, clock, threads);
   }
 
@@ -451,10 +336,5 @@ public final class PrivateStore implements Closeable {
                     row.getBytes(8),
                     row.getBytes(9)),
             limit));
-  }
-
-  @Override
-  public void close() throws IOException {
-    database.close();
   }
 }

@@ -1,4 +1,4 @@
-package hotline.node.details;
+package hotline.node.own;
 
 import hotline.api.request.NoticeRequest;
 import hotline.line.base.EntityId;

@@ -1,0 +1,155 @@
+package hotline.node.own;
+
+import hotline.flight.FlightAirspace;
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.node.details.ExchangeStore;
+import hotline.node.store.NodeDatabase;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The database of data that stays out of the record: exact volumes, labels, the original input of
+ * notices, and the disclosure log.
+ */
+public final class PrivateStore implements Closeable {
+
+  private static final List<String> SCHEMA_SQL =
+      List.of(
+          OwnAirspaceStore.CREATE_NOTICE_TABLE_SQL,
+          OwnAirspaceStore.CREATE_ROUTE_TABLE_SQL,
+          OwnAirspaceStore.CREATE_PRIVATE_VOLUME_TABLE_SQL,
+          AircraftIdentifierStore.CREATE_TABLE_SQL,
+          AircraftIdentifierStore.CREATE_MEMBERS_TABLE_SQL,
+          MoveRestrictionStore.CREATE_TABLE_SQL,
+          EnteredFlightStore.CREATE_TABLE_SQL,
+          AppliedPlanStore.CREATE_PLAN_TABLE_SQL,
+          AppliedPlanStore.CREATE_PAIR_TABLE_SQL,
+          DeclarationKeyStore.CREATE_TABLE_SQL,
+          HandoverNoteStore.CREATE_TABLE_SQL,
+          PilotInstructionStore.CREATE_AMENDMENT_TABLE_SQL,
+          PilotInstructionStore.CREATE_KEEP_OUT_TABLE_SQL,
+          ImportedRowStore.CREATE_TABLE_SQL,
+          ImportedRowStore.CREATE_PRIVATE_TABLE_SQL,
+          NodeDatabase.CHECKPOINT_EVERY_COMMIT);
+
+  private final NodeDatabase database;
+
+  private final OwnAirspaceStore ownAirspace;
+
+  private final FlightRowCache<String> labelsByNotice;
+
+  private final AircraftIdentifierStore aircraftIdentifiers;
+  private final ExchangeStore exchanges;
+  private final MoveRestrictionStore moveRestrictions;
+  private final EnteredFlightStore enteredFlights;
+  private final HandoverNoteStore handoverNotes;
+  private final PilotInstructionStore pilotInstructions;
+
+  private PrivateStore(NodeDatabase database) throws IOException {
+    this.database = database;
+    exchanges = new ExchangeStore(database);
+    ownAirspace = new OwnAirspaceStore(database, exchanges.declared());
+    aircraftIdentifiers = new AircraftIdentifierStore(database);
+
+    moveRestrictions = new MoveRestrictionStore(database);
+    enteredFlights = new EnteredFlightStore(database);
+    handoverNotes = new HandoverNoteStore(database);
+    pilotInstructions = new PilotInstructionStore(database);
+    labelsByNotice =
+        new FlightRowCache<>(
+            database,
+            "SELECT entity, label FROM own_notice WHERE label IS NOT NULL",
+            row -> row.getString(2));
+  }
+
+  /** Opens the database, creating it if necessary. */
+  public static PrivateStore open(Path file, NodeDatabase.Opener opener) throws IOException {
+    List<String> schema =
+        Stream.concat(ExchangeStore.SCHEMA_SQL.stream(), SCHEMA_SQL.stream()).toList();
+    return new PrivateStore(NodeDatabase.open(file, opener, schema));
+  }
+
+  /** Returns the part of the database that the code which talks to other parties may use. */
+  public ExchangeStore exchanges() {
+    return exchanges;
+  }
+
+  /**
+   * Stores the volumes of one of this party's notices. Call this before submitting the notice.
+   *
+   * @param input the request as JSON, retained for this party's own reference
+   */
+  public synchronized void saveOwnNotice(
+      NoticeRef notice, @Nullable String label, String input, FlightAirspace airspace)
+      throws IOException {
+    ownAirspace.save(notice, label, input, airspace);
+    if (label != null) {
+      labelsByNotice.put(notice.entity(), label);
+    }
+  }
+
+  /**
+   * Returns the store that records which of this party's flights have a locked level or time, and
+   * how far each has already been moved.
+   */
+  public MoveRestrictionStore moveRestrictions() {
+    return moveRestrictions;
+  }
+
+  /** Returns this party's flights as they were entered. */
+  public EnteredFlightStore enteredFlights() {
+    return enteredFlights;
+  }
+
+  /** Returns the store of the plan that is being applied. */
+  public AppliedPlanStore appliedPlans() {
+    return new AppliedPlanStore(database);
+  }
+
+  /** Returns the store of the idempotency keys of declarations. */
+  public DeclarationKeyStore declarationKeys() {
+    return new DeclarationKeyStore(database);
+  }
+
+  public PilotInstructionStore pilotInstructions() {
+    return pilotInstructions;
+  }
+
+  public HandoverNoteStore handoverNotes() {
+    return handoverNotes;
+  }
+
+  /** Returns the spreadsheet rows from which this party's flights were declared. */
+  public ImportedRowStore importedRows() {
+    return new ImportedRowStore(database);
+  }
+
+  /** Returns the identifiers of this party's aircraft. */
+  public AircraftIdentifierStore aircraftIdentifiers() {
+    return aircraftIdentifiers;
+  }
+
+  /**
+   * Returns the airspace of one of this party's notices, which may be {@link
+   * FlightAirspace#UNKNOWN}.
+   */
+  public synchronized FlightAirspace ownAirspace(NoticeRef notice) throws IOException {
+    return ownAirspace.find(notice).orElse(FlightAirspace.UNKNOWN);
+  }
+
+  /** Returns the private label of one of this party's notices. */
+  public synchronized Optional<String> label(EntityId entity) {
+    return labelsByNotice.find(entity).filter(label -> !label.isEmpty());
+  }
+
+  @Override
+  public void close() throws IOException {
+    database.close();
+  }
+}
