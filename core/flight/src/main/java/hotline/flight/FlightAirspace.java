@@ -1,11 +1,17 @@
 package hotline.flight;
 
 import hotline.airspace.Footprint;
+import hotline.airspace.TimeInterval;
+import hotline.airspace.Volume;
 import hotline.line.commitment.ExactVolume;
+import hotline.planner.Displacement;
+import hotline.planner.FlightVolume;
+import hotline.planner.LevelChange;
 import hotline.text.BadInput;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The airspace of one of this party's flights, as other parties may learn it and as it is flown.
@@ -37,15 +43,19 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
   }
 
   public static FlightAirspace exact(List<ExactVolume> volumes) {
-    var route = new FlownRoute(volumes);
+    return exact(FlownRoute.of(volumes));
+  }
+
+  /** Returns a flight that declares its route, so that other parties can obtain it. */
+  public static FlightAirspace exact(FlownRoute route) {
     return new FlightAirspace(route.volumes(), route, Form.EXACT);
   }
 
   /** Returns a broad flight as it was stored. Its route is empty if it has been lost. */
   public static FlightAirspace ofBlocks(List<ExactVolume> blocks, List<ExactVolume> route) {
     return route.isEmpty()
-        ? new FlightAirspace(blocks, new FlownRoute(blocks), Form.BROAD_WITHOUT_ROUTE)
-        : new FlightAirspace(blocks, new FlownRoute(route), Form.BROAD);
+        ? new FlightAirspace(blocks, FlownRoute.of(blocks), Form.BROAD_WITHOUT_ROUTE)
+        : new FlightAirspace(blocks, FlownRoute.of(route), Form.BROAD);
   }
 
   /**
@@ -54,6 +64,11 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
    * @throws BadInput if the route is near a pole, or covers too many squares
    */
   public static FlightAirspace broad(List<ExactVolume> route) {
+    return broad(FlownRoute.of(route));
+  }
+
+  /** Works like {@link #broad(List)}. The blocks of a sortie have the levels of their squares. */
+  public static FlightAirspace broad(FlownRoute route) {
     return UNKNOWN.amendedBroadly(route);
   }
 
@@ -74,7 +89,12 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
    * they merely repeat the route or the blocks, both remain unchanged. If they are the blocks with
    * other heights or times, the route is no longer known.
    */
-  public FlightAirspace amendedBroadly(List<ExactVolume> entered) {
+  public FlightAirspace amendedBroadly(FlownRoute next) {
+    List<ExactVolume> entered = next.volumes();
+    Sortie sortie = next.sortie();
+    if (sortie != null) {
+      return new FlightAirspace(blocksAround(sortie, next), next, Form.BROAD);
+    }
     if (!isBroad()) {
       return ofBlocks(GridBlocks.around(entered, List.of()), entered);
     }
@@ -86,6 +106,26 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
         footprintsOf(entered).equals(footprintsOf(declared))
             && !footprintsOf(entered).equals(footprintsOf(route));
     return ofBlocks(GridBlocks.around(entered, declared), changesOnlyBlocks ? List.of() : entered);
+  }
+
+  /** Keeps the present blocks of a sortie whose time alone changes, apart from their period. */
+  private List<ExactVolume> blocksAround(Sortie sortie, FlownRoute next) {
+    TimeInterval period = GridBlocks.periodAround(next.volumes(), isBroad() ? declared : List.of());
+    Sortie earlier = isBroad() ? flown.sortie() : null;
+    boolean isOnlyRetimed =
+        earlier != null
+            && earlier.assumptions().equals(sortie.assumptions())
+            && flown
+                .moved(new Displacement(0, sortie.startUs() - earlier.startUs()), Long.MIN_VALUE)
+                .filter(retimed -> retimed.volumes().equals(next.volumes()))
+                .isPresent();
+    return isOnlyRetimed
+        ? declared.stream()
+            .map(each ->
+                new ExactVolume(
+                    new Volume(each.volume().footprint(), each.volume().heights(), period), null))
+            .toList()
+        : SortieBlocks.around(sortie, period);
   }
 
   private static List<Footprint> footprintsOf(List<ExactVolume> volumes) {
@@ -105,15 +145,93 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
     return form == Form.BROAD ? Optional.of(flown) : Optional.empty();
   }
 
+  /** Returns this flight as another party can know it. */
+  public FlightAirspace withoutRoute() {
+    return isBroad() ? ofBlocks(declared, List.of()) : this;
+  }
+
+  /** Returns only the volumes that have not ended, without the legs of a sortie. */
+  public FlightAirspace remainingAt(long nowUs) {
+    UnaryOperator<List<ExactVolume>> remaining =
+        all -> all.stream().filter(each -> each.occupiedTimes().endUs() > nowUs).toList();
+    return isBroad()
+        ? ofBlocks(
+            remaining.apply(declared),
+            hasLostRoute() ? List.of() : remaining.apply(flown.volumes()))
+        : exact(remaining.apply(declared));
+  }
+
+  /** Returns this flight with the legs of its sortie, or empty if it was not computed from them. */
+  public Optional<FlightAirspace> withLegs(Sortie legs) {
+    return flown.withLegs(legs).map(route -> new FlightAirspace(declared, route, form));
+  }
+
+  /** Returns a flight that has not started after a move; see {@link #moved(Displacement, long)}. */
+  public Optional<FlightAirspace> moved(Displacement move) {
+    return moved(move, Long.MIN_VALUE);
+  }
+
   /**
-   * Applies one change to the declared volumes and to the route. The blocks are not computed again,
-   * because they would then reveal where the route lies within them.
+   * Returns the flight after a move, or empty if the move is impossible. The climbs and descents of
+   * a sortie are rebuilt.
+   *
+   * <p>The blocks of a broad flight are moved and not computed again, because they would then
+   * reveal where the route lies within them. A move is impossible if a sortie would leave them.
+   *
+   * @param fromUs the time before which a leg of an exact sortie must have ended in order to keep
+   *     its level
    */
-  public FlightAirspace map(UnaryOperator<List<ExactVolume>> change) {
-    List<ExactVolume> changed = change.apply(declared);
-    return new FlightAirspace(
-        changed,
-        new FlownRoute(form == Form.BROAD ? change.apply(flown.volumes()) : changed),
-        form);
+  public Optional<FlightAirspace> moved(Displacement move, long fromUs) {
+    if (!isBroad()) {
+      return flown.moved(move, fromUs).map(FlightAirspace::exact);
+    }
+    return SortieBlocks.moved(declared, move)
+        .flatMap(blocks ->
+            hasLostRoute()
+                ? Optional.of(ofBlocks(blocks, List.of()))
+                : flown
+                    .moved(move, Long.MIN_VALUE)
+                    .filter(route ->
+                        move.feet() == 0
+                            || route.sortie() == null
+                            || GridBlocks.contain(blocks, route))
+                    .map(route -> new FlightAirspace(blocks, route, form)));
+  }
+
+  /**
+   * Returns an airborne flight after a move, with the blocks that protect its way to the new level.
+   *
+   * @param clearedByUs the time by which the move is applied
+   */
+  public Optional<FlightAirspace> movedInFlight(Displacement move, long nowUs, long clearedByUs) {
+    UnaryOperator<List<ExactVolume>> way =
+        volumes ->
+            LevelChange.blocks(
+                    volumes.stream()
+                        .map(each -> new FlightVolume(each.volume(), each.path()))
+                        .toList(),
+                    move,
+                    nowUs,
+                    clearedByUs)
+                .stream()
+                .map(block -> new ExactVolume(block, null))
+                .toList();
+    return moved(move, nowUs)
+        .map(moved ->
+            new FlightAirspace(
+                Stream.concat(moved.declared.stream(), way.apply(declared).stream()).toList(),
+                moved.flown.followedBy(way.apply(flown.volumes())),
+                form));
+  }
+
+  /**
+   * Returns the flight at another time, or empty if that is out of range. The period of a broad
+   * flight is rounded afresh, because shifting it would reveal the delay to the minute.
+   */
+  public Optional<FlightAirspace> retimed(long shiftUs) {
+    return flown
+        .moved(new Displacement(0, shiftUs), Long.MIN_VALUE)
+        .filter(route -> !route.volumes().isEmpty())
+        .map(route -> isBroad() ? amendedBroadly(route) : exact(route));
   }
 }

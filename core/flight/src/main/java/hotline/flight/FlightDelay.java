@@ -144,16 +144,6 @@ public final class FlightDelay {
     return isInBlocks ? 0 : shiftUs;
   }
 
-  /**
-   * Returns a flight at another time, or empty if that is out of range. The blocks of a broad
-   * flight are rounded afresh, because shifting them would reveal the delay to the minute.
-   */
-  public static Optional<FlightAirspace> retimed(FlightAirspace airspace, long shiftUs) {
-    return shifted(airspace.flown().volumes(), shiftUs)
-        .map(route ->
-            airspace.isBroad() ? airspace.amendedBroadly(route) : FlightAirspace.exact(route));
-  }
-
   private static Optional<List<ExactVolume>> shifted(List<ExactVolume> volumes, long byUs) {
     return Optional.of(volumes.stream().flatMap(each -> each.shifted(byUs, 0).stream()).toList())
         .filter(moved -> !moved.isEmpty() && moved.size() == volumes.size());

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the blocks that a broad flight declares in place of its route.
@@ -31,7 +32,8 @@ import java.util.stream.LongStream;
  * <p>The blocks are rectangles of {@linkplain Square squares}. They all have one period and, for
  * each datum, one band of heights, because a change of either from square to square would reveal
  * where the aircraft is at what time. They are therefore a function of the set of squares, the
- * period and the bands alone.
+ * period and the bands alone. A sortie has {@linkplain SortieBlocks levels for each square}
+ * instead.
  */
 public final class GridBlocks {
   /** The step to which the period is rounded outward. */
@@ -50,7 +52,7 @@ public final class GridBlocks {
 
   private int squareTests;
 
-  private GridBlocks() {}
+  GridBlocks() {}
 
   /**
    * Returns the blocks around a route.
@@ -81,7 +83,7 @@ public final class GridBlocks {
     return volumes.stream().filter(each -> each.volume().heights().datum() == datum).toList();
   }
 
-  private static TimeInterval periodAround(List<ExactVolume> route, List<ExactVolume> earlier) {
+  static TimeInterval periodAround(List<ExactVolume> route, List<ExactVolume> earlier) {
     TimeInterval span = spanOf(route);
     TimeInterval kept = earlier.isEmpty() ? null : earlier.getFirst().volume().times();
     return kept != null
@@ -103,17 +105,28 @@ public final class GridBlocks {
   private static HeightBand bandAround(List<ExactVolume> parts, List<ExactVolume> earlier) {
     List<HeightBand> bands = parts.stream().map(each -> each.volume().heights()).toList();
     Datum datum = bands.getFirst().datum();
-    long step =
-        datum.isInFeet() ? HEIGHT_STEP_FEET : HEIGHT_STEP_FEET * Datum.TENTHS_OF_MM_PER_FOOT / 10;
+    long step = stepIn(datum);
     long floor = bands.stream().mapToLong(HeightBand::floor).min().orElseThrow();
     long ceiling = bands.stream().mapToLong(HeightBand::ceiling).max().orElseThrow();
     HeightBand kept = earlier.isEmpty() ? null : earlier.getFirst().volume().heights();
     return kept != null && fits(floor - kept.floor(), step) && fits(kept.ceiling() - ceiling, step)
         ? kept
-        : new HeightBand(
-            datum,
-            Math.max(datum.least(), Math.floorDiv(floor, step) * step),
-            Math.min(datum.most(), Math.ceilDiv(ceiling, step) * step));
+        : roundedOutward(new HeightBand(datum, floor, ceiling));
+  }
+
+  static HeightBand roundedOutward(HeightBand band) {
+    Datum datum = band.datum();
+    long step = stepIn(datum);
+    return new HeightBand(
+        datum,
+        Math.max(datum.least(), Math.floorDiv(band.floor(), step) * step),
+        Math.min(datum.most(), Math.ceilDiv(band.ceiling(), step) * step));
+  }
+
+  private static long stepIn(Datum datum) {
+    return datum.isInFeet()
+        ? HEIGHT_STEP_FEET
+        : HEIGHT_STEP_FEET * Datum.TENTHS_OF_MM_PER_FOOT / 10;
   }
 
   private static boolean fits(long margin, long step) {
@@ -121,7 +134,7 @@ public final class GridBlocks {
   }
 
   /** Returns the squares of a volume's footprint, and of a path that leaves that footprint. */
-  private Set<Square> squaresOf(ExactVolume volume) {
+  Set<Square> squaresOf(ExactVolume volume) {
     Set<Square> squares = squaresOf(volume.volume().footprint());
     List<PathPoint> points =
         volume.pathOutsideFootprint().map(FlightPath::points).orElse(List.of());
@@ -184,6 +197,11 @@ public final class GridBlocks {
 
   /** Returns whether some volumes are rectangles of squares that contain the whole of a route. */
   static boolean contain(List<ExactVolume> blocks, List<ExactVolume> route) {
+    return contain(blocks, FlownRoute.of(route));
+  }
+
+  /** Works like {@link #contain(List, List)}. A sortie may lie in blocks of another datum. */
+  static boolean contain(List<ExactVolume> blocks, FlownRoute route) {
     Map<Square, List<Volume>> blocksBySquare = new HashMap<>();
     for (ExactVolume block : blocks) {
       List<Square> squares = Square.ofRectangle(block.volume().footprint());
@@ -194,17 +212,20 @@ public final class GridBlocks {
           each -> blocksBySquare.computeIfAbsent(each, _ -> new ArrayList<>()).add(block.volume()));
     }
     var search = new GridBlocks();
-    return route.stream()
+    return route.volumes().stream()
         .allMatch(part ->
             search.squaresOf(part).stream()
                 .map(square -> blocksBySquare.getOrDefault(square, List.of()))
-                .allMatch(over -> over.stream().anyMatch(block -> holds(block, part))));
+                .allMatch(
+                    over -> over.stream().anyMatch(block -> holds(block, part, route.sortie()))));
   }
 
-  private static boolean holds(Volume block, ExactVolume part) {
+  private static boolean holds(Volume block, ExactVolume part, @Nullable Sortie sortie) {
     HeightBand heights = part.volume().heights();
-    return block.heights().datum() == heights.datum()
-        && block.heights().holds(heights, 0)
+    return (sortie != null || block.heights().datum() == heights.datum())
+        && block
+            .heights()
+            .holds(heights, sortie == null ? 0 : sortie.assumptions().datumMarginFeet())
         && block.times().startUs() <= part.occupiedTimes().startUs()
         && block.times().endUs() >= part.occupiedTimes().endUs();
   }

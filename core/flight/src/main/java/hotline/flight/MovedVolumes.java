@@ -20,13 +20,4 @@ public final class MovedVolumes {
             .toList();
     return moved.size() == volumes.size() ? Optional.of(moved) : Optional.empty();
   }
-
-  /** Moves the declared volumes of a flight and its route together. */
-  public static Optional<FlightAirspace> of(FlightAirspace airspace, Displacement move) {
-    return of(airspace.declared(), move)
-        .flatMap(declared ->
-            of(airspace.flown().volumes(), move)
-                .map(
-                    route -> new FlightAirspace(declared, new FlownRoute(route), airspace.form())));
-  }
 }

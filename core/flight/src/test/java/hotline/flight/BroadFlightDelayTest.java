@@ -44,8 +44,7 @@ class BroadFlightDelayTest {
     var broad = FlightAirspace.broad(route(4, 47, 47.5));
     for (long delayS = -900; delayS <= 3_600; delayS += 7) {
       long shiftUs = FlightDelay.shiftUs(broad, delayS * 1_000_000, 0, SEPARATION);
-      TimeInterval period =
-          GridBlocks.spanOf(FlightDelay.retimed(broad, shiftUs).orElseThrow().declared());
+      TimeInterval period = GridBlocks.spanOf(broad.retimed(shiftUs).orElseThrow().declared());
       long takeOffUs = QUARTER_US + 4 * MINUTE_US + delayS * 1_000_000;
       assertThat(takeOffUs).isBetween(period.startUs(), period.endUs() - 6 * MINUTE_US);
     }
@@ -55,8 +54,8 @@ class BroadFlightDelayTest {
   void twoRoutesWithTheSameBlocksKeepTheSameSquaresAfterAShift() {
     var one = FlightAirspace.broad(route(1, 47.1, 47.4));
     var other = FlightAirspace.broad(route(1, 47.4, 47.1));
-    assertThat(FlightDelay.retimed(one, 20 * MINUTE_US).orElseThrow().declared())
-        .isEqualTo(FlightDelay.retimed(other, 20 * MINUTE_US).orElseThrow().declared());
+    assertThat(one.retimed(20 * MINUTE_US).orElseThrow().declared())
+        .isEqualTo(other.retimed(20 * MINUTE_US).orElseThrow().declared());
   }
 
   /** Returns a route along 8° E, on which each leg takes six minutes. */

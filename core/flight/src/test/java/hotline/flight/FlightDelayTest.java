@@ -58,9 +58,9 @@ class FlightDelayTest {
   @Test
   void blocksOfALateFlightDoNotRevealTheMinute() {
     var broad = FlightAirspace.broad(route(47, 47.5));
-    assertThat(FlightDelay.retimed(broad, 9 * MINUTE_US).orElseThrow().declared())
+    assertThat(broad.retimed(9 * MINUTE_US).orElseThrow().declared())
         .isNotEqualTo(broad.declared())
-        .isEqualTo(FlightDelay.retimed(broad, 12 * MINUTE_US).orElseThrow().declared());
+        .isEqualTo(broad.retimed(12 * MINUTE_US).orElseThrow().declared());
   }
 
   private static OptionalLong measure(

@@ -12,6 +12,7 @@ import hotline.airspace.Volume;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.terms.TermsDefaults;
+import hotline.planner.Displacement;
 import hotline.testkit.Chance;
 import hotline.testkit.Suite;
 import hotline.text.BadInput;
@@ -88,12 +89,11 @@ class GridBlocksTest {
   void amendmentAfterAMoveKeepsThePeriodThatHasBeenDisclosed() {
     FlightAirspace moved =
         FlightAirspace.broad(List.of(circle(47.25, 8.25, 10_100, 16)))
-            .map(volumes ->
-                volumes.stream()
-                    .map(each -> each.shifted(4 * MINUTE_US, 0).orElseThrow())
-                    .toList());
+            .moved(new Displacement(0, 4 * MINUTE_US))
+            .orElseThrow();
 
-    assertThat(moved.amendedBroadly(List.of(circle(47.3, 8.3, 10_100, 28))).declared())
+    assertThat(
+            moved.amendedBroadly(FlownRoute.of(List.of(circle(47.3, 8.3, 10_100, 28)))).declared())
         .isEqualTo(moved.declared());
   }
 

@@ -54,7 +54,7 @@ class LateSortieTest {
   void acceptedOfferIsNotReversedWhenTheAircraftGainsFourSeconds() {
     FlightAirspace planned = flight(47, 47.5);
     long firstS = offeredS(planned, 47.1, 0, 72 + 32);
-    FlightAirspace next = FlightDelay.retimed(planned, firstS * SECOND_US).orElseThrow();
+    FlightAirspace next = planned.retimed(firstS * SECOND_US).orElseThrow();
     assertThat(offeredS(next, 47.2, 0, 144 + 28)).isZero();
   }
 

@@ -136,7 +136,7 @@ final class DayPlanning {
             FlightDelay.shiftUs(
                 sortie.airspace(), delayUs.getAsLong(), nowUs, TermsDefaults.SEPARATION);
         if (shiftUs != 0) {
-          put(sortie.with(FlightDelay.retimed(sortie.airspace(), shiftUs).orElseThrow()));
+          put(sortie.with(sortie.airspace().retimed(shiftUs).orElseThrow()));
           resolveInFlight(sortie.ref(), nowUs, premises);
         }
         return;
@@ -256,7 +256,7 @@ final class DayPlanning {
         new Sortie(
             sortie.draw(),
             sortie.flown().delayed(move.us() / 1_000_000).raised((double) move.feet(), fromS),
-            MovedVolumes.of(sortie.airspace(), move).orElseThrow(),
+            sortie.airspace().moved(move).orElseThrow(),
             sortie.moved().plus(move)));
   }
 

@@ -7,7 +7,6 @@ import hotline.bench.outcome.DayEncounter.Ending;
 import hotline.bench.outcome.DayEncounter.Origin;
 import hotline.bench.outcome.FlownPath.Box;
 import hotline.bench.outcome.Sortie.Draw;
-import hotline.flight.FlightDelay;
 import hotline.planner.Displacement;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -126,7 +125,7 @@ class StudyFairnessTest extends StraightFlights {
 
   private static Sortie retimed(Sortie sortie) {
     long shiftUs = 60_000_000L * sortie.draw().lateMinutes();
-    return sortie.with(FlightDelay.retimed(sortie.airspace(), shiftUs).orElseThrow());
+    return sortie.with(sortie.airspace().retimed(shiftUs).orElseThrow());
   }
 
   private static DayEncounter drawn(FlownPath north, FlownPath south) {

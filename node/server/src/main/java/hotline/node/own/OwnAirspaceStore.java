@@ -45,14 +45,17 @@ final class OwnAirspaceStore {
    * own_notice} still holds the request for its blocks.
    */
   static final String REQUESTS_SQL =
-      "(SELECT n.entity, n.version, coalesce(p.typed, n.typed) AS typed, p.volumes"
+      "(SELECT n.entity, n.version, coalesce(s.typed, p.typed, n.typed) AS typed, p.volumes"
           + " FROM own_notice n LEFT JOIN private_route p"
-          + " ON p.entity = n.entity AND p.version = n.version AND p.declared = n.typed)";
+          + " ON p.entity = n.entity AND p.version = n.version AND p.declared = n.typed"
+          + " LEFT JOIN sortie s ON s.entity = n.entity AND s.version = n.version"
+          + " AND instr(coalesce(p.typed, n.typed), s.digest) > 0)";
 
   private static final String OF_VERSION = " WHERE entity = ? AND version = ?";
   private static final int CACHED_NOTICES_MAX = 10_000;
 
   private final NodeDatabase database;
+  private final SortieStore sorties;
   private final DeclaredVolumeStore declaredVolumes;
   private final Map<NoticeRef, FlightAirspace> cache =
       BoundedMap.evictingLeastRecentlyUsed(CACHED_NOTICES_MAX);
@@ -60,10 +63,13 @@ final class OwnAirspaceStore {
   OwnAirspaceStore(NodeDatabase database, DeclaredVolumeStore declaredVolumes) {
     this.declaredVolumes = declaredVolumes;
     this.database = database;
+    sorties = new SortieStore(database);
   }
 
-  void save(NoticeRef notice, @Nullable String label, String request, FlightAirspace airspace)
+  void save(NoticeRef notice, @Nullable String label, String entered, FlightAirspace airspace)
       throws IOException {
+    SortieStore.Prepared legs = SortieStore.prepare(entered, airspace.flown());
+    String request = legs.request();
     byte[] entity = notice.entity().bytes();
     String declared = airspace.isBroad() ? withoutRoute(request, airspace) : request;
     List<ExactVolume> route = airspace.privateRoute().map(FlownRoute::volumes).orElse(List.of());
@@ -83,6 +89,7 @@ final class OwnAirspaceStore {
               database.executeUpdate(
                   "DELETE FROM private_route" + OF_VERSION, entity, notice.version());
           ROUTES.replace(database, notice, route);
+          sorties.save(notice, legs);
           if (airspace.isBroad()) {
             int _ =
                 database.executeUpdate(
@@ -105,6 +112,7 @@ final class OwnAirspaceStore {
     JsonMapper json = JsonMapper.shared();
     var members = (ObjectNode) json.readTree(request);
     members.put("broad", true);
+    members.remove("legs");
     if (members.has("volumes")) {
       members.remove("privateVolumes");
       members.putNull("route");
@@ -126,6 +134,7 @@ final class OwnAirspaceStore {
           wasLastDeclaredBroadly(notice) && GridBlocks.areBlocks(declared)
               ? FlightAirspace.ofBlocks(declared, readRoute(notice))
               : FlightAirspace.exact(declared);
+      airspace = sorties.withLegs(notice, airspace);
       cache.put(notice, airspace);
     }
     return Optional.of(airspace);

@@ -23,6 +23,7 @@ public final class PrivateStore implements Closeable {
       List.of(
           OwnAirspaceStore.CREATE_NOTICE_TABLE_SQL,
           OwnAirspaceStore.CREATE_ROUTE_TABLE_SQL,
+          SortieStore.CREATE_TABLE_SQL,
           OwnAirspaceStore.CREATE_PRIVATE_VOLUME_TABLE_SQL,
           AircraftIdentifierStore.CREATE_TABLE_SQL,
           AircraftIdentifierStore.CREATE_MEMBERS_TABLE_SQL,

@@ -83,10 +83,7 @@ public final class ObstacleFinder {
 
   private List<FlightObstacle> find(Flight flight, boolean withBlocks) {
     long nowUs = Micros.fromInstant(context.clock().instant());
-    FlightAirspace ahead =
-        flight
-            .airspace()
-            .map(all -> all.stream().filter(each -> each.occupiedTimes().endUs() > nowUs).toList());
+    FlightAirspace ahead = flight.airspace().remainingAt(nowUs);
     List<ExactVolume> remaining = ahead.flown().volumes();
     if (remaining.isEmpty()) {
       return List.of();

@@ -32,7 +32,7 @@ public final class AsFlownAmendments {
   public Reply makeExact(NoticeRequest.MakeExact request) {
     return amend(
         new NoticeRequest.Shift(request.entity(), 0L, 0L, request.answers(), request.version()),
-        airspace -> airspace.privateRoute().map(route -> FlightAirspace.exact(route.volumes())),
+        airspace -> airspace.privateRoute().map(FlightAirspace::exact),
         Reply.refused(RefusalCodes.VOLUMES_MISSING, Sentence.of("broad.exact.no-route")));
   }
 
@@ -44,7 +44,7 @@ public final class AsFlownAmendments {
     }
     return amend(
         new NoticeRequest.Shift(request.entity(), 0L, request.seconds(), null, request.version()),
-        airspace -> FlightDelay.retimed(airspace, shiftUs),
+        airspace -> airspace.retimed(shiftUs),
         Reply.refused(RefusalCodes.VOLUMES_MISSING, Sentence.of("notice.volumes-missing")));
   }
 

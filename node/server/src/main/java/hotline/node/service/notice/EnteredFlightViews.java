@@ -13,9 +13,11 @@ import hotline.airspace.typed.Typed;
 import hotline.airspace.typed.TypedRoute;
 import hotline.api.input.FieldReader;
 import hotline.api.input.RouteReader;
+import hotline.api.input.SortieText;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.EnteredFlight;
 import hotline.flight.FlightAirspace;
+import hotline.flight.Sortie;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Terms;
@@ -89,6 +91,10 @@ final class EnteredFlightViews {
     if (store.ownAirspace(notice).hasLostRoute()) {
       return Optional.empty();
     }
+    Sortie sortie = store.ownAirspace(notice).flown().sortie();
+    if (sortie != null) {
+      return Optional.of(describeSortie(sortie));
+    }
     NoticeRef version = notice;
     Displacement moved = Displacement.NONE;
     for (int skipped = 0; skipped <= SKIPPED_AMENDMENTS_MAX; skipped++) {
@@ -108,6 +114,25 @@ final class EnteredFlightViews {
       version = previousVersion(entry.notice());
     }
     return Optional.empty();
+  }
+
+  private EnteredFlight describeSortie(Sortie sortie) {
+    SortieText text = SortieReader.textOf(sortie, context.inputReader());
+    List<Position> places = SortieReader.positionsOf(text.rows(), context.inputReader());
+    return new EnteredFlight(
+        text.write(),
+        needsNames(input -> SortieReader.positionsOf(text.rows(), input)),
+        TermsService.toLatLngNanodegrees(places),
+        text.rows().stream()
+            .flatMap(row -> row.find(SortieText.Item.LEVEL).stream())
+            .limit(1)
+            .flatMap(level -> SortieText.limitsOf(level).stream())
+            .distinct()
+            .toList(),
+        Micros.toInstant(sortie.startUs()),
+        Micros.toInstant(sortie.endUs()),
+        null,
+        0);
   }
 
   /** Returns whether an amendment only restated the volumes, as one of the call sign does. */

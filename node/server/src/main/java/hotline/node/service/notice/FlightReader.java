@@ -4,6 +4,7 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
+import hotline.flight.FlownRoute;
 import hotline.flight.GridBlocks;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
@@ -50,7 +51,7 @@ final class FlightReader {
       List<String> members =
           request.members() == null ? null : MemberNames.parse(request.members());
       requireAllowedCount(parsed.volumes(), terms);
-      FlightAirspace airspace = airspaceOf(request, parsed.volumes(), amended, terms);
+      FlightAirspace airspace = airspaceOf(request, parsed.route(), amended, terms);
       requireAllowedCount(airspace, terms);
       requireNotOver(parsed.volumes(), request);
       return new Flight(airspace, parsed.readBack(), members);
@@ -64,10 +65,7 @@ final class FlightReader {
   }
 
   private FlightAirspace airspaceOf(
-      NoticeRequest.Declare request,
-      List<ExactVolume> entered,
-      @Nullable Notice amended,
-      Terms terms)
+      NoticeRequest.Declare request, FlownRoute entered, @Nullable Notice amended, Terms terms)
       throws IOException {
     if (request.privateVolumes() != null) {
       if (!Boolean.TRUE.equals(request.broad()) || request.route() != null) {
@@ -78,7 +76,7 @@ final class FlightReader {
       if (!flown.isEmpty()) {
         requireAllowedCount(flown, terms);
       }
-      return FlightAirspace.broad(entered, flown);
+      return FlightAirspace.broad(entered.volumes(), flown);
     }
     if (!(request.broad() == null ? isBroadUnlessChosen(amended) : request.broad())) {
       return FlightAirspace.exact(entered);

@@ -213,8 +213,7 @@ public final class LateFlights {
             .read(state -> state.notices().findLive(delay.flight.entity()))
             .filter(each -> shiftUs != 0 && each.versionRef().equals(delay.flight))
             .orElse(null);
-    FlightAirspace retimed =
-        flight == null ? null : FlightDelay.retimed(airspace, shiftUs).orElse(null);
+    FlightAirspace retimed = flight == null ? null : airspace.retimed(shiftUs).orElse(null);
     if (flight == null || retimed == null) {
       return Optional.empty();
     }

@@ -12,7 +12,9 @@ import hotline.airspace.typed.BandReader;
 import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.TypedPathPoint;
 import hotline.api.RefusalCodes;
+import hotline.api.input.SortieText;
 import hotline.api.request.NoticeRequest;
+import hotline.flight.FlownRoute;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Terms;
 import hotline.node.message.PlaceText;
@@ -35,7 +37,15 @@ final class VolumeParser {
    * @param readBack describes a route's corridor, or how heights were converted to W84, for the
    *     officer to check; otherwise empty
    */
-  record ParsedFlight(List<ExactVolume> volumes, Sentence readBack) {}
+  record ParsedFlight(FlownRoute route, Sentence readBack) {
+    ParsedFlight(List<ExactVolume> volumes, Sentence readBack) {
+      this(FlownRoute.of(volumes), readBack);
+    }
+
+    List<ExactVolume> volumes() {
+      return route.volumes();
+    }
+  }
 
   /**
    * Parses the volumes or route of a flight. Throws {@link IllegalArgumentException} with the
@@ -55,7 +65,9 @@ final class VolumeParser {
     if (!entered.isEmpty()) {
       throw new BadInput("input.impossible.route-and-volumes");
     }
-    return RouteVolumes.parseRoute(route, isEnteredAfterFlight, bands, terms);
+    return SortieText.isSortie(route.points())
+        ? SortieReader.read(route, isEnteredAfterFlight, bands, terms)
+        : RouteVolumes.parseRoute(route, isEnteredAfterFlight, bands, terms);
   }
 
   private static Sentence describeEnlargement(
@@ -133,7 +145,7 @@ final class VolumeParser {
   static String refusalCodeFor(BadInput error) {
     BadInput cause = error.getCause() instanceof BadInput inner ? inner : error;
     String key = cause.sentence().key();
-    if (key.equals("notice.route.too-long")) {
+    if (key.equals("notice.route.too-long") || key.equals("sortie.too-many-volumes")) {
       return "too-many-volumes";
     }
     return key.matches("input[.](?!impossible).*|(formation|conformance)[.]wrong[.].*")

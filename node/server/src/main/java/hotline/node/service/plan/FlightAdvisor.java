@@ -139,7 +139,7 @@ public final class FlightAdvisor {
     return !draft.airspace().isBroad()
         || draft
             .after(move)
-            .filter(moved -> draft.airspace().amendedBroadly(moved.flown().volumes()).equals(moved))
+            .filter(moved -> draft.airspace().amendedBroadly(moved.flown()).equals(moved))
             .isPresent();
   }
 

@@ -4,20 +4,16 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
-import hotline.flight.MovedVolumes;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
-import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.node.own.MoveRestrictionStore.FlightLocks;
 import hotline.node.own.PrivateStore;
 import hotline.node.own.VolumeRequests;
 import hotline.planner.Displacement;
-import hotline.planner.LevelChange;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,7 +86,7 @@ record MovableFlight(
         ? new MovableFlight(
             ref,
             notice,
-            FlightAirspace.exact(airspace.declared()),
+            airspace.withoutRoute(),
             offset,
             locks,
             NoticeRequest.Declare.builder("")
@@ -102,7 +98,7 @@ record MovableFlight(
 
   /** Returns the airspace after a move, or empty if a height or time would be out of range. */
   Optional<FlightAirspace> after(Displacement move) {
-    return MovedVolumes.of(airspace, move);
+    return airspace.moved(move);
   }
 
   /**
@@ -112,20 +108,6 @@ record MovableFlight(
    * @param clearedByUs the time by which the move is applied
    */
   Optional<FlightAirspace> afterLevelChange(Displacement move, long nowUs, long clearedByUs) {
-    return after(move)
-        .map(moved ->
-            !isActivated()
-                ? moved
-                : airspace.map(volumes ->
-                    Stream.concat(
-                            MovedVolumes.of(volumes, move).orElseThrow().stream(),
-                            LevelChange.blocks(
-                                    TrafficSurvey.toFlightVolumes(volumes),
-                                    move,
-                                    nowUs,
-                                    clearedByUs)
-                                .stream()
-                                .map(block -> new ExactVolume(block, null)))
-                        .toList()));
+    return isActivated() ? airspace.movedInFlight(move, nowUs, clearedByUs) : after(move);
   }
 }

@@ -1,0 +1,181 @@
+package hotline.flight;
+
+import hotline.airspace.TimeInterval;
+import hotline.airspace.Volume;
+import hotline.flight.Sortie.Change;
+import hotline.flight.Sortie.Leg;
+import hotline.flight.Sortie.Piece;
+import hotline.line.commitment.ExactVolume;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Computes when a sortie climbs and descends, and widens its volumes there.
+ *
+ * <p>A pilot sets out for the level of a leg when it begins, or up to a minute later. Before a stay
+ * or a landing, the pilot instead arrives at its level, and begins no earlier than a minute before
+ * the slowest rate requires it. Any faster rate is allowed, so the piece of a leg in which the
+ * aircraft may be changing its level becomes a block that spans both levels. Where a leg is too
+ * short, the change extends into the neighbouring legs.
+ */
+final class LevelChanges {
+  /** How early or late a pilot may begin a climb or a descent. */
+  static final long LATITUDE_US = 60_000_000;
+
+  private static final long MINUTE_US = 60_000_000;
+
+  /**
+   * One volume of a sortie.
+   *
+   * @param reachesGround whether the aircraft is on the ground, or on its way from or to it
+   */
+  record Part(ExactVolume volume, boolean reachesGround) {}
+
+  /**
+   * The time in which a change may be under way.
+   *
+   * @param arrivalUs the latest time at which the aircraft reaches the new level
+   */
+  private record Window(
+      Change change, long startUs, long arrivalUs, long endUs, boolean reachesGround) {}
+
+  private final Sortie sortie;
+  private final List<Leg> legs;
+  private final List<Change> changes;
+  private final long marginFeet;
+  private final long feetPerMinute;
+
+  LevelChanges(Sortie sortie) {
+    this.sortie = sortie;
+    legs = sortie.legs();
+    changes = sortie.changes();
+    marginFeet = sortie.assumptions().datumMarginFeet();
+    feetPerMinute = sortie.assumptions().slowestFeetPerMinute();
+  }
+
+  private long durationUs(int change) {
+    Change each = changes.get(change);
+    return Math.ceilDiv(each.from().feetTo(each.to(), marginFeet) * MINUTE_US, feetPerMinute);
+  }
+
+  /** Returns when a change would begin at the slowest rate, if it were the only one. */
+  private long plannedStartUs(int change) {
+    Change each = changes.get(change);
+    return legs.get(change + 1).startUs()
+        - (each.endsAtLeg() ? each.beforeUs() + durationUs(change) : 0);
+  }
+
+  List<Sortie.ShortLeg> shortLegs() {
+    List<Sortie.ShortLeg> found = new ArrayList<>();
+    for (int i = 0; i < legs.size(); i++) {
+      Leg leg = legs.get(i);
+      long neededUs =
+          (i > 0 && !changes.get(i - 1).endsAtLeg() ? durationUs(i - 1) : 0)
+              + (i < changes.size() && changes.get(i).endsAtLeg() ? durationUs(i) : 0);
+      if (neededUs > leg.endUs() - leg.startUs()) {
+        found.add(new Sortie.ShortLeg(leg, neededUs));
+      }
+    }
+    return found;
+  }
+
+  /**
+   * Returns the windows of all changes. A change cannot begin before the previous one has ended,
+   * and may have to begin early so that the following ones end in time.
+   */
+  private List<Window> windows() {
+    long[] earliestUs = new long[changes.size()];
+    long deadlineUs = Long.MAX_VALUE;
+    for (int i = changes.size() - 1; i >= 0; i--) {
+      earliestUs[i] = Math.min(plannedStartUs(i), deadlineUs - durationUs(i));
+      if (changes.get(i).endsAtLeg() || earliestUs[i] < plannedStartUs(i)) {
+        deadlineUs = earliestUs[i];
+      } else if (deadlineUs != Long.MAX_VALUE) {
+        deadlineUs -= durationUs(i);
+      }
+    }
+    List<Window> windows = new ArrayList<>();
+    long previousArrivalUs = sortie.startUs();
+    for (int i = 0; i < changes.size(); i++) {
+      Change change = changes.get(i);
+      Leg next = legs.get(i + 1);
+      long lateUs = change.endsAtLeg() ? 0 : LATITUDE_US + change.afterUs();
+      long arrivalUs = Math.max(plannedStartUs(i) + lateUs, previousArrivalUs) + durationUs(i);
+      if (next.isOnGround()) {
+        arrivalUs = next.startUs();
+      }
+      if (durationUs(i) > 0 || legs.get(i).isOnGround() || next.isOnGround()) {
+        boolean isEarly = change.endsAtLeg() || earliestUs[i] < plannedStartUs(i);
+        windows.add(
+            new Window(
+                change,
+                earliestUs[i] - (isEarly ? LATITUDE_US : 0),
+                arrivalUs,
+                change.endsAtLeg()
+                    ? Math.max(arrivalUs, next.startUs() + change.afterUs())
+                    : arrivalUs,
+                legs.get(i).isOnGround() || next.isOnGround()));
+        previousArrivalUs = arrivalUs;
+      }
+    }
+    return windows;
+  }
+
+  List<Part> parts() {
+    List<Window> windows = windows();
+    List<Part> parts = new ArrayList<>();
+    for (Piece piece : sortie.pieces()) {
+      Leg leg = legs.get(piece.leg());
+      List<Window> open =
+          windows.stream()
+              .filter(each -> each.startUs() < piece.endUs() && piece.startUs() < each.endUs())
+              .toList();
+      if (open.isEmpty() || leg.isStay()) {
+        parts.add(new Part(piece.level(), leg.isOnGround()));
+      }
+      if (leg.isStay()) {
+        open.forEach(each -> parts.add(blockOf(piece, List.of(each), timesInStay(piece, each))));
+      } else if (!open.isEmpty()) {
+        parts.add(blockOf(piece, open, piece.level().volume().times()));
+      }
+    }
+    return parts;
+  }
+
+  /** Returns the part of a stay in which a change may be under way. */
+  private TimeInterval timesInStay(Piece stay, Window window) {
+    return new TimeInterval(
+            Math.max(window.startUs(), stay.startUs()), Math.min(window.endUs(), stay.endUs()))
+        .widenedBy(sortie.assumptions().timeMarginUs());
+  }
+
+  private Part blockOf(Piece piece, List<Window> open, TimeInterval times) {
+    Heights heights = Heights.of(piece.level());
+    for (Window each : open) {
+      heights = heights.including(heightsFrom(piece.startUs(), each), marginFeet);
+    }
+    return new Part(
+        new ExactVolume(
+            new Volume(piece.level().volume().footprint(), heights.toBand(), times), null),
+        open.stream().anyMatch(Window::reachesGround));
+  }
+
+  /**
+   * Returns the heights at which a changing aircraft may be from the given time on. If it has set
+   * out for its level, even the slowest rate has already brought it nearer.
+   */
+  private Heights heightsFrom(long fromUs, Window window) {
+    Change change = window.change();
+    Heights all = change.from().including(change.to(), marginFeet);
+    if (change.endsAtLeg()) {
+      return all;
+    }
+    Heights target =
+        all.datum() == change.to().datum() ? change.to() : change.to().asPressure(marginFeet);
+    long remainingFeet = Math.ceilDiv((window.arrivalUs() - fromUs) * feetPerMinute, MINUTE_US);
+    return new Heights(
+        all.datum(),
+        Math.max(all.floor(), target.raised(-remainingFeet).floor()),
+        Math.min(all.ceiling(), target.raised(remainingFeet).ceiling()));
+  }
+}

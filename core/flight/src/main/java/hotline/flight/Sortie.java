@@ -1,0 +1,189 @@
+package hotline.flight;
+
+import hotline.airspace.Position;
+import hotline.line.commitment.ExactVolume;
+import hotline.planner.Displacement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A flight that consists of legs, each with a level of its own, from which its volumes are
+ * computed.
+ *
+ * <p>A {@link SortieBuilder} has already converted every height and cut every leg into pieces. A
+ * move therefore needs neither the terrain nor the terms: it shifts the pieces, and the climbs and
+ * descents between them follow (see {@link LevelChanges}).
+ *
+ * <p>The components are a stored format. All times are the planned ones, without any margin.
+ *
+ * @param text the route as it was entered, which this class does not interpret
+ * @param legs the legs in the order of flight, each beginning when the previous one ends
+ * @param changes the change of level into each leg but the first
+ */
+public record Sortie(
+    String text,
+    Assumptions assumptions,
+    List<Leg> legs,
+    List<Piece> pieces,
+    List<Change> changes) {
+  /**
+   * What applies to the whole sortie.
+   *
+   * @param slowestFeetPerMinute the slowest rate at which the aircraft climbs and descends
+   * @param timeMarginUs how early or late the aircraft may be
+   * @param hasOneBand whether all its blocks have the same levels, if the sortie is declared broad
+   */
+  public record Assumptions(
+      long slowestFeetPerMinute, long timeMarginUs, long datumMarginFeet, boolean hasOneBand) {}
+
+  /** How the level of a leg was given, which decides how it may be moved. */
+  public enum Reference {
+    /** Flight levels. */
+    PRESSURE,
+    /** At least one height above sea level, the ground or the ellipsoid. */
+    ALTITUDE,
+    /** A band that begins at the surface. */
+    FROM_SURFACE,
+    /** The aircraft is on the ground. A take-off or a landing is such a leg without duration. */
+    GROUND
+  }
+
+  /**
+   * A straight leg, or a stay at one place.
+   *
+   * @param row the number of the entry in {@link Sortie#text} from which the leg comes, from 0
+   * @param place the end of a straight leg, or the centre of a stay
+   * @param raisedFeet the total change of its level since it was entered
+   */
+  public record Leg(
+      int row,
+      boolean isStay,
+      Position place,
+      Reference reference,
+      long startUs,
+      long endUs,
+      long raisedFeet) {
+    public boolean isOnGround() {
+      return reference == Reference.GROUND;
+    }
+  }
+
+  /**
+   * A stay, a turn or a few minutes of a straight leg.
+   *
+   * @param leg the index of its leg
+   * @param level its volume while the aircraft is at the level of that leg
+   */
+  public record Piece(int leg, long startUs, long endUs, ExactVolume level) {}
+
+  /**
+   * The way from the level of one leg to that of the next.
+   *
+   * @param endsAtLeg whether the aircraft arrives at the new level, as for a stay or a landing;
+   *     otherwise it sets out for that level when the leg begins
+   * @param beforeUs how long before the leg the change must be complete, or 0
+   * @param afterUs how much longer than usual the aircraft may be between the levels
+   */
+  public record Change(Heights from, Heights to, boolean endsAtLeg, long beforeUs, long afterUs) {}
+
+  /** A leg that ends before a change of level at the slowest rate, which takes the given time. */
+  public record ShortLeg(Leg leg, long neededUs) {}
+
+  public Sortie {
+    legs = List.copyOf(legs);
+    pieces = List.copyOf(pieces);
+    changes = List.copyOf(changes);
+  }
+
+  public long startUs() {
+    return legs.getFirst().startUs();
+  }
+
+  public long endUs() {
+    return legs.getLast().endUs();
+  }
+
+  /** Returns the volumes that contain the aircraft, in the order of flight. */
+  public List<ExactVolume> volumes() {
+    return parts().stream().map(LevelChanges.Part::volume).toList();
+  }
+
+  List<LevelChanges.Part> parts() {
+    return new LevelChanges(this).parts();
+  }
+
+  /** Returns the volumes that the airborne legs would have without any climb or descent. */
+  public List<ExactVolume> levelVolumes() {
+    return pieces.stream()
+        .filter(each -> !legs.get(each.leg()).isOnGround())
+        .map(Piece::level)
+        .toList();
+  }
+
+  /**
+   * Returns the legs that are too short for their change of level. The volumes allow for the change
+   * in the neighbouring legs.
+   */
+  public List<ShortLeg> shortLegs() {
+    return new LevelChanges(this).shortLegs();
+  }
+
+  /**
+   * Returns the sortie after a move, or empty if a height or time would be out of range. The ground
+   * stays where it is.
+   *
+   * @param fromUs the time before which a leg must have ended in order to keep its level
+   */
+  public Optional<Sortie> moved(Displacement move, long fromUs) {
+    long[] feet =
+        legs.stream()
+            .mapToLong(leg -> leg.isOnGround() || leg.endUs() < fromUs ? 0 : move.feet())
+            .toArray();
+    List<Piece> movedPieces = new ArrayList<>();
+    for (Piece each : pieces) {
+      var volume =
+          MovedVolumes.of(List.of(each.level()), new Displacement(feet[each.leg()], move.us()));
+      if (volume.isEmpty()) {
+        return Optional.empty();
+      }
+      movedPieces.add(
+          new Piece(
+              each.leg(),
+              each.startUs() + move.us(),
+              each.endUs() + move.us(),
+              volume.get().getFirst()));
+    }
+    List<Leg> movedLegs = new ArrayList<>();
+    List<Change> movedChanges = new ArrayList<>();
+    for (int i = 0; i < legs.size(); i++) {
+      Leg leg = legs.get(i);
+      movedLegs.add(
+          new Leg(
+              leg.row(),
+              leg.isStay(),
+              leg.place(),
+              leg.reference(),
+              leg.startUs() + move.us(),
+              leg.endUs() + move.us(),
+              leg.raisedFeet() + feet[i]));
+      if (i > 0) {
+        Change change = changes.get(i - 1);
+        movedChanges.add(
+            new Change(
+                change.from().raised(feet[i - 1]),
+                change.to().raised(feet[i]),
+                change.endsAtLeg(),
+                change.beforeUs(),
+                change.afterUs()));
+      }
+    }
+    return Optional.of(new Sortie(text, assumptions, movedLegs, movedPieces, movedChanges));
+  }
+
+  /** Returns no position, because the route may be secret. */
+  @Override
+  public String toString() {
+    return "a sortie of " + legs.size() + " legs";
+  }
+}

@@ -1,0 +1,111 @@
+package hotline.flight;
+
+import hotline.airspace.Datum;
+import hotline.airspace.Footprint;
+import hotline.airspace.HeightBand;
+import hotline.airspace.TimeInterval;
+import hotline.airspace.Volume;
+import hotline.line.commitment.ExactVolume;
+import hotline.planner.Displacement;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+
+/**
+ * Computes the blocks of a broad sortie, in which each square has only the levels that are flown
+ * there. All blocks have one period.
+ *
+ * <p>Where the aircraft climbs from the ground or descends to it, a block begins at the lowest
+ * height of its datum. That floor stays where it is in a move, so moved blocks follow from the old
+ * blocks alone, and reveal nothing new.
+ */
+final class SortieBlocks {
+  /**
+   * The rise for which the squares of a climb from the ground, and of a descent to it, are computed
+   * in advance. It is twice the default limit of a move.
+   */
+  private static final long HEADROOM_FEET = 4_000;
+
+  private static final Comparator<HeightBand> ORDER =
+      Comparator.comparing(HeightBand::datum)
+          .thenComparingLong(HeightBand::floor)
+          .thenComparingLong(HeightBand::ceiling);
+
+  private SortieBlocks() {}
+
+  static List<ExactVolume> around(Sortie sortie, TimeInterval period) {
+    long marginFeet = sortie.assumptions().datumMarginFeet();
+    BinaryOperator<Heights> union = (one, other) -> one.including(other, marginFeet);
+    var search = new GridBlocks();
+    Map<Footprint, Set<Square>> squaresByFootprint = new IdentityHashMap<>();
+    Map<Square, Heights> heightsBySquare = new HashMap<>();
+    Set<Square> nearGround = new HashSet<>();
+    for (long riseFeet : new long[] {0, HEADROOM_FEET}) {
+      Sortie raised = sortie.moved(new Displacement(riseFeet, 0), Long.MIN_VALUE).orElse(sortie);
+      List<LevelChanges.Part> parts = new ArrayList<>(raised.parts());
+      // A lower sortie climbs for a shorter time, and then needs the buffer of its path there.
+      raised.levelVolumes().forEach(each -> parts.add(new LevelChanges.Part(each, false)));
+      for (LevelChanges.Part part : parts) {
+        Volume volume = part.volume().volume();
+        Set<Square> squares =
+            squaresByFootprint.computeIfAbsent(
+                volume.footprint(), _ -> search.squaresOf(part.volume()));
+        Heights heights = Heights.of(volume.heights()).raised(-riseFeet);
+        if (riseFeet == 0 || part.reachesGround()) {
+          squares.forEach(each -> heightsBySquare.merge(each, heights, union));
+        }
+        if (part.reachesGround()) {
+          nearGround.addAll(squares);
+        }
+      }
+    }
+    boolean hasOneBand = sortie.assumptions().hasOneBand();
+    Heights overall = heightsBySquare.values().stream().reduce(union).orElseThrow();
+
+    SortedMap<HeightBand, Set<Square>> squaresByBand = new TreeMap<>(ORDER);
+    heightsBySquare.forEach((square, heights) -> {
+      HeightBand band = GridBlocks.roundedOutward((hasOneBand ? overall : heights).toBand());
+      if (hasOneBand ? !nearGround.isEmpty() : nearGround.contains(square)) {
+        band = new HeightBand(band.datum(), band.datum().least(), band.ceiling());
+      }
+      squaresByBand.computeIfAbsent(band, _ -> new HashSet<>()).add(square);
+    });
+    List<ExactVolume> blocks = new ArrayList<>();
+    squaresByBand.forEach((band, squares) ->
+        Square.toRectangles(squares)
+            .forEach(each -> blocks.add(new ExactVolume(new Volume(each, band, period), null))));
+    return List.copyOf(blocks);
+  }
+
+  /** Returns the blocks after a move, or empty if a height or time would be out of range. */
+  static Optional<List<ExactVolume>> moved(List<ExactVolume> blocks, Displacement move) {
+    List<ExactVolume> moved = new ArrayList<>();
+    for (ExactVolume each : blocks) {
+      HeightBand band = each.volume().heights();
+      Datum datum = band.datum();
+      long change = move.heightChangeIn(datum);
+      long floor = band.floor() == datum.least() ? band.floor() : band.floor() + change;
+      Volume later = each.shifted(move.us(), 0).map(ExactVolume::volume).orElse(null);
+      if (later == null || HeightBand.check(datum, floor, band.ceiling() + change).isPresent()) {
+        return Optional.empty();
+      }
+      moved.add(
+          new ExactVolume(
+              new Volume(
+                  later.footprint(),
+                  new HeightBand(datum, floor, band.ceiling() + change),
+                  later.times()),
+              null));
+    }
+    return Optional.of(moved);
+  }
+}

@@ -1,0 +1,387 @@
+package hotline.flight;
+
+import hotline.airspace.Circle;
+import hotline.airspace.Datum;
+import hotline.airspace.FlightPath;
+import hotline.airspace.Footprint;
+import hotline.airspace.Outline;
+import hotline.airspace.PathPoint;
+import hotline.airspace.Position;
+import hotline.airspace.TimeInterval;
+import hotline.airspace.Volume;
+import hotline.airspace.typed.BandReader;
+import hotline.airspace.typed.Typed;
+import hotline.airspace.typed.TypedDistance;
+import hotline.airspace.typed.TypedHeight;
+import hotline.flight.Sortie.Change;
+import hotline.flight.Sortie.Leg;
+import hotline.flight.Sortie.Piece;
+import hotline.flight.Sortie.Reference;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.terms.Limits;
+import hotline.line.terms.Planning;
+import hotline.line.terms.SeparationTerms;
+import hotline.line.terms.Terms;
+import hotline.text.BadInput;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds a {@link Sortie} leg by leg. It computes the times, cuts the legs into pieces, and
+ * converts the level of each piece where it is flown. The methods throw {@link BadInput} for a
+ * level that cannot be read, and for a sortie that the terms do not allow.
+ *
+ * <p>This class is not thread-safe.
+ */
+public final class SortieBuilder {
+  private static final long NM_MM = TypedDistance.NAUTICAL_MILE_MM;
+  private static final long SECOND_US = 1_000_000;
+
+  /** The longest piece around which a single outline can be drawn. */
+  private static final long PIECE_MAX_MM = 60 * NM_MM;
+
+  /** The margin for the difference between a geodesic and an interpolated track. */
+  private static final long INTERPOLATION_MARGIN_MM = 10_000;
+
+  /** The speed in a circuit, which limits the turns after a take-off and before a landing. */
+  private static final double CIRCUIT_KNOTS = 200;
+
+  /** The pieces at each end of a leg over whose terrain a change of level is converted. */
+  private static final int CHANGE_PIECES = 3;
+
+  /** The elevation that is assumed for a base without terrain, which is that of the lowest land. */
+  private static final String LOWEST_LAND = "-1500 ft AMSL";
+
+  /** The clauses of the terms that shape the volumes of a sortie. */
+  public record Clauses(SeparationTerms separation, Planning planning, Limits limits) {
+    public static Clauses of(Terms terms) {
+      return new Clauses(terms.separation(), terms.planning(), terms.limits());
+    }
+  }
+
+  /** A level as it was typed. A single level has the same floor and ceiling. */
+  public record Level(String floor, String ceiling) {
+    public static Level of(String level) {
+      return new Level(level, level);
+    }
+
+    boolean isSingle() {
+      return floor.equalsIgnoreCase(ceiling);
+    }
+  }
+
+  /**
+   * What the officer has chosen for the whole sortie.
+   *
+   * @param widthMm the width within which the aircraft may leave the centre line, or 0
+   * @param timeMarginUs how early or late it may be, if that exceeds the buffer of the terms
+   */
+  public record Options(
+      long slowestFeetPerMinute, long widthMm, long timeMarginUs, boolean hasOneBand) {}
+
+  /**
+   * A leg with what the changes of level around it need.
+   *
+   * @param radiusMm the radius of an airborne stay, or 0
+   * @param heightsOver the heights of the leg over a footprint
+   */
+  private record Entry(
+      Leg leg,
+      double knots,
+      long radiusMm,
+      boolean isKnown,
+      List<Footprint> footprints,
+      Function<Footprint, Heights> heightsOver) {}
+
+  private final BandReader bands;
+  private final Clauses terms;
+  private final Options options;
+  private final long marginUs;
+  private final long halfWidthMm;
+  private final List<Entry> entries = new ArrayList<>();
+  private final List<Piece> pieces = new ArrayList<>();
+  private Position position;
+  private long timeUs;
+
+  /** The track at the end of the previous leg, if that was a straight one. */
+  private @Nullable Long trackMillidegrees;
+
+  private @Nullable Level lastLevel;
+
+  /**
+   * Begins a sortie at a place and a time. It begins in the air, unless {@link #ground} follows.
+   */
+  public SortieBuilder(
+      BandReader bands, Clauses terms, Options options, Position origin, long startUs) {
+    this.bands = bands;
+    this.terms = terms;
+    this.options = options;
+    position = origin;
+    timeUs = startUs;
+    SeparationTerms separation = terms.separation();
+    marginUs = Math.max(separation.bufferTimeUs(), options.timeMarginUs());
+    // Only the centre line of a path is widened by the minima, so a wider path must include them.
+    long bufferMm =
+        options.widthMm() == 0
+            ? separation.bufferHorizontalMm()
+            : Math.max(separation.bufferHorizontalMm(), separation.horizontalMm() / 2);
+    halfWidthMm = options.widthMm() / 2 + bufferMm + INTERPOLATION_MARGIN_MM;
+  }
+
+  /** Returns the time that a distance takes, in whole seconds. */
+  public static long flightTimeUs(long distanceMm, double knots) {
+    return Math.max(1, Math.round(3_600.0 * distanceMm / NM_MM / knots)) * SECOND_US;
+  }
+
+  /** Adds a straight leg. */
+  public SortieBuilder flyTo(int row, Position to, Level level, double knots) {
+    long lengthMm = position.distanceMm(to);
+    long durationUs = flightTimeUs(lengthMm, knots);
+    requireAllowedDuration(durationUs);
+    long bearing = position.initialBearingMillidegrees(to);
+    var leg = new Leg(row, false, to, referenceOf(level), timeUs, timeUs + durationUs, 0);
+    if (trackMillidegrees != null) {
+      double turnDegrees =
+          Math.abs(Math.IEEEremainder((double) (bearing - trackMillidegrees), 360_000)) / 1e3;
+      addTurn(entries.size(), level, Turn.of(knots, turnDegrees), timeUs, true);
+    } else if (!entries.isEmpty() && entries.getLast().leg().isOnGround()) {
+      addTurn(entries.size(), level, Turn.of(Math.min(knots, CIRCUIT_KNOTS), 180), timeUs, true);
+    }
+    long count =
+        Math.max(
+            Math.ceilDiv(durationUs, terms.planning().segmentUs()),
+            Math.ceilDiv(lengthMm, PIECE_MAX_MM));
+    List<Footprint> footprints = new ArrayList<>();
+    Position origin = position;
+    for (long i = 1; i <= count; i++) {
+      Position end = i == count ? to : origin.toward(bearing, lengthMm * i / count);
+      long endUs = leg.startUs() + durationUs * i / count / 1_000 * 1_000;
+      Footprint footprint = Outline.around(List.of(position, end), halfWidthMm);
+      footprints.add(footprint);
+      add(new Piece(entries.size(), timeUs, endUs, volumeAlong(footprint, level, end, endUs)));
+      position = end;
+      timeUs = endUs;
+    }
+    entries.add(new Entry(leg, knots, 0, true, footprints, area -> heightsOf(level, area)));
+    trackMillidegrees = to.initialBearingMillidegrees(origin) + 180_000;
+    lastLevel = level;
+    return this;
+  }
+
+  /** Adds a stay around the present position. */
+  public SortieBuilder stay(int row, long durationUs, long radiusMm, Level level) {
+    requireAllowedDuration(durationUs);
+    var leg = new Leg(row, true, position, referenceOf(level), timeUs, timeUs + durationUs, 0);
+    var circle = new Circle(position, radiusMm);
+    entries.add(new Entry(leg, 0, radiusMm, true, List.of(circle), area -> heightsOf(level, area)));
+    addBlock(entries.size() - 1, circle, heightsOf(level, circle), timeUs, leg.endUs());
+    timeUs = leg.endUs();
+    trackMillidegrees = null;
+    return this;
+  }
+
+  /**
+   * Adds a take-off, a landing, or a stop on the ground at the present position.
+   *
+   * @param elevation the elevation above sea level, or null to take it from the terrain
+   */
+  public SortieBuilder ground(int row, long durationUs, @Nullable String elevation) {
+    requireAllowedDuration(durationUs);
+    if (trackMillidegrees != null && lastLevel != null) {
+      Turn circuit = Turn.of(Math.min(entries.getLast().knots(), CIRCUIT_KNOTS), 180);
+      addTurn(entries.size() - 1, lastLevel, circuit, timeUs, false);
+    }
+    Footprint field = BandReader.around(position);
+    Optional<Heights> known =
+        elevation != null
+            ? Optional.of(heightsOf(Level.of(elevation), field))
+            : Typed.of(() -> heightsOf(new Level("GND", "1 ft AGL"), field)).asOptional();
+    Heights heights = known.orElseGet(() -> heightsOf(Level.of(LOWEST_LAND), field));
+    var leg = new Leg(row, true, position, Reference.GROUND, timeUs, timeUs + durationUs, 0);
+    entries.add(new Entry(leg, 0, 0, known.isPresent(), List.of(), _ -> heights));
+    if (durationUs > 0) {
+      addBlock(
+          entries.size() - 1,
+          new Circle(position, Math.max(NM_MM, halfWidthMm)),
+          heights,
+          timeUs,
+          leg.endUs());
+    }
+    timeUs = leg.endUs();
+    trackMillidegrees = null;
+    return this;
+  }
+
+  /** Returns whether the elevation of a base had to be assumed. */
+  public boolean hasUnknownElevation() {
+    return entries.stream().anyMatch(each -> !each.isKnown());
+  }
+
+  /**
+   * Returns the sortie, which must have at least one leg in the air.
+   *
+   * @param text see {@link Sortie#text}
+   */
+  public Sortie build(String text) {
+    List<Change> changes = new ArrayList<>();
+    for (int i = 1; i < entries.size(); i++) {
+      changes.add(changeBetween(entries.get(i - 1), entries.get(i)));
+    }
+    return new Sortie(
+        text,
+        new Sortie.Assumptions(
+            options.slowestFeetPerMinute(),
+            marginUs,
+            terms.separation().datumMarginFt(),
+            options.hasOneBand()),
+        entries.stream().map(Entry::leg).toList(),
+        pieces.stream().map(this::withEntryAndExit).toList(),
+        changes);
+  }
+
+  /** Lengthens a stay by the time in which the aircraft enters and leaves it at its edge. */
+  private Piece withEntryAndExit(Piece piece) {
+    Entry entry = entries.get(piece.leg());
+    if (entry.radiusMm() == 0) {
+      return piece;
+    }
+    long entryUs = piece.leg() == 0 ? 0 : crossingUs(entry, entries.get(piece.leg() - 1));
+    long exitUs =
+        piece.leg() == entries.size() - 1 ? 0 : crossingUs(entry, entries.get(piece.leg() + 1));
+    Volume volume = piece.level().volume();
+    var times =
+        new TimeInterval(volume.times().startUs() - entryUs, volume.times().endUs() + exitUs);
+    return new Piece(
+        piece.leg(),
+        piece.startUs(),
+        piece.endUs(),
+        new ExactVolume(new Volume(volume.footprint(), volume.heights(), times), null));
+  }
+
+  /** Returns the time that a neighbouring leg spends between the centre and the edge of a stay. */
+  private static long crossingUs(Entry stay, Entry neighbour) {
+    return stay.radiusMm() == 0 || neighbour.leg().isStay()
+        ? 0
+        : Math.min(
+            flightTimeUs(stay.radiusMm(), neighbour.knots()),
+            neighbour.leg().endUs() - neighbour.leg().startUs());
+  }
+
+  private Change changeBetween(Entry previous, Entry next) {
+    boolean endsAtLeg =
+        next.leg().isOnGround() || (next.leg().isStay() && !previous.leg().isStay());
+    List<Footprint> below =
+        (endsAtLeg ? previous.footprints().reversed() : next.footprints())
+            .stream().limit(CHANGE_PIECES).toList();
+    // On the ground at an unknown elevation, the aircraft can be at any height that it came from.
+    long afterUs =
+        endsAtLeg
+            ? (next.isKnown() ? 0 : next.leg().endUs() - next.leg().startUs())
+            : crossingUs(previous, next);
+    return new Change(
+        heightsOver(previous, below),
+        heightsOver(next, below),
+        endsAtLeg,
+        crossingUs(next, previous),
+        afterUs);
+  }
+
+  private static Heights heightsOver(Entry entry, List<Footprint> footprints) {
+    return footprints.stream()
+        .map(entry.heightsOver())
+        .reduce((one, other) -> one.including(other, 0))
+        .orElseThrow();
+  }
+
+  /** Adds a block for a turn at the present position, unless the corridor contains it. */
+  private void addTurn(int leg, Level level, Turn turn, long atUs, boolean follows) {
+    if (turn.overshootMm() > halfWidthMm) {
+      var circle = new Circle(position, turn.reachMm());
+      addBlock(
+          leg,
+          circle,
+          heightsOf(level, circle),
+          follows ? atUs : atUs - turn.durationUs(),
+          follows ? atUs + turn.durationUs() : atUs);
+    }
+  }
+
+  private void addBlock(int leg, Footprint footprint, Heights heights, long startUs, long endUs) {
+    var times = new TimeInterval(startUs, endUs).widenedBy(marginUs);
+    add(
+        new Piece(
+            leg,
+            startUs,
+            endUs,
+            new ExactVolume(new Volume(footprint, heights.toBand(), times), null)));
+  }
+
+  /** Returns a narrow path for one flight level, and otherwise a block. */
+  private ExactVolume volumeAlong(Footprint footprint, Level level, Position end, long endUs) {
+    Heights heights = heightsOf(level, footprint);
+    TimeInterval times = new TimeInterval(timeUs, endUs).widenedBy(marginUs);
+    if (heights.floor() != heights.ceiling()) {
+      return new ExactVolume(new Volume(footprint, heights.toBand(), times), null);
+    }
+    long bufferFeet = terms.separation().bufferVerticalFt();
+    return new ExactVolume(
+        new Volume(
+            footprint,
+            heights.raised(-bufferFeet).including(heights.raised(bufferFeet), 0).toBand(),
+            times),
+        new FlightPath(
+            List.of(
+                new PathPoint(timeUs, position, heights.floor()),
+                new PathPoint(endUs, end, heights.floor())),
+            heights.datum()));
+  }
+
+  private Heights heightsOf(Level level, Footprint footprint) {
+    if (!level.isSingle()) {
+      return Heights.of(bands.read(level.floor(), level.ceiling(), footprint).band());
+    }
+    return bands
+        .readLevel(level.floor(), footprint)
+        .map(reading -> Heights.of(reading.band()))
+        .orElseGet(() -> {
+          TypedHeight.Height exact = bands.input().height(level.floor());
+          return new Heights(exact.datum(), exact.value(), exact.value());
+        });
+  }
+
+  private Reference referenceOf(Level level) {
+    if (TypedHeight.isSurface(level.floor())) {
+      return Reference.FROM_SURFACE;
+    }
+    return Stream.of(level.floor(), level.ceiling())
+            .allMatch(each ->
+                BandReader.isExact(each)
+                    && bands.input().height(each).datum() == Datum.STANDARD_PRESSURE)
+        ? Reference.PRESSURE
+        : Reference.ALTITUDE;
+  }
+
+  private void add(Piece piece) {
+    if (pieces.size() == terms.limits().volumesPerNotice()) {
+      throw new BadInput("sortie.too-many-volumes", pieces.size());
+    }
+    pieces.add(piece);
+  }
+
+  private void requireAllowedDuration(long furtherUs) {
+    long startUs = entries.isEmpty() ? timeUs : entries.getFirst().leg().startUs();
+    long allowedUs = terms.limits().noticeDurationUs() - 2 * marginUs;
+    if (timeUs - startUs + furtherUs > allowedUs) {
+      throw new BadInput(
+          "notice.route.too-long",
+          Duration.of(timeUs - startUs + furtherUs, ChronoUnit.MICROS),
+          Duration.of(Math.max(0, allowedUs), ChronoUnit.MICROS));
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package hotline.node.scenario.notice;
+
+import static hotline.node.scenario.TwoNodes.assertSucceeded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.api.Reply;
+import hotline.api.request.NoticeRequest;
+import hotline.api.view.EnteredFlight;
+import hotline.api.view.FlightViews;
+import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Takes a sortie through its life on two real nodes. */
+@GateTest
+class SortiesTest {
+  private static final String HAWK2 =
+      "LSMP [take off 1465 ft, 300 kt, rate 3000 ft/min] to Thun [FL220] to Chur to Chur [FL180-200, stay 40 min, 10 NM] to LSMP [FL220, land]";
+
+  @TempDir Path folder;
+  private TwoNodes line;
+
+  @BeforeEach
+  void startLine() throws IOException {
+    line = new TwoNodes(folder).start().agreeOnTerms();
+  }
+
+  @AfterEach
+  void stopLine() throws IOException {
+    line.close();
+  }
+
+  private static NoticeRequest.Declare sortie(String text) {
+    return NoticeRequest.Declare.builder("transit")
+        .label("HAWK2")
+        .route(new NoticeRequest.Route(List.of(text), null, null, null, "+120", null, null))
+        .build();
+  }
+
+  private FlightViews.Notice declare(NoticeRequest.Declare request) {
+    int known = line.north().notices().notices(false).size();
+    assertSucceeded(line.north().submit(request));
+    line.waitUntil(
+        () -> line.north().notices().notices(false).size() > known, "the flight is listed");
+    return line.north().notices().notices(false).stream()
+        .filter(each -> Objects.equals(each.label(), request.label()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void legsSurviveAMoveAndARestartAndDeclareTheSameVolumesAgain(boolean broad) throws IOException {
+    String flight = declare(sortie(HAWK2).toBuilder().broad(broad).build()).entity();
+    assertSucceeded(line.north().submit(new NoticeRequest.Shift(flight, 2_000L, 180L, null)));
+    line.stop(TwoNodes.NORTH);
+    line.start(TwoNodes.NORTH);
+
+    FlightViews.Notice moved = line.findNotice(line.north(), flight);
+    EnteredFlight entered = line.north().notices().enteredFlight(flight, 2).orElseThrow();
+    assertThat(entered.where())
+        .isEqualTo(
+            "LSMP [take off 1465 ft, 300 kt, rate 3000 ft/min] to Thun [FL240] to Chur [FL240]"
+                + " to Chur [FL200-FL220, stay 40 min, radius 10 NM] to LSMP [FL240, land]");
+    var again =
+        new NoticeRequest.Route(
+            List.of(entered.where()), null, null, null, entered.start().toString(), null, null);
+    assertThat(declare(sortie("").toBuilder().label("HAWK3").route(again).build()).flownVolumes())
+        .isEqualTo(moved.flownVolumes());
+  }
+
+  @Test
+  void faultyTextIsRefusedWithItsCause() {
+    Map.of(
+            "LSMP [take off] to Thun [FL220, land]", "a speed or an arrival time",
+            "LSMP [take off, 300 kt] to Thun [FL220, stay 20 min]", "a duration and a radius",
+            "LSMP [take off, 300 kt] to Thun [FL220, FL230]", "repeats a detail",
+            "LSMP [take off, 300 kt to Thun [FL220]", "square brackets",
+            "LSMP [300 kt] to Thun [FL220, take off]", "Only the first place",
+            "LSMP [take off, 300 kt] to Thun [22000]", "Point 2",
+            "LSMP [take off, 300 kt, rate 5 ft/min] to Thun [FL220]", "slowest rate",
+            "LSMP [take off, FL100]", "no leg in the air",
+            "LSMP [take off] [FL100, stay 30 h, 5 NM]", "the terms allow")
+        .forEach((text, cause) -> {
+          Reply reply = line.north().submit(sortie(text));
+          assertThat(reply.done()).as(text).isFalse();
+          assertThat(reply.sentence().toString()).as(text).contains(cause);
+        });
+  }
+}
