@@ -63,6 +63,15 @@ class KeepOutInputTest {
     return KeepOutText.format(parse(where, levels, when).area(), Optional.empty());
   }
 
+  @Test
+  void dashesBetweenNamesGiveACorridorOnlyWithAWidth() {
+    assertThat(signed("Zurich - Luzern - Basel", "", "")).contains("the polygon");
+    assertThat(signed("2 NM each side of Zurich-Luzern-Basel", "", ""))
+        .isEqualTo(signed("2 NM each side of Zurich to Luzern to Basel", "", ""));
+    assertThatThrownBy(() -> parse("Zurich-Luzern-Basel", "", ""))
+        .hasMessageContaining("“A - B - C” for a polygon");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

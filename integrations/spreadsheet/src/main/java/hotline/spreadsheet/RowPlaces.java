@@ -94,8 +94,12 @@ final class RowPlaces {
         !corners.isEmpty() ? corners : !numbered.isEmpty() ? numbered : List.of("where");
     List<String> points =
         area.stream().flatMap(each -> readPoint(each, CORNER_SEPARATOR_PATTERN).stream()).toList();
-    return new Place(
-        points, TypedRoute.looksLikeRoute(points, cells.input), fieldOf(area.getFirst()));
+    String field = fieldOf(area.getFirst());
+    if (TypedRoute.isJoinedByDashes(points, cells.input)) {
+      // Under a heading for an area, dashes can also join its corners.
+      cells.faults.add(cells.at(field, Sentence.of("input.route-dash")));
+    }
+    return new Place(points, TypedRoute.looksLikeRoute(points, cells.input), field);
   }
 
   private List<String> filled(List<String> points) {
@@ -139,10 +143,7 @@ final class RowPlaces {
   /** Returns the positions that the cells of a point give, or none if an error was recorded. */
   private List<String> readPoint(String point, Pattern separator) {
     if (!hasCoordinates(point) && fieldOf(point).equals(point)) {
-      return cells
-          .attempt(point, () -> split(cells.required(point), separator))
-          .orElse(List.of())
-          .stream()
+      return cells.attempt(point, () -> split(point, separator)).orElse(List.of()).stream()
           .flatMap(each -> cells.attempt(point, () -> cells.table.airports.qualify(each)).stream())
           .toList();
     }
@@ -252,7 +253,8 @@ final class RowPlaces {
     }
   }
 
-  private List<String> split(String text, Pattern separator) {
+  private List<String> split(String point, Pattern separator) {
+    String text = cells.required(point);
     if (find(text).isPresent()) {
       return List.of(text.replace(';', ' '));
     }
@@ -264,7 +266,8 @@ final class RowPlaces {
         .map(weak -> partsOf(text, weak))
         .filter(points -> points.stream().allMatch(this::isPlace))
         .findFirst()
-        .orElse(parts);
+        // Under "From" or "To", a name such as Paris-Orly means one place even if it is unknown.
+        .orElseGet(() -> point.equals("via") ? TypedRoute.splitAtDashes(text, cells.input) : parts);
   }
 
   private static List<String> partsOf(String text, Pattern separator) {

@@ -122,6 +122,13 @@ public record InputReader(
         .map(circle -> parseCircle(circle.group("centre"), circle.group("radius")));
   }
 
+  /** Returns whether the text is worded like a circle, whether or not its values are valid. */
+  static boolean hasFormOfCircle(String text) {
+    return text.length() <= Typed.LENGTH_MAX
+        && CIRCLE_PATTERNS.stream()
+            .anyMatch(each -> each.matcher(TextNormaliser.normalise(text)).matches());
+  }
+
   private Circle parseCircle(String centre, String radius) {
     Position position = position(centre);
     long mm = TypedDistance.mm(radius);

@@ -40,8 +40,8 @@ public final class TypedRoute {
   private static final int QUOTED_NAME_LENGTH_MAX = 40;
 
   /**
-   * Matches the words and arrows that separate the points of a route. A hyphen is not a separator,
-   * because it also occurs inside coordinates and names.
+   * Matches the words and arrows that separate the points of a route. For dashes, see {@link
+   * #splitAtDashes}.
    */
   private static final Pattern POINT_SEPARATOR_PATTERN =
       Pattern.compile("(?iu)(?<=^| )(?:to|dct|до|إلى)(?= |$)|→|->");
@@ -58,8 +58,37 @@ public final class TypedRoute {
   public static boolean looksLikeRoute(List<String> lines, InputReader input) {
     // The title of a named point may itself contain the word "to".
     return lines.stream()
-        .filter(line -> POINT_SEPARATOR_PATTERN.matcher(collapseWhitespace(line)).find())
-        .anyMatch(line -> !isPosition(line, input) && !isCircle(line, input));
+            .filter(TypedRoute::hasSeparator)
+            .anyMatch(line -> !isPosition(line, input) && !isCircle(line, input))
+        || isJoinedByDashes(lines, input);
+  }
+
+  private static boolean hasSeparator(String text) {
+    return POINT_SEPARATOR_PATTERN.matcher(collapseWhitespace(text)).find();
+  }
+
+  /** Returns whether there is one line, which {@link #splitAtDashes} divides or refuses. */
+  public static boolean isJoinedByDashes(List<String> lines, InputReader input) {
+    return lines.size() == 1
+        && Typed.of(() -> splitAtDashes(lines.getFirst(), input).size() > 1)
+            .asOptional()
+            .orElse(true);
+  }
+
+  /**
+   * Splits points that are joined only by dashes, as in {@code JUBA-BOR-PIBOR}. Any other text is
+   * returned as the only element, including a place such as {@code Baden-Baden}.
+   *
+   * @throws BadInput if the text can be divided in several ways, or if a dash could be a minus sign
+   *     or join the corners of an area
+   */
+  public static List<String> splitAtDashes(String text, InputReader input) {
+    String plain = collapseWhitespace(text);
+    return hasSeparator(plain)
+            || VIA_PATTERN.matcher(plain).find()
+            || InputReader.hasFormOfCircle(plain)
+        ? List.of(text)
+        : new DashedPoints(input).split(plain);
   }
 
   private static boolean isCircle(String text, InputReader input) {
@@ -89,11 +118,11 @@ public final class TypedRoute {
    * Parses the points of a route.
    *
    * @param texts the points in the order of flight; each element is one position, or several
-   *     positions joined by {@code to}
+   *     positions joined by {@code to}; a single element may instead join all of them by dashes
    */
   public static TypedRoute read(List<String> texts, InputReader input) {
     List<String> names = new ArrayList<>();
-    for (String text : texts) {
+    for (String text : texts.size() == 1 ? splitAtDashes(texts.getFirst(), input) : texts) {
       names.addAll(isPosition(text, input) ? List.of(text) : splitIntoPointNames(text));
       if (names.size() > POINTS_MAX) {
         break;

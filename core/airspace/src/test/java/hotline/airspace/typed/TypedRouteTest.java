@@ -60,6 +60,10 @@ class TypedRouteTest {
         "Zurich→Bern -> Geneva",
         "Zurich DCT Bern DCT 46.24N - 6.11E",
         "Zurich to Geneva via Bern",
+        "ZURICH-BERN-GENEVA",
+        "Zurich – Bern — Geneva",
+        "Zurich-46.91N 7.5E-Geneva",
+        "Zurich - 46.91, 7.5 - Geneva",
         "Zurich via Bern to Geneva",
         "от Zurich до Bern до Geneva"
       })

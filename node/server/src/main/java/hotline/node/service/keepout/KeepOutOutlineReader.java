@@ -132,6 +132,11 @@ final class KeepOutOutlineReader {
     if (lines.size() > Outline.VERTICES_MAX + 1) {
       throw new BadInput("input.impossible.footprint", Outline.VERTICES_MAX);
     }
+    // Dashed coordinates are left to the reader of notices, and names could also be a polygon.
+    boolean isDashed = TypedRoute.isJoinedByDashes(lines, input);
+    if (isDashed && (radiusMm == 0 || list.chars().anyMatch(Character::isDigit))) {
+      throw new BadInput("keep-out.refused.unread", AirspaceItem.truncate(text));
+    }
     if (TypedRoute.looksLikeRoute(lines, input)) {
       List<Position> points = TypedRoute.read(lines, input).points();
       return new Figure(
@@ -164,7 +169,8 @@ final class KeepOutOutlineReader {
                     input.circle(line).map(Circle::centre).orElseGet(() -> input.position(line)))
                 .asOptional()
                 .isPresent()
-            || Typed.of(() -> TypedRoute.read(List.of(line), input)).asOptional().isPresent();
+            || (!TypedRoute.isJoinedByDashes(List.of(line), input)
+                && Typed.of(() -> TypedRoute.read(List.of(line), input)).asOptional().isPresent());
     return isWhole
         ? Stream.of(line)
         : POINT_SEPARATOR_PATTERN.splitAsStream(line).filter(each -> !each.isBlank());
