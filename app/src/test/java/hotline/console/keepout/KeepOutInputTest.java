@@ -63,6 +63,40 @@ class KeepOutInputTest {
     return KeepOutText.format(parse(where, levels, when).area(), Optional.empty());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Keep 5 NM clear of Luzern | 5 NM around Luzern
+          Keep out 5 NM around Luzern. | 5 NM around Luzern
+          Keep-out: within 5 NM of Luzern | 5 NM around Luzern
+          stay at least 5 nautical miles away from 47N 8E | 5 NM around 47N 8E
+          Keep clear of Clermont-Ferrand by 9 km | 9 km around Clermont-Ferrand
+          Keep 5 NM clear of 090 10 NM from Luzern | 5 NM around 090 10 NM from Luzern
+          10NM (18.5KM) RADIUS OF LUZERN | 10 NM around Luzern
+          Luzern, 10 NM (18,5 km) radius | 10 NM around Luzern
+          Keep out 2 NM (3.7 km) each side of Luzern - Basel | 2 NM each side of Luzern - Basel
+          Keep out of Zurich - Luzern - Basel | Zurich - Luzern - Basel
+          """)
+  void everydayWordingIsReadLikeThePlainForm(String everyday, String plain) {
+    assertThat(signed(everyday, "", "")).isEqualTo(signed(plain, "", ""));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Keep 10 NM (25 km) clear of Luzern | can mean 10 NM or 25 KM
+          Keep 5 NM clear of Luzern and Basel | No town or airport
+          Keep 5 NM clear of Bor | matches 4 places
+          Keep out of Luzern | a radius
+          """)
+  void everydayWordingIsRefusedUnlessAllOfItIsUsed(String where, String message) {
+    assertThatThrownBy(() -> parse(where, "", "")).hasMessageContaining(message);
+  }
+
   @Test
   void dashesBetweenNamesGiveACorridorOnlyWithAWidth() {
     assertThat(signed("Zurich - Luzern - Basel", "", "")).contains("the polygon");

@@ -6,6 +6,7 @@ import hotline.airspace.Position;
 import hotline.formats.freetext.DescribedArea;
 import hotline.formats.freetext.DescribedArea.Arc;
 import hotline.formats.freetext.DescribedArea.Figure;
+import hotline.formats.freetext.PlainWording;
 import hotline.formats.freetext.StatedHeight;
 import hotline.formats.freetext.StatedTime;
 import hotline.formats.freetext.UnusedGeometry;
@@ -64,6 +65,7 @@ public final class PastedNotice {
    * Reads a notice.
    *
    * @param marginMm the margin that the user has typed beside it, or 0
+   * @throws BadInput if it gives a distance in two units that disagree
    */
   public PastedNotice(String pasted, long marginMm) {
     text = normalise(pasted);
@@ -76,7 +78,9 @@ public final class PastedNotice {
     fields = found.containsKey("E") && !hasOtherLetters ? found : Map.of();
     description =
         fields.getOrDefault("E", normalise(withMetres(pasted))).replaceAll("\\s+", " ").strip();
-    area = DescribedArea.ofOutline(description, !fields.isEmpty(), marginMm);
+    area =
+        DescribedArea.ofOutline(
+            PlainWording.withoutConversions(description), !fields.isEmpty(), marginMm);
   }
 
   private static String normalise(String pasted) {

@@ -99,7 +99,7 @@ final class NoticeWording {
   static String normalisePhrases(String original) {
     String text = FAA_HEADING.matcher(original).replaceAll("").replaceAll(" +", " ");
     text = withoutRegions(HARMLESS_PHRASE.matcher(text).replaceAll(""));
-    text = withoutLabels(text);
+    text = PlainWording.rewriteNotice(withoutLabels(text));
     text = BOUNDARY_INTRODUCTION.matcher(text).replaceAll("BOUNDED BY ");
     text = LAST_CORNER_AFTER_AND.matcher(text).replaceAll("$1, $2");
     // Once the circle is a marker, OUTSIDE would seem to refer to it.

@@ -188,6 +188,22 @@ record StatedDistance(String text, String number, StatedDistance.Unit unit, Noti
     return mm() < Math.round(Integer.parseInt(digits) * unit.mm);
   }
 
+  /** Returns whether the unit is one in which no height is given. */
+  boolean hasHorizontalUnit() {
+    return unit.mm > Unit.METRE.mm;
+  }
+
+  /**
+   * Returns whether this is another distance in a different unit. They may differ by 3 %, or by up
+   * to 12 % if that is due to the rounding of this one, as in {@code 500M (0.3NM)}.
+   */
+  boolean isConversionOf(StatedDistance other) {
+    double roundingMm = unit.mm * asUngrouped().ulp().doubleValue() / 2;
+    return unit.mm != other.unit.mm
+        && Math.abs(mm() - other.mm())
+            <= Math.clamp(roundingMm, 0.03 * other.mm(), 0.12 * other.mm());
+  }
+
   private boolean hasAmbiguousNumber() {
     return unit.mm > Unit.METRE.mm
         && GROUPED_NUMBER.matcher(number).matches()

@@ -14,6 +14,7 @@ import hotline.formats.AreaGeometry.Enclosure;
 import hotline.formats.ChartLines;
 import hotline.formats.PastedNotice;
 import hotline.formats.freetext.DescribedArea.Figure;
+import hotline.formats.freetext.PlainWording;
 import hotline.line.message.KeepOutArea;
 import hotline.line.message.KeepOutText;
 import hotline.node.service.message.KeepOutGeometry;
@@ -94,8 +95,11 @@ final class KeepOutOutlineReader {
       typed = readTyped(text, radius, input);
     } catch (BadInput unreadable) {
       PastedNotice notice = new PastedNotice(text, radius == null ? 0 : parseRadiusMm(radius, 0));
-      if (!notice.isRecognised()
-          || !PlaceReader.candidatesIn(unreadable.sentence()).isEmpty()
+      if (!notice.isRecognised()) {
+        String reworded = PlainWording.rewriteTyped(text).orElseThrow(() -> unreadable);
+        return toGround(readTyped(reworded, radius, input), null);
+      }
+      if (!PlaceReader.candidatesIn(unreadable.sentence()).isEmpty()
           || unreadable
               .sentence()
               .key()
