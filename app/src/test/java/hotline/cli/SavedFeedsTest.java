@@ -168,7 +168,15 @@ class SavedFeedsTest {
     Files.write(file, Arrays.copyOf(packed, packed.length - 2));
     assertEncounterSounds(file);
     assertThat(replay(file).at("/recording/notes").toString()).contains("cut off");
-    assertThat(Cli.run("decode --format sbs", file).out()).contains("truncated file");
+    Path table = temp.resolve("part.csv");
+    var decoded = Cli.run("decode --format sbs", file, "--out", table);
+    assertThat(decoded.code()).isEqualTo(3);
+    assertThat(decoded.out()).contains("truncated file");
+    assertThat(decoded.err()).contains("cut off");
+    assertThat(Files.readAllLines(table)).hasSizeGreaterThan(1);
+    var asJson = Cli.run("decode --json --format sbs", file);
+    assertThat(asJson.code()).isEqualTo(3);
+    assertThat(asJson.out()).hasLineCount(1).contains("BROKEN_OFF");
     Files.write(file, Arrays.copyOf(packed, 11));
     assertThat(Cli.run("replay", file).err()).contains("cut off");
     packed[packed.length / 2] ^= 1;

@@ -125,10 +125,12 @@ class ServiceChecksTest {
   }
 
   @Test
-  void lineWithoutAFeedMustBeAChoice() {
+  void missingFeedIsANoteThatDoesNotFailAStrictCheck() {
     Cli.runSuccessfully("party export --party north --data", data, "--out", data.resolve("party"));
-    assertThat(Cli.run("check --service --data", data).out()).contains("warn  feed");
-    assertThat(Cli.run("check --service --without-feed --data", data).out()).contains("fine  feed");
+    assertThat(Cli.run("check --service --data", data).out())
+        .containsPattern("fine  feed +Note: No feed");
+    assertThat(Cli.run("check --service --without-feed --data", data).out())
+        .containsPattern("fine  feed +No feed.*has chosen this");
   }
 
   @Test

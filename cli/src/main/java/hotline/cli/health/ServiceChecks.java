@@ -158,17 +158,15 @@ final class ServiceChecks {
     return result;
   }
 
-  /** Checks the settings of the feeds. A line may work without one, but only by choice. */
+  /** Checks the settings of the feeds. A line may work without one, so that is only a note. */
   static HealthFinding checkFeeds(NodeConfig config, boolean isFeedWaived) {
     List<FeedConfig> feeds = config.traffic().feeds();
     String none = "No feed is configured, so this node warns of no aircraft in flight.";
     if (feeds.isEmpty()) {
-      return isFeedWaived
-          ? HealthFinding.passed("feed", none + " Your party has chosen this.")
-          : HealthFinding.warn(
-              "feed",
-              none,
-              "Add one (docs/guide/traffic.md#set-it-up), or confirm with --without-feed.");
+      String advice = "Add one (docs/guide/traffic.md#set-it-up), or confirm with --without-feed.";
+      return HealthFinding.passed(
+          "feed",
+          isFeedWaived ? none + " Your party has chosen this." : "Note: " + none + " " + advice);
     }
     for (FeedConfig feed : feeds) {
       String subject = "The feed " + feed.name();

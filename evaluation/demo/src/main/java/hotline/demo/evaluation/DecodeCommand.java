@@ -26,7 +26,8 @@ import tools.jackson.databind.json.JsonMapper;
     name = "decode",
     description = {
       "Decodes a recorded feed: ASTERIX (raw or pcap), Beast or BaseStation.",
-      "Records that cannot be decoded are counted by reason, and do not make the command fail."
+      "Records that cannot be decoded are counted by reason, and do not make the command fail.",
+      "A compressed file that is cut off is decoded as far as possible, and the exit code is 3."
     },
     footer = "hotline decode feed.pcap --format cat062 --out tracks.csv")
 public final class DecodeCommand implements Callable<Integer> {
@@ -71,10 +72,18 @@ public final class DecodeCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     DecodedTable decoded = TrafficFiles.read(file, this::decode);
+    print(decoded);
+    if (decoded.isCutOff()) {
+      throw new FileException(file + " is cut off, so only a part was decoded. Copy it again.");
+    }
+    return 0;
+  }
+
+  private void print(DecodedTable decoded) {
     if (json) {
       DecodeCounts counts = new DecodeCounts(decoded.rowCount(), decoded.rejectCountsByReason());
       spec.commandLine().getOut().println(JsonMapper.shared().writeValueAsString(counts));
-      return 0;
+      return;
     }
     Table table =
         new Table("DECODED", "ROWS").addRow(format.toString(), formatCount(decoded.rowCount()));
@@ -84,7 +93,6 @@ public final class DecodeCommand implements Callable<Integer> {
             table.addRow(
                 "not used: " + Sentence.displayNameOf("feed.reason", reason), formatCount(count)));
     new Output(spec.commandLine().getOut(), false).printTable(table, "");
-    return 0;
   }
 
   private DecodedTable decode(RecordingFile recording) throws IOException {

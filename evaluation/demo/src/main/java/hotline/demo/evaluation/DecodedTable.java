@@ -55,7 +55,12 @@ final class DecodedTable {
 
   /** Counts the end of the file as a reject, if it was cut off. */
   void finish() {
-    file.cutOffNote().ifPresent(_ -> countRejects(Capture.Reject.BROKEN_OFF.name(), 1));
+    countRejects(Capture.Reject.BROKEN_OFF.name(), isCutOff() ? 1 : 0);
+  }
+
+  /** Returns whether the file is compressed, and has ended early. */
+  boolean isCutOff() {
+    return file.cutOffNote().isPresent();
   }
 
   private void countRejects(String reason, long count) {
