@@ -30,9 +30,9 @@ public final class NodeDatabase implements AutoCloseable {
 
   /**
    * The statement that copies each transaction into the main file before its write returns. After a
-   * crash, SQLite silently drops its write-ahead log from the first bad checksum on, so a database
-   * that holds acknowledged data must not leave that data only in the log. The copy costs two more
-   * syncs, so put the statement after the table definitions.
+   * crash, SQLite silently drops its write-ahead log from the first bad checksum on, so no data may
+   * remain only in the log. The copy costs two more syncs, so it begins after the table
+   * definitions.
    */
   public static final String CHECKPOINT_EVERY_COMMIT = "PRAGMA wal_autocheckpoint=1";
 
@@ -126,9 +126,8 @@ public final class NodeDatabase implements AutoCloseable {
         for (String table : tableDefinitions) {
           statement.execute(table);
         }
-        if (tableDefinitions.contains(CHECKPOINT_EVERY_COMMIT)) {
-          emptyLog(statement);
-        }
+        statement.execute(CHECKPOINT_EVERY_COMMIT);
+        emptyLog(statement);
         return connection;
       } catch (SQLException | IOException failure) {
         connection.close();

@@ -125,11 +125,7 @@ class NodeDatabaseTest {
   @Test
   void wrongBitAnywhereInTheLogOfACrashLosesNoCommit() throws Exception {
     Path file = folder.resolve("private.db");
-    List<String> schema =
-        List.of(
-            SCHEMA_STATEMENTS.getFirst(),
-            "CREATE TABLE c (d)",
-            NodeDatabase.CHECKPOINT_EVERY_COMMIT);
+    List<String> schema = List.of(SCHEMA_STATEMENTS.getFirst(), "CREATE TABLE c (d)");
     try (var running = NodeDatabase.open(file, NodeDatabase.Opener.FILE_OPENER, schema)) {
       for (int rows = 1; rows <= 2; rows++) {
         int _ = running.executeUpdate("INSERT INTO a VALUES (?)", "x".repeat(5_000));

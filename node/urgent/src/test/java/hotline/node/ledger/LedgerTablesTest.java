@@ -22,6 +22,7 @@ import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -37,8 +38,10 @@ class LedgerTablesTest {
   private LedgerTables tables;
   private long statementCount;
 
+  @TempDir Path folder;
+
   @BeforeEach
-  void openTables(@TempDir Path folder) throws IOException {
+  void openTables() throws IOException {
     tables = new LedgerTables(folder.resolve("messages.db"), NodeDatabase.Opener.FILE_OPENER);
   }
 
@@ -73,6 +76,20 @@ class LedgerTablesTest {
 
   private List<StatementId> idsAwaitingReview() throws IOException {
     return tables.findAwaitingReview(10).stream().map(each -> each.statement().id()).toList();
+  }
+
+  @Test
+  void damagedWriteAheadLogOfACrashLosesNoMessage() throws IOException {
+    StatementId stop =
+        add(sign("north", Lane.URGENT, MessageBody.Message.withoutContent(Kind.STOP), "south"));
+    Path crashed = Files.copy(folder.resolve("messages.db"), folder.resolve("crashed.db"));
+    byte[] log = Files.readAllBytes(folder.resolve("messages.db-wal"));
+    // This byte belongs to the first page of the log.
+    log[100] ^= 1;
+    Files.write(folder.resolve("crashed.db-wal"), log);
+    try (var restarted = new LedgerTables(crashed, NodeDatabase.Opener.FILE_OPENER)) {
+      assertThat(restarted.find(stop)).isPresent();
+    }
   }
 
   @Test

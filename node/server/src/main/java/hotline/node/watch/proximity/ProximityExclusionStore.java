@@ -76,12 +76,10 @@ public final class ProximityExclusionStore implements Closeable {
             NodeDatabase.openOrSetAside(
                 file,
                 opener,
-                Stream.concat(
-                        Stream.of(Scope.values())
-                            .map(Scope::table)
-                            .distinct()
-                            .map(CREATE_TABLE_SQL::formatted),
-                        Stream.of(NodeDatabase.CHECKPOINT_EVERY_COMMIT))
+                Stream.of(Scope.values())
+                    .map(Scope::table)
+                    .distinct()
+                    .map(CREATE_TABLE_SQL::formatted)
                     .toList()));
     try {
       Map<Subject, Exclusion> loaded = new HashMap<>();
