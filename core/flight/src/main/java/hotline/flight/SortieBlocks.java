@@ -46,7 +46,7 @@ final class SortieBlocks {
     long marginFeet = sortie.assumptions().datumMarginFeet();
     BinaryOperator<Heights> union = (one, other) -> one.including(other, marginFeet);
     var search = new GridBlocks();
-    Map<Footprint, Set<Square>> squaresByFootprint = new IdentityHashMap<>();
+    var squaresByFootprint = new IdentityHashMap<Footprint, Set<Square>>();
     Map<Square, Heights> heightsBySquare = new HashMap<>();
     Set<Square> nearGround = new HashSet<>();
     for (long riseFeet : new long[] {0, HEADROOM_FEET}) {

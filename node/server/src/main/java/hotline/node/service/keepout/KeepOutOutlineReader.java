@@ -14,6 +14,7 @@ import hotline.formats.AreaGeometry.Enclosure;
 import hotline.formats.ChartLines;
 import hotline.formats.PastedNotice;
 import hotline.formats.freetext.DescribedArea.Figure;
+import hotline.formats.freetext.PlainWording;
 import hotline.line.message.KeepOutArea;
 import hotline.line.message.KeepOutText;
 import hotline.node.service.message.KeepOutGeometry;
@@ -94,8 +95,11 @@ final class KeepOutOutlineReader {
       typed = readTyped(text, radius, input);
     } catch (BadInput unreadable) {
       PastedNotice notice = new PastedNotice(text, radius == null ? 0 : parseRadiusMm(radius, 0));
-      if (!notice.isRecognised()
-          || !PlaceReader.candidatesIn(unreadable.sentence()).isEmpty()
+      if (!notice.isRecognised()) {
+        String reworded = PlainWording.rewriteTyped(text).orElseThrow(() -> unreadable);
+        return toGround(readTyped(reworded, radius, input), null);
+      }
+      if (!PlaceReader.candidatesIn(unreadable.sentence()).isEmpty()
           || unreadable
               .sentence()
               .key()
@@ -132,6 +136,11 @@ final class KeepOutOutlineReader {
     if (lines.size() > Outline.VERTICES_MAX + 1) {
       throw new BadInput("input.impossible.footprint", Outline.VERTICES_MAX);
     }
+    // Dashed coordinates are left to the reader of notices, and names could also be a polygon.
+    boolean isDashed = TypedRoute.isJoinedByDashes(lines, input);
+    if (isDashed && (radiusMm == 0 || list.chars().anyMatch(Character::isDigit))) {
+      throw new BadInput("keep-out.refused.unread", AirspaceItem.truncate(text));
+    }
     if (TypedRoute.looksLikeRoute(lines, input)) {
       List<Position> points = TypedRoute.read(lines, input).points();
       return new Figure(
@@ -164,7 +173,8 @@ final class KeepOutOutlineReader {
                     input.circle(line).map(Circle::centre).orElseGet(() -> input.position(line)))
                 .asOptional()
                 .isPresent()
-            || Typed.of(() -> TypedRoute.read(List.of(line), input)).asOptional().isPresent();
+            || (!TypedRoute.isJoinedByDashes(List.of(line), input)
+                && Typed.of(() -> TypedRoute.read(List.of(line), input)).asOptional().isPresent());
     return isWhole
         ? Stream.of(line)
         : POINT_SEPARATOR_PATTERN.splitAsStream(line).filter(each -> !each.isBlank());
