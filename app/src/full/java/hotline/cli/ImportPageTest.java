@@ -58,6 +58,7 @@ class ImportPageTest {
       assertThat(desk.locateAll(".map .drafted").count()).isEqualTo(3);
       assertThat(desk.page().evaluate("document.documentElement.scrollWidth <= innerWidth"))
           .isEqualTo(true);
+      desk.awaitText("#ticked-flights", "Exact flights ticked: 1");
       desk.pressButton("Declare the ticked items").awaitText("#told", "Items sent: 1 of 1");
       TwoPartyLine.awaitJson(
           line.northData,

@@ -63,6 +63,10 @@ class SpreadsheetPageTest {
         desk.locateAll("main select[name=map-category-default]").selectOption("transit");
         desk.pressButton("Apply to all items").awaitText("#row-counts", "New: 2");
         desk.screenshot("sheet-rows");
+        desk.awaitText("#ticked-flights", "Exact flights ticked: 2");
+        desk.locateAll("input[name=keys]").first().uncheck();
+        desk.awaitText("#ticked-flights", "Exact flights ticked: 1");
+        desk.locateAll("input[name=keys]").first().check();
         assertThat(desk.textOf("main")).doesNotContain("Questions about this sheet");
 
         desk.pressButton("Declare the ticked items").awaitText("#row-counts", "Unchanged: 2");

@@ -179,6 +179,18 @@ class FlightPagesTest {
   }
 
   @Test
+  void formAndCheckSayThatAnyPartyCanAskForAnExactRouteThoughNobodyFliesNearby() {
+    String sentence = "Any other party can ask for the whole route";
+    String form = get("/notices/new");
+    assertThat(form).contains(sentence);
+    String typed = "do=check&where=" + ROUTE + "&levels=FL240&when=+900&speed=300 kt&disclosure=";
+    String exact = html(send(form, typed + "exact"));
+    assertThat(exact.substring(exact.indexOf("id=\"check\""))).contains("No conflict", sentence);
+    String broad = html(send(form, typed + "broad"));
+    assertThat(broad.substring(broad.indexOf("id=\"check\""))).doesNotContain(sentence);
+  }
+
+  @Test
   void routeIsShownAsEnteredAndOnlyToItsOwnParty() {
     String next =
         nextAddress(

@@ -1,20 +1,17 @@
+@import hotline.console.notice.BroadText
 @import hotline.console.notice.ImportPage
-@import hotline.console.page.Form
 @import hotline.console.page.PageContext
 @import hotline.api.query.ImportApi
 @param PageContext page
-@param Form form
 @param String file
-@param ImportApi.ImportItem item
+@param ImportPage.ListedItem listed
+!{var item = listed.item();}
 !{var notice = item.declare();}
-!{var forecasts = ImportPage.predictDeclarationResult(page, item);}
-!{boolean plain = item.warnings().isEmpty() && forecasts.isEmpty();}
 <tr>
   <th scope="row">
     <label>
       @if(item.faults().isEmpty())
-        !{boolean ticked = plain && !form.isRedisplayed() && page.submittedValue("said").isEmpty();}
-        <input type="checkbox" name="ticked" value="${item.key()}" checked="${ticked}">
+        @template.imports.tick("ticked", item.key(), listed.isTicked(), ImportApi.ImportItem.countFlights(java.util.List.of(item)))
       @endif
       ${page.text("import.item", item.number(), item.line())}
     </label>
@@ -24,7 +21,7 @@
     <b>${page.localise(item.label())}</b>
     @if(notice != null)
       !{var volume = notice.volumes().getFirst();}
-      ${page.localise(notice.category())}
+      ${page.localise(notice.category())} · <b>${page.word("broad.choice", BroadText.choiceOf(notice))}</b>
       <p>
         @if(volume.radius() == null)
           ${page.text("import.corners", volume.outline().size(), volume.outline().getFirst())}
@@ -42,6 +39,6 @@
     @for(var fault : item.faults())<p>${page.localise(fault)}</p>@endfor
     @for(var warning : item.warnings())<p><b>${page.localise(warning)}</b></p>@endfor
     @for(var note : item.notes())<p class="soft xs">${page.localise(note)}</p>@endfor
-    @for(var forecast : forecasts)<p><b>${page.localise(forecast)}</b></p>@endfor
+    @for(var forecast : listed.forecasts())<p><b>${page.localise(forecast)}</b></p>@endfor
   </td>
 </tr>

@@ -8,6 +8,7 @@
 @param ImportApi.ImportReview review
 !{var summary = page.text("import.summary", review.format(), review.count(), review.items().size());}
 !{boolean showsSetAside = !page.submittedValue("aside").isEmpty();}
+!{var listed = ImportPage.listItems(page, review, !form.isRedisplayed() && page.submittedValue("said").isEmpty());}
 <div class="stack gap1">
   @template.part.pane("ip", page.text("import.map"), aside = summary, body = @`
     ${ImportPage.renderMap(page, review)}
@@ -39,8 +40,9 @@
     @template.imports.place(page, form, review)
     @template.part.table("ir", page.text("import.items"), page.textColumns("import.columns"),
         none = page.text("import.none-found"), rows = @`
-      @for(var item : review.items())@template.imports.item(page, form, review.file(), item)@endfor
+      @for(var each : listed)@template.imports.item(page, review.file(), each)@endfor
     `)
+    @template.imports.ticked(page, ImportPage.countTicked(listed))
     @template.part.button(form, "do", "declare", page.text("import.declare"), css = "btn go big")
   `)
 </div>

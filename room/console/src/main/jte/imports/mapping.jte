@@ -17,7 +17,7 @@
       !{var label = name.endsWith(ImportApi.DEFAULT_SETTING_SUFFIX) ? page.text("import.default", field) : field;}
       @if(ImportApi.NOTICE_FIELD_NAMES.contains(setting.name()))
         !{var usual = page.text(setting.usual().isEmpty() ? "import.usual-none" : "import.usual", setting.usual());}
-        @template.part.select(form.withFields(name), name, page.text("import.source", field), sources, none = usual,
+        @template.part.select(form.withFields(name), name, field, sources, none = usual,
             preset = setting.value())
       @elseif(name.equals("map-category-default"))
         @template.part.select(form.withFields(name), name, label, Option.of(review.categories(), each -> each),

@@ -1,6 +1,7 @@
 <%-- One row of a spreadsheet, with its conflicts. --%>
 @import hotline.api.query.ImportApi
 @import hotline.api.view.SpreadsheetViews
+@import hotline.console.notice.BroadText
 @import hotline.console.page.Format
 @import hotline.alarms.TitleNames
 @param hotline.console.page.PageContext page
@@ -11,10 +12,11 @@
   <th scope="row">
     <label>
       @if(item.declare() != null || item.end() != null)
-        <input type="checkbox" name="keys" value="${item.key()}" checked="${preselects && row.preselected()}">
+        @template.imports.tick("keys", item.key(), preselects && row.preselected(), ImportApi.ImportItem.countFlights(java.util.List.of(item)))
       @endif
       ${page.word("spreadsheet.change", row.change())}
     </label>
+    @if(item.declare() != null)<p>${page.word("broad.choice", BroadText.choiceOf(item.declare()))}</p>@endif
     <p class="soft xs">${Format.isolateValue(row.cell())}</p>
   </th>
   <td class="full wrap-ok">

@@ -60,9 +60,12 @@
         @if(review.ansi())<p class="note">${page.text("import.ansi")}</p>@endif
         @if(!elsewhere.isEmpty())
           <label>
-            <input type="checkbox" name="keys" value="${String.join(" ", elsewhere)}">
+            @template.imports.tick("keys", String.join(" ", elsewhere), false, ImportPage.countOnOtherPages(review, sheet))
             ${page.text("spreadsheet.other-pages", elsewhere.size())}
           </label>
+        @endif
+        @if(hasChoice)
+          @template.imports.ticked(page, rows.isRedisplayed() ? new hotline.api.view.BroadViews.FlightCounts(0, 0) : ImportPage.countPreselected(review))
         @endif
         <div class="row">
           @if(hasChoice)

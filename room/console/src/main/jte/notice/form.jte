@@ -113,13 +113,20 @@
       <p class="brief" aria-hidden="true"></p>
       <div class="row disclosure" role="radiogroup" aria-labelledby="disclosure">
         <b id="disclosure">${BroadText.whatOthersLearn(page)}</b>
-        @for(String disclosure : List.of(BroadText.EXACT, BroadText.BROAD))
+        @for(String disclosure : BroadText.CHOICES)
           <label class="tick" title="${page.word("broad.choice.why", disclosure)}">
             <input type="radio" name="disclosure" value="${disclosure}" checked="${disclosure.equals(typed.formField("disclosure"))}">
             ${page.word("broad.choice", disclosure)}
           </label>
         @endfor
       </div>
+      @if(!page.hasUrgentProfile())
+        <p class="obtains exact">${page.text("broad.obtains.exact")}</p>
+        <p class="obtains broad">
+          ${page.text("broad.obtains.broad")}
+          @if(amended != null && amended.broad() == null)${page.text("broad.was-exact")}@endif
+        </p>
+      @endif
       <button class="btn go big">${amended == null ? page.text("notice.declare") : page.text("notice.amend")}</button>
       @template.part.button(form, "do", "check", page.text("notice.form.check"))
     </div>

@@ -66,7 +66,8 @@
       @else
         !{var times = Format.periodHtml(seen.start(), seen.end(), page.now());}
         @if(!page.hasUrgentProfile())
-          <p>${page.text("notice.check.seen", seen.category(), FlightText.of(page, seen).where(), LevelText.of(seen.band()), times)}</p>
+          <p>${page.text("notice.check.seen", seen.category(), FlightText.of(page, seen).where(), LevelText.of(seen.band()), times)}
+            <b>${page.localise(checked.disclosure())}</b></p>
         @endif
         @for(var opens : checked.opens())<p>${page.text("notice.check.opens", Format.party(opens.party()))}</p>@endfor
         ${MapDrawing.ofArea(page, seen).pane()}

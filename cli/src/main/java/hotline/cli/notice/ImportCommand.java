@@ -6,6 +6,7 @@ import hotline.api.query.ImportApi.ImportItem;
 import hotline.api.query.ImportApi.ImportQuery;
 import hotline.api.query.ImportApi.ImportReview;
 import hotline.api.request.NoticeRequest;
+import hotline.api.view.BroadViews.FlightCounts;
 import hotline.api.view.SpreadsheetViews;
 import hotline.cli.client.LineClient;
 import hotline.cli.command.ExitCode;
@@ -92,11 +93,13 @@ abstract class ImportCommand extends NoticeTransferCommands {
       if (review.spreadsheet() != null) {
         List<String> keys = selectKeys(node, items, ticked == null ? List.of() : ticked);
         boolean isAnswered = review.spreadsheet().questions().isEmpty();
+        List<ImportItem> selected =
+            items.stream().filter(item -> keys.contains(item.key())).toList();
         List<Reply> replies = declare && isAnswered ? declareRows(node, line, id, keys) : List.of();
         node.print(
             new SpreadsheetResult(
                 "/notices/import?id=" + id, review.mapping(), items, review.spreadsheet(), replies),
-            ImportCommand::printRows);
+            (output, result) -> printRows(output, result, selected));
         boolean isLeftOut =
             declare
                 && items.stream()
@@ -181,7 +184,32 @@ abstract class ImportCommand extends NoticeTransferCommands {
     return replies;
   }
 
-  private static void printRows(Output output, SpreadsheetResult result) {
+  /** Prints how many of the selected flights are exact and broad, and what each kind discloses. */
+  private static void printDisclosure(Output output, List<ImportItem> selected) {
+    FlightCounts counts = ImportItem.countFlights(selected);
+    output.printLine(
+        "%s %d. %s"
+            .formatted(
+                Sentence.of("broad.ticked.exact"),
+                counts.exact(),
+                Sentence.of("broad.obtains.exact")));
+    output.printLine(
+        "%s %d. %s"
+            .formatted(
+                Sentence.of("broad.ticked.broad"),
+                counts.broad(),
+                Sentence.of("broad.obtains.broad")));
+  }
+
+  private static String disclosureSuffix(ImportItem item) {
+    if (item.declare() == null) {
+      return "";
+    }
+    return Boolean.TRUE.equals(item.declare().broad()) ? ", broad" : ", exact";
+  }
+
+  private static void printRows(
+      Output output, SpreadsheetResult result, List<ImportItem> selected) {
     for (ImportItem item : result.items()) {
       SpreadsheetViews.SpreadsheetRow row = item.row();
       if (row != null) {
@@ -189,8 +217,13 @@ abstract class ImportCommand extends NoticeTransferCommands {
             "item %s, %s: %s %s".formatted(item.number(), row.cell(), row.change(), item.label()));
         if (item.from() != null) {
           output.printLine(
-              "  %s, %s, %s to %s"
-                  .formatted(row.place(), item.heights(), item.from(), item.until()));
+              "  %s, %s, %s to %s%s"
+                  .formatted(
+                      row.place(),
+                      item.heights(),
+                      item.from(),
+                      item.until(),
+                      disclosureSuffix(item)));
         }
         item.faults().forEach(fault -> output.printLine("  refused: " + fault));
         item.warnings().forEach(warning -> output.printLine("  warning: " + warning));
@@ -207,6 +240,7 @@ abstract class ImportCommand extends NoticeTransferCommands {
       String choices = each.choices().isEmpty() ? "VALUE" : String.join("|", each.choices());
       output.printLine(each.question() + " Answer with --map " + each.setting() + "=" + choices);
     }
+    printDisclosure(output, selected);
     result.replies().forEach(reply -> output.printLine(reply.sentence().toString()));
     output.printLine(
         result.replies().isEmpty()
@@ -230,13 +264,14 @@ abstract class ImportCommand extends NoticeTransferCommands {
       }
       if (item.declare() != null) {
         output.printLine(
-            "  %s, at %s, %s, %s to %s"
+            "  %s, at %s, %s, %s to %s%s"
                 .formatted(
                     item.declare().category(),
                     item.declare().volumes().getFirst().outline().getFirst(),
                     item.heights(),
                     item.from(),
-                    item.until()));
+                    item.until(),
+                    disclosureSuffix(item)));
       }
       item.faults().forEach(fault -> output.printLine("  refused: " + fault));
       item.warnings().forEach(warning -> output.printLine("  warning: " + warning));

@@ -69,6 +69,9 @@ final class PreviewPrinter {
                 publicView.end(),
                 publicView.cellTokens().size(),
                 publicView.late() ? ": late" : ""));
+    if (draft.disclosure() != null) {
+      output.printLine(draft.disclosure().toString());
+    }
     if (draft.broad() != null) {
       output.printLine(Sentence.of("broad.declared", draft.broad().flight().words()).toString());
       if (draft.broad().conflictsOfBlocks() > 0) {

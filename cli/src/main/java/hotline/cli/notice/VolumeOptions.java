@@ -111,7 +111,8 @@ final class VolumeOptions {
   @Option(
       names = "--exact",
       description =
-          "Declare the flight as it is entered. With neither flag, an amended flight stays as it is,"
+          "Declare the flight as it is entered, so that any other party can ask for its route."
+              + " With neither flag, an amended flight stays as it is,"
               + " and a new one follows the setting disclosure.")
   private boolean exact;
 

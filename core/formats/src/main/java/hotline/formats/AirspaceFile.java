@@ -34,9 +34,13 @@ public final class AirspaceFile {
   private static final int COMPRESSION_RATIO_MAX = 300;
 
   private static final long UNZIPPED_BYTES_MAX = 256L << 20;
-  private static final Pattern NOTAM_DETECTION_PATTERN =
+  static final Pattern NOTAM_DETECTION_PATTERN =
       Pattern.compile("\\bNOTAM[NRC]\\b|НОТАМ[НРЦ]|(?<!\\S)[QЩ]\\)");
   private static final Pattern OPENAIR_DETECTION_PATTERN = Pattern.compile("(?mi)^\\h*AC\\h");
+
+  /** Matches the name of an archive's entry that may hold airspace, but is not read. */
+  private static final Pattern UNREAD_ENTRY_PATTERN =
+      Pattern.compile(".*\\.(kmz|geojson|gpx|plan|waypoints|fpl|flightplan|lnmpln|igc)");
 
   private final List<AirspaceItem> items = new ArrayList<>();
   private final Set<String> propertyNames = new TreeSet<>();
@@ -59,7 +63,7 @@ public final class AirspaceFile {
     UnsupportedFormats.rejectByMagicNumber(bytes);
     AirspaceFile file = new AirspaceFile(heapBytesMax);
     try {
-      if (bytes.length > 2 && bytes[0] == 'P' && bytes[1] == 'K' && bytes[2] < '\t') {
+      if (isZip(bytes)) {
         file.readZip(bytes);
       } else {
         byte[] text = CyrillicNotams.toUnicode(bytes);
@@ -72,23 +76,29 @@ public final class AirspaceFile {
     if (file.items.isEmpty()) {
       throw new BadInput("import.no-items");
     }
+    Waypoints.warnIfWithoutLegs(file.items);
     return file;
+  }
+
+  static boolean isZip(byte[] bytes) {
+    return bytes.length > 2 && bytes[0] == 'P' && bytes[1] == 'K' && bytes[2] < '\t';
   }
 
   private void detectFormatAndParse(ItemLimitedReader reader) throws IOException {
     String textStart = reader.peekFirstChunk().stripLeading();
+    UnsupportedFormats.rejectByText(textStart);
     if (textStart.startsWith("{")
         || textStart.startsWith("[")
         || textStart.matches("(?s)//[^{]*+\\{.*")) {
       formatName = "GeoJSON";
-      GeoJsonParser.read(reader, this::addItem);
+      GeoJsonParser.read(reader, this::addItem)
+          .ifPresent(text -> items.forEach(item -> item.textThatMentionsBroad = text));
     } else if (textStart.startsWith("<")
         && !textStart.contains("<kml")
         && NotamXmlParser.DETECTION_PATTERN.matcher(textStart).find()) {
       formatName = "NOTAM";
       NotamXmlParser.read(reader, this::addItem);
     } else if (textStart.startsWith("<")) {
-      UnsupportedFormats.rejectByXmlElements(textStart);
       formatName = "KML";
       KmlParser.read(reader, this::addItem);
     } else if (OPENAIR_DETECTION_PATTERN.matcher(textStart).find()
@@ -115,10 +125,15 @@ public final class AirspaceFile {
         new ZipInputStream(new ByteArrayInputStream(bytes), StandardCharsets.ISO_8859_1)) {
       int entryCount = 0;
       boolean hasShapefile = false;
+      String unreadName = null;
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         String name = entry.getName().toLowerCase(Locale.ROOT);
         hasShapefile |= name.endsWith(".shp");
-        if (name.endsWith(".kml") && !name.startsWith("__macosx/")) {
+        UnsupportedFormats.rejectByEntryName(name);
+        boolean isContent = !name.startsWith("__macosx/");
+        if (isContent && UNREAD_ENTRY_PATTERN.matcher(name).matches()) {
+          unreadName = AirspaceItem.truncate(entry.getName());
+        } else if (isContent && name.endsWith(".kml")) {
           ItemLimitedReader reader = new ItemLimitedReader(zip, remainingBytes);
           detectFormatAndParse(reader);
           remainingBytes = reader.remainingByteAllowance();
@@ -130,6 +145,13 @@ public final class AirspaceFile {
       }
       if (hasShapefile && items.isEmpty()) {
         throw new BadInput("import.unsupported.shapefile");
+      }
+      if (unreadName != null) {
+        Sentence unread = Sentence.of("import.zip-unread", unreadName);
+        if (items.isEmpty()) {
+          throw new BadInput(unread);
+        }
+        items.forEach(item -> item.warnings.add(unread));
       }
     } catch (IllegalArgumentException e) {
       // ZipInputStream throws IllegalArgumentException for an entry name that is not valid UTF-8.

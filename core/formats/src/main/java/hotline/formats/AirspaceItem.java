@@ -9,6 +9,7 @@ import hotline.formats.freetext.StatedHeight;
 import hotline.formats.freetext.StatedTime;
 import hotline.formats.schedule.Schedule;
 import hotline.text.BadInput;
+import hotline.text.DisclosureWords;
 import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -117,6 +118,12 @@ public final class AirspaceItem {
   /** Whether the file states that the item has no end time, as in a permanent NOTAM. */
   public boolean isOpenEnded;
 
+  /** The lowest altitude of the item's KML lines, in metres, or null if they have none. */
+  public @Nullable Long lowestFlownAltitudeM;
+
+  /** A name or description of the item, or of what contains it, that mentions "broad". */
+  @Nullable String textThatMentionsBroad;
+
   /** The heights that the item's free text mentions. */
   final List<StatedHeight> statedHeights = new ArrayList<>();
 
@@ -173,6 +180,7 @@ public final class AirspaceItem {
     copy.timestampValues.addAll(timestampValues);
     copy.statedTimes.addAll(statedTimes);
     copy.areasInFreeText.addAll(areasInFreeText);
+    copy.textThatMentionsBroad = textThatMentionsBroad;
     copy.error = error;
     return copy;
   }
@@ -230,6 +238,9 @@ public final class AirspaceItem {
 
   /** Collects the heights, sizes and times in free text, for the {@code check} methods. */
   void scanFreeText(String text) {
+    if (textThatMentionsBroad == null && DisclosureWords.mentionsBroad(text)) {
+      textThatMentionsBroad = truncate(text);
+    }
     if (!HEIGHT_SIZE_OR_TIME_HINT_PATTERN.matcher(text).find()) {
       return;
     }
@@ -244,6 +255,11 @@ public final class AirspaceItem {
     if (DescribedArea.mentionsSize(plain) || AREA_DESCRIPTION_HINT_PATTERN.matcher(plain).find()) {
       areasInFreeText.add(DescribedArea.of(plain));
     }
+  }
+
+  /** Returns whether a ceiling was taken from the altitudes of the item's KML coordinates. */
+  public boolean isDrawnCeiling(String ceiling) {
+    return ceiling.equals(properties.get("altitude.top"));
   }
 
   /** Returns a warning if the item mentions a height that may lie outside the floor and ceiling. */
@@ -261,11 +277,10 @@ public final class AirspaceItem {
                         equalsVerticalLimit(each, floorHeight)
                             || equalsVerticalLimit(each, ceilingHeight)))
             .flatMap(List::stream);
-    boolean isCeilingFromCoordinates = ceiling.equals(properties.get("altitude.top"));
     Stream<StatedHeight> possibleCeilings =
         Stream.concat(
             possibleHeights.stream(),
-            isCeilingFromCoordinates ? kmlFolderHeights.stream() : Stream.empty());
+            isDrawnCeiling(ceiling) ? kmlFolderHeights.stream() : Stream.empty());
     return Stream.concat(statedHeights.stream(), propertyHeights)
         .filter(stated ->
             (floorHeight != null

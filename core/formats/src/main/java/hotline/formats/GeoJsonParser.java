@@ -4,6 +4,7 @@ import hotline.airspace.typed.TypedNumber;
 import hotline.formats.freetext.StatedHeight;
 import hotline.formats.schedule.Schedule;
 import hotline.text.BadInput;
+import hotline.text.DisclosureWords;
 import hotline.text.Sentence;
 import java.math.BigDecimal;
 import java.util.DoubleSummaryStatistics;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,6 +45,7 @@ final class GeoJsonParser {
   private static final Pattern WGS84_CRS_NAME_PATTERN =
       Pattern.compile("(?i)(.*[:/])?(CRS:?84H?|EPSG[:/]([\\d.]*[:/])?(4326|4979))");
   static final String ED318_PERIODS_PROPERTY_NAME = "limitedApplicability";
+  private static final Set<String> FEATURE_MEMBERS = Set.of("type", "geometry", "properties");
   private static final int ALTITUDE_LENGTH_MAX = 64;
   private static final int PERIODS_PER_ZONE_MAX = 400;
 
@@ -68,6 +71,7 @@ final class GeoJsonParser {
   private final ItemLimitedReader reader;
   private final JsonParser jsonParser;
   private final Consumer<AirspaceItem> itemConsumer;
+  private Optional<String> memberThatMentionsBroad = Optional.empty();
 
   private GeoJsonParser(
       ItemLimitedReader reader, JsonParser jsonParser, Consumer<AirspaceItem> itemConsumer) {
@@ -76,9 +80,12 @@ final class GeoJsonParser {
     this.itemConsumer = itemConsumer;
   }
 
-  static void read(ItemLimitedReader reader, Consumer<AirspaceItem> itemConsumer) {
+  /** Reads all features, and returns a member of their collection that mentions "broad". */
+  static Optional<String> read(ItemLimitedReader reader, Consumer<AirspaceItem> itemConsumer) {
     try (JsonParser jsonParser = JSON_MAPPER.createParser(reader)) {
-      new GeoJsonParser(reader, jsonParser, itemConsumer).readTopLevelValues();
+      var parser = new GeoJsonParser(reader, jsonParser, itemConsumer);
+      parser.readTopLevelValues();
+      return parser.memberThatMentionsBroad;
     }
   }
 
@@ -118,7 +125,18 @@ final class GeoJsonParser {
     requireWgs84(members);
     if (!isCollection) {
       readFeature(Ed269Converter.toEd318Feature(members), lineNumber);
+    } else if (memberThatMentionsBroad.isEmpty()) {
+      memberThatMentionsBroad = findMemberThatMentionsBroad(members);
     }
+  }
+
+  /** Searches the members of a collection or a feature, other than the feature's own content. */
+  private static Optional<String> findMemberThatMentionsBroad(JsonNode object) {
+    return object.properties().stream()
+        .filter(each -> !FEATURE_MEMBERS.contains(each.getKey()) || !object.has("geometry"))
+        .filter(each -> DisclosureWords.mayAskForBroad(each.getKey(), each.getValue().toString()))
+        .map(each -> AirspaceItem.truncate(each.getKey() + " = " + each.getValue()))
+        .findFirst();
   }
 
   private void readFeatures() {
@@ -164,6 +182,7 @@ final class GeoJsonParser {
             ? featureProperties.remove(ED318_PERIODS_PROPERTY_NAME)
             : null;
     AirspaceItem base = new AirspaceItem(lineNumber);
+    base.textThatMentionsBroad = findMemberThatMentionsBroad(feature).orElse(null);
     addFlattenedProperties("", propertiesOf(feature), base);
     // JSON-FG and GeoJSON-T store times in members of the feature, outside its properties.
     List.of("time", "when")

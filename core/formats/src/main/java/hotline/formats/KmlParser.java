@@ -4,6 +4,7 @@ import hotline.airspace.Position;
 import hotline.airspace.typed.TypedPosition;
 import hotline.formats.freetext.StatedHeight;
 import hotline.text.BadInput;
+import hotline.text.DisclosureWords;
 import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -93,29 +94,40 @@ final class KmlParser {
 
   static void read(ItemLimitedReader reader, Consumer<AirspaceItem> itemConsumer) {
     XmlFiles.parse(
-        reader, xml -> new KmlParser(reader, xml, itemConsumer).readContainer(null, List.of()));
+        reader,
+        xml -> new KmlParser(reader, xml, itemConsumer).readContainer(null, List.of(), null));
   }
 
   /**
    * Reads a container element, such as a folder. The placemarks in it inherit the container's time
-   * span, and the highest height in the container's name or description.
+   * span, the highest height in its name or description, and a mention of "broad".
    */
   private void readContainer(
-      @Nullable Element inheritedTimeSpan, List<StatedHeight> inheritedHeights)
+      @Nullable Element inheritedTimeSpan,
+      List<StatedHeight> inheritedHeights,
+      @Nullable String inheritedMention)
       throws XMLStreamException {
     Element span = inheritedTimeSpan;
     List<StatedHeight> heights = inheritedHeights;
+    String mention = inheritedMention;
     while (xmlReader.hasNext() && nextEvent() != XMLStreamConstants.END_ELEMENT) {
       int line = xmlReader.getLocation().getLineNumber();
       reader.beginItem(line);
       if (xmlReader.isStartElement()) {
         switch (currentTagName()) {
           case "TimeSpan" -> span = readElement();
-          case "name", "description" ->
-              heights = highestHeightOf(heights, readElement().fullText());
+          case "name", "description", "ExtendedData" -> {
+            String text = readElement().fullText();
+            heights = highestHeightOf(heights, text);
+            mention =
+                DisclosureWords.mentionsBroad(text) ? AirspaceItem.truncate(text.strip()) : mention;
+          }
           case "Placemark" -> {
             AirspaceItem item = placemarkToItem(readElement(), span, line);
             item.kmlFolderHeights = heights;
+            if (mention != null) {
+              item.textThatMentionsBroad = mention;
+            }
             itemConsumer.accept(item);
           }
           case "NetworkLink" -> {
@@ -123,7 +135,7 @@ final class KmlParser {
             link.error = Sentence.of("import.link");
             itemConsumer.accept(link);
           }
-          default -> readContainer(span, heights);
+          default -> readContainer(span, heights, mention);
         }
       }
     }
@@ -216,7 +228,7 @@ final class KmlParser {
     item.scanFreeText(description);
     item.scanFreeText(placemarkElement.childText("Snippet"));
     item.scanFreeText(placemarkElement.childText("snippet"));
-    for (String tag : List.of("Track", "Model", "TimeStamp")) {
+    for (String tag : List.of("Track", "Model", "TimeStamp", "altitudeOffset")) {
       if (!placemarkElement.findDescendants(tag).isEmpty()) {
         item.warnings.add(Sentence.of("import.not-understood", "<" + tag + ">"));
       }
@@ -282,9 +294,11 @@ final class KmlParser {
     if (!item.shapes.stream().allMatch(KmlParser::isVerticalWall)) {
       item.shapes.removeIf(KmlParser::isVerticalWall);
     }
+    var lineAltitudes = new DoubleSummaryStatistics();
     placemarkElement
         .findDescendants("LineString")
-        .forEach(line -> item.shapes.add(parseShape(Shape.Kind.LINE, line, altitudes)));
+        .forEach(line -> item.shapes.add(parseShape(Shape.Kind.LINE, line, lineAltitudes)));
+    altitudes.combine(lineAltitudes);
     if (item.shapes.isEmpty()) {
       placemarkElement
           .findDescendants("Point")
@@ -292,8 +306,21 @@ final class KmlParser {
     } else if (!placemarkElement.findDescendants("Point").isEmpty()) {
       item.notes.add(Sentence.of("import.note.label-point"));
       warnIfPointIsFarFromShapes(placemarkElement.findDescendants("Point"), item);
+      if (lineAltitudes.getCount() > 0) {
+        addAltitudesOfWaypoints(placemarkElement.findDescendants("Point"), item);
+      }
     }
-    addVerticalLimitsFromAltitudes(placemarkElement, altitudes, item);
+    addVerticalLimitsFromAltitudes(placemarkElement, altitudes, lineAltitudes, item);
+  }
+
+  /** Records the highest of the points that accompany a line, which may be its waypoints. */
+  private static void addAltitudesOfWaypoints(List<Element> points, AirspaceItem item) {
+    var altitudes = new DoubleSummaryStatistics();
+    points.forEach(point -> parseShape(Shape.Kind.POINT, point, altitudes));
+    if (altitudes.getMax() > 0) {
+      boolean isAboveGround = points.getFirst().childText("altitudeMode").startsWith("relativeTo");
+      item.possibleHeights.add(statedAltitude(altitudes.getMax(), isAboveGround));
+    }
   }
 
   private static Stream<Element> ringsOutsidePolygons(Element parent) {
@@ -320,15 +347,23 @@ final class KmlParser {
 
   /**
    * Derives a floor and a ceiling from the altitudes of a placemark's coordinates, provided that
-   * all its geometries have the same {@code altitudeMode}.
+   * all its geometries have the same {@code altitudeMode}. A line is taken to be flown, so its
+   * altitudes are compared with the flight in any mode.
    */
   private static void addVerticalLimitsFromAltitudes(
-      Element placemarkElement, DoubleSummaryStatistics altitudes, AirspaceItem item) {
+      Element placemarkElement,
+      DoubleSummaryStatistics altitudes,
+      DoubleSummaryStatistics lineAltitudes,
+      AirspaceItem item) {
     List<String> modes =
-        Stream.of("Polygon", "LineString", "Point")
-            .filter(tag ->
-                !tag.equals("Point") || placemarkElement.findDescendants("Polygon").isEmpty())
-            .flatMap(tag -> placemarkElement.findDescendants(tag).stream())
+        Stream.concat(
+                ringsOutsidePolygons(placemarkElement)
+                    .filter(ring -> !ring.childText("altitudeMode").isEmpty()),
+                Stream.of("Polygon", "LineString", "Point")
+                    .filter(tag ->
+                        !tag.equals("Point")
+                            || placemarkElement.findDescendants("Polygon").isEmpty())
+                    .flatMap(tag -> placemarkElement.findDescendants(tag).stream()))
             .map(part -> part.childText("altitudeMode"))
             .distinct()
             .toList();
@@ -341,11 +376,19 @@ final class KmlParser {
     if (altitudes.getCount() == 0 || allAltitudesZero) {
       return;
     }
+    boolean isAboveGround = modes.stream().anyMatch(mode -> mode.startsWith("relativeTo"));
+    if (lineAltitudes.getCount() > 0 && reference != null) {
+      item.lowestFlownAltitudeM = (long) Math.floor(lineAltitudes.getMin());
+      item.statedHeights.add(statedAltitude(lineAltitudes.getMin(), isAboveGround));
+    }
     if (reference == null) {
       // The geometries have no common altitudeMode, so the highest altitude cannot serve as the
       // ceiling. It is recorded only to warn if it lies outside the flight's floor and ceiling.
-      if (modes.contains("absolute") || modes.contains("relativeToGround")) {
-        item.statedHeights.add(StatedHeight.ofMetres(altitudes.getMax()));
+      if (modes.contains("absolute") || isAboveGround || lineAltitudes.getMax() > 0) {
+        item.statedHeights.add(statedAltitude(altitudes.getMax(), isAboveGround));
+      }
+      if (lineAltitudes.getCount() > 0 && lineAltitudes.getMin() > 0) {
+        item.statedHeights.add(statedAltitude(lineAltitudes.getMin(), isAboveGround));
       }
       return;
     }
@@ -359,6 +402,11 @@ final class KmlParser {
       // floor.
       item.putProperty("altitude.bottom", (long) Math.floor(altitudes.getMin()) + reference);
     }
+  }
+
+  private static StatedHeight statedAltitude(double metres, boolean isAboveGround) {
+    StatedHeight height = StatedHeight.ofMetres(metres);
+    return isAboveGround ? new StatedHeight(height.text() + " AGL", height.feet(), true) : height;
   }
 
   private static boolean isVerticalWall(Shape ring) {

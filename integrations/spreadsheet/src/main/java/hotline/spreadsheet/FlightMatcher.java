@@ -170,7 +170,7 @@ final class FlightMatcher {
     FlightRow row = source.flight;
     if (flight != null
         && row != null
-        && (!source.isBroad || flight.isBroad())
+        && (!source.disclosure.saysBroad() || flight.isBroad())
         && isUnchanged(row, flight, decision)) {
       decision.outcome = RowChange.UNCHANGED;
     } else if (flight != null && flight.queued()) {

@@ -42,10 +42,13 @@ public final class RowDecision {
 
   RowDecision(
       RowReader source, @Nullable DeclaredFlight flight, @Nullable Boolean newFlightsAreBroad) {
-    if (source.isBroad || (flight != null && flight.isBroad())) {
+    RowDisclosure stated = source.disclosure;
+    if (stated.saysBroad() || (flight != null && flight.isBroad())) {
       broad = true;
+    } else if (flight == null || flight.hasEnded()) {
+      broad = stated.isBroad() == null ? newFlightsAreBroad : stated.isBroad();
     } else {
-      broad = (flight == null || flight.hasEnded()) ? newFlightsAreBroad : null;
+      broad = null;
     }
     line = source.row.number();
     cell = source.address("ref");
@@ -59,6 +62,11 @@ public final class RowDecision {
     warnings.addAll(doubts);
     warnings.addAll(source.warnings);
     notes.addAll(source.notes);
+    if (isBroad() && Boolean.FALSE.equals(stated.isBroad())) {
+      notes.add(Sentence.of("broad.import.stays"));
+    } else if (!isBroad() && !source.cancelled) {
+      stated.doubtAboutExact(Boolean.TRUE.equals(newFlightsAreBroad)).ifPresent(warnings::add);
+    }
   }
 
   RowDecision(DeclaredFlight missing) {
@@ -85,6 +93,15 @@ public final class RowDecision {
 
   public String cell() {
     return cell;
+  }
+
+  boolean isBroad() {
+    return Boolean.TRUE.equals(broad);
+  }
+
+  /** Returns whether carrying out this decision declares or amends a flight. */
+  boolean declaresFlight() {
+    return row != null && (change() == RowChange.NEW || change() == RowChange.CHANGED);
   }
 
   boolean isPreselected() {

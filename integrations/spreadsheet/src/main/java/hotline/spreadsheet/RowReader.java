@@ -5,6 +5,7 @@ import hotline.spreadsheet.layout.CellShapes;
 import hotline.spreadsheet.layout.Words;
 import hotline.spreadsheet.table.Grid;
 import hotline.text.BadInput;
+import hotline.text.DisclosureWords;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -30,7 +31,7 @@ final class RowReader {
 
   /** The fields that a title or a total may happen to fill. */
   private static final Set<String> DESCRIPTIVE_FIELDS =
-      Set.of("", "ref", "label", "category", "date");
+      Set.of("", "ref", "label", "category", "date", "disclosure");
 
   final Grid.Row row;
   final RowCells cells;
@@ -40,7 +41,7 @@ final class RowReader {
   String ref = "";
   String label = "";
   boolean cancelled;
-  boolean isBroad;
+  RowDisclosure disclosure = RowDisclosure.NONE;
   boolean usesAnsweredDate;
   boolean usesLocalTime;
   @Nullable LocalDate date;
@@ -166,8 +167,9 @@ final class RowReader {
   private boolean isCancelled() {
     String action = Words.fold(cells.text("action"));
     boolean isCancelled = CANCEL_PATTERN.matcher(action).matches();
-    isBroad = action.equals(BROAD_ACTION);
-    if (!isCancelled && !isBroad && !PROCEED_PATTERN.matcher(action).matches()) {
+    if (!isCancelled
+        && DisclosureWords.isBroad(action) == null
+        && !PROCEED_PATTERN.matcher(action).matches()) {
       cells.doubts.add(cells.at("action", Sentence.of("spreadsheet.unknown-action")));
     }
     return isCancelled;

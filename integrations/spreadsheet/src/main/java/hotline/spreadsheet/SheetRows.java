@@ -66,6 +66,7 @@ final class SheetRows {
         row.cells.titles = row.cells.titles.orElse(name.only(Subject.DATE::equals));
       }
       row.read();
+      row.disclosure = RowDisclosure.read(row.cells, sheetTitles.on(Subject.BROAD));
     }
     warnIfAnsweredDateSpansTitles();
     airports.askIfNeeded();

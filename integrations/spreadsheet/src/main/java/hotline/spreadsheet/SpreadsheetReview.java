@@ -13,6 +13,7 @@ import hotline.api.query.ImportApi.ImportQuery;
 import hotline.api.query.ImportApi.ImportReview;
 import hotline.api.query.ImportApi.ImportSetting;
 import hotline.api.request.NoticeRequest;
+import hotline.api.view.BroadViews.FlightCounts;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
 import hotline.api.view.SpreadsheetViews;
@@ -56,6 +57,12 @@ public final class SpreadsheetReview {
         new FlightMatcher(
                 line.flights(), line.input(), ImportApi.ImportQuery.isBroad(sheet.settings))
             .decide(sheet.rows);
+  }
+
+  /** Returns whether the sheet has flights, and the row of each says that it is broad. */
+  public boolean saysOnlyBroad() {
+    List<RowReader> flights = sheet.rows.stream().filter(row -> row.flight != null).toList();
+    return !flights.isEmpty() && flights.stream().allMatch(row -> row.disclosure.saysBroad());
   }
 
   /** Returns the questions that the settings leave open. */
@@ -125,6 +132,9 @@ public final class SpreadsheetReview {
                 new SpreadsheetViews.RowCount(
                     change, (int) decisions.stream().filter(d -> d.change() == change).count()))
             .toList();
+    List<RowDecision> preselected = decisions.stream().filter(RowDecision::isPreselected).toList();
+    List<RowDecision> flights = preselected.stream().filter(RowDecision::declaresFlight).toList();
+    int broadCount = (int) flights.stream().filter(RowDecision::isBroad).count();
     return new ImportReview(
         query.file(),
         sheet.file.format,
@@ -144,8 +154,9 @@ public final class SpreadsheetReview {
             sheet.questions(),
             sheet.notes,
             counts,
-            decisions.stream().filter(RowDecision::isPreselected).map(RowDecision::key).toList(),
-            sheet.unreadColumns()));
+            preselected.stream().map(RowDecision::key).toList(),
+            sheet.unreadColumns(),
+            new FlightCounts(flights.size() - broadCount, broadCount)));
   }
 
   private ImportItem toItem(

@@ -4,6 +4,7 @@ import hotline.spreadsheet.layout.CellShapes;
 import hotline.spreadsheet.layout.Term;
 import hotline.spreadsheet.layout.Words;
 import hotline.spreadsheet.table.Grid;
+import hotline.text.DisclosureWords;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,7 +31,9 @@ final class Titles {
     /** The address of a title that gives a radius, which is not read. */
     RADIUS,
     /** The address of a title that mentions a cancellation. */
-    CANCELLATION
+    CANCELLATION,
+    /** The address of a title that mentions broad flights. */
+    BROAD
   }
 
   static final Titles NONE = new Titles(Map.of());
@@ -77,6 +80,9 @@ final class Titles {
     // A text such as "red = cancelled" is a legend.
     if (CellShapes.mentionsCancellation(text) && !text.contains("=")) {
       add(stated, Subject.CANCELLATION, address);
+    }
+    if (DisclosureWords.mentionsBroad(text)) {
+      add(stated, Subject.BROAD, address);
     }
     stated.values().removeIf(Set::isEmpty);
     return new Titles(stated);

@@ -142,6 +142,12 @@ final class Routes {
       case "/terms" -> termsPage(page.text("terms.title"), address);
       case "/terms/draft" -> termsPage(page.text("terms.draft.title"), address);
 
+      case "/notices/import" ->
+          new Page(
+                  page.text("notices.import.title"),
+                  "/notices",
+                  Template.of("page" + address, page))
+              .withFrameSettings(frame -> frame.withScript("modules/import-counts.js"));
       case "/notices/import/template.xlsx" ->
           new RouteResult.Download(
               SpreadsheetViews.WORKBOOK_MEDIA_TYPE, page.api().imports().spreadsheetTemplate());

@@ -3,6 +3,7 @@ package hotline.spreadsheet.layout;
 import hotline.api.query.ImportApi;
 import hotline.api.view.SpreadsheetViews;
 import hotline.spreadsheet.table.Grid;
+import hotline.text.DisclosureWords;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -146,6 +147,9 @@ public final class ColumnMap {
   private String correctByValues(Heading heading, int column) {
     String field = heading.field();
     boolean isFrom = field.equals("from");
+    if (field.isEmpty() && isTurkishDisclosure(column)) {
+      return "disclosure";
+    }
     if (field.equals("start") && mostValues(column, CellShapes::isDate)) {
       return "date";
     }
@@ -162,6 +166,14 @@ public final class ColumnMap {
       return isFrom ? "floor" : "ceiling";
     }
     return !mostValues(column, CellShapes::isTime) ? field : isFrom ? "start" : "end";
+  }
+
+  /** Decides by the values whether the Turkish heading "Açıklama" means disclosure or remarks. */
+  private boolean isTurkishDisclosure(int column) {
+    List<String> values = samples.getOrDefault(column, List.of());
+    return Words.fold(table.nameOf(column)).equals("aciklama")
+        && values.stream().allMatch(value -> DisclosureWords.isBroad(value) != null)
+        && values.stream().anyMatch(DisclosureWords::mentionsBroad);
   }
 
   /** Numbers columns that have the same heading, such as "Via", from left to right. */

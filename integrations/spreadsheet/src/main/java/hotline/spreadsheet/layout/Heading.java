@@ -44,6 +44,7 @@ import static hotline.spreadsheet.layout.Term.TO;
 import static hotline.spreadsheet.layout.Term.UNKNOWN;
 import static hotline.spreadsheet.layout.Term.VIA;
 
+import hotline.text.DisclosureWords;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -82,7 +83,9 @@ public record Heading(String field, Set<Term> terms) {
     Set<Term> subject = without(terms, QUALIFIERS);
     List<String> numbers = words.stream().filter(word -> word.matches("\\d+")).toList();
     String field;
-    if (subject.isEmpty()) {
+    if (DisclosureWords.namesChoice(text)) {
+      field = "disclosure";
+    } else if (subject.isEmpty()) {
       boolean isFlight = words.equals(List.of("flight")) || words.equals(List.of("рейс"));
       field = terms.contains(FLIGHT_LEVEL) ? "level" : isFlight ? "label" : "";
     } else if (numbers.isEmpty()) {

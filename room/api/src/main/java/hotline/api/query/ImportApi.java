@@ -1,6 +1,7 @@
 package hotline.api.query;
 
 import hotline.api.request.NoticeRequest;
+import hotline.api.view.BroadViews.FlightCounts;
 import hotline.api.view.SpreadsheetViews;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
@@ -116,7 +117,7 @@ public interface ImportApi {
    * @param file the id of the imported file
    * @param mapping the import settings to change, each as {@code SETTING=VALUE}; an empty value
    *     resets a setting. The node reuses these settings for later files with the same property
-   *     names.
+   *     names, and the choice of broad for any later file.
    * @param find a text that an item must contain in one of its properties; {@code #7} selects item
    *     7
    * @param from the number of the first item to return, counted from 1
@@ -210,5 +211,13 @@ public interface ImportApi {
       List<Sentence> faults,
       List<Sentence> warnings,
       List<Sentence> notes,
-      SpreadsheetViews.@Nullable SpreadsheetRow row) {}
+      SpreadsheetViews.@Nullable SpreadsheetRow row) {
+    /** Counts the flights of some items. The request of an item is broad only if it says so. */
+    public static FlightCounts countFlights(List<ImportItem> items) {
+      List<NoticeRequest.Declare> flights =
+          items.stream().flatMap(item -> Stream.ofNullable(item.declare())).toList();
+      int broad = (int) flights.stream().filter(each -> Boolean.TRUE.equals(each.broad())).count();
+      return new FlightCounts(flights.size() - broad, broad);
+    }
+  }
 }

@@ -10,6 +10,9 @@ import java.util.List;
 public final class BroadViews {
   private BroadViews() {}
 
+  /** The numbers of exact and of broad flights that some imported items declare or amend. */
+  public record FlightCounts(int exact, int broad) {}
+
   /**
    * What distinguishes a broad flight from an exact one.
    *

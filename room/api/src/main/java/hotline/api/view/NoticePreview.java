@@ -17,12 +17,13 @@ import org.jspecify.annotations.Nullable;
  *     too many
  * @param seen the notice as other parties will see it before any volume is disclosed to them; a new
  *     notice has a placeholder id
- * @param opens the parties to which exact volumes will be disclosed because their notices overlap
+ * @param opens the parties that will ask for exact volumes at once, because their notices overlap
  * @param leadSeconds the advance notice that the terms require; 0 if none
  * @param route a description of the route as the node understood it; null for a flight that was
  *     given as volumes
  * @param obstacles the keep-outs and the known blocks that the flight would cross
  * @param broad the blocks and their consequences; null for an exact flight
+ * @param disclosure what other parties can obtain; null from a node of an earlier release
  */
 public record NoticePreview(
     List<Crossing> crossings,
@@ -33,13 +34,14 @@ public record NoticePreview(
     long leadSeconds,
     @Nullable Sentence route,
     List<FlightObstacle> obstacles,
-    @JsonInclude(JsonInclude.Include.NON_NULL) BroadViews.@Nullable BroadPreview broad) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) BroadViews.@Nullable BroadPreview broad,
+    @Nullable Sentence disclosure) {
   /** Treats missing obstacles as none, because nodes of earlier releases omit them. */
   public NoticePreview {
     obstacles = Objects.requireNonNullElse(obstacles, List.of());
   }
 
-  /** Creates the preview of a flight that was given as volumes. */
+  /** Creates the preview of an exact flight that was given as volumes. */
   public NoticePreview(
       List<Crossing> crossings,
       List<FlightViews.Conflict> conflicts,
@@ -47,7 +49,17 @@ public record NoticePreview(
       FlightViews.Notice seen,
       List<Opens> opens,
       long leadSeconds) {
-    this(crossings, conflicts, more, seen, opens, leadSeconds, null, List.of(), null);
+    this(
+        crossings,
+        conflicts,
+        more,
+        seen,
+        opens,
+        leadSeconds,
+        null,
+        List.of(),
+        null,
+        Sentence.of("broad.obtains.exact"));
   }
 
   /**
@@ -64,19 +76,29 @@ public record NoticePreview(
         leadSeconds,
         readBack.isEmpty() ? null : readBack,
         obstacles,
-        broad);
+        broad,
+        disclosure);
   }
 
   /** Returns a copy of this preview with the given obstacles. */
   public NoticePreview withObstacles(List<FlightObstacle> found) {
     return new NoticePreview(
-        crossings, conflicts, more, seen, opens, leadSeconds, route, found, broad);
+        crossings, conflicts, more, seen, opens, leadSeconds, route, found, broad, disclosure);
   }
 
   /** Returns a copy of this preview for a broad flight. */
   public NoticePreview withBlocks(BroadViews.BroadPreview blocks) {
     return new NoticePreview(
-        crossings, conflicts, more, seen, opens, leadSeconds, route, obstacles, blocks);
+        crossings,
+        conflicts,
+        more,
+        seen,
+        opens,
+        leadSeconds,
+        route,
+        obstacles,
+        blocks,
+        Sentence.of("broad.obtains.broad"));
   }
 
   /**

@@ -101,13 +101,15 @@ public final class SpreadsheetViews {
    * Describes a whole sheet.
    *
    * @param preselected the keys of the preselected items on all pages
+   * @param flights the flights that those items declare; null from a node of an earlier release
    */
   public record SpreadsheetSummary(
       List<ImportQuestion> questions,
       List<Sentence> notes,
       List<RowCount> counts,
       List<String> preselected,
-      List<UnreadColumn> unread) {}
+      List<UnreadColumn> unread,
+      BroadViews.@Nullable FlightCounts flights) {}
 
   /**
    * A column that supplies no field of a flight.

@@ -1,6 +1,7 @@
 package hotline.console.notice;
 
 import hotline.api.query.ImportApi;
+import hotline.api.request.NoticeRequest;
 import hotline.api.request.Right;
 import hotline.api.view.BroadViews;
 import hotline.api.view.FlightViews;
@@ -18,6 +19,8 @@ public final class BroadText {
 
   public static final String EXACT = "exact";
 
+  public static final List<String> CHOICES = List.of(EXACT, BROAD);
+
   private BroadText() {}
 
   public static String choice(boolean isBroad) {
@@ -25,11 +28,13 @@ public final class BroadText {
   }
 
   /** Returns how the new flights of an imported file are declared. */
-  public static String choiceOf(PageContext page, ImportApi.ImportReview review) {
-    String chosen = ImportPage.settingOf(review, ImportApi.DISCLOSURE_SETTING_NAME);
-    return chosen.isEmpty()
-        ? choice(page.api().noticePreviews().isBroadUnlessChosen(null))
-        : chosen;
+  public static String choiceOf(ImportApi.ImportReview review) {
+    return choice(ImportPage.settingOf(review, ImportApi.DISCLOSURE_SETTING_NAME).equals(BROAD));
+  }
+
+  /** Returns how the flight of an imported item is declared. */
+  public static String choiceOf(NoticeRequest.Declare imported) {
+    return choice(Boolean.TRUE.equals(imported.broad()));
   }
 
   public static Html whatOthersLearn(PageContext page) {

@@ -13,6 +13,7 @@ import hotline.api.query.ImportApi.ImportReview;
 import hotline.api.query.LineApi;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
+import hotline.api.view.BroadViews.FlightCounts;
 import hotline.api.view.NoticePreview;
 import hotline.api.view.SpreadsheetViews;
 import hotline.console.map.MapDrawing;
@@ -111,8 +112,45 @@ public record ImportPage(
     return options;
   }
 
+  /** An item of an airspace file, what declaring it would lead to, and whether it is ticked. */
+  public record ListedItem(
+      ImportItem item, List<? extends CharSequence> forecasts, boolean isTicked) {}
+
+  /** Returns the items of an airspace file. Only those that need no attention are ticked. */
+  public static List<ListedItem> listItems(PageContext page, ImportReview review, boolean mayTick) {
+    return review.items().stream()
+        .map(item -> {
+          List<? extends CharSequence> forecasts = predictDeclarationResult(page, item);
+          boolean isPlain =
+              item.faults().isEmpty() && item.warnings().isEmpty() && forecasts.isEmpty();
+          return new ListedItem(item, forecasts, mayTick && isPlain);
+        })
+        .toList();
+  }
+
+  public static FlightCounts countTicked(List<ListedItem> items) {
+    return ImportItem.countFlights(
+        items.stream().filter(ListedItem::isTicked).map(ListedItem::item).toList());
+  }
+
+  /** Counts the flights of the preselected rows on this page of a spreadsheet's review. */
+  public static FlightCounts countPreselected(ImportReview review) {
+    return ImportItem.countFlights(
+        review.items().stream()
+            .filter(item -> item.row() != null && item.row().preselected())
+            .toList());
+  }
+
+  /** Counts the flights of the rows that {@link #preselectedOnOtherPages} returns. */
+  public static FlightCounts countOnOtherPages(
+      ImportReview review, SpreadsheetViews.SpreadsheetSummary sheet) {
+    FlightCounts all = Objects.requireNonNull(sheet.flights());
+    FlightCounts shown = countPreselected(review);
+    return new FlightCounts(all.exact() - shown.exact(), all.broad() - shown.broad());
+  }
+
   /** Predicts the result of declaring an item: its conflicts and crossings, or a refusal. */
-  public static List<? extends CharSequence> predictDeclarationResult(
+  private static List<? extends CharSequence> predictDeclarationResult(
       PageContext page, ImportItem item) {
     if (item.declare() == null) {
       return List.of();

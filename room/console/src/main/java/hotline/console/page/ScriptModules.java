@@ -23,6 +23,7 @@ final class ScriptModules {
       List.of(
           "console.js",
           "edited-forms.js",
+          "import-counts.js",
           "on-watch.js",
           "map-chart.js",
           "map-figure.js",

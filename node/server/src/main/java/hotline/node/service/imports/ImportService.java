@@ -8,8 +8,11 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;
 import hotline.formats.AirspaceFile;
 import hotline.formats.AirspaceItem;
+import hotline.formats.StatedDisclosure;
+import hotline.formats.UnsupportedFormats;
 import hotline.line.terms.Terms;
 import hotline.node.base.RequestMemory;
+import hotline.node.config.Disclosure;
 import hotline.node.details.EnteredFlightStore;
 import hotline.node.service.common.LineArea;
 import hotline.node.service.common.ViewContext;
@@ -74,6 +77,20 @@ public final class ImportService implements ImportApi {
       return new CachedFile(file, spreadsheet, Map.copyOf(changed), Set.copyOf(saved));
     }
 
+    /** Returns this file with its new flights set to broad. */
+    CachedFile asBroad() {
+      Map<String, String> changed = new HashMap<>(settings);
+      changed.put(DISCLOSURE_SETTING_NAME, "broad");
+      return withSettings(changed, savedNames);
+    }
+
+    /** Returns whether this is an airspace file in which every item says that it is broad. */
+    boolean hasOnlyBroadItems() {
+      return file != null
+          && file.items().stream()
+              .allMatch(item -> Boolean.TRUE.equals(StatedDisclosure.of(item).isBroad()));
+    }
+
     long heapBytes() {
       return spreadsheet != null
           ? spreadsheet.estimatedHeapBytes()
@@ -103,10 +120,11 @@ public final class ImportService implements ImportApi {
   private final ViewContext context;
   private final Supplier<List<FlightViews.Notice>> noticesSupplier;
   private final MappingStore mappingStore;
+  private final BroadImportMemory broadMemory;
 
   /**
-   * The imported files that are held in memory, by ID. This map and {@code mappingStore} are
-   * guarded by {@code this}.
+   * The imported files that are held in memory, by ID. This map, {@code mappingStore} and {@code
+   * broadMemory} are guarded by {@code this}.
    */
   private final SequencedMap<String, CachedFile> cachedFilesById = new LinkedHashMap<>();
 
@@ -123,6 +141,8 @@ public final class ImportService implements ImportApi {
     this.context = context;
     this.noticesSupplier = noticesSupplier;
     this.mappingStore = new MappingStore(context.config().data());
+    this.broadMemory =
+        new BroadImportMemory(context.config().data(), mappingStore::hasBroadMapping);
   }
 
   @Override
@@ -135,6 +155,7 @@ public final class ImportService implements ImportApi {
   }
 
   private static CachedFile parse(byte[] bytes) {
+    UnsupportedFormats.rejectKnownText(bytes);
     Optional<Spreadsheet> spreadsheet = Spreadsheet.read(bytes, CACHED_FILES_HEAP_BYTES_MAX);
     if (spreadsheet.isPresent()) {
       return new CachedFile(null, spreadsheet.get());
@@ -154,12 +175,23 @@ public final class ImportService implements ImportApi {
   public Reply declare(NoticeRequest.DeclareImported request) {
     try {
       CachedFile opened = applyMappingChanges(new ImportQuery(request.file(), null, null, null));
-      return flights.declare(() -> reviewSpreadsheet(opened), request.keys());
+      return flights.declare(() -> reviewForDeclaration(opened), request.keys());
     } catch (BadInput e) {
       return Reply.refused(RefusalCodes.FILE_MALFORMED, e.sentence());
     } catch (RefusedException e) {
       return e.reply();
     }
+  }
+
+  /** Reviews a sheet. If all its rows say broad, a later sheet without that column stays broad. */
+  private SpreadsheetReview reviewForDeclaration(CachedFile opened) {
+    SpreadsheetReview review = reviewSpreadsheet(opened);
+    if (review.saysOnlyBroad()) {
+      synchronized (this) {
+        broadMemory.remember(/* isSpreadsheet= */ true, /* isBroad= */ true);
+      }
+    }
+    return review;
   }
 
   private SpreadsheetReview reviewSpreadsheet(CachedFile opened) {
@@ -210,7 +242,12 @@ public final class ImportService implements ImportApi {
       Map<String, String> saved = mappingStore.read(file.mappingKey());
       existing = file.withSettings(saved, saved.keySet());
     }
-    cachedFilesById.putLast(id, existing);
+    if (file.hasOnlyBroadItems()) {
+      broadMemory.remember(/* isSpreadsheet= */ false, /* isBroad= */ true);
+    }
+    boolean isSavedAsBroad = Boolean.TRUE.equals(ImportQuery.isBroad(existing.settings()));
+    boolean isBroad = broadMemory.beginImport(file.spreadsheet() != null, isSavedAsBroad);
+    cachedFilesById.putLast(id, isBroad ? existing.asBroad() : existing);
     while (cachedFilesById.size() > CACHED_FILES_MAX
         || cachedFilesById.values().stream().mapToLong(CachedFile::heapBytes).sum()
             > CACHED_FILES_HEAP_BYTES_MAX) {
@@ -287,7 +324,8 @@ public final class ImportService implements ImportApi {
 
   /**
    * Applies the mapping changes in the query to the imported file that it names, and returns the
-   * file with its updated settings.
+   * file with its updated settings. These say broad whenever a new flight would be, also by the
+   * party's default, so a review can tell from each request whether its flight is broad.
    */
   private synchronized CachedFile applyMappingChanges(ImportQuery query) {
     CachedFile before = cachedFilesById.get(query.file());
@@ -296,6 +334,7 @@ public final class ImportService implements ImportApi {
     }
     Map<String, String> settings = new HashMap<>(before.settings());
     Set<String> savedNames = new HashSet<>(before.savedNames());
+    boolean choosesDisclosure = false;
     for (String change : Objects.requireNonNullElse(query.mapping(), List.<String>of())) {
       String[] pair = change.split("=", 2);
       if (pair.length < 2) {
@@ -304,20 +343,26 @@ public final class ImportService implements ImportApi {
       }
       settings.put(pair[0].strip(), pair[1]);
       savedNames.remove(pair[0].strip());
+      choosesDisclosure |= pair[0].strip().equals(DISCLOSURE_SETTING_NAME);
     }
     settings.values().removeIf(String::isBlank);
     CachedFile after = before.withSettings(settings, savedNames);
-    if (!after.equals(before)) {
-      var _ = ImportApi.ImportQuery.isBroad(settings);
+    Boolean isBroad = ImportQuery.isBroad(settings);
+    if (choosesDisclosure || !after.equals(before)) {
       if (before.file() != null) {
         PropertyMapping.validateSettings(settings, before.file().propertyNames());
       } else {
         Objects.requireNonNull(before.spreadsheet()).validateSettings(settings);
       }
       mappingStore.write(before.mappingKey(), settings);
+      if (choosesDisclosure) {
+        broadMemory.remember(before.spreadsheet() != null, Boolean.TRUE.equals(isBroad));
+      }
       cachedFilesById.put(query.file(), after);
     }
-    return after;
+    return isBroad == null && context.config().disclosure() == Disclosure.BROAD
+        ? after.asBroad()
+        : after;
   }
 
   static String hashHex(byte[] bytes) {

@@ -17,6 +17,7 @@ import hotline.api.view.NoticeStatus;
 import hotline.formats.AirspaceItem;
 import hotline.formats.PolygonConverter;
 import hotline.formats.Shape;
+import hotline.formats.StatedDisclosure;
 import hotline.line.base.QuantityFormat;
 import hotline.line.commitment.Commitment;
 import hotline.line.terms.Terms;
@@ -170,7 +171,7 @@ final class ItemReview {
           NoticeRequest.Declare.builder(category)
               .label(label.isEmpty() ? null : label)
               .volumes(List.copyOf(volumes))
-              .broad(replacesBroadFlight(label) ? Boolean.TRUE : context.mapping().isBroad())
+              .broad(chooseBroad(replacesBroadFlight(label), context.mapping().isBroad()))
               .build();
     } else if (errors.isEmpty() && supersededNotice != null && endsSupersededFlight) {
       end =
@@ -184,6 +185,7 @@ final class ItemReview {
               .volumes(List.copyOf(volumes))
               .release(supersededNotice.release())
               .version(supersededNotice.version())
+              .broad(chooseBroad(supersededNotice.broad() != null, null))
               .build();
     }
     String key =
@@ -204,6 +206,19 @@ final class ItemReview {
         List.copyOf(warnings),
         List.copyOf(notes),
         null);
+  }
+
+  /** Returns the choice of the request, and warns if an exact flight may be meant to be broad. */
+  private @Nullable Boolean chooseBroad(boolean wasBroad, @Nullable Boolean importIsBroad) {
+    StatedDisclosure stated = StatedDisclosure.of(item);
+    Boolean choice = stated.isBroad() == null ? importIsBroad : stated.isBroad();
+    if (wasBroad || Boolean.TRUE.equals(choice)) {
+      return true;
+    }
+    if (stated.doubt() != null) {
+      warnings.add(Sentence.of("import.may-be-broad", stated.doubt()));
+    }
+    return choice;
   }
 
   /**
@@ -306,6 +321,7 @@ final class ItemReview {
       // Reports the warnings about the times from which the period was derived.
       readTimeField("start");
     }
+    List<Footprint> footprints = new ArrayList<>();
     for (Shape shape : item.shapes) {
       Map<String, String> properties = new HashMap<>(item.properties);
       properties.putAll(shape.properties());
@@ -324,12 +340,18 @@ final class ItemReview {
                 outline, corners.size() == 1 ? radius : null, floor, ceiling, start, end, null);
         if (volumes.add(volume)) {
           Footprint footprint = context.input().footprint(outline, volume.radius());
+          footprints.add(footprint);
           addPreviewOutline(footprint);
           if (!floor.isEmpty() && !ceiling.isEmpty()) {
             checkBand(floor, ceiling, footprint);
           }
         }
       }
+    }
+    String ceiling = context.mapping().fieldValue("ceiling", item.properties);
+    if (item.isDrawnCeiling(ceiling)) {
+      notes.add(Sentence.of("import.note.drawn-ceiling"));
+      DrawnHeights.check(context, item, ceiling, footprints).ifPresent(warnings::add);
     }
   }
 
@@ -339,9 +361,6 @@ final class ItemReview {
         .ifPresent(warnings::add);
     item.checkRemarkedSize(radius.isEmpty() ? 0 : TypedDistance.mm(radius))
         .ifPresent(warnings::add);
-    if (ceiling.equals(properties.get("altitude.top"))) {
-      notes.add(Sentence.of("import.note.drawn-ceiling"));
-    }
   }
 
   /**
@@ -412,7 +431,7 @@ final class ItemReview {
 
   /** Measures an AGL ceiling from the mapping's ground, which takes precedence over terrain. */
   private String convertCeilingToMsl(String ceiling) {
-    String ground = context.mapping().setting("ground").replaceFirst("(?i) A?MSL$", "");
+    String ground = context.mapping().ground();
     if (ground.isEmpty() || !TypedHeight.isAboveGround(ceiling)) {
       return ceiling;
     }

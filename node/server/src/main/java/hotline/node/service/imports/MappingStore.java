@@ -69,6 +69,17 @@ final class MappingStore {
     }
   }
 
+  /** Returns whether broad is the choice in any saved mapping. */
+  boolean hasBroadMapping() {
+    try {
+      return readAll(mainFile).entrySet().stream()
+          .anyMatch(
+              each -> each.getKey().endsWith(DISCLOSURE_KEY_SUFFIX) && !each.getValue().isEmpty());
+    } catch (IOException e) {
+      throw new BadInput("import.store-failed", e.getMessage());
+    }
+  }
+
   void write(String key, Map<String, String> settings) {
     Map<String, String> main = new HashMap<>(settings);
     main.keySet().removeAll(SINGLE_USE_SETTINGS);

@@ -1,5 +1,6 @@
 package hotline.node.service.imports;
 
+import hotline.airspace.typed.TypedDistance;
 import hotline.api.query.ImportApi;
 import hotline.formats.AirspaceItem;
 import hotline.text.BadInput;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -130,6 +132,15 @@ final class PropertyMapping {
   /** Returns the choice for new flights; see {@link ImportApi.ImportQuery#isBroad}. */
   @Nullable Boolean isBroad() {
     return ImportApi.ImportQuery.isBroad(settings);
+  }
+
+  /** Returns the highest ground as the officer typed it, without a reference; empty if unset. */
+  String ground() {
+    return setting("ground").replaceFirst("(?i) A?MSL$", "");
+  }
+
+  OptionalLong groundMm() {
+    return ground().isEmpty() ? OptionalLong.empty() : OptionalLong.of(TypedDistance.mm(ground()));
   }
 
   String setting(String key) {

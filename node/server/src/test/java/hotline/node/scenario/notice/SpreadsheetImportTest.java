@@ -12,11 +12,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.airspace.typed.InputReader;
 import hotline.api.input.FieldReader;
+import hotline.api.query.ImportApi.ImportItem;
 import hotline.api.query.ImportApi.ImportQuery;
 import hotline.api.query.ImportApi.ImportReview;
 import hotline.api.request.NoticeRequest;
+import hotline.api.view.BroadViews.FlightCounts;
 import hotline.api.view.FlightViews;
 import hotline.api.view.SpreadsheetViews;
+import hotline.node.config.Disclosure;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
 import java.io.IOException;
@@ -96,6 +99,48 @@ class SpreadsheetImportTest {
                   .items())
           .map(each -> requireNonNull(each.declare()).broad())
           .containsExactly(true, true, true);
+    }
+  }
+
+  @Test
+  void importStaysBroadWhenItsSheetGainsOrLosesAColumn(@TempDir Path folder) throws Exception {
+    String sheet =
+        """
+        ref,call sign,category,date,start (UTC),end (UTC),from,to,level%s
+        %s,RLF%2$s,transit,DAY,0%2$s:07,0%2$s:27,47.3N 8E,47.3N 9E,FL200%s
+        """;
+    try (TwoNodes line = new TwoNodes(folder)) {
+      line.northDisclosure = Disclosure.BROAD;
+      line.start().agreeOnTerms();
+      String file =
+          line.north()
+              .imports()
+              .importFile(sheet.formatted("", 1, "").replace("DAY", day.toString()).getBytes(UTF_8))
+              .file();
+      assertThat(
+              ImportItem.countFlights(
+                  line.north()
+                      .imports()
+                      .reviewImport(new ImportQuery(file, null, null, null))
+                      .items()))
+          .as("at a party whose default is broad")
+          .isEqualTo(new FlightCounts(0, 1));
+
+      declare(line, review(line, sheet.formatted("", 1, ""), "disclosure=broad"));
+      declare(line, review(line, sheet.formatted(",crew", 2, ",A")));
+
+      ImportReview exact = review(line, sheet.formatted(",fuel", 3, ",9"), "disclosure=exact");
+      assertThat(requireNonNull(exact.spreadsheet()).flights()).isEqualTo(new FlightCounts(1, 0));
+      ImportReview next = review(line, sheet.formatted(",pax", 3, ",9"));
+      assertThat(requireNonNull(next.spreadsheet()).flights()).isEqualTo(new FlightCounts(1, 0));
+
+      declare(line, review(line, sheet.formatted(",disclosure", 4, ",broad")));
+      ImportReview last = review(line, sheet.formatted(",cargo", 5, ",A"));
+      assertThat(requireNonNull(last.spreadsheet()).flights()).isEqualTo(new FlightCounts(0, 1));
+      declare(line, last);
+      assertThat(line.south().notices().notices(false))
+          .hasSize(4)
+          .allMatch(each -> each.broad() != null);
     }
   }
 
