@@ -3,10 +3,13 @@
 @param hotline.console.page.PageContext page
 @param hotline.api.view.BroadViews.BroadFlight flight
 @param gg.jte.Content route
+@param boolean isPast = false
 <div class="two-views" id="two-views">
   <section>
     <h3><span class="swatch route" aria-hidden="true"></span>${page.text("broad.we-fly")}</h3>
-    @if(flight.privateVolumes().isEmpty())
+    @if(flight.privateVolumes().isEmpty() && isPast)
+      <p class="soft">${page.text("broad.route-gone")}</p>
+    @elseif(flight.privateVolumes().isEmpty())
       <p>${hotline.console.page.AlarmShapes.renderLabelledShape("p3", page.text("broad.route-lost"))}</p>
     @else
       <p>${route}</p>

@@ -9,6 +9,7 @@
 @import hotline.api.view.FlightViews
 @import java.util.List
 @import hotline.api.view.ConflictState
+@import hotline.api.view.NoticeStatus
 @param hotline.console.page.PageContext page
 @param FlightViews.Notice notice
 !{var conflicts = NoticePage.conflictsOf(page, notice);}
@@ -60,7 +61,8 @@
         @endfor
       </dl>
       !{var open = conflicts.stream().filter(each -> each.state() != ConflictState.CLEARED).toList();}
-      @if(notice.broad() != null)@template.notice.broad(page, notice.broad(), flight.summary())@endif
+      !{boolean isPast = notice.state() == NoticeStatus.ENDED || (notice.state() == NoticeStatus.ACCEPTED && notice.end().isBefore(page.now()));}
+      @if(notice.broad() != null)@template.notice.broad(page, notice.broad(), flight.summary(), isPast)@endif
       ${MapDrawing.createSmall(page, List.of(notice), open).pane()}
       @if(!notice.own() && !notice.volumes().isEmpty())<p class="soft">${page.text("notice.partly-known")}</p>@endif
       @template.part.details(page, body = @`

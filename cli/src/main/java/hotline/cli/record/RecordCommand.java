@@ -90,7 +90,12 @@ public final class RecordCommand {
       node.print(
           line.disclosures().disclosures(limit),
           (output, all) -> {
-            printTotals(output, line.disclosures().disclosureTotals());
+            try {
+              printTotals(output, line.disclosures().disclosureTotals());
+            } catch (RefusedException e) {
+              // The log can be listed while the node is still indexing it.
+              output.printLine(e.reply().sentence().toString());
+            }
             printDisclosures(output, all);
           });
       return ExitCode.SUCCESS;

@@ -12,7 +12,6 @@ import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.base.Threads;
 import hotline.node.store.NodeDatabase;
-import hotline.record.cbor.Decoded;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -24,7 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The part of the private database that concerns the exchange with other parties: the volumes that
@@ -34,12 +36,10 @@ import org.jspecify.annotations.Nullable;
 public final class ExchangeStore {
   private static final int CACHED_NOTICES_MAX = 10_000;
 
-  public static final List<String> SCHEMA_SQL =
+  private static final Logger LOG = LoggerFactory.getLogger(ExchangeStore.class);
+
+  private static final List<String> OTHER_TABLES_SQL =
       List.of(
-          DeclaredVolumeStore.CREATE_TABLE_SQL,
-          "CREATE TABLE IF NOT EXISTS opened (entity BLOB NOT NULL, version INTEGER NOT NULL,"
-              + " item INTEGER NOT NULL, bytes BLOB NOT NULL, at_us INTEGER NOT NULL,"
-              + " PRIMARY KEY (entity, version, item)) STRICT",
           "CREATE TABLE IF NOT EXISTS told (own BLOB NOT NULL, own_version INTEGER NOT NULL,"
               + " other BLOB NOT NULL, other_version INTEGER NOT NULL,"
               + " PRIMARY KEY (own, own_version, other, other_version)) STRICT",
@@ -54,7 +54,17 @@ public final class ExchangeStore {
           ConflictJournal.CREATE_MINIMA_TABLE_SQL,
           ConflictJournal.CREATE_INDEX_SQL);
 
+  public static final List<String> SCHEMA_SQL =
+      Stream.of(
+              DeclaredVolumeStore.SCHEMA_SQL,
+              VolumeTable.schemaSql("opened", " at_us INTEGER NOT NULL,"),
+              OTHER_TABLES_SQL)
+          .flatMap(List::stream)
+          .toList();
+
   private final NodeDatabase database;
+  private final VolumeTable disclosedTable;
+  private final GivenVolumeIndex givenVolumes;
   private final DeclaredVolumeStore declared;
   private final AnsweredExtents answeredExtents;
   private final Map<NoticeRef, SortedMap<Integer, ExactVolume>> disclosedVolumeCache =
@@ -63,34 +73,22 @@ public final class ExchangeStore {
   private volatile long disclosureCount;
 
   /** Creates the store on a database that has the tables of {@link #SCHEMA_SQL}. */
-  public ExchangeStore(NodeDatabase database) throws IOException {
+  public ExchangeStore(NodeDatabase database, DeclaredVolumeStore.Commitments commitments) {
     this.database = database;
-    declared = new DeclaredVolumeStore(database);
+    declared = new DeclaredVolumeStore(database, commitments);
+    disclosedTable = new VolumeTable(database, "opened");
     answeredExtents = new AnsweredExtents(database);
-    givenVolumes().catchUp(exchangeLog());
+    givenVolumes = new GivenVolumeIndex(database, exchangeLog());
   }
 
   public DeclaredVolumeStore declared() {
     return declared;
   }
 
-  private SortedMap<Integer, ExactVolume> readVolumesOfNotice(String sql, NoticeRef notice)
-      throws IOException {
-    return queryVolumes(sql, notice.entity().bytes(), notice.version());
-  }
-
-  private SortedMap<Integer, ExactVolume> queryVolumes(String sql, @Nullable Object... parameters)
-      throws IOException {
-    SortedMap<Integer, ExactVolume> volumes = new TreeMap<>();
-    List<Map.Entry<Integer, byte[]>> rows =
-        database.read(sql, row -> Map.entry(row.getInt(1), row.getBytes(2)), parameters);
-    for (Map.Entry<Integer, byte[]> each : rows) {
-      if (VolumeCodec.decode(each.getValue())
-          instanceof Decoded.Value<ExactVolume>(ExactVolume volume)) {
-        volumes.put(each.getKey(), volume);
-      }
-    }
-    return volumes;
+  /** Stores the checksums of volumes that have been read since an older release stored them. */
+  public void writeAdoptedChecksums() throws IOException {
+    declared.writeAdoptedChecksums();
+    disclosedTable.writeAdoptedChecksums();
   }
 
   /**
@@ -143,9 +141,11 @@ public final class ExchangeStore {
                 Micros.fromInstant(at));
       }
     }
-    return all.size() == storedCount
-        ? Optional.empty()
-        : Optional.of(Collections.unmodifiableSortedMap(all));
+    if (all.size() == storedCount) {
+      return Optional.empty();
+    }
+    disclosedTable.writeChecksum(disclosed.notice(), all);
+    return Optional.of(Collections.unmodifiableSortedMap(all));
   }
 
   /**
@@ -154,6 +154,8 @@ public final class ExchangeStore {
    */
   synchronized List<Extent> answeredExtents(NoticeRef otherNotice, long datumMarginFt)
       throws IOException {
+    // Reading the volumes discards the extents if the volumes are damaged.
+    var _ = disclosedVolumes(otherNotice);
     return answeredExtents.findExtents(otherNotice, datumMarginFt);
   }
 
@@ -170,7 +172,7 @@ public final class ExchangeStore {
 
   /** Returns the index of what other parties have been given. */
   public GivenVolumeIndex givenVolumes() {
-    return new GivenVolumeIndex(database);
+    return givenVolumes;
   }
 
   /** Returns a counter that increases whenever volumes that another party disclosed are stored. */
@@ -192,15 +194,22 @@ public final class ExchangeStore {
 
   /**
    * Returns the volumes of another party's notice that have been disclosed so far, by item number.
+   * Damaged volumes are discarded together with the answered extents, so they are requested again.
    */
   public synchronized SortedMap<Integer, ExactVolume> disclosedVolumes(NoticeRef notice)
       throws IOException {
     SortedMap<Integer, ExactVolume> cached = disclosedVolumeCache.get(notice);
     if (cached == null) {
-      cached =
-          Collections.unmodifiableSortedMap(
-              readVolumesOfNotice(
-                  "SELECT item, bytes FROM opened WHERE entity = ? AND version = ?", notice));
+      VolumeTable.Stored stored = disclosedTable.read(notice);
+      if (stored.integrity() == VolumeTable.Integrity.DAMAGED) {
+        LOG.warn("the disclosed volumes of {} in private.db are damaged", notice.entity().hex());
+        distrustAnswers(notice);
+        disclosedTable.delete(notice);
+        cached = Collections.emptySortedMap();
+      } else {
+        disclosedTable.adopt(notice, stored);
+        cached = stored.byItem();
+      }
       disclosedVolumeCache.put(notice, cached);
     }
     return cached;
@@ -212,11 +221,16 @@ public final class ExchangeStore {
    */
   public SortedMap<Integer, ExactVolume> volumesDisclosedAsOf(NoticeRef notice, Instant at)
       throws IOException {
-    return queryVolumes(
-        "SELECT item, bytes FROM opened WHERE entity = ? AND version = ? AND at_us <= ?",
-        notice.entity().bytes(),
-        notice.version(),
-        Micros.fromInstant(at));
+    var volumes = new TreeMap<>(disclosedVolumes(notice));
+    database
+        .read(
+            "SELECT item FROM opened WHERE entity = ? AND version = ? AND at_us > ?",
+            row -> row.getInt(1),
+            notice.entity().bytes(),
+            notice.version(),
+            Micros.fromInstant(at))
+        .forEach(volumes::remove);
+    return volumes;
   }
 
   /** Creates a conflict journal, which the caller must close before the database. */
@@ -298,7 +312,7 @@ public final class ExchangeStore {
       throws IOException {
     database.inTransaction(() -> {
       logExchange(exchange);
-      givenVolumes().addLatest(exchange.at(), exchange.peer(), request, answer);
+      givenVolumes.addLatest(exchange.at(), exchange.peer(), request, answer);
     });
   }
 

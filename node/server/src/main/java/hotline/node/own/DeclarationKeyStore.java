@@ -55,10 +55,16 @@ public final class DeclarationKeyStore {
         (Object) key.bytes());
   }
 
-  /** Returns the request for which a version of one of this party's notices was last prepared. */
+  /**
+   * Returns the request for which a version of one of this party's notices was last prepared. The
+   * result is empty for a broad flight whose route is no longer stored.
+   */
   public Optional<String> findRequestJson(NoticeRef notice) throws IOException {
     return database.readFirst(
-        "SELECT typed FROM " + OwnAirspaceStore.REQUESTS_SQL + " WHERE entity = ? AND version = ?",
+        "SELECT typed FROM "
+            + OwnAirspaceStore.REQUESTS_SQL
+            + " WHERE entity = ? AND version = ?"
+            + " AND (volumes IS NOT NULL OR instr(typed, '\"broad\":true') = 0)",
         row -> row.getString(1),
         notice.entity().bytes(),
         notice.version());

@@ -3,17 +3,26 @@ package hotline.node.own;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlownRoute;
 import hotline.flight.GridBlocks;
+import hotline.flight.MovedVolumes;
+import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.node.base.BoundedMap;
 import hotline.node.details.DeclaredVolumeStore;
 import hotline.node.details.VolumeTable;
 import hotline.node.store.NodeDatabase;
+import hotline.planner.Displacement;
+import hotline.text.BadInput;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -36,8 +45,13 @@ final class OwnAirspaceStore {
       "CREATE TABLE IF NOT EXISTS private_route (entity BLOB NOT NULL, version INTEGER NOT NULL,"
           + " declared TEXT NOT NULL, typed TEXT NOT NULL, volumes INTEGER NOT NULL,"
           + " PRIMARY KEY (entity, version)) STRICT";
-  private static final VolumeTable ROUTES = new VolumeTable("private_volume");
-  static final String CREATE_PRIVATE_VOLUME_TABLE_SQL = ROUTES.createSql();
+  private static final String ROUTE_TABLE_NAME = "private_volume";
+  static final List<String> ROUTE_VOLUMES_SQL = VolumeTable.schemaSql(ROUTE_TABLE_NAME);
+
+  /** The tables with a column {@code entity} whose rows are deleted when a route expires. */
+  private static final List<String> TABLES_OF_ROUTES =
+      List.of(
+          "private_route", "private_volume", "private_volume_checksum", "private_row", "route_end");
 
   /**
    * A subquery that returns the original request of each version. The number of a refused version
@@ -52,14 +66,19 @@ final class OwnAirspaceStore {
   private static final String OF_VERSION = " WHERE entity = ? AND version = ?";
   private static final int CACHED_NOTICES_MAX = 10_000;
 
+  /** The number of consecutive versions of an older release through which a route is recovered. */
+  private static final int RECOVERED_VERSIONS_MAX = 32;
+
   private final NodeDatabase database;
   private final DeclaredVolumeStore declaredVolumes;
+  private final VolumeTable routes;
   private final Map<NoticeRef, FlightAirspace> cache =
       BoundedMap.evictingLeastRecentlyUsed(CACHED_NOTICES_MAX);
 
   OwnAirspaceStore(NodeDatabase database, DeclaredVolumeStore declaredVolumes) {
     this.declaredVolumes = declaredVolumes;
     this.database = database;
+    routes = new VolumeTable(database, ROUTE_TABLE_NAME);
   }
 
   void save(NoticeRef notice, @Nullable String label, String request, FlightAirspace airspace)
@@ -82,7 +101,7 @@ final class OwnAirspaceStore {
           int _ =
               database.executeUpdate(
                   "DELETE FROM private_route" + OF_VERSION, entity, notice.version());
-          ROUTES.replace(database, notice, route);
+          routes.replace(notice, route);
           if (airspace.isBroad()) {
             int _ =
                 database.executeUpdate(
@@ -114,50 +133,141 @@ final class OwnAirspaceStore {
     return json.writeValueAsString(members);
   }
 
-  Optional<FlightAirspace> find(NoticeRef notice) throws IOException {
+  /** Returns the airspace of a version, given its verified declared volumes. */
+  FlightAirspace find(NoticeRef notice, List<ExactVolume> declared) throws IOException {
     FlightAirspace airspace = cache.get(notice);
     if (airspace == null) {
-      List<ExactVolume> declared = declaredVolumes.find(notice).orElse(List.of());
-      if (declared.isEmpty()) {
-        return Optional.empty();
-      }
       // An older release may have replaced the blocks with exact volumes.
       airspace =
           wasLastDeclaredBroadly(notice) && GridBlocks.areBlocks(declared)
-              ? FlightAirspace.ofBlocks(declared, readRoute(notice))
+              ? FlightAirspace.ofBlocks(
+                  declared, readRoute(notice, declared, RECOVERED_VERSIONS_MAX))
               : FlightAirspace.exact(declared);
       cache.put(notice, airspace);
     }
-    return Optional.of(airspace);
+    return airspace;
   }
 
   /**
    * Returns whether the latest request that made a choice was broad. The requests of older releases
-   * make none.
+   * make none. A stored route also counts, so that a damaged request cannot make a flight exact.
    */
   private boolean wasLastDeclaredBroadly(NoticeRef notice) throws IOException {
     return database
         .readFirst(
-            "SELECT instr(typed, '\"broad\":true') > 0 FROM own_notice WHERE entity = ?"
-                + " AND version <= ? AND instr(typed, '\"broad\":') > 0"
-                + " ORDER BY version DESC LIMIT 1",
-            row -> row.getBoolean(1),
+            "SELECT version, instr(typed, '\"broad\":true') > 0 AS broad FROM own_notice"
+                + " WHERE entity = ?1 AND version <= ?2 AND instr(typed, '\"broad\":') > 0"
+                + " UNION ALL SELECT version, 1 FROM private_route"
+                + " WHERE entity = ?1 AND version <= ?2 ORDER BY version DESC, broad DESC LIMIT 1",
+            row -> row.getBoolean(2),
             notice.entity().bytes(),
             notice.version())
         .orElse(false);
   }
 
-  /** Returns the whole route, or nothing, because a part of it would hide dangers. */
-  private List<ExactVolume> readRoute(NoticeRef notice) throws IOException {
-    List<ExactVolume> route = ROUTES.read(database, notice);
-    return database
-        .readFirst(
-            "SELECT volumes FROM " + REQUESTS_SQL + OF_VERSION,
-            row -> row.getInt(1),
-            notice.entity().bytes(),
-            notice.version())
-        .filter(count -> count == route.size())
-        .map(_ -> route)
+  /**
+   * Returns the whole route, or nothing, because a part of it or a damaged one would hide dangers.
+   * A route that release 0.8.0 stored has no checksum, and can only be compared with its blocks.
+   */
+  private List<ExactVolume> readRoute(NoticeRef notice, List<ExactVolume> blocks, int versionsLeft)
+      throws IOException {
+    StoredRequest request =
+        database
+            .readFirst(
+                "SELECT typed, coalesce(volumes, -1) FROM " + REQUESTS_SQL + OF_VERSION,
+                row -> new StoredRequest(row.getString(1), row.getInt(2)),
+                notice.entity().bytes(),
+                notice.version())
+            .orElse(null);
+    if (request == null) {
+      return List.of();
+    }
+    if (request.routeVolumes() < 0) {
+      return versionsLeft == 0 ? List.of() : recoverRoute(notice, request, blocks, versionsLeft);
+    }
+    VolumeTable.Stored route = routes.read(notice);
+    boolean isSound =
+        switch (route.integrity()) {
+          case INTACT -> true;
+          case UNCHECKED ->
+              route.byItem().size() == request.routeVolumes() && contain(blocks, route.volumes());
+          case DAMAGED -> false;
+        };
+    if (!isSound) {
+      return List.of();
+    }
+    routes.adopt(notice, route);
+    return route.volumes();
+  }
+
+  /** The request of a version, and the number of volumes of its route, or -1 if it has none. */
+  private record StoredRequest(String json, int routeVolumes) {}
+
+  private static boolean contain(List<ExactVolume> blocks, List<ExactVolume> route) {
+    try {
+      return FlightAirspace.broad(blocks, route).isBroad();
+    } catch (BadInput _) {
+      return false;
+    }
+  }
+
+  /**
+   * Recovers the route of a version that a release up to 0.7.0 has declared by moving or restating
+   * the blocks. The previous route is moved as the request says, provided that the same move turns
+   * the previous blocks into these. Further blocks protect a change of level in flight, and join
+   * the route as they are.
+   */
+  private List<ExactVolume> recoverRoute(
+      NoticeRef notice, StoredRequest request, List<ExactVolume> blocks, int versionsLeft)
+      throws IOException {
+    Displacement move = readMoveOfOlderRelease(request.json()).orElse(null);
+    if (move == null || notice.version() == 1) {
+      return List.of();
+    }
+    var previous = new NoticeRef(notice.entity(), notice.version() - 1);
+    List<ExactVolume> earlier = declaredVolumes.findUnverified(previous);
+    List<ExactVolume> moved = MovedVolumes.of(earlier, move).orElse(List.of());
+    if (moved.isEmpty() || Collections.indexOfSubList(blocks, moved) != 0) {
+      return List.of();
+    }
+    List<ExactVolume> further = blocks.subList(moved.size(), blocks.size());
+    return MovedVolumes.of(readRoute(previous, earlier, versionsLeft - 1), move)
+        .filter(route -> !route.isEmpty() && (further.isEmpty() || !move.equals(Displacement.NONE)))
+        .map(route -> Stream.concat(route.stream(), further.stream()).toList())
         .orElse(List.of());
+  }
+
+  private static Optional<Displacement> readMoveOfOlderRelease(String request) {
+    try {
+      JsonNode members = JsonMapper.shared().readTree(request);
+      return members.has("broad")
+          ? Optional.empty()
+          : Optional.of(
+              new Displacement(
+                  members.path("verticalFeet").asLong(0),
+                  members.path("seconds").asLong(0) * 1_000_000));
+    } catch (JacksonException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Deletes every copy of the routes of some flights, and keeps their blocks. */
+  void deleteRoutes(Set<EntityId> flights) throws IOException {
+    // An adopted checksum must not be written after its route has gone.
+    routes.writeAdoptedChecksums();
+    database.inTransaction(() -> {
+      for (EntityId flight : flights) {
+        for (String table : TABLES_OF_ROUTES) {
+          int _ =
+              database.executeUpdate(
+                  "DELETE FROM " + table + " WHERE entity = ?", (Object) flight.bytes());
+        }
+      }
+    });
+    cache.keySet().removeIf(notice -> flights.contains(notice.entity()));
+  }
+
+  void writeAdoptedChecksums() throws IOException {
+    routes.writeAdoptedChecksums();
   }
 }

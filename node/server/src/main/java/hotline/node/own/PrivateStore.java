@@ -3,6 +3,8 @@ package hotline.node.own;
 import hotline.flight.FlightAirspace;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
+import hotline.line.commitment.ExactVolume;
+import hotline.node.details.DeclaredVolumeStore.Commitments;
 import hotline.node.details.ExchangeStore;
 import hotline.node.store.NodeDatabase;
 import java.io.Closeable;
@@ -10,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +26,7 @@ public final class PrivateStore implements Closeable {
       List.of(
           OwnAirspaceStore.CREATE_NOTICE_TABLE_SQL,
           OwnAirspaceStore.CREATE_ROUTE_TABLE_SQL,
-          OwnAirspaceStore.CREATE_PRIVATE_VOLUME_TABLE_SQL,
+          RouteRetention.CREATE_TABLE_SQL,
           AircraftIdentifierStore.CREATE_TABLE_SQL,
           AircraftIdentifierStore.CREATE_MEMBERS_TABLE_SQL,
           MoveRestrictionStore.CREATE_TABLE_SQL,
@@ -41,6 +44,7 @@ public final class PrivateStore implements Closeable {
   private final NodeDatabase database;
 
   private final OwnAirspaceStore ownAirspace;
+  private final RouteRetention routeRetention;
 
   private final FlightRowCache<String> labelsByNotice;
 
@@ -51,10 +55,11 @@ public final class PrivateStore implements Closeable {
   private final HandoverNoteStore handoverNotes;
   private final PilotInstructionStore pilotInstructions;
 
-  private PrivateStore(NodeDatabase database) throws IOException {
+  private PrivateStore(NodeDatabase database, Commitments commitments) throws IOException {
     this.database = database;
-    exchanges = new ExchangeStore(database);
+    exchanges = new ExchangeStore(database, commitments);
     ownAirspace = new OwnAirspaceStore(database, exchanges.declared());
+    routeRetention = new RouteRetention(database, exchanges.declared(), this);
     aircraftIdentifiers = new AircraftIdentifierStore(database);
 
     moveRestrictions = new MoveRestrictionStore(database);
@@ -69,10 +74,13 @@ public final class PrivateStore implements Closeable {
   }
 
   /** Opens the database, creating it if necessary. */
-  public static PrivateStore open(Path file, NodeDatabase.Opener opener) throws IOException {
+  public static PrivateStore open(Path file, NodeDatabase.Opener opener, Commitments commitments)
+      throws IOException {
     List<String> schema =
-        Stream.concat(ExchangeStore.SCHEMA_SQL.stream(), SCHEMA_SQL.stream()).toList();
-    return new PrivateStore(NodeDatabase.open(file, opener, schema));
+        Stream.of(ExchangeStore.SCHEMA_SQL, OwnAirspaceStore.ROUTE_VOLUMES_SQL, SCHEMA_SQL)
+            .flatMap(List::stream)
+            .toList();
+    return new PrivateStore(NodeDatabase.open(file, opener, schema), commitments);
   }
 
   /** Returns the part of the database that the code which talks to other parties may use. */
@@ -139,8 +147,26 @@ public final class PrivateStore implements Closeable {
    * Returns the airspace of one of this party's notices, which may be {@link
    * FlightAirspace#UNKNOWN}.
    */
-  public synchronized FlightAirspace ownAirspace(NoticeRef notice) throws IOException {
-    return ownAirspace.find(notice).orElse(FlightAirspace.UNKNOWN);
+  public FlightAirspace ownAirspace(NoticeRef notice) throws IOException {
+    // This may read the record, which must not happen under this object's lock.
+    Optional<List<ExactVolume>> declared = exchanges.declared().find(notice);
+    synchronized (this) {
+      return declared.isEmpty() ? FlightAirspace.UNKNOWN : ownAirspace.find(notice, declared.get());
+    }
+  }
+
+  public RouteRetention routeRetention() {
+    return routeRetention;
+  }
+
+  synchronized void deleteRoutes(Set<EntityId> flights) throws IOException {
+    ownAirspace.deleteRoutes(flights);
+  }
+
+  /** Stores the checksums of volumes that have been read since an older release stored them. */
+  public void writeAdoptedChecksums() throws IOException {
+    exchanges.writeAdoptedChecksums();
+    ownAirspace.writeAdoptedChecksums();
   }
 
   /** Returns the private label of one of this party's notices. */

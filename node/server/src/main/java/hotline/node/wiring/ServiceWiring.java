@@ -2,12 +2,14 @@ package hotline.node.wiring;
 
 import hotline.api.alarm.WarningKind;
 import hotline.line.agreement.TermsEffect;
+import hotline.line.commitment.DisclosureSecret;
 import hotline.line.key.KeyEffect;
 import hotline.line.rule.Effect;
 import hotline.node.base.CloseStack;
 import hotline.node.base.EntryCounts;
 import hotline.node.config.NodeConfig;
 import hotline.node.details.DetailExchange;
+import hotline.node.details.RecordedCommitments;
 import hotline.node.direct.DirectExchange;
 import hotline.node.own.PrivateStore;
 import hotline.node.peer.PeerEndpoints;
@@ -25,6 +27,7 @@ import hotline.node.service.common.ServiceContext;
 import hotline.node.service.incident.EvidenceTransfers;
 import hotline.node.service.notice.NoticeFollowUp;
 import hotline.node.service.notice.OverdueNoticeMonitor;
+import hotline.node.service.notice.PrivateStoreUpkeep;
 import hotline.node.service.notice.UndeclaredFlights;
 import hotline.node.service.positions.PositionService;
 import hotline.node.service.record.OfflineTransferService;
@@ -53,6 +56,7 @@ final class ServiceWiring implements Closeable {
   private final RecordWiring recordWiring;
   private final ServiceContext context;
   private final KeySaver keySaver;
+  private final PrivateStoreUpkeep storeUpkeep;
   private final DetailExchange detailExchange;
   private final DirectExchange directExchange;
   private final NoticeFollowUp noticeFollowUp;
@@ -90,7 +94,16 @@ final class ServiceWiring implements Closeable {
                   environment.threads()));
       PrivateStore store =
           resources.register(
-              PrivateStore.open(data.resolve("private.db"), environment.databaseOpener()));
+              PrivateStore.open(
+                  data.resolve("private.db"),
+                  environment.databaseOpener(),
+                  new RecordedCommitments(
+                      baseWiring.genesis().lineId(),
+                      context.record(),
+                      new DisclosureSecret(baseWiring.keys().disclosureSecret()))));
+      storeUpkeep =
+          resources.register(
+              new PrivateStoreUpkeep(context, context.threads(), context.changes(), store));
       detailExchange =
           new DetailExchange(
               data,
@@ -296,6 +309,7 @@ final class ServiceWiring implements Closeable {
     }
     context.host().ifPresent(hosting -> hosting.startPeerSync(context.sender()::wake));
     writePublicVerificationFiles();
+    storeUpkeep.start();
   }
 
   /** Starts what the current feeds require, at the start and whenever their settings change. */

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -83,7 +84,9 @@ public final class PlantedCanaries {
     List<ExactVolume> exactVolumes;
     try (PrivateStore store =
         PrivateStore.open(
-            line.dataFolder(NORTH).resolve("private.db"), NodeDatabase.Opener.FILE_OPENER)) {
+            line.dataFolder(NORTH).resolve("private.db"),
+            NodeDatabase.Opener.FILE_OPENER,
+            _ -> Optional.empty())) {
       exactVolumes = store.exchanges().declared().find(ref).orElseThrow();
     }
     for (int volumeIndex = 0; volumeIndex < exactVolumes.size(); volumeIndex++) {

@@ -7,6 +7,7 @@ import hotline.api.view.DisclosureDirection;
 import hotline.api.view.DisclosureViews;
 import hotline.api.view.FlightViews;
 import hotline.line.base.NoticeRef;
+import hotline.node.details.GivenVolumeIndex;
 import hotline.node.own.PrivateStore;
 import hotline.text.Sentence;
 import java.io.IOException;
@@ -54,9 +55,7 @@ public final class DisclosureService implements NodeQueries.DisclosureQueries {
   @Override
   public List<DisclosureViews.DisclosureTotal> disclosureTotals() {
     try {
-      return store
-          .exchanges()
-          .givenVolumes()
+      return completeIndex()
           .totalsSince(clock.instant().minus(Duration.ofDays(DisclosureViews.TOTAL_DAYS)));
     } catch (IOException e) {
       throw unreadable(e);
@@ -67,12 +66,19 @@ public final class DisclosureService implements NodeQueries.DisclosureQueries {
   public List<DisclosureViews.GivenVolumes> givenVolumes(String id) {
     Optional<NoticeRef> notice = notices.findLatestNoticeRef(id);
     try {
-      return notice.isEmpty()
-          ? List.of()
-          : store.exchanges().givenVolumes().findByFlight(notice.get().entity());
+      return notice.isEmpty() ? List.of() : completeIndex().findByFlight(notice.get().entity());
     } catch (IOException e) {
       throw unreadable(e);
     }
+  }
+
+  /** Returns the index, or refuses while it is behind, because its figures would be too low. */
+  private GivenVolumeIndex completeIndex() throws IOException {
+    GivenVolumeIndex index = store.exchanges().givenVolumes();
+    if (!index.indexNextBatch()) {
+      throw new RefusedException(RefusalCodes.BUSY, Sentence.of("disclosures.indexing"));
+    }
+    return index;
   }
 
   /** Returns a refusal, because an empty list would claim that nothing has been disclosed. */

@@ -2,6 +2,7 @@ package hotline.node.service.notice;
 
 import hotline.api.alarm.WarningKind;
 import hotline.api.view.Views;
+import hotline.flight.FlightAirspace;
 import hotline.line.base.EntityId;
 import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
@@ -13,17 +14,22 @@ import hotline.node.service.common.ViewContext;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Raises {@code volumes-lost} while the record has a current flight of this party whose exact
- * volumes are not in {@code private.db}, as after a restore. The time at which the loss was noticed
- * is kept in {@code lost-volumes.json}, so that a restart does not make it a new alarm.
+ * volumes or route are missing from {@code private.db}, as after a restore, or are damaged there.
+ * The time at which the loss was noticed is kept in {@code lost-volumes.json}, so that a restart
+ * does not make it a new alarm.
  *
  * <p>This class is thread-safe.
  */
@@ -38,6 +44,12 @@ final class LostVolumes {
     Loss {
       flights = Set.copyOf(flights);
     }
+  }
+
+  /** What a flight has lost. */
+  private enum Lack {
+    VOLUMES,
+    ROUTE
   }
 
   private final ViewContext context;
@@ -70,8 +82,15 @@ final class LostVolumes {
 
   /** Examines the added flights and those without volumes, and raises or clears the warning. */
   synchronized void review() {
-    suspects.removeIf(id ->
-        context.read(state -> state.notices().findLive(id)).filter(this::lacksVolumes).isEmpty());
+    Map<Lack, List<Notice>> lacking = new EnumMap<>(Lack.class);
+    suspects.removeIf(id -> {
+      Notice notice = context.read(state -> state.notices().findLive(id)).orElse(null);
+      Lack lack = notice == null ? null : findLack(notice);
+      if (lack != null) {
+        lacking.computeIfAbsent(lack, _ -> new ArrayList<>()).add(notice);
+      }
+      return lack == null;
+    });
     if (suspects.isEmpty()) {
       warnings.clear(WarningKind.VOLUMES_LOST);
       return;
@@ -79,32 +98,56 @@ final class LostVolumes {
 
     List<String> ids = suspects.stream().limit(STORED_MAX).map(EntityId::hex).toList();
     if (!loss.flights().containsAll(ids)) {
-      // A node that is catching up finds the flights of one loss over some time.
-      boolean continues = warnings.isActive(WarningKind.VOLUMES_LOST);
+      // A node that is catching up finds the flights of one loss over some time. A version that was
+      // signed since then is a new loss.
+      boolean continues =
+          warnings.isActive(WarningKind.VOLUMES_LOST)
+              && lacking.values().stream()
+                  .flatMap(List::stream)
+                  .filter(each -> !loss.flights().contains(each.entity().hex()))
+                  .allMatch(each -> each.saidUs() / 1_000 <= loss.atMs());
       save(new Loss(continues ? loss.atMs() : context.clock().millis(), Set.copyOf(ids)));
     }
-    List<String> names =
-        suspects.stream()
-            .limit(NAMED_MAX)
-            .map(each -> UndeclaredFlights.displayName(store, each))
-            .toList();
+    Sentence text =
+        lacking.entrySet().stream()
+            .map(each -> describe(each.getKey(), each.getValue()))
+            .reduce(Sentence::followedBy)
+            .orElseThrow();
     warnings.raise(
-        new Views.Trouble(
-            Instant.ofEpochMilli(loss.atMs()),
-            WarningKind.VOLUMES_LOST,
-            Sentence.of("warning.volumes-lost", suspects.size(), names)));
+        new Views.Trouble(Instant.ofEpochMilli(loss.atMs()), WarningKind.VOLUMES_LOST, text));
   }
 
-  private boolean lacksVolumes(Notice notice) {
-    boolean isCurrent =
-        notice.mode() == context.config().mode()
-            && (notice.state() != NoticeState.ACCEPTED
-                || notice.endUs() > Micros.fromInstant(context.clock().instant()));
-    try {
-      return isCurrent && store.exchanges().declared().find(notice.versionRef()).isEmpty();
-    } catch (IOException _) {
-      return true;
+  private Sentence describe(Lack lack, List<Notice> flights) {
+    List<String> names =
+        flights.stream()
+            .limit(NAMED_MAX)
+            .map(each -> UndeclaredFlights.displayName(store, each.entity()))
+            .toList();
+    return switch (lack) {
+      case VOLUMES -> Sentence.of("warning.volumes-lost", flights.size(), names);
+      case ROUTE -> Sentence.of("warning.routes-lost", flights.size(), names);
+    };
+  }
+
+  private @Nullable Lack findLack(Notice notice) {
+    if (notice.mode() != context.config().mode()
+        || !mayBeFlown(notice, context.clock().instant())) {
+      return null;
     }
+    try {
+      FlightAirspace airspace = store.ownAirspace(notice.versionRef());
+      if (airspace.declared().isEmpty()) {
+        return Lack.VOLUMES;
+      }
+      return airspace.hasLostRoute() ? Lack.ROUTE : null;
+    } catch (IOException _) {
+      return Lack.VOLUMES;
+    }
+  }
+
+  /** Returns whether a flight that has not been ended is airborne, or can still take off. */
+  static boolean mayBeFlown(Notice notice, Instant now) {
+    return notice.state() != NoticeState.ACCEPTED || notice.endUs() > Micros.fromInstant(now);
   }
 
   private void save(Loss next) {

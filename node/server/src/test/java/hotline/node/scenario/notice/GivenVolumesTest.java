@@ -5,17 +5,23 @@ import static hotline.api.view.DisclosureViews.DisclosureBasis.FLIGHT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.DisclosureViews.DisclosureTotal;
 import hotline.api.view.DisclosureViews.GivenVolumes;
 import hotline.api.view.FlightViews;
+import hotline.node.own.PrivateStore;
 import hotline.node.scenario.TwoNodes;
+import hotline.node.store.NodeDatabase;
 import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +80,48 @@ class GivenVolumesTest {
     }
   }
 
+  @Test
+  void answerThatIsGivenWhileTheIndexIsBehindHidesNoEarlierOne() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+      String flight = declareRoute(line);
+      int first = enquire(line, flight, "47.0 N 7.0 E", "3 NM");
+      line.stop(TwoNodes.NORTH);
+      // The only answer to a third party lies near the end of a long backlog.
+      executeAtNorth(
+          line,
+          "DROP TABLE given",
+          "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 1000)"
+              + " INSERT INTO disclosure SELECT NULL, at_us, direction, iif(i = 900, 'west', peer),"
+              + " on_behalf, opened, withheld, digest, request, answer FROM disclosure, n");
+      Path file = line.dataFolder(TwoNodes.NORTH).resolve("private.db");
+      try (var store =
+          PrivateStore.open(file, NodeDatabase.Opener.FILE_OPENER, _ -> Optional.empty())) {
+        assertThat(store.exchanges().givenVolumes().totalsSince(Instant.EPOCH)).isEmpty();
+        assertThat(store.exchanges().givenVolumes().indexNextBatch()).isFalse();
+      }
+
+      var _ = line.start(TwoNodes.NORTH);
+      int both = enquire(line, flight, "47.0 N 9.0 E", "3 NM");
+      line.stop(TwoNodes.NORTH);
+      var _ = line.start(TwoNodes.NORTH);
+      List<GivenVolumes> given = new ArrayList<>();
+      line.waitUntil(
+          () -> {
+            try {
+              return given.addAll(line.north().disclosures().givenVolumes(flight));
+            } catch (RefusedException e) {
+              assertThat(e.reply().sentence().toString()).contains("incomplete");
+              return false;
+            }
+          },
+          "the log has been indexed");
+      assertThat(both).isGreaterThan(first);
+      assertThat(given)
+          .extracting(GivenVolumes::party, GivenVolumes::volumes)
+          .containsExactly(tuple("south", both), tuple("west", first));
+    }
+  }
+
   private static String declareRoute(TwoNodes line) {
     var route =
         new NoticeRequest.Route(
@@ -101,11 +149,17 @@ class GivenVolumesTest {
   /** Leaves North with only the log, as release 0.7.0 writes it. */
   private static void restartWithoutIndex(TwoNodes line) throws IOException, SQLException {
     line.stop(TwoNodes.NORTH);
+    executeAtNorth(line, "DROP TABLE given");
+    var _ = line.start(TwoNodes.NORTH);
+  }
+
+  private static void executeAtNorth(TwoNodes line, String... sql) throws SQLException {
     Path file = line.dataFolder(TwoNodes.NORTH).resolve("private.db");
     try (var connection = DriverManager.getConnection("jdbc:sqlite:" + file);
         var statement = connection.createStatement()) {
-      statement.execute("DROP TABLE given");
+      for (String each : sql) {
+        statement.execute(each);
+      }
     }
-    var _ = line.start(TwoNodes.NORTH);
   }
 }

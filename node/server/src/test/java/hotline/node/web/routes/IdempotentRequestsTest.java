@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -162,7 +163,9 @@ class IdempotentRequestsTest {
     line.stop(SOUTH);
     try (PrivateStore store =
         PrivateStore.open(
-            line.dataFolder(SOUTH).resolve("private.db"), NodeDatabase.Opener.FILE_OPENER)) {
+            line.dataFolder(SOUTH).resolve("private.db"),
+            NodeDatabase.Opener.FILE_OPENER,
+            _ -> Optional.empty())) {
       var entity = new EntityId(HexFormat.of().parseHex(requireNonNull(keyed.entity())));
       store
           .declarationKeys()
