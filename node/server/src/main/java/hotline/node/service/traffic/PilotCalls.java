@@ -13,6 +13,7 @@ import hotline.traffic.watch.Scene;
 import hotline.traffic.watch.Surroundings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ public final class PilotCalls {
   private static final int DEGREES_PER_HOUR = 30;
   private static final int HEIGHT_STEP_FT = 100;
 
-  /** Below this speed, the direction of the traffic means nothing. */
+  /** Below this speed, an aircraft need not point along its track. */
   private static final int SLOW_KNOTS = 30;
 
   /** Tracks that differ by no more than this are the same, and likewise for opposite ones. */
@@ -99,15 +100,14 @@ public final class PilotCalls {
   }
 
   /**
-   * Gives the traffic's position by the clock code, its direction and its level, all relative to
-   * the aircraft.
+   * Gives the traffic's position, direction and level. The first two are relative to the aircraft's
+   * track if that shows where it points, and otherwise to true north.
    */
   static Sentence describeTraffic(
       TrafficViews.@Nullable Track own, TrafficViews.@Nullable Track traffic) {
     Long origin = own == null ? null : own.lngNanodegrees();
     Long latitude = own == null ? null : own.latNanodegrees();
-    Integer track = own == null ? null : own.trackDegrees();
-    if (own == null || traffic == null || origin == null || latitude == null || track == null) {
+    if (own == null || traffic == null || origin == null || latitude == null) {
       return Sentence.of("say.traffic.unknown");
     }
     Offset from = presentOffset(own, latitude, origin);
@@ -117,24 +117,31 @@ public final class PilotCalls {
     }
     double east = to.eastNm() - from.eastNm();
     double north = to.northNm() - from.northNm();
-    long hour =
-        Math.floorMod(
-                Math.round((Math.toDegrees(Math.atan2(east, north)) - track) / DEGREES_PER_HOUR)
-                    - 1,
-                12)
-            + 1L;
-    double miles = Math.hypot(east, north);
+    Integer knots = own.speedKnots();
+    Integer track = knots == null || knots < SLOW_KNOTS ? null : own.trackDegrees();
     Sentence position =
-        miles < 1
-            ? Sentence.of("say.traffic.close", hour)
-            : Sentence.of("say.traffic", hour, Math.round(miles));
+        describePosition(track, Math.toDegrees(Math.atan2(east, north)), Math.hypot(east, north));
     return Stream.of(
             describeDirection(track, traffic), describeLevel(own, traffic), describeClimb(traffic))
         .flatMap(Stream::ofNullable)
         .reduce(position, (text, part) -> Sentence.of("say.traffic.and", text, part));
   }
 
-  private static @Nullable Sentence describeDirection(int ownDegrees, TrafficViews.Track traffic) {
+  private static Sentence describePosition(
+      @Nullable Integer ownDegrees, double bearing, double miles) {
+    if (ownDegrees == null) {
+      return miles < 1
+          ? Sentence.of("say.traffic.bearing.close", formatDirection(bearing))
+          : Sentence.of("say.traffic.bearing", formatDirection(bearing), Math.round(miles));
+    }
+    long hour = Math.floorMod(Math.round((bearing - ownDegrees) / DEGREES_PER_HOUR) - 1, 12) + 1L;
+    return miles < 1
+        ? Sentence.of("say.traffic.close", hour)
+        : Sentence.of("say.traffic", hour, Math.round(miles));
+  }
+
+  private static @Nullable Sentence describeDirection(
+      @Nullable Integer ownDegrees, TrafficViews.Track traffic) {
     Integer degrees = traffic.trackDegrees();
     Integer knots = traffic.speedKnots();
     if (knots != null && knots < SLOW_KNOTS) {
@@ -142,6 +149,9 @@ public final class PilotCalls {
     }
     if (degrees == null) {
       return null;
+    }
+    if (ownDegrees == null) {
+      return Sentence.of("say.traffic.track", formatDirection(degrees));
     }
     double rightDegrees = Math.IEEEremainder(degrees - ownDegrees, 360);
     if (Math.abs(rightDegrees) <= PARALLEL_DEGREES) {
@@ -152,6 +162,12 @@ public final class PilotCalls {
     }
     return Sentence.of(
         rightDegrees > 0 ? "say.traffic.left-to-right" : "say.traffic.right-to-left");
+  }
+
+  /** Formats a direction to the nearest ten degrees, from 010 to 360. */
+  private static String formatDirection(double degrees) {
+    return String.format(
+        Locale.ROOT, "%03d", 10 * (Math.floorMod(Math.round(degrees / 10) - 1, 36) + 1));
   }
 
   /** Gives a difference of levels, which means the same on any setting of an altimeter. */

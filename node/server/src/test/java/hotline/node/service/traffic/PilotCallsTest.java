@@ -87,6 +87,26 @@ class PilotCallsTest {
         .startsWith("traffic at " + hour + " o'clock, 6 miles");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          4  | 0.1   | 0    | 180 | bearing 360 degrees true, 6 miles, tracking 180 degrees true
+          0  | 0     | -0.1 | 180 | bearing 270 degrees true, 6 miles, tracking 180 degrees true
+          29 | 0.006 | 0.01 | 10  | bearing 060 degrees true, less than a mile, slow moving
+          30 | 0.1   | 0    | 180 | at 6 o'clock, 6 miles, same direction
+          """)
+  void hoveringPilotGetsDirectionsFromTrueNorth(
+      int ownKnots, double lat, double lng, int trafficKnots, String words) {
+    assertThat(
+            PilotCalls.describeTraffic(
+                track(0, 0, 180, 0, ownKnots, 3_000, 0),
+                track(lat, lng, 180, 0, trafficKnots, 3_000, 0)))
+        .hasToString("traffic " + words + ", same level");
+  }
+
   @Test
   void recentPositionIsAdvancedAndAnOldOneIsNotStated() {
     assertThat(PilotCalls.describeTraffic(track(0, 0, 0, 0), track(0.1, 0, 180, 20_000)))
