@@ -296,7 +296,14 @@ public final class SafetyNet {
   /** Returns what decides whether an alert sounds under the given settings. */
   public PairFindings.Context soundContext(WatchSettings settings) {
     return new PairFindings.Context(
-        settings.soundsAll(), foreign, airfields::isLanding, airfields::isInCircuit);
+        settings.soundsAll(), foreign, this::isLanding, airfields::isInCircuit);
+  }
+
+  private boolean isLanding(Track track) {
+    Strips ours = strips;
+    return ours.trackIds().contains(track.id())
+        ? ours.mayBeLanding(track)
+        : airfields.isLanding(track);
   }
 
   public ForeignAircraft foreignAircraft() {

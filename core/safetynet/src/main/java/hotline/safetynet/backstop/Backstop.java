@@ -29,13 +29,6 @@ public final class Backstop {
 
   private static final int NAMESAKES_MAX = 3;
   private static final double RETENTION_S = 180;
-  private static final double AIRFIELD_NM = 2.5;
-  private static final double GROUND_ROLL_MAX_KNOTS = 200;
-
-  /** The greatest height above an airfield at which a ground flag is believed. */
-  private static final double FLAGGED_SURFACE_FT = 1_000;
-
-  private static final double UNFLAGGED_SURFACE_FT = 200;
 
   /** The codes that many aircraft share, and that therefore identify none. */
   private static final Pattern SHARED_SQUAWK = Pattern.compile("..00|70..|12..|7777");
@@ -58,12 +51,11 @@ public final class Backstop {
   /** Two tracks that will collide in the given number of seconds. */
   public record Collision(Sighting own, Sighting traffic, int seconds) {}
 
-  private final BiFunction<Position, Double, OptionalInt> airfields;
+  private final Surface surface;
 
   /** The tracks of each source, by address or number. One address can be at several places. */
   private final Map<Source, Map<Object, List<RawTrack>>> tracksBySource = new LinkedHashMap<>();
 
-  private final Map<RawTrack, Boolean> isOnSurfaceByTrack = new HashMap<>();
   private Map<List<RawTrack>, TrackPair> pairs = Map.of();
 
   /** The squawks that our aircraft broadcast, by which a radar's tracks are recognised. */
@@ -76,7 +68,7 @@ public final class Backstop {
    * of miles of a position, if there is one.
    */
   public Backstop(BiFunction<Position, Double, OptionalInt> airfields) {
-    this.airfields = airfields;
+    surface = new Surface(airfields);
   }
 
   /** Applies the reports of one source. */
@@ -162,7 +154,7 @@ public final class Backstop {
       List<RawTrack> own, Map<Long, List<RawTrack>> byLatitude, long nowUs) {
     double nowS = nowUs / 1e6;
     namesBySquawk.clear();
-    isOnSurfaceByTrack.clear();
+    surface.update(own, nowS);
     Map<List<RawTrack>, TrackPair> previous = pairs;
     pairs = new HashMap<>();
     List<Collision> collisions = new ArrayList<>();
@@ -176,7 +168,7 @@ public final class Backstop {
       for (long row = Math.round(one.lat - 0.5); row <= Math.round(one.lat + 0.5); row++) {
         for (RawTrack other : byLatitude.getOrDefault(row, List.of())) {
           if (TrackPair.areNear(one, other, nowS)
-              && !(one.equals(other) || isOnSurface(one) || isOnSurface(other))
+              && !(one.equals(other) || surface.separates(one, other, nowS))
               && admits(counts.merge(other.source, 1, Integer::sum) <= NEIGHBOURS_MAX, nowUs)) {
             TrackPair pair = previous.getOrDefault(List.of(one, other), new TrackPair(one, other));
             pairs.put(List.of(one, other), pair);
@@ -189,22 +181,6 @@ public final class Backstop {
       }
     }
     return collisions;
-  }
-
-  /**
-   * Returns whether a track is on the surface of an airfield. A slow track needs no ground flag for
-   * that, because a radar reports none.
-   */
-  private boolean isOnSurface(RawTrack track) {
-    return track.knots < (track.isFlagged ? GROUND_ROLL_MAX_KNOTS : RawTrack.SLOW_KNOTS)
-        && isOnSurfaceByTrack.computeIfAbsent(track, this::isAtAirfieldLevel);
-  }
-
-  private boolean isAtAirfieldLevel(RawTrack track) {
-    var fieldFt = airfields.apply(Position.ofDegrees(track.lat, track.lng), AIRFIELD_NM);
-    double aboveFt = track.feetAt(track.placeS) - fieldFt.orElse(0);
-    double limitFt = track.isFlagged ? FLAGGED_SURFACE_FT : UNFLAGGED_SURFACE_FT;
-    return fieldFt.isPresent() && (Double.isNaN(aboveFt) || aboveFt <= limitFt);
   }
 
   private boolean admits(boolean hasRoom, long nowUs) {

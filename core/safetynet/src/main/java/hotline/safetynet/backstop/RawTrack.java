@@ -23,6 +23,9 @@ final class RawTrack {
   /** A slower aircraft may hover or taxi, so it can truly report one position twice. */
   static final double SLOW_KNOTS = 50;
 
+  private static final double BRAKING_KNOTS_PER_S = 0.7;
+  static final double LEVEL_FEET_PER_S = 200 / 60.0;
+
   final Backstop.Source source;
 
   /** The tracker that numbers this track, or null if it has no number. */
@@ -41,6 +44,15 @@ final class RawTrack {
 
   /** Whether a radar or multilateration measures the position, which then scatters. */
   boolean isMeasured;
+
+  /** Whether the speed has fallen markedly over the last baseline. */
+  boolean isBraking;
+
+  /** When the ground flag was last set. */
+  double flaggedS = Double.NaN;
+
+  /** When the aircraft was last not cruising: it was slow, braked, climbed or descended. */
+  double unsteadyS = Double.NaN;
 
   double heardS;
   double firstS = Double.NaN;
@@ -90,6 +102,7 @@ final class RawTrack {
     callsign = report.callsign() == null ? callsign : report.callsign();
     squawk = report.squawk() == null ? squawk : report.squawk();
     isFlagged = report.onGround() == null ? isFlagged : report.onGround();
+    flaggedS = isFlagged ? timeS : flaggedS;
     Integer height = report.pressureFt();
     if (height == null && (isGeometric || timeS - feetS > HELD_S)) {
       height = report.geometricFt();
@@ -114,6 +127,9 @@ final class RawTrack {
     if (place != null && !(timeS <= placeS)) {
       isMeasured = address == null || report.quality().sensor() == Sensor.INDEPENDENT;
       move(place.latNanodegrees() / 1e9, place.lngNanodegrees() / 1e9, timeS);
+    }
+    if (knots < SLOW_KNOTS || (isBraking && !isMeasured) || Math.abs(feetPerS) > LEVEL_FEET_PER_S) {
+      unsteadyS = timeS;
     }
   }
 
@@ -141,6 +157,7 @@ final class RawTrack {
     }
     boolean showsTurn = seconds <= HELD_S && knots > SLOW_KNOTS;
     radiansPerS = showsTurn ? wrap(radians - base.radians(), 2 * Math.PI) / seconds : 0;
+    isBraking = base.knots() - knots > BRAKING_KNOTS_PER_S * seconds;
     base = new Backstop.Fix(timeS, lat, lng, feet, knots, radians);
   }
 
@@ -158,6 +175,11 @@ final class RawTrack {
 
   double feetAt(double timeS) {
     return placeS - feetS > HELD_S ? Double.NaN : feet + feetPerS * (timeS - feetS);
+  }
+
+  /** Returns the last pressure altitude that was reported, however old it is. */
+  double lastPressureFt() {
+    return isGeometric ? Double.NaN : feet;
   }
 
   /** Returns how far east a longitude is from the last position. */

@@ -16,7 +16,11 @@ import java.util.Objects;
  * <p>This class is not thread-safe.
  */
 final class TrackPair {
-  private static final int HORIZON_S = 35;
+  static final int HORIZON_S = 35;
+
+  /** The horizon if one of our aircraft follows another. In a rejoin, it brakes before this. */
+  private static final int FOLLOWING_HORIZON_S = 25;
+
   private static final int CONFIRMATIONS = 3;
   private static final double MISS_NM = 0.1;
   private static final double MISS_FT = 300;
@@ -50,11 +54,21 @@ final class TrackPair {
   /** The time constant with which the greatest earlier distance is forgotten. */
   private static final double MEMORY_S = 60;
 
-  /** Two of our aircraft may join each other at up to this share of their speed. */
+  /**
+   * The relative speed at which one of our aircraft may join another, if it follows that one,
+   * brakes, or descends with it. Fast aircraft may instead use the following share of their speed.
+   */
+  private static final double JOIN_KNOTS = 50;
+
   private static final double JOIN_SHARE = 0.15;
 
-  private static final double JOIN_MIN_KNOTS = 15;
-  private static final double JOIN_FEET_PER_S = 35;
+  /** The relative speed at which two of our aircraft may approach each other in any direction. */
+  private static final double DRIFT_KNOTS = 15;
+
+  /** The factor by which the errors of a measured velocity can inflate these speeds. */
+  private static final double JOIN_SCATTER_FACTOR = 1.5;
+
+  private static final double JOIN_FEET_PER_S = 50;
 
   private final RawTrack own;
   private final RawTrack other;
@@ -111,14 +125,30 @@ final class TrackPair {
         + lagS * (lagS * turn * own.knots / 3_600 + climb / FEET_PER_NM);
   }
 
+  /** Returns whether the tracks are two of our aircraft that close no faster than in a join. */
   private boolean areJoining() {
-    double angle = own.radians - other.radians;
-    double relativeKnots =
-        Math.hypot(own.knots - other.knots * Math.cos(angle), other.knots * Math.sin(angle));
-    return other.owner != null
-        && !other.owner.equals(own.owner)
-        && relativeKnots < Math.max(JOIN_MIN_KNOTS, JOIN_SHARE * Math.max(own.knots, other.knots))
+    RawTrack faster = own.knots > other.knots ? own : other;
+    boolean descendTogether = Math.max(own.feetPerS, other.feetPerS) < -RawTrack.LEVEL_FEET_PER_S;
+    double approachKnots =
+        isFollowing() || faster.isBraking || descendTogether ? JOIN_KNOTS : DRIFT_KNOTS;
+    double scatter = own.isMeasured || other.isMeasured ? JOIN_SCATTER_FACTOR : 1;
+    return areBothOurs()
+        && relativeKnots() < scatter * Math.max(approachKnots, JOIN_SHARE * faster.knots)
         && Math.abs(own.feetPerS - other.feetPerS) < JOIN_FEET_PER_S;
+  }
+
+  private boolean areBothOurs() {
+    return other.owner != null && !other.owner.equals(own.owner);
+  }
+
+  /** Returns whether both tracks move the same way, faster than they close. */
+  private boolean isFollowing() {
+    return relativeKnots() < Math.min(own.knots, other.knots);
+  }
+
+  private double relativeKnots() {
+    double angle = own.radians - other.radians;
+    return Math.hypot(own.knots - other.knots * Math.cos(angle), other.knots * Math.sin(angle));
   }
 
   private int secondsToCollision(double nowS, boolean keepTurning) {
@@ -126,7 +156,8 @@ final class TrackPair {
     double startFt = verticalFt(own, other, nowS);
     double leastNm = Math.hypot(startNm, startFt / FEET_PER_NM) / 2;
     int seconds = -1;
-    for (int s = 1; s <= HORIZON_S; s++) {
+    int horizonS = areBothOurs() && isFollowing() ? FOLLOWING_HORIZON_S : HORIZON_S;
+    for (int s = 1; s <= horizonS; s++) {
       double nm = horizontalNm(nowS + s, keepTurning);
       double feet = verticalFt(own, other, nowS + s);
       double scatterNm = own.isMeasured || other.isMeasured ? SCATTER_NM + SCATTER_NM_PER_S * s : 0;

@@ -43,6 +43,7 @@ public final class PairFindings implements Check {
   }
 
   private static final long SIGHTING_US = 3_000_000;
+  private static final int IN_TRAIL_DEGREES = 30;
 
   private final Context context;
   private final Map<Long, Course> courses;
@@ -228,12 +229,30 @@ public final class PairFindings implements Check {
         !own.isEmpty(),
         ration.kind() == Ration.Kind.SPOOFING ? new Ration(Ration.Kind.SPOOFING, own) : ration,
         found);
+    if (row == SoundTable.MEMBERS && areLandingInTrail(traffic.tracksOf(ids))) {
+      found.soundingAspects().forEach(each -> found.with(each, Treatment.Quiet.SILENT));
+    }
     if (row != SoundTable.EVERY_ALERT) {
       found.joinsSound = true;
       repeatedAspects(ids, found.soundingAspects(), course, row)
           .forEach(each -> found.with(each, Treatment.Quiet.SILENT));
     }
     return found;
+  }
+
+  /**
+   * Returns whether two aircraft land one behind the other. The second then closes fast on the
+   * first as that one brakes. The backstop still warns if the first is not on the ground.
+   */
+  private boolean areLandingInTrail(List<Track> pair) {
+    if (pair.size() < 2 || !pair.stream().allMatch(context.isLanding())) {
+      return false;
+    }
+    Integer one = pair.getFirst().trackMillidegrees();
+    Integer other = pair.getLast().trackMillidegrees();
+    return one != null
+        && other != null
+        && Math.abs(Math.IEEEremainder((one - other) / 1e3, 360)) <= IN_TRAIL_DEGREES;
   }
 
   /** Returns those of a pair's sounding aspects that would tell the officer nothing new. */

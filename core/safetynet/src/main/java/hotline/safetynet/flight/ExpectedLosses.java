@@ -98,7 +98,7 @@ final class ExpectedLosses {
         : null;
   }
 
-  private static boolean isNormalApproach(LastSeen seen, PositionFix last) {
+  static boolean isNormalApproach(LastSeen seen, PositionFix last) {
     return hasApproachMotion(last)
         && seen.hasDescendedWithin(seen.onGround() ? ROLL_OUT_MAX_US : DESCENT_AGE_MAX_US);
   }

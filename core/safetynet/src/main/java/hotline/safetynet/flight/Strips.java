@@ -120,6 +120,14 @@ public record Strips(
     return byFlight.values().stream().filter(each -> each.size() > 1).toList();
   }
 
+  /** Returns whether one of our aircraft moves as in an approach or a landing run, at any place. */
+  public boolean mayBeLanding(Track track) {
+    return all.stream()
+        .filter(each -> each.track() != null && each.track().id().equals(track.id()))
+        .flatMap(each -> Stream.ofNullable(each.strip().seen()))
+        .anyMatch(seen -> seen.fix() != null && ExpectedLosses.isNormalApproach(seen, seen.fix()));
+  }
+
   /** Returns the live flights in which a strip has a role. */
   public Stream<String> flightsOf(Strip strip) {
     return strip.roles().stream()

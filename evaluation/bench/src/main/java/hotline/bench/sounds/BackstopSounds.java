@@ -1,6 +1,7 @@
 package hotline.bench.sounds;
 
 import hotline.api.view.traffic.FeedKind;
+import hotline.atlas.WorldGazetteer;
 import hotline.connectors.spi.TrackRelay;
 import hotline.node.base.Loop;
 import hotline.node.base.Micros;
@@ -73,7 +74,13 @@ public final class BackstopSounds implements InstantSource, Threads {
       var feeds = new Feeds(this, this, sessions::add, _ -> new TrackRelay());
       feeds.configure(
           List.of(new FeedConfig("feed", first.kind(), "recording.invalid:0", null, 1, true)));
-      var monitor = new BackstopMonitor(feeds, new SafetyNet(() -> {}), this, () -> {});
+      var monitor =
+          new BackstopMonitor(
+              feeds,
+              new SafetyNet(() -> {}),
+              WorldGazetteer::airportElevationFtNear,
+              this,
+              () -> {});
       monitor.setStandingList(ours);
       long lastUs = startUs;
       long dueUs = 0;

@@ -205,6 +205,25 @@ class SlowAircraftScenesTest extends TwoPartyScenes {
     scene.assertListed("BACKSTOP").isEmpty();
   }
 
+  /** Our helicopter drifts south at 4 kt, and may point anywhere. A jet comes from the north. */
+  @Test
+  void hoveringPilotIsGivenABearing() {
+    standingList("HOVER1");
+    var ours = meeting("HOVER1", 70, a -> a.flies(180, 4, 3_000));
+    meeting("JET1", 70, a -> a.flies(180, 180, 3_000));
+    scene.playUntil(12);
+    var alerts = scene.north.api().alerts();
+    assertThat(alerts.alerts(false))
+        .flatExtracting(each -> alerts.alert(each.number()).orElseThrow().coordinated())
+        .filteredOn(each -> each.aircraft().equals(ours.address()))
+        .map(each -> Objects.requireNonNull(each.call()).phrase().toString())
+        .singleElement()
+        .asString()
+        .doesNotContain("turn")
+        .endsWith(
+            "traffic bearing 360 degrees true, 3 miles, tracking 180 degrees true, same level");
+  }
+
   private long missed() {
     var log = scene.north.api().encounters().encounterLog("", "", "", false, "", 0, 10);
     return Objects.requireNonNull(log.totals().missed());

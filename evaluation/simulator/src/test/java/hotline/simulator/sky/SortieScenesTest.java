@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @GateTest
 class SortieScenesTest {
   @AutoClose private final Scene scene = new Scene();
+
+  @BeforeEach
+  void countTheBackstopsSoundsToo() {
+    scene.includeBackstop();
+  }
 
   /**
    * Adds an aircraft that taxis out, flies a circuit, lands, and switches off at 445 s.

@@ -138,6 +138,11 @@ record Settings(
         Map<String, String> witnesses,
     @Setting(help = "The separation required between aircraft.") Separation separation,
     @Setting(help = "The aircraft that belong to this party without a flight.") Aircraft aircraft,
+    @Setting(
+            help =
+                "This party's airfields and helipads that the map lacks; see docs/guide/traffic.md.",
+            example = "{pibor = {position = '6.79N 33.13E', elevation = '1350ft'}}")
+        Map<String, BaseSetting> bases,
     @Setting(help = "When this party's aircraft are considered outside their notices.")
         Conformance conformance,
     @Setting(help = "How the other parties are warned of an alert.") Alerts alerts,
@@ -415,6 +420,7 @@ record Settings(
         SettingValues.parseWholeNumber("separation: jitter", separation.jitter, "ft"),
         SettingValues.parseWholeNumber("separation: lookahead", separation.lookahead, "s"),
         conformance.toConformanceConfig().withOurs(aircraft.checkedNames()),
-        alerts.toAlertConfig());
+        alerts.toAlertConfig(),
+        bases.entrySet().stream().map(each -> each.getValue().toBase(each.getKey())).toList());
   }
 }

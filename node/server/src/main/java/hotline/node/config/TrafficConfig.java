@@ -3,6 +3,7 @@ package hotline.node.config;
 import static hotline.node.base.SettingChecks.require;
 
 import hotline.airspace.Minima;
+import hotline.safetynet.flight.Base;
 import hotline.safetynet.flight.ConformanceLimits;
 import hotline.safetynet.picture.WatchSettings;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param lookAheadS the prediction horizon in seconds, 10 to 600
  * @param conformance when one of this party's aircraft is considered outside its notice
  * @param alerts how other parties are warned of alerts
+ * @param bases the airfields that this party adds to those of the map
  */
 public record TrafficConfig(
     List<FeedConfig> feeds,
@@ -25,7 +27,8 @@ public record TrafficConfig(
     int jitterFt,
     int lookAheadS,
     ConformanceConfig conformance,
-    AlertConfig alerts) {
+    AlertConfig alerts,
+    List<Base> bases) {
 
   /**
    * The separation minima that apply when no terms are in force: 5 NM and 800 ft. The vertical
@@ -54,6 +57,8 @@ public record TrafficConfig(
       new TrafficConfig(
           List.of(), null, DEFAULT_JITTER_FT, DEFAULT_LOOK_AHEAD_S, ConformanceConfig.DEFAULT);
 
+  private static final int BASES_MAX = 200;
+
   public TrafficConfig {
     require(
         feeds.size() <= FeedConfig.FEED_COUNT_MAX, "feeds: at most " + FeedConfig.FEED_COUNT_MAX);
@@ -66,7 +71,20 @@ public record TrafficConfig(
         "separation: jitter: must be from 0ft to 500ft");
     require(
         lookAheadS >= 10 && lookAheadS <= 600, "separation: lookahead: must be from 10s to 600s");
+    require(bases.size() <= BASES_MAX, "bases: at most " + BASES_MAX);
     feeds = List.copyOf(feeds);
+    bases = List.copyOf(bases);
+  }
+
+  /** Creates settings without bases. */
+  public TrafficConfig(
+      List<FeedConfig> feeds,
+      @Nullable Minima minima,
+      int jitterFt,
+      int lookAheadS,
+      ConformanceConfig conformance,
+      AlertConfig alerts) {
+    this(feeds, minima, jitterFt, lookAheadS, conformance, alerts, List.of());
   }
 
   /**

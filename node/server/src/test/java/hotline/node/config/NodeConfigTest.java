@@ -84,6 +84,20 @@ class NodeConfigTest {
   }
 
   @Test
+  void rejectsInvalidBasesAndNamesThem() {
+    Map.of(
+            "position = '6.79N 33.13E'", "both position and elevation",
+            "position = 'Pibor', elevation = '1350ft'", "position: expected",
+            "position = '6.79N 33.13E', elevation = '1350'", "elevation: expected",
+            "position = '6.79N 33.13E', elevation = '31350ft'", "elevation: must be")
+        .forEach((keys, error) ->
+            assertThatThrownBy(() ->
+                    NodeConfigFile.parse("party = 'a'\nbases.b = {" + keys + "}")
+                        .toNodeConfig(DATA_FOLDER))
+                .hasMessageStartingWith("bases: b: " + error));
+  }
+
+  @Test
   void rejectsInvalidFeeds() {
     for (Map.Entry<String, String> invalidCase :
         Map.of(
@@ -354,6 +368,7 @@ class NodeConfigTest {
             "separation = {lookahead = '60s'}",
             "conformance = {raise = 'say'}",
             "aircraft = {ours = ['HAWK1']}",
+            "bases = {pibor = {position = '6.79N 33.13E', elevation = '1350ft'}}",
             "alerts = {callsigns = true}",
             "connectors = {a = {kind = 'ntfy'}}",
             "terrain = {folder = 'dted'}",

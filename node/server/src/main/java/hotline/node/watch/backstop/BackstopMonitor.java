@@ -1,12 +1,12 @@
 package hotline.node.watch.backstop;
 
 import hotline.api.view.traffic.BackstopFinding;
-import hotline.atlas.WorldGazetteer;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.backstop.Backstop;
 import hotline.safetynet.backstop.Backstop.Collision;
+import hotline.safetynet.flight.Airfields;
 import hotline.safetynet.flight.DeclaredPlans;
 import hotline.traffic.report.TargetReport;
 import hotline.traffic.track.Track;
@@ -50,14 +50,16 @@ public final class BackstopMonitor implements Closeable {
   private volatile boolean isOverloaded;
 
   // The remaining fields are accessed only by the backstop's thread.
-  private final Backstop backstop = new Backstop(WorldGazetteer::airportElevationFtNear);
+  private final Backstop backstop;
   private final MissedCollisions missed = new MissedCollisions();
   private Map<String, String> ours = Map.of();
 
   /** Creates the monitor. The listener runs when the findings change, and must not block. */
-  public BackstopMonitor(Input input, SafetyNet net, Threads threads, Runnable changeListener) {
+  public BackstopMonitor(
+      Input input, SafetyNet net, Airfields airfields, Threads threads, Runnable changeListener) {
     this.input = input;
     this.net = net;
+    backstop = new Backstop(airfields::elevationFtNear);
     this.changeListener = changeListener;
     // This loop is CPU-bound. On a virtual thread it would starve the other virtual threads.
     loop = threads.newDiskWriterLoop("backstop", Duration.ZERO, this::check);

@@ -14,6 +14,7 @@ import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
 import hotline.node.watch.backstop.BackstopMonitor;
 import hotline.safetynet.SafetyNet;
+import hotline.safetynet.flight.Airfields;
 import hotline.safetynet.flight.DeclaredPlans;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.safetynet.picture.UnreliableTracks;
@@ -38,6 +39,7 @@ public final class LiveTraffic implements Closeable {
   private static final long UPDATE_INTERVAL_US = 500_000;
   private static final Duration POLL_INTERVAL = Duration.ofMillis(125);
   private static final long CLOCK_STEP_WARNING_DURATION_US = 60_000_000;
+  private static final Airfields AIRPORTS = WorldGazetteer::airportElevationFtNear;
 
   private final Feeds feeds;
   private final SafetyNet net;
@@ -48,6 +50,7 @@ public final class LiveTraffic implements Closeable {
   private final Loop loop;
 
   private volatile boolean isStarted;
+  private volatile Airfields airfields = AIRPORTS;
 
   // This object's lock guards the remaining fields.
   private final OutageTracker outageTracker;
@@ -73,8 +76,9 @@ public final class LiveTraffic implements Closeable {
     this.feeds = feeds;
     this.warnings = warnings;
     this.changeListener = changeListener;
-    net = new SafetyNet(changeListener, WorldGazetteer::airportElevationFtNear);
-    backstop = new BackstopMonitor(feeds, net, threads, changeListener);
+    Airfields current = (position, rangeNm) -> airfields.elevationFtNear(position, rangeNm);
+    net = new SafetyNet(changeListener, current);
+    backstop = new BackstopMonitor(feeds, net, current, threads, changeListener);
     outageTracker = new OutageTracker(clock);
     // This loop is CPU-bound. On a virtual thread it would starve the other virtual threads.
     loop = threads.newDiskWriterLoop("traffic", Duration.ZERO, this::poll);
@@ -87,6 +91,7 @@ public final class LiveTraffic implements Closeable {
   public synchronized void configure(TrafficConfig config) {
     isConfigured = true;
     settings = config.toWatchSettings();
+    airfields = AIRPORTS.with(config.bases());
     backstop.setStandingList(settings.ours());
     for (FeedConfig closed : feeds.configure(config.feeds())) {
       if (!config.feeds().contains(closed)) {
