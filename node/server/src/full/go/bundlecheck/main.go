@@ -102,7 +102,8 @@ func main() {
 // listed: every file is as BUNDLE lists it.
 func (b *bundle) listed() {
 	head, list, _ := strings.Cut(string(b.files["BUNDLE"]), "\n\n")
-	if !strings.HasPrefix(head, "hotline/1 incident bundle\n") && !strings.HasPrefix(head, "hotline/2 incident bundle\n") {
+	if !strings.HasPrefix(head, "hotline/1 incident bundle\n") && !strings.HasPrefix(head, "hotline/2 incident bundle\n") &&
+		!strings.HasPrefix(head, "hotline/3 incident bundle\n") {
 		wrong("BUNDLE", "it is no bundle")
 	}
 	lines := strings.Split(strings.TrimSuffix(list, "\n"), "\n")

@@ -1,4 +1,4 @@
-<%-- Seals a file. The node computes its digest and length; evidence.js handles a file dropped on the page. --%>
+<%-- Seals a file. The node computes its digest and length; evidence.js handles a file dropped on the page, and track-preview.js shows its track. --%>
 @import hotline.api.request.IncidentRequest
 @import hotline.console.incident.CaseOptions
 @import hotline.console.incident.EvidenceUpload
@@ -15,6 +15,7 @@
         <input type="file" name="file" required data-bytes-max="${EvidenceUpload.FILE_BYTES_MAX}">
       </label>
       <p class="v warn" id="evidence-error" role="alert"></p>
+      <div id="track-preview" role="status" data-bytes-max="${hotline.api.view.casefile.EvidenceViews.TRANSFER_BYTES_MAX}" data-failed="${page.text("track-file.preview-failed").toPlainText()}"></div>
       @template.part.field(seal, "title", page.text("incident.seal.shows"), max = 100, required = true)
       @template.part.select(seal, "sort", page.text("incident.seal.sort"), sorts)
       <details>

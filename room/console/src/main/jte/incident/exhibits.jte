@@ -7,9 +7,12 @@
 @import hotline.api.view.casefile.DisclosureCheck
 @import hotline.api.view.casefile.ExhibitState
 @import hotline.api.request.FileRequest
+@import hotline.api.request.IncidentRequest
 @import java.util.List
 @param hotline.console.page.PageContext page
 @param List<CaseViews.Exhibit> exhibits
+@param String incident = ""
+@param List<hotline.api.view.casefile.EvidenceViews.EvidenceTransfer> transfers = List.of()
 !{var words = CaseOptions.translatedOptions(page, "exhibit.we", "ACCEPTS", "DISPUTES", "CANNOT_VERIFY", "NO_FIRM_INFORMATION");}
 @template.part.table("ie", page.text("exhibit.heading"), page.textColumns("exhibit.columns"), rows = @`
   @for(var exhibit : exhibits)
@@ -20,6 +23,14 @@
       <td>${page.partyBadge(exhibit.by().party(), true)}</td>
       <td class="full">
         @template.incident.exhibit(page, exhibit)
+        @if(hotline.console.incident.TransferText.isDeletable(exhibits, exhibit, transfers))
+          !{var delete = page.form(IncidentRequest.DeleteReceived.class, incident).withId("delete-" + id);}
+          @template.part.fold(delete, page.text("transfer.delete"), body = @`
+            @template.part.hidden(delete, "evidence", id)
+            <p class="note">${page.text("transfer.delete.note", Format.party(exhibit.by().party()))}</p>
+            <button class="btn big">${page.text("transfer.delete")}</button>
+          `)
+        @endif
         @if(CaseOptions.isOwnClaim(exhibit))@template.incident.retract(page, id)@endif
       </td>
       <td>@template.incident.when(page, exhibit.from(), exhibit.to())</td>

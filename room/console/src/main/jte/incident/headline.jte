@@ -25,5 +25,12 @@
       <button class="btn" type="button" data-print>${page.text("picture.print")}</button>
       <a class="btn" href="/incidents/${reference}/bundle" download="${reference}.zip" title="${page.text("incident.bundle.note").toPlainText()}">${page.text("incident.bundle")}</a>
     </div>
+    !{var withheld = hotline.console.incident.OwnEvidence.withheldLabels(page, incident);}
+    @if(!withheld.isEmpty())
+      <p class="note noprint" id="bundle-note">
+        ${page.text("incident.bundle.withheld", Format.isolateWrappableValue(withheld))}
+        <a href="/incidents/${reference}/bundle?handed-over-only=true" download="${reference}.zip">${page.text("incident.bundle.without")}</a>
+      </p>
+    @endif
   @endif
 </header>

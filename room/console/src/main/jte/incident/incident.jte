@@ -9,6 +9,7 @@
 !{var reference = incident.reference();}
 !{var picture = new IncidentPicture(page, incident);}
 !{var timeline = picture.timeline();}
+!{java.util.List<hotline.api.view.casefile.EvidenceViews.EvidenceTransfer> transfers = page.isReplay() ? java.util.List.of() : page.api().casework().evidenceTransfers(reference);}
 !{var summary = new hotline.console.incident.IncidentSummary(incident, page.line().party());}
 <main class="page side incident" id="main">
   <div class="stack gap1 wide casework" id="incident-file" data-live>
@@ -16,7 +17,7 @@
     <div class="incident-top" id="incident-top">
       @template.incident.picture(page, picture)
       <div class="stack gap1">
-        @template.incident.readings(page, incident, picture)
+        @template.incident.readings(page, incident, picture, transfers)
         @template.incident.summary(page, summary)
       </div>
     </div>
@@ -52,7 +53,7 @@
         `)
       @endfor
     </div>
-    @template.incident.exhibits(page, incident.exhibits())
+    @template.incident.exhibits(page, incident.exhibits(), reference, transfers)
     !{var withdrawn = summary.motions(MotionState.RETRACTED);}
     @if(!withdrawn.isEmpty())@template.incident.motions(page, "iw", page.text("motion.state.retracted"), withdrawn)@endif
   </div>

@@ -19,7 +19,7 @@
         </li>
       @endif
     @endfor
-    @if(!picture.hasTracks())<li>${page.text("picture.no-tracks")}</li>@endif
+    @if(!picture.hasTracks())<li>${page.text(picture.parties().stream().allMatch(each -> each.faults().isEmpty()) ? "picture.no-tracks" : "picture.none-drawn")}</li>@endif
   </ul>
   <div class="time-axis" dir="ltr" id="${"axis-" + picture.at().getEpochSecond()}">
     <output data-kept>${Format.clockTime(picture.at())}</output>

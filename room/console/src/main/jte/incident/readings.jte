@@ -3,13 +3,16 @@
 @import hotline.api.view.casefile.CaseViews
 @import hotline.api.view.casefile.EvidenceViews.TransferState
 @import hotline.console.incident.CaseOptions
+@import hotline.console.incident.IncidentTimeline
 @import hotline.console.incident.OwnEvidence
+@import hotline.console.incident.TransferText
 @import hotline.console.page.Format
 @import java.util.stream.Collectors
 @param hotline.console.page.PageContext page
 @param CaseViews.Incident incident
 @param hotline.console.incident.IncidentPicture picture
-!{var files = OwnEvidence.listFor(page, incident, picture);}
+@param java.util.List<hotline.api.view.casefile.EvidenceViews.EvidenceTransfer> transfers
+!{var files = OwnEvidence.listFor(page, incident, picture, transfers);}
 @template.part.pane("ir", page.text("picture.recorded"), body = @`
   <dl class="facts">
     @for(var party : picture.parties())
@@ -20,11 +23,20 @@
             <b>${Format.isolateValue(reading.pass().closest().describe())}</b> · ${Format.isolateValue(Format.clockTime(reading.pass().at()))}<br>
           @endif
         @endfor
-        @if(party.tracks().isEmpty())
+        @if(party.tracks().isEmpty() && party.faults().isEmpty())
           <span class="soft">${page.text(party.own() ? "picture.none.own" : "picture.none.other")}</span>
-        @else
+        @elseif(!party.tracks().isEmpty())
           <span class="soft">${Format.isolateWrappableValue(party.tracks().stream().map(each -> each.name()).collect(Collectors.joining(", ")))}</span>
         @endif
+        @for(var fault : party.faults())
+          <p class="v warn">${Format.isolateValue(fault.label())}: ${page.localise(fault.reason())}</p>
+        @endfor
+        @for(var transfer : transfers)
+          !{var exhibit = TransferText.exhibitOf(incident.exhibits(), transfer).orElse(null);}
+          @if(exhibit != null && transfer.party().equals(party.party()) && TransferText.needsAttention(transfer))
+            <p class="v warn noprint">${Format.isolateValue(IncidentTimeline.exhibitLabel(incident.exhibits(), exhibit))}: ${TransferText.describe(page, transfer)}</p>
+          @endif
+        @endfor
         @if(party.omitted() > 0)<p class="note">${page.text("picture.omitted", party.omitted())}</p>@endif
       </dd>
     @endfor
@@ -46,10 +58,15 @@
     <div class="stack tight noprint" id="hand-over">
       @for(var file : files)
         @for(var transfer : file.transfers())
-          !{boolean failed = transfer.state() != TransferState.SENDING && transfer.state() != TransferState.DELIVERED;}
-          <p class="${failed ? "v warn" : "note"}">
-            ${file.name()}: ${page.text(OwnEvidence.textKeyOf(transfer), Format.party(transfer.party()), 100 * transfer.bytesSent() / Math.max(1, transfer.bytes()))}
-          </p>
+          <p class="${TransferText.needsAttention(transfer) ? "v warn" : "note"}">${file.name()}: ${TransferText.describe(page, transfer)}</p>
+          @if(transfer.state() == TransferState.SENDING)
+            !{var cancel = page.form(IncidentRequest.CancelTransfer.class, incident.reference()).withId("cancel-" + transfer.party() + "-" + file.exhibit().by().id());}
+            @template.part.form(cancel, css = "row", explain = false, body = @`
+              @template.part.hidden(cancel, "evidence", file.exhibit().by().id())
+              @template.part.hidden(cancel, "party", transfer.party())
+              <button class="btn">${page.text("transfer.cancel")}</button>
+            `)
+          @endif
         @endfor
       @endfor
       !{var form = page.form(IncidentRequest.HandOver.class, incident.reference());}

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,8 +124,15 @@ public final class RequestClient {
     return connection.parseJson(found, FlightMoves.class);
   }
 
-  public BundleFile exportIncident(String incident, @Nullable Integer version) {
-    String query = version == null ? "" : "?version=" + version;
+  public BundleFile exportIncident(
+      String incident, @Nullable Integer version, boolean handedOverOnly) {
+    var query = new StringJoiner("&", "?", "").setEmptyValue("");
+    if (version != null) {
+      query.add("version=" + version);
+    }
+    if (handedOverOnly) {
+      query.add("handedOverOnly=true");
+    }
     ApiConnection.Download response =
         connection
             .download("incidents/" + ApiConnection.urlEncode(incident) + "/bundle" + query, false)

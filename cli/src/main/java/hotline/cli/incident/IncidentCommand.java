@@ -260,6 +260,9 @@ public final class IncidentCommand extends JointEvidenceCommands {
       @Option(names = "--incident", paramLabel = "INCIDENT", description = REFERENCE_HELP)
           @Nullable String incident) {
     SealedFile sealed = SealedFile.computeDigest(file);
+    if (sort == SealedSort.TRACK) {
+      SealedFile.findTrackFault(file).ifPresent(fault -> node.printProgress(fault.toString()));
+    }
     return node.submit(
         new IncidentRequest.Seal(
             sort,
@@ -335,9 +338,11 @@ public final class IncidentCommand extends JointEvidenceCommands {
   }
 
   @Command(
-      description =
-          "Exports a bundle: one file with everything that a third party needs to verify the"
-              + " incident.",
+      description = {
+        "Exports a bundle: one file with everything that a third party needs to verify the"
+            + " incident.",
+        "It includes the files that this party has stored but not handed over, and names them."
+      },
       footer = "hotline incident export --data north --out near.zip I-7K2MQ")
   int export(
       @Mixin NodeOptions node,
@@ -351,11 +356,15 @@ public final class IncidentCommand extends JointEvidenceCommands {
               names = "--bundle-version",
               paramLabel = "N",
               description =
-                  "The bundle format: 1 or 2 (default: 1, or 2 if the text contains hidden"
-                      + " characters).")
-          @Nullable Integer version) {
+                  "The bundle format: 1, 2 or 3 (default: the oldest that shows the incident"
+                      + " correctly).")
+          @Nullable Integer version,
+      @Option(
+              names = "--handed-over-only",
+              description = "Leave out the files that this party has not handed over.")
+          boolean handedOverOnly) {
     return node.withClientPrintingRefusal(line -> {
-      BundleFile bundle = line.bundles().exportIncident(incident, version);
+      BundleFile bundle = BundleDownload.begin(node, line, incident, version, handedOverOnly);
       return node.writeNewFile(out == null ? Path.of(bundle.name()) : out, bundle.content());
     });
   }

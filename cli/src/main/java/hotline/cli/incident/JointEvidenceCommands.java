@@ -1,6 +1,7 @@
 package hotline.cli.incident;
 
 import hotline.api.request.IncidentRequest;
+import hotline.api.view.casefile.EvidenceViews.EvidenceTransfer;
 import hotline.cli.command.ItemIds;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.QuantityText;
@@ -106,7 +107,46 @@ abstract class JointEvidenceCommands extends WaitingItemCommands {
                 .column("PARTY", each -> each.party())
                 .column("STATE", each -> QuantityText.toLowerCaseWords(each.state()))
                 .column("BYTES", each -> each.bytesSent() + " of " + each.bytes())
+                .column("OBSTACLE", JointEvidenceCommands::describeObstacle)
                 .print(output, "No file of this incident has been sent over the line."));
+  }
+
+  private static String describeObstacle(EvidenceTransfer transfer) {
+    String receiver = transfer.incoming() ? "this node" : transfer.party();
+    return switch (transfer.obstacle()) {
+      case null -> "";
+      case DISK -> receiver + " has too little disk space";
+      case QUOTA -> receiver + " must first delete received files";
+    };
+  }
+
+  @Command(
+      name = "cancel-transfer",
+      description = "Stops sending a file. The record still shows it as handed over.",
+      footer = "hotline incident cancel-transfer --data south --to north I-7K2MQ 47")
+  int cancelTransfer(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "INCIDENT", description = INCIDENT_HELP) String incident,
+      @Parameters(paramLabel = "ITEM", description = ItemIds.PARAMETER_HELP) String item,
+      @Option(names = "--to", required = true, paramLabel = "PARTY", description = "The receiver.")
+          String party) {
+    return node.submit(
+        line -> new IncidentRequest.CancelTransfer(incident, ItemIds.resolveId(line, item), party));
+  }
+
+  @Command(
+      name = "delete-received",
+      description = {
+        "Deletes a file that another party has sent, to make room for others.",
+        "Only that party can send it again, so fetch it first if you may need it."
+      },
+      footer = "hotline incident delete-received --data north I-7K2MQ 47")
+  int deleteReceived(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "INCIDENT", description = INCIDENT_HELP) String incident,
+      @Parameters(paramLabel = "ITEM", description = ItemIds.PARAMETER_HELP) String item) {
+    return node.submit(
+        line -> new IncidentRequest.DeleteReceived(incident, ItemIds.resolveId(line, item)));
   }
 
   @Command(

@@ -23,6 +23,7 @@ import hotline.api.request.TrafficRequest;
 import hotline.api.request.WatchRequest;
 import hotline.api.view.MessageKind;
 import hotline.console.incident.EvidenceUpload;
+import hotline.console.incident.TrackPreview;
 import hotline.console.keepout.KeepOutForm;
 import hotline.console.message.SignedTranslations;
 import hotline.console.notice.FlightResponses;
@@ -113,6 +114,8 @@ final class FormActionHandler {
         verdict = new NoticeForm(api, form).renderPreview(page, notes, false);
       } else if (KeepOutForm.handles(act.path())) {
         verdict = new KeepOutForm(api, form).renderPreview(page, notes);
+      } else if (act.path().equals(List.of("evidence"))) {
+        verdict = TrackPreview.render(page);
       }
     }
     return new Template("check", Map.of("notes", notes, "verdict", verdict));

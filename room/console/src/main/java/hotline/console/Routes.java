@@ -138,7 +138,7 @@ final class Routes {
 
       case "/incidents" ->
           new Page(page.text("incidents.title"), address, Template.of("page/incidents", page))
-              .withFrameSettings(frame -> frame.withScript("evidence.js"));
+              .withFrameSettings(Routes::withEvidenceForm);
       case "/terms" -> termsPage(page.text("terms.title"), address);
       case "/terms/draft" -> termsPage(page.text("terms.draft.title"), address);
 
@@ -317,14 +317,17 @@ final class Routes {
   private Page incidentPage(CaseViews.Incident shownIncident) {
     Html main = Template.of("incident/incident", page, "incident", shownIncident);
     return new Page(page.text("incident.title", shownIncident.reference()), "/incidents", main)
-        .withFrameSettings(
-            frame -> withTrackMap(frame).withScript("evidence.js").withPrintLayout());
+        .withFrameSettings(frame -> withEvidenceForm(frame).withPrintLayout());
   }
 
   private Page trackChoicePage(CaseViews.Incident incident) {
     Html main = Template.of("incident/trackChoice", page, "incident", incident);
     return new Page(page.text("own-tracks.title", incident.reference()), "/incidents", main)
         .withFrameSettings(Routes::withTrackMap);
+  }
+
+  private static Frame withEvidenceForm(Frame frame) {
+    return withTrackMap(frame).withScript("evidence.js").withScript("modules/track-preview.js");
   }
 
   private static Frame withTrackMap(Frame frame) {
@@ -382,9 +385,11 @@ final class Routes {
 
   private RouteResult exportBundle(String incident) {
     String back = "/incidents/" + incident;
+    boolean handedOverOnly = !page.request().queryParameter("handed-over-only").isEmpty();
     try {
       return new RouteResult.Download(
-          "application/zip", page.api().bundles().exportIncident(incident).content());
+          "application/zip",
+          page.api().bundles().exportIncident(incident, null, handedOverOnly).content());
     } catch (RefusedException refused) {
       return new RouteResult.RefusedDownload(back, FormResult.of(refused.reply()));
     } catch (IOException e) {

@@ -4,8 +4,9 @@ import hotline.api.query.CaseworkApi;
 import hotline.api.query.LineApi;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.casefile.EvidenceViews.EvidenceTransfer;
-import hotline.api.view.casefile.EvidenceViews.RecordedAircraft;
 import hotline.api.view.casefile.EvidenceViews.RecordedTraffic;
+import hotline.api.view.casefile.EvidenceViews.TrackReading;
+import hotline.api.view.casefile.EvidenceViews.WithheldFiles;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,6 @@ public final class FakeCasework implements CaseworkApi {
 
   public final List<FlightEvent> flightEvents = new CopyOnWriteArrayList<>();
 
-  public final List<RecordedAircraft> recordedAircraft = new CopyOnWriteArrayList<>();
   public final List<EvidenceTransfer> transfers = new CopyOnWriteArrayList<>();
 
   private final LineApi line;
@@ -69,12 +69,27 @@ public final class FakeCasework implements CaseworkApi {
       String id, @Nullable String from, @Nullable String position) {
     return line.incidents()
         .incident(id)
-        .map(each -> new RecordedTraffic(each.from(), each.to(), recordedAircraft, 0));
+        .map(each -> new RecordedTraffic(each.from(), each.to(), List.of(), 0));
   }
 
   @Override
   public List<EvidenceTransfer> evidenceTransfers(String id) {
     return List.copyOf(transfers);
+  }
+
+  @Override
+  public Optional<WithheldFiles> withheldFiles(String id) {
+    return Optional.of(new WithheldFiles(List.of()));
+  }
+
+  @Override
+  public Optional<TrackReading> readTrack(byte[] file, boolean isTrack) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<TrackReading> sealedTrack(String item) {
+    return Optional.empty();
   }
 
   @Override

@@ -257,7 +257,8 @@ public abstract class FakeDisputeFeatures extends FakeTrafficFeatures {
   }
 
   @Override
-  public BundleFile exportIncident(String incident, @Nullable Integer version) {
+  public BundleFile exportIncident(
+      String incident, @Nullable Integer version, boolean handedOverOnly) {
     if (refuseBundleExport) {
       throw new RefusedException(
           "bundle-missing", Sentence.verbatim("A sealed thing is not kept here."));

@@ -57,7 +57,7 @@ class IncidentPictureTest {
   }
 
   private static PartyTracks tracksOf(String party, SealedTrack... tracks) {
-    return new PartyTracks(party, party.equals("north"), List.of(tracks), 0);
+    return new PartyTracks(party, party.equals("north"), List.of(tracks), 0, List.of());
   }
 
   private IncidentPicture pictureOf(PartyTracks... parties) {
@@ -150,16 +150,6 @@ class IncidentPictureTest {
                     tracksOf("south", Radar.TRUE.see("SOU2", 0, 270, 420)))
                 .readings())
         .isEmpty();
-  }
-
-  @Test
-  void nameThatIsNotPlainIsNotDisplayed() {
-    String row = "2026-01-01T12:00:0%dZ,0,0,\u202e1,<b>NOR1</b>\n";
-    assertThat(
-            SealedTrack.parse(
-                    "E-2", "time,lat,lng,aircraft,callsign\n" + row.formatted(0) + row.formatted(1))
-                .map(SealedTrack::name))
-        .hasValue("E-2");
   }
 
   @Test

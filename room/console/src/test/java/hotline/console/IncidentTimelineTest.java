@@ -17,7 +17,6 @@ import hotline.console.page.ScreenState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class IncidentTimelineTest {
@@ -116,21 +115,21 @@ class IncidentTimelineTest {
   @Test
   void closestApproachLiesBetweenTheReports() {
     // Head-on across the antimeridian, one minute of latitude apart, with reports 20 s apart.
-    SealedTrack east = track("00Z,0,179.98,18000", "20Z,0,-179.98,18000").orElseThrow();
+    SealedTrack east = track(point(0, 0, 179.98, 18000), point(20, 0, -179.98, 18000));
     SealedTrack west =
-        track("00Z,0.016667,-179.98,18000", "20Z,0.016667,179.98,19000").orElseThrow();
+        track(point(0, 0.016667, -179.98, 18000), point(20, 0.016667, 179.98, 19000));
 
     SealedTrack.Approach closest = east.closestApproachTo(west).orElseThrow();
 
     assertThat(closest.first().at()).isEqualTo("2026-01-01T12:00:10Z");
     assertThat(closest.metres()).isBetween(1_840.0, 1_860.0);
     assertThat(closest.second().feet()).isEqualTo(18_500);
-    assertThat(east.closestApproachTo(track("30Z,0,0,0", "40Z,0,1,0").orElseThrow())).isEmpty();
+    assertThat(east.closestApproachTo(track(point(30, 0, 0, 0), point(40, 0, 1, 0)))).isEmpty();
   }
 
   @Test
   void twoTracksOfOneAircraftHaveNoClosestApproach() {
-    SealedTrack track = track("00Z,0,0,100", "10Z,0,0.01,100").orElseThrow();
+    SealedTrack track = track(point(0, 0, 0, 100), point(10, 0, 0.01, 100));
     List<SealedTrack> tracks =
         List.of(
             new SealedTrack("E-1", "NOR1", "", track.points()),
@@ -156,26 +155,19 @@ class IncidentTimelineTest {
     var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
     PageContext page = PageContext.forPresent(new FakeLine(), request, null, new ScreenState());
     return new IncidentPicture(
-            page, SampleDisputes.incident(), List.of(new PartyTracks("north", true, tracks, 0)))
+            page,
+            SampleDisputes.incident(),
+            List.of(new PartyTracks("north", true, tracks, 0, List.of())))
         .timeline().rows().stream().map(row -> row.name().toPlainText()).toList();
   }
 
-  @Test
-  void fileThatIsNotTheTrackOfOneAircraftIsNotDrawn() {
-    assertThat(track("00Z,0,0,100,a", "10Z,0,1,100,a")).isPresent();
-    for (String row :
-        List.of("10Z,0,1,100,b", "10Z,91,1,100,a", "10Z,NaN,1,100,a", "xx,0,1,100,a", "10Z")) {
-      assertThat(track("00Z,0,0,100,a", row)).as(row).isEmpty();
-    }
+  private static SealedTrack track(SealedTrack.Point... points) {
+    return new SealedTrack("E-1", "", "", List.of(points));
   }
 
-  private static Optional<SealedTrack> track(String first, String second) {
-    String csv =
-        "time,lat,lng,pressure_ft,aircraft\n2026-01-01T12:00:"
-            + first
-            + "\n2026-01-01T12:00:"
-            + second;
-    return SealedTrack.parse("E-1", csv);
+  private static SealedTrack.Point point(int second, double lat, double lng, double feet) {
+    return new SealedTrack.Point(
+        Instant.parse("2026-01-01T12:00:00Z").plusSeconds(second), lat, lng, feet);
   }
 
   private static IncidentTimeline timelineOfIncidentAbout(List<String> references) {

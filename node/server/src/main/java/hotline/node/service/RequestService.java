@@ -377,6 +377,8 @@ public final class RequestService implements Closeable {
       case IncidentRequest.OpenFrom source -> casework.openFrom(source);
       case IncidentRequest.AttachTracks tracks -> casework.attachTracks(tracks);
       case IncidentRequest.HandOver files -> casework.handOver(files);
+      case IncidentRequest.CancelTransfer transfer -> casework.cancelTransfer(transfer);
+      case IncidentRequest.DeleteReceived file -> casework.deleteReceived(file);
       case IncidentRequest incident -> services.incidentService.submit(incident);
       case ThirdPartyRequest third -> services.thirdParties.submit(third);
       case KeyRequest key -> keys.submit(key);

@@ -151,6 +151,8 @@ class ApiContractTest {
           List.of(
               "pastSharedTraffic",
               "flightEvents",
+              "readTrack",
+              "sealedTrack",
               "loggedAlert",
               "readLineFile",
               "recentAlarms",

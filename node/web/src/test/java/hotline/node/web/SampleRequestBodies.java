@@ -126,6 +126,9 @@ final class SampleRequestBodies {
               "post-incidents-disclosures",
               "{\"notice\": \"N-23456\", \"version\": 1, \"item\": 0, \"evidence\": null}"),
           Map.entry("post-incidents-tracks", "{\"aircraft\": [\"4b1805\"]}"),
+          Map.entry(
+              "post-incidents-cancel-transfer", "{\"evidence\": \"00\", \"party\": \"south\"}"),
+          Map.entry("post-incidents-delete-received", "{\"evidence\": \"00\"}"),
           Map.entry("post-incidents-transfers", "{\"evidence\": [\"00\"], \"party\": \"south\"}"),
           Map.entry("post-items-decline", "{\"reason\": \"no\"}"),
           Map.entry("post-incidents-attach", "{\"item\": \"00\"}"),

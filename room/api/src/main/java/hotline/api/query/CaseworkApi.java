@@ -3,6 +3,8 @@ package hotline.api.query;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.casefile.EvidenceViews.EvidenceTransfer;
 import hotline.api.view.casefile.EvidenceViews.RecordedTraffic;
+import hotline.api.view.casefile.EvidenceViews.TrackReading;
+import hotline.api.view.casefile.EvidenceViews.WithheldFiles;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -45,7 +47,7 @@ public interface CaseworkApi {
       summary = "Who acknowledged a message, and when")
   List<Acknowledgement> acknowledgements(String id);
 
-  /** Describes this node's copy of the sealed file with this SHA-256 digest, if it has one. */
+  /** Describes this node's intact copy of the sealed file with this SHA-256 digest, if any. */
   @Query(value = "/sealed-files/{id}", summary = "Whether this node stores a sealed file")
   Optional<StoredFile> storedFile(String id);
 
@@ -67,6 +69,28 @@ public interface CaseworkApi {
       value = "/incidents/{id}/transfers",
       summary = "The transfers of an incident's sealed files over the line")
   List<EvidenceTransfer> evidenceTransfers(String id);
+
+  /** Returns the files that an incident's bundle includes although they were never handed over. */
+  @Query(
+      value = "/incidents/{id}/withheld-files",
+      summary = "This party's files that are in an incident's bundle, but were not handed over")
+  Optional<WithheldFiles> withheldFiles(String id);
+
+  /**
+   * Reads the track in a file. Only the node's own pages use this method.
+   *
+   * @param isTrack whether the file is said to be a track
+   * @return empty if the file neither is said to be a track nor has the form of one
+   */
+  Optional<TrackReading> readTrack(byte[] file, boolean isTrack);
+
+  /**
+   * Acts like {@link #readTrack} on the stored file that a statement seals or hands over. Only the
+   * node's own pages use this method.
+   *
+   * @throws java.io.UncheckedIOException if the file cannot be read, or is damaged
+   */
+  Optional<TrackReading> sealedTrack(String item);
 
   /**
    * Returns what the parties have declared about some flights, in the order of the record: every

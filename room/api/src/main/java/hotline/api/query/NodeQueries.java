@@ -200,12 +200,20 @@ public interface NodeQueries {
     /**
      * Exports an incident as a bundle that anyone can verify offline.
      *
-     * @param version the version of the bundle format. If it is null, version 1 is used unless the
-     *     incident's text contains invisible characters.
+     * @param version the version of the bundle format. If it is null, the oldest version that shows
+     *     the incident correctly is used.
+     * @param handedOverOnly whether to leave out the files that this party has not handed over
      * @throws RefusedException if the incident is unknown, too large or not yet confirmed
      * @throws IOException if the record cannot be read
      */
-    BundleFile exportIncident(String incident, @Nullable Integer version) throws IOException;
+    BundleFile exportIncident(String incident, @Nullable Integer version, boolean handedOverOnly)
+        throws IOException;
+
+    /** Exports an incident as a bundle with all its stored files. */
+    default BundleFile exportIncident(String incident, @Nullable Integer version)
+        throws IOException {
+      return exportIncident(incident, version, false);
+    }
 
     /**
      * Exports an incident as a bundle, and chooses the version of the bundle format automatically.

@@ -117,6 +117,23 @@ public sealed interface IncidentRequest extends Request {
   record HandOver(String incident, List<String> evidence, String party)
       implements IncidentRequest {}
 
+  /** Stops sending a file. The record still shows it as handed over. */
+  @Operation(
+      path = "/incidents/{incident}/cancel-transfer",
+      summary = "Stop sending a sealed file to a party",
+      right = Right.INVESTIGATE,
+      inCase = Right.GROUP)
+  record CancelTransfer(String incident, String evidence, String party)
+      implements IncidentRequest {}
+
+  /** Deletes this node's copy of a file that another party has sent. Its seal stays recorded. */
+  @Operation(
+      path = "/incidents/{incident}/delete-received",
+      summary = "Delete a file that another party has sent, to make room for others",
+      right = Right.INVESTIGATE,
+      inCase = Right.GROUP)
+  record DeleteReceived(String incident, String evidence) implements IncidentRequest {}
+
   @Operation(
       path = "/items/{item}/decline",
       summary = "Decline to sign a finding; it stays open, and can still be signed",

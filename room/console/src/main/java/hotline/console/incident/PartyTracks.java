@@ -3,11 +3,11 @@ package hotline.console.incident;
 import hotline.api.view.FlightViews;
 import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.casefile.EvidenceViews;
+import hotline.api.view.casefile.EvidenceViews.TrackReading;
 import hotline.api.view.casefile.ExhibitState;
 import hotline.console.page.PageContext;
-import java.io.IOException;
+import hotline.text.Sentence;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,24 +28,33 @@ import org.jspecify.annotations.Nullable;
  * party's claim, and are never merged with another's. Each party has its own limits, so that its
  * files cannot displace those of another.
  *
- * @param omitted the number of further tracks: too many, replaced by a later one of the same
- *     aircraft, or far from the incident's time or place
+ * @param omitted the number of further tracks: too many, or replaced by a later one of the same
+ *     aircraft
+ * @param faults the files that are not drawn, or not whole, with the reasons
  */
-public record PartyTracks(String party, boolean own, List<SealedTrack> tracks, int omitted) {
-  private static final long FILE_BYTES_MAX = 1 << 20;
+public record PartyTracks(
+    String party, boolean own, List<SealedTrack> tracks, int omitted, List<Fault> faults) {
   private static final int EXAMINED_FILES_MAX = 2 * EvidenceViews.TRACKS_PER_PARTY_MAX;
   private static final int CACHED_FILES_MAX = 256;
   private static final Duration MARGIN = Duration.ofMinutes(10);
-  private static final double RADIUS_METRES = 100 * 1_852;
+  private static final int RADIUS_NM = 100;
 
   /** Aircraft that are this near at both ends of their common time fly as a formation. */
   private static final double FORMATION_METRES = 1.5 * 1_852;
 
-  private record CacheKey(
-      String digest, String label, Instant from, Instant to, FlightViews.@Nullable Place place) {}
+  /** Why the file with this label is not drawn, or not whole. */
+  public record Fault(String label, Sentence reason) {}
 
-  /** The content of a file; {@code part} is empty if none of a track is near the incident. */
-  private record Content(boolean isTrack, Optional<SealedTrack> part) {}
+  private record CacheKey(
+      String exhibit,
+      String digest,
+      String label,
+      Instant from,
+      Instant to,
+      FlightViews.@Nullable Place place) {}
+
+  /** What is drawn of a file, and why not more. Both are empty for a file that is no track. */
+  private record Content(Optional<SealedTrack> part, Optional<Fault> fault) {}
 
   /**
    * The parsed files, because each live update of a page needs them again. A digest determines its
@@ -92,10 +101,7 @@ public record PartyTracks(String party, boolean own, List<SealedTrack> tracks, i
     Set<String> digests = new HashSet<>();
     List<CaseViews.Exhibit> files =
         incident.exhibits().stream()
-            .filter(each ->
-                each.state() != ExhibitState.RETRACTED
-                    && each.bytes() != null
-                    && each.bytes() <= FILE_BYTES_MAX)
+            .filter(each -> each.state() != ExhibitState.RETRACTED && each.bytes() != null)
             .filter(each -> each.digest() != null && digests.add(each.digest()))
             .toList();
     return incident.accounts().stream()
@@ -115,27 +121,36 @@ public record PartyTracks(String party, boolean own, List<SealedTrack> tracks, i
       CaseViews.Incident incident,
       CaseViews.Account account,
       Stream<CaseViews.Exhibit> newestFirst) {
-    List<Content> contents =
-        newestFirst
-            .filter(each ->
-                page.api()
-                    .casework()
-                    .storedFile(Objects.requireNonNull(each.digest()))
-                    .filter(file -> Objects.equals(each.bytes(), file.bytes()))
-                    .isPresent())
-            .limit(EXAMINED_FILES_MAX)
-            .map(each -> read(page, incident, each))
-            .filter(Content::isTrack)
-            .toList();
+    List<Content> contents = new ArrayList<>();
+    int examined = 0;
+    for (CaseViews.Exhibit each : newestFirst.toList()) {
+      if (examined < EXAMINED_FILES_MAX && isStored(page, each)) {
+        contents.add(read(page, incident, each));
+        // A larger file is not read, so it need not displace a track.
+        examined += Objects.requireNonNull(each.bytes()) > EvidenceViews.TRANSFER_BYTES_MAX ? 0 : 1;
+      }
+    }
+    List<SealedTrack> parts = contents.stream().flatMap(each -> each.part().stream()).toList();
     Set<String> aircraft = new HashSet<>();
     List<SealedTrack> tracks =
-        contents.stream()
-            .flatMap(each -> each.part().stream())
+        parts.stream()
             .filter(each -> aircraft.add(each.aircraft().isEmpty() ? each.name() : each.aircraft()))
             .limit(EvidenceViews.TRACKS_PER_PARTY_MAX)
             .toList();
     return new PartyTracks(
-        account.party(), account.own(), tracks.reversed(), contents.size() - tracks.size());
+        account.party(),
+        account.own(),
+        tracks.reversed(),
+        parts.size() - tracks.size(),
+        contents.reversed().stream().flatMap(each -> each.fault().stream()).toList());
+  }
+
+  private static boolean isStored(PageContext page, CaseViews.Exhibit exhibit) {
+    return page.api()
+        .casework()
+        .storedFile(Objects.requireNonNull(exhibit.digest()))
+        .filter(file -> Objects.equals(exhibit.bytes(), file.bytes()))
+        .isPresent();
   }
 
   private static Content read(
@@ -143,6 +158,7 @@ public record PartyTracks(String party, boolean own, List<SealedTrack> tracks, i
     String label = IncidentTimeline.exhibitLabel(incident.exhibits(), exhibit);
     var key =
         new CacheKey(
+            exhibit.by().id(),
             Objects.requireNonNull(exhibit.digest()),
             label,
             incident.from(),
@@ -154,22 +170,20 @@ public record PartyTracks(String party, boolean own, List<SealedTrack> tracks, i
         return cached;
       }
     }
-    Optional<SealedTrack> track;
+    Optional<TrackReading> reading;
     try {
-      track =
-          page.api()
-              .sealedFiles()
-              .sealedContent(exhibit.by().id())
-              .flatMap(file ->
-                  SealedTrack.parse(label, new String(file.toByteArray(), StandardCharsets.UTF_8)));
-    } catch (IOException | UncheckedIOException damaged) {
-      // The exhibit's download reports the damage.
-      return new Content(false, Optional.empty());
+      reading = page.api().casework().sealedTrack(exhibit.by().id());
+    } catch (UncheckedIOException damaged) {
+      return new Content(
+          Optional.empty(), Optional.of(new Fault(label, Sentence.of("evidence.unreadable"))));
     }
-    var content =
-        new Content(
-            track.isPresent(),
-            track.flatMap(each -> each.retain(point -> isNear(incident, point))));
+    Optional<SealedTrack> track = reading.flatMap(each -> SealedTrack.of(label, each));
+    Optional<SealedTrack> part = track.flatMap(each -> partNear(incident, each));
+    Optional<Sentence> reason =
+        track.isPresent() && part.isEmpty()
+            ? Optional.of(describeDistant())
+            : reading.map(TrackReading::fault);
+    var content = new Content(part, reason.map(each -> new Fault(label, each)));
     synchronized (CACHE) {
       CACHE.put(key, content);
       if (CACHE.size() > CACHED_FILES_MAX) {
@@ -179,11 +193,21 @@ public record PartyTracks(String party, boolean own, List<SealedTrack> tracks, i
     return content;
   }
 
+  /** Returns the part of a track that an incident's map shows, if there is one. */
+  static Optional<SealedTrack> partNear(CaseViews.Incident incident, SealedTrack track) {
+    return track.retain(point -> isNear(incident, point));
+  }
+
+  /** Says why a track has no {@link #partNear}. */
+  static Sentence describeDistant() {
+    return Sentence.of("track-file.distant", MARGIN.toMinutes(), RADIUS_NM);
+  }
+
   private static boolean isNear(CaseViews.Incident incident, SealedTrack.Point point) {
     FlightViews.Place place = incident.place();
     return !point.at().isBefore(incident.from().minus(MARGIN))
         && !point.at().isAfter(incident.to().plus(MARGIN))
-        && (place == null || point.metresTo(pointOf(place, point.at())) <= RADIUS_METRES);
+        && (place == null || point.metresTo(pointOf(place, point.at())) <= RADIUS_NM * 1_852);
   }
 
   static SealedTrack.Point pointOf(FlightViews.Place place, Instant at) {

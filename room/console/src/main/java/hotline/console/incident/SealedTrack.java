@@ -1,9 +1,9 @@
 package hotline.console.incident;
 
 import hotline.api.input.Distances;
+import hotline.api.view.casefile.EvidenceViews.TrackReading;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The track of one aircraft, read from a sealed CSV file that this node stores. The file may come
- * from another party, so one that is large or malformed is simply not shown as a track.
+ * The track of one aircraft, as the node has read it from an evidence file.
  *
  * @param label the name of a track whose file names no aircraft
  * @param callSign the call sign; empty if the file states none, or none that can be displayed
@@ -25,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record SealedTrack(String label, String callSign, String aircraft, List<Point> points) {
   private static final int POINTS_MAX = 600;
-  private static final int NAME_LENGTH_MAX = 12;
   private static final double METRES_PER_DEGREE = 111_195;
 
   /** No position is inferred between reports that are further apart. */
@@ -80,6 +78,10 @@ public record SealedTrack(String label, String callSign, String aircraft, List<P
     return !callSign.isEmpty() ? callSign : aircraft.isEmpty() ? label : aircraft;
   }
 
+  public boolean hasHeights() {
+    return points.stream().anyMatch(each -> each.feet != null);
+  }
+
   /**
    * Returns the part of the track whose positions pass a test, thinned to a bounded number. It is
    * empty if fewer than two remain.
@@ -97,62 +99,20 @@ public record SealedTrack(String label, String callSign, String aircraft, List<P
         : Optional.of(new SealedTrack(label, callSign, aircraft, thinned));
   }
 
-  /** Parses a file that begins with the columns time, lat and lng, and describes one aircraft. */
-  public static Optional<SealedTrack> parse(String label, String csv) {
-    List<List<String>> rows =
-        csv.lines()
-            .filter(line -> !line.isBlank())
-            .map(line -> List.of(line.split(",", -1)))
+  /** Returns the track of a reading, or empty if it cannot be drawn. */
+  public static Optional<SealedTrack> of(String label, TrackReading reading) {
+    List<Point> points =
+        reading.points().stream()
+            .map(each ->
+                new Point(
+                    each.at(),
+                    each.latNanodegrees() / 1e9,
+                    each.lngNanodegrees() / 1e9,
+                    each.feet()))
             .toList();
-    if (rows.size() < 3 || !csv.startsWith("time,lat,lng")) {
-      return Optional.empty();
-    }
-    List<String> header = rows.getFirst();
-    int heightColumn = Math.max(header.indexOf("pressure_ft"), header.indexOf("height_ft_std"));
-    int aircraftColumn = header.indexOf("aircraft");
-    int callSignColumn = header.indexOf("callsign");
-    String aircraft = field(rows.get(1), aircraftColumn);
-    String callSign = "";
-    List<Point> points = new ArrayList<>();
-    try {
-      for (List<String> row : rows.subList(1, rows.size())) {
-        String height = field(row, heightColumn);
-        points.add(
-            new Point(
-                Instant.parse(field(row, 0)),
-                number(field(row, 1), 90),
-                number(field(row, 2), 180),
-                height.isEmpty() ? null : number(height, 200_000)));
-        if (!field(row, aircraftColumn).equals(aircraft)
-            || points.getLast().at.isBefore(Instant.EPOCH)
-            || field(row, 0).startsWith("+")) {
-          return Optional.empty();
-        }
-        callSign = callSign.isEmpty() ? field(row, callSignColumn) : callSign;
-      }
-    } catch (DateTimeParseException | NumberFormatException malformed) {
-      return Optional.empty();
-    }
-    points.sort(Comparator.comparing(Point::at));
-    return Optional.of(
-        new SealedTrack(
-            label, plainOrEmpty(callSign), plainOrEmpty(aircraft), List.copyOf(points)));
-  }
-
-  private static String plainOrEmpty(String name) {
-    return name.length() <= NAME_LENGTH_MAX && name.matches("[\\w/. -]+") ? name : "";
-  }
-
-  private static String field(List<String> row, int column) {
-    return column >= 0 && column < row.size() ? row.get(column).strip() : "";
-  }
-
-  private static double number(String text, double magnitudeMax) {
-    double value = Double.parseDouble(text);
-    if (Double.isNaN(value) || Math.abs(value) > magnitudeMax) {
-      throw new NumberFormatException("out of range");
-    }
-    return value;
+    return points.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new SealedTrack(label, reading.callSign(), reading.aircraft(), points));
   }
 
   /** Returns where two tracks were horizontally closest, or empty if they share no time. */

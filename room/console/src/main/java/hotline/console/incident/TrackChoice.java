@@ -12,6 +12,7 @@ import hotline.console.present.FlightText;
 import hotline.console.present.LevelText;
 import hotline.text.BadInput;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -51,7 +52,10 @@ public record TrackChoice(RecordedTraffic traffic, List<Row> rows, @Nullable Htm
       List<FlightViews.Notice> flights = ownFlightsDuring(page, traffic.from(), traffic.to());
       List<Row> rows = new ArrayList<>();
       for (RecordedAircraft each : traffic.aircraft()) {
-        SealedTrack.parse(each.id(), each.csv())
+        page.api()
+            .casework()
+            .readTrack(each.csv().getBytes(StandardCharsets.UTF_8), true)
+            .flatMap(reading -> SealedTrack.of(each.id(), reading))
             .ifPresent(track ->
                 rows.add(
                     new Row(

@@ -27,7 +27,8 @@ final class ScriptModules {
           "map-chart.js",
           "map-figure.js",
           "sign-in.js",
-          "track-map.js");
+          "track-map.js",
+          "track-preview.js");
 
   /** All modules are in one folder, so every import has the form {@code "./name.js"}. */
   private static final Pattern IMPORT =

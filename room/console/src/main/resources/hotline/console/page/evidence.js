@@ -43,7 +43,7 @@
       return;
     }
     input.files = event.dataTransfer.files;
-    describeChosenFile();
+    input.dispatchEvent(new Event("change", { bubbles: true }));
     title.focus();
   });
 })();

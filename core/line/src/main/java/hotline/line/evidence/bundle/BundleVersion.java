@@ -18,7 +18,13 @@ public enum BundleVersion {
    * In this version, the generated reports show invisible characters as their code points, and
    * label a message that lifts a STOP or DISTRESS as such.
    */
-  TWO(2);
+  TWO(2),
+
+  /**
+   * This version has the reports of version 2, and reads tracks as the page of an incident does.
+   * The earlier versions ignore a table's headings.
+   */
+  THREE(3);
 
   private final int number;
 

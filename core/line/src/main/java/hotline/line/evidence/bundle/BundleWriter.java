@@ -80,21 +80,23 @@ public final class BundleWriter {
   /**
    * Returns all files of the bundle, by name.
    *
-   * @param version null selects version 1, which every release can check, unless its derived files
-   *     would contain hidden characters
+   * @param version null selects the oldest version that shows the tracks correctly and has no
+   *     hidden characters, so that as many releases as possible can check the bundle
    * @throws BundlePart.TooLargeException if a derived file is too large
    * @throws IllegalArgumentException if the entries do not form a bundle
    */
   public SortedMap<String, BundlePart> finish(@Nullable BundleVersion version) {
     BundleVersion selected = version == null ? BundleVersion.ONE : version;
-    DerivedFiles derived;
+    CheckedBundle bundle;
     try {
-      derived =
-          new DerivedFiles(
-              CheckedBundle.of(indexOf(selected, new TreeMap<>()), genesis, entries, parts));
+      bundle = CheckedBundle.of(indexOf(selected, new TreeMap<>()), genesis, entries, parts);
     } catch (InvalidBundleException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
+    if (version == null && BundleTracks.needVersion3(bundle)) {
+      return finish(BundleVersion.THREE);
+    }
+    DerivedFiles derived = new DerivedFiles(bundle);
     SortedMap<String, BundlePart> all = new TreeMap<>(parts);
     derived.sources().forEach((name, source) -> all.put(name, BundlePart.measure(source)));
     if (version == null && derived.hasProducedHiddenCharacters()) {

@@ -24,10 +24,7 @@ final class DerivedFiles {
     add(files, "report.html", out -> new IncidentReport(bundle).writeHtml(displayed(out)));
     add(files, "timeline.csv", out -> Timeline.writeCsv(bundle, out));
     add(files, "volumes.geojson", this::writeVolumes);
-    add(
-        files,
-        "tracks.geojson",
-        out -> EvidenceTrackConverter.writeGeoJson(bundle, displayed(out)));
+    add(files, "tracks.geojson", out -> BundleTracks.writeGeoJson(bundle, displayed(out)));
     return files;
   }
 

@@ -1,43 +1,20 @@
 package hotline.line.evidence.bundle;
 
-import hotline.line.body.IncidentBody;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Converts the flight tracks among a bundle's evidence files to GeoJSON. A track is a CSV file with
- * a header row, followed by rows of {@code time,lat,lng,height…} with coordinates in decimal
- * degrees. Other files are skipped.
+ * Converts a track to GeoJSON points as bundles of versions 1 and 2 do. It skips the first row, and
+ * takes the second and third columns as latitude and longitude whatever their headings say. This is
+ * a released format, and must not be corrected.
  */
 final class EvidenceTrackConverter {
   private static final Pattern DEGREES_PATTERN = Pattern.compile("-?[0-9]{1,3}(\\.[0-9]{1,9})?");
   private static final int POINTS_PER_TRACK_MAX = 100_000;
 
   private EvidenceTrackConverter() {}
-
-  static void writeGeoJson(CheckedBundle bundle, Consumer<String> out) {
-    GeoJson json = new GeoJson(out);
-    for (CheckedBundle.EvidenceFile sealed : bundle.sealed()) {
-      if (sealed.evidence().sort() == IncidentBody.Sort.TRACK) {
-        List<String> points = parseTrackPoints(sealed.content().source());
-        if (points.size() > 1) {
-          json.addLineString(
-              "\"party\":"
-                  + GeoJson.toJsonString(sealed.sealingEntry().party())
-                  + ",\"title\":"
-                  + GeoJson.toJsonString(sealed.evidence().title())
-                  + ",\"sha256\":"
-                  + GeoJson.toJsonString(sealed.evidence().digest().hex())
-                  + ",\"entry\":"
-                  + sealed.sealingEntry().index(),
-              points);
-        }
-      }
-    }
-    json.end();
-  }
 
   /** Returns the points of a track in GeoJSON, or an empty list if the file is not a track. */
   static List<String> parseTrackPoints(BundlePart.Source csv) {

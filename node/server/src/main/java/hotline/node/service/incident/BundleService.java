@@ -24,9 +24,11 @@ import hotline.text.Sentence;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +60,8 @@ public final class BundleService implements NodeQueries.BundleExporter {
 
   @Override
   public BundleFile exportIncident(
-      String incidentIdOrReference, @Nullable Integer bundleFormatVersion) throws IOException {
+      String incidentIdOrReference, @Nullable Integer bundleFormatVersion, boolean handedOverOnly)
+      throws IOException {
     BundleVersion format =
         bundleFormatVersion == null
             ? null
@@ -85,7 +88,7 @@ public final class BundleService implements NodeQueries.BundleExporter {
         "incident-" + file.get().incident().id().toString().substring(0, 12) + ".zip",
         bundleExport.buildArchive(
             file.get(),
-            storedFilesOf(file.get()),
+            storedFilesOf(file.get(), handedOverOnly),
             new CosignedCheckpoints(recordCheckpoint.get(), outcomesCheckpoint.get()),
             format));
   }
@@ -95,7 +98,12 @@ public final class BundleService implements NodeQueries.BundleExporter {
    * the digest of one of this party's files. Such a seal must not cause the file to be included in
    * a bundle.
    */
-  private List<Path> storedFilesOf(IncidentFile file) {
+  private List<Path> storedFilesOf(IncidentFile file, boolean handedOverOnly) throws IOException {
+    Set<Hash> withheld = new HashSet<>();
+    if (handedOverOnly) {
+      WithheldEvidence.listFor(context, file, sealedFiles)
+          .forEach(each -> withheld.add(Seals.sealOf(each).orElseThrow().digest()));
+    }
     Map<Hash, String> firstSealers = new HashMap<>();
     for (Exhibit each : Seals.listAll(context)) {
       Seals.sealOf(each)
@@ -104,10 +112,11 @@ public final class BundleService implements NodeQueries.BundleExporter {
     return file.exhibits().stream()
         .flatMap(each ->
             Seals.sealOf(each)
+                .filter(seal -> !withheld.contains(seal.digest()))
                 .filter(seal ->
                     each.said().party().equals(context.party())
                         || each.said().party().equals(firstSealers.get(seal.digest())))
-                .flatMap(seal -> sealedFiles.find(seal.digest()))
+                .flatMap(seal -> sealedFiles.findEvenIfDamaged(seal.digest()))
                 .stream())
         .toList();
   }

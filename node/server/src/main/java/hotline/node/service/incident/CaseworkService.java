@@ -9,6 +9,9 @@ import hotline.api.request.IncidentRequest;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.casefile.EvidenceViews.EvidenceTransfer;
 import hotline.api.view.casefile.EvidenceViews.RecordedTraffic;
+import hotline.api.view.casefile.EvidenceViews.TrackReading;
+import hotline.api.view.casefile.EvidenceViews.WithheldFile;
+import hotline.api.view.casefile.EvidenceViews.WithheldFiles;
 import hotline.api.view.traffic.AlertViews;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.line.Outcome;
@@ -88,7 +91,7 @@ public final class CaseworkService implements CaseworkApi {
     this.context = context;
     this.messages = messages;
     this.alerts = alerts;
-    sealedFiles = new SealedFiles(context.config().data());
+    sealedFiles = transfers.sealedFiles();
     drafts = new IncidentDrafts(context, messages, traffic, recorder);
     recordedTracks = new RecordedTracks(context, recorder, sealedFiles);
     waitingItems = new WaitingItems(context, changeCounter);
@@ -181,6 +184,38 @@ public final class CaseworkService implements CaseworkApi {
     return findFile(id).map(transfers::listFor).orElse(List.of());
   }
 
+  @Override
+  public Optional<WithheldFiles> withheldFiles(String id) {
+    return findFile(id)
+        .map(file -> {
+          try {
+            return new WithheldFiles(
+                WithheldEvidence.listFor(context, file, sealedFiles).stream()
+                    .map(each ->
+                        new WithheldFile(
+                            each.id().toString(), Seals.sealOf(each).orElseThrow().title()))
+                    .toList());
+          } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the transfers", e);
+          }
+        });
+  }
+
+  @Override
+  public Optional<TrackReading> readTrack(byte[] file, boolean isTrack) {
+    return TrackReadings.of(file, isTrack);
+  }
+
+  @Override
+  public Optional<TrackReading> sealedTrack(String item) {
+    Optional<IncidentBody.Evidence> seal = Seals.find(context, item).flatMap(Seals::sealOf);
+    try {
+      return seal.isEmpty() ? Optional.empty() : TrackReadings.of(seal.get(), sealedFiles);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read a sealed file", e);
+    }
+  }
+
   public Reply attachTracks(IncidentRequest.AttachTracks request) {
     try {
       Optional<IncidentFile> file = findFile(request.incident());
@@ -197,6 +232,18 @@ public final class CaseworkService implements CaseworkApi {
   public Reply handOver(IncidentRequest.HandOver request) {
     return findFile(request.incident())
         .map(file -> transfers.handOver(file, request))
+        .orElseGet(CaseworkService::unknownIncidentReply);
+  }
+
+  public Reply cancelTransfer(IncidentRequest.CancelTransfer request) {
+    return findFile(request.incident())
+        .map(file -> transfers.cancel(file, request))
+        .orElseGet(CaseworkService::unknownIncidentReply);
+  }
+
+  public Reply deleteReceived(IncidentRequest.DeleteReceived request) {
+    return findFile(request.incident())
+        .map(file -> transfers.deleteReceived(file, request))
         .orElseGet(CaseworkService::unknownIncidentReply);
   }
 

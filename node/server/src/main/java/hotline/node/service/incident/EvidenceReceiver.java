@@ -1,6 +1,9 @@
 package hotline.node.service.incident;
 
 import hotline.api.RefusalCodes;
+import hotline.api.view.casefile.EvidenceViews.EvidenceTransfer;
+import hotline.api.view.casefile.EvidenceViews.TransferObstacle;
+import hotline.api.view.casefile.EvidenceViews.TransferState;
 import hotline.line.body.IncidentBody;
 import hotline.line.disclosure.Document;
 import hotline.line.disclosure.DocumentType;
@@ -18,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -29,8 +33,8 @@ import org.slf4j.LoggerFactory;
  * that the sender has sealed the file and handed it over, and it stores a file only if the whole of
  * it matches that seal.
  *
- * <p>Each party has its own quota and at most one unfinished file. An answer depends only on what
- * that party has sent, so it cannot learn which files this node has from elsewhere.
+ * <p>Each party has its own quota and a few unfinished files. An answer depends only on what that
+ * party has sent, so it cannot learn which files this node has from elsewhere.
  *
  * <p>This class is thread-safe.
  */
@@ -46,8 +50,52 @@ final class EvidenceReceiver {
   private final TransferContext context;
   private final Map<String, Lock> locksByParty = new ConcurrentHashMap<>();
 
-  EvidenceReceiver(TransferContext context) {
+  /** The files that this node could not accept. It has at most one entry for each recorded seal. */
+  private final Map<Path, EvidenceTransfer> refusedByFile = new ConcurrentHashMap<>();
+
+  private final SealedFiles sealedFiles;
+
+  EvidenceReceiver(TransferContext context, SealedFiles sealedFiles) {
     this.context = context;
+    this.sealedFiles = sealedFiles;
+  }
+
+  /** Returns the transfer of a party's file, if it has arrived or this node has refused it. */
+  Optional<EvidenceTransfer> find(String party, IncidentBody.Evidence seal) {
+    Path file = context.folder().received(party, seal.digest());
+    return Optional.ofNullable(refusedByFile.get(file))
+        .or(() ->
+            SealedFiles.modifiedAt(file)
+                .map(at ->
+                    new EvidenceTransfer(
+                        party,
+                        seal.digest().hex(),
+                        seal.bytes(),
+                        seal.bytes(),
+                        sealedFiles.isIntact(file) ? TransferState.RECEIVED : TransferState.DAMAGED,
+                        at,
+                        true,
+                        null)));
+  }
+
+  /** Deletes a party's file, which frees its share of the quota. Returns false if there is none. */
+  boolean delete(String party, IncidentBody.Evidence seal) throws IOException {
+    Lock lock = lockOf(party);
+    lock.lock();
+    try {
+      if (!context.folder().deleteReceived(party, seal.digest())) {
+        return false;
+      }
+    } finally {
+      lock.unlock();
+    }
+    context.audit("evidence-deleted", "from " + party, seal);
+    context.changes().increment();
+    return true;
+  }
+
+  private Lock lockOf(String party) {
+    return locksByParty.computeIfAbsent(party, _ -> new ReentrantLock());
   }
 
   PeerReply receive(byte[] body) {
@@ -80,7 +128,7 @@ final class EvidenceReceiver {
     if (seal.bytes() > EvidencePart.FILE_BYTES_MAX) {
       return PeerProblems.problem(413, RefusalCodes.TOO_LARGE, "Hand over this file separately.");
     }
-    Lock lock = locksByParty.computeIfAbsent(party, _ -> new ReentrantLock());
+    Lock lock = lockOf(party);
     if (!lock.tryLock()) {
       return PeerProblems.problem(429, RefusalCodes.BUSY, "Send one part at a time.");
     }
@@ -91,7 +139,7 @@ final class EvidenceReceiver {
           .addKeyValue("party", party)
           .addKeyValue("error", StoredFiles.describeFileError(e))
           .log("cannot store evidence");
-      return PeerProblems.problem(503, RefusalCodes.DISK, "This node cannot store the file now.");
+      return refuse(party, seal, TransferObstacle.DISK);
     } finally {
       lock.unlock();
     }
@@ -101,15 +149,20 @@ final class EvidenceReceiver {
       throws IOException {
     TransferFolder folder = context.folder();
     Path complete = folder.received(party, seal.digest());
-    if (TransferFolder.isIntact(complete)) {
+    if (IntactFiles.checkNow(complete)) {
       return Files.size(complete) == seal.bytes() ? receipt(party, seal) : mismatch();
     }
     if (Files.getFileStore(context.line().config().data()).getUsableSpace() < FREE_DISK_BYTES_MIN) {
-      return PeerProblems.problem(503, RefusalCodes.DISK, "This node has too little free space.");
+      return refuse(party, seal, TransferObstacle.DISK);
     }
-    if (part.offset() == 0 && exceedsQuota(party, complete, seal.bytes())) {
-      return PeerProblems.problem(
-          413, RefusalCodes.TOO_MUCH, "This node stores no more files from your party.");
+    // Another file can be completed between the first part and the last.
+    boolean isFirstOrLast =
+        part.offset() == 0 || part.offset() + part.data().length() >= seal.bytes();
+    if (isFirstOrLast && exceedsQuota(party, complete, seal.bytes())) {
+      return refuse(party, seal, TransferObstacle.QUOTA);
+    }
+    if (refusedByFile.remove(complete) != null) {
+      context.changes().increment();
     }
     Path unfinished = folder.beginReceiving(party, seal.digest());
     long length = StoredFiles.exists(unfinished) ? Files.size(unfinished) : 0;
@@ -139,6 +192,32 @@ final class EvidenceReceiver {
     }
     Files.delete(unfinished);
     return matches ? receipt(party, seal) : mismatch();
+  }
+
+  /** Refuses a part, and keeps the reason for this node's officers. */
+  private PeerReply refuse(String party, IncidentBody.Evidence seal, TransferObstacle obstacle) {
+    boolean isDisk = obstacle == TransferObstacle.DISK;
+    Path file = context.folder().received(party, seal.digest());
+    EvidenceTransfer known = refusedByFile.get(file);
+    if (known == null || known.obstacle() != obstacle) {
+      refusedByFile.put(
+          file,
+          new EvidenceTransfer(
+              party,
+              seal.digest().hex(),
+              seal.bytes(),
+              0,
+              isDisk ? TransferState.SENDING : TransferState.REFUSED,
+              context.line().clock().instant(),
+              true,
+              obstacle));
+      context.changes().increment();
+    }
+    return isDisk
+        ? PeerProblems.problem(
+            503, RefusalCodes.DISK, "This node's disk is nearly full, or cannot be written.")
+        : PeerProblems.problem(
+            413, RefusalCodes.TOO_MUCH, "This node stores no more files from your party.");
   }
 
   private boolean exceedsQuota(String party, Path replaced, long bytes) throws IOException {

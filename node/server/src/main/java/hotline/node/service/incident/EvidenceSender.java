@@ -1,6 +1,8 @@
 package hotline.node.service.incident;
 
+import hotline.api.RefusalCodes;
 import hotline.api.view.casefile.EvidenceViews.EvidenceTransfer;
+import hotline.api.view.casefile.EvidenceViews.TransferObstacle;
 import hotline.api.view.casefile.EvidenceViews.TransferState;
 import hotline.line.body.IncidentBody;
 import hotline.line.disclosure.Document;
@@ -41,7 +43,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends one party the files that have been handed over to it, oldest first and one part at a time.
+ * Sends one party the files that have been handed over to it, one part at a time. The file with the
+ * fewest bytes left goes first, and interrupts a larger one. A receiver of release 0.8.0 then
+ * discards what it has of the larger file.
  *
  * <p>A part is as small as the link requires, and is followed by a pause as long as its
  * transmission. An urgent message therefore waits behind at most one part. After any failure the
@@ -73,7 +77,7 @@ final class EvidenceSender implements Closeable {
     final StatementId disclosure;
     final IncidentBody.Evidence seal;
     final byte[] content;
-    volatile int offset;
+    int offset;
     boolean isOffsetKnown;
     int setbacks;
 
@@ -85,6 +89,11 @@ final class EvidenceSender implements Closeable {
     }
   }
 
+  /** What the receiver last said about a transfer. It is not stored. */
+  private record Progress(long bytesSent, @Nullable TransferObstacle obstacle) {
+    static final Progress NONE = new Progress(0, null);
+  }
+
   private final String party;
   private final TransferContext context;
   private final PeerTransport transport;
@@ -92,7 +101,8 @@ final class EvidenceSender implements Closeable {
   private final Loop loop;
   private final Backoff backoff = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
   private final Map<String, Outgoing> transfersByDigest = new ConcurrentHashMap<>();
-  private volatile @Nullable Upload current;
+  private final Map<String, Progress> progressByDigest = new ConcurrentHashMap<>();
+  private @Nullable Upload current;
 
   EvidenceSender(
       String party,
@@ -116,44 +126,72 @@ final class EvidenceSender implements Closeable {
   synchronized void put(Outgoing transfer) throws IOException {
     context.folder().save(transfer);
     transfersByDigest.put(transfer.digest(), transfer);
+    if (transfer.state() == TransferState.SENDING) {
+      progressByDigest.remove(transfer.digest());
+    }
     context.changes().increment();
     loop.wake();
   }
 
+  /**
+   * Stops a transfer, and returns false if it is not under way. A part that is already on the link
+   * still arrives.
+   */
+  synchronized boolean cancel(Hash digest) throws IOException {
+    Outgoing transfer = transfersByDigest.get(digest.hex());
+    if (transfer == null || transfer.state() != TransferState.SENDING) {
+      return false;
+    }
+    put(transfer.withState(TransferState.CANCELLED, context.line().clock().millis(), ""));
+    return true;
+  }
+
   Optional<EvidenceTransfer> find(Hash digest) {
-    Upload upload = current;
     return Optional.ofNullable(transfersByDigest.get(digest.hex()))
         .map(each -> {
-          long sending = upload != null && upload.transfer.equals(each) ? upload.offset : 0;
-          long sent = each.state() == TransferState.DELIVERED ? each.bytes() : sending;
+          Progress progress = progressOf(each);
           return new EvidenceTransfer(
               party,
               each.digest(),
               each.bytes(),
-              sent,
+              each.state() == TransferState.DELIVERED ? each.bytes() : progress.bytesSent(),
               each.state(),
-              Instant.ofEpochMilli(each.sinceMs()));
+              Instant.ofEpochMilli(each.sinceMs()),
+              false,
+              each.state() == TransferState.CANCELLED ? null : progress.obstacle());
         });
+  }
+
+  private Progress progressOf(Outgoing transfer) {
+    return progressByDigest.getOrDefault(transfer.digest(), Progress.NONE);
   }
 
   private Duration runOnce() {
     try {
-      Upload upload = current;
-      return upload == null ? beginNextUpload() : sendPart(upload);
+      return sendNext();
     } catch (IOException e) {
       LOG.atDebug().addKeyValue("party", party).setCause(e).log("a transfer is interrupted");
       return backoff.recordFailureAndGetDelay();
     }
   }
 
-  /** Begins the oldest transfer whose disclosure has been recorded. */
-  private Duration beginNextUpload() throws IOException {
-    List<Outgoing> waiting =
-        transfersByDigest.values().stream()
-            .filter(each -> each.state() == TransferState.SENDING)
-            .sorted(Comparator.comparingLong(Outgoing::sinceMs))
-            .toList();
+  /** Advances the shortest transfer whose disclosure has been recorded. */
+  private Duration sendNext() throws IOException {
+    List<Outgoing> waiting;
+    synchronized (this) {
+      waiting =
+          transfersByDigest.values().stream()
+              .filter(each -> each.state() == TransferState.SENDING)
+              .sorted(
+                  Comparator.<Outgoing>comparingLong(
+                          each -> each.bytes() - progressOf(each).bytesSent())
+                      .thenComparingLong(Outgoing::sinceMs))
+              .toList();
+    }
     for (Outgoing each : waiting) {
+      if (current != null && current.transfer.equals(each)) {
+        return sendPart(current);
+      }
       Optional<StatementId> disclosure = StatementText.parseId(each.disclosure());
       Optional<IncidentBody.Evidence> seal =
           disclosure.flatMap(id -> context.findHandedOver(id, context.line().party()));
@@ -161,12 +199,13 @@ final class EvidenceSender implements Closeable {
         Optional<byte[]> content = readIntact(seal.get());
         if (content.isEmpty()) {
           end(each, TransferState.NOT_STORED, "");
-        } else {
-          current = new Upload(each, disclosure.orElseThrow(), seal.get(), content.get());
+          return Duration.ZERO;
         }
-        return Duration.ZERO;
+        current = new Upload(each, disclosure.orElseThrow(), seal.get(), content.get());
+        return sendPart(current);
       }
     }
+    current = null;
     return waiting.isEmpty() ? IDLE_INTERVAL : RECORD_POLL_INTERVAL;
   }
 
@@ -201,6 +240,7 @@ final class EvidenceSender implements Closeable {
     upload.isOffsetKnown = false;
     long startNs = threads.nanoTime();
     PeerReply reply = transport.post(party, PeerEndpoints.Call.EVIDENCE, document.bytes());
+    noteObstacle(upload.transfer, reply);
     if (reply.status() == 202 && reply.body().length == Long.BYTES) {
       continueFrom(upload, ByteBuffer.wrap(reply.body()).getLong(), end);
       long transmissionNs = threads.nanoTime() - startNs - link.roundTrip().toNanos();
@@ -228,6 +268,20 @@ final class EvidenceSender implements Closeable {
     return Duration.ZERO;
   }
 
+  private void noteObstacle(Outgoing transfer, PeerReply reply) {
+    TransferObstacle obstacle =
+        switch (reply.status() < 400 ? "" : PeerProblems.code(reply)) {
+          case RefusalCodes.DISK -> TransferObstacle.DISK;
+          case RefusalCodes.TOO_MUCH -> TransferObstacle.QUOTA;
+          default -> null;
+        };
+    Progress known = progressOf(transfer);
+    if (obstacle != known.obstacle()) {
+      progressByDigest.put(transfer.digest(), new Progress(known.bytesSent(), obstacle));
+      context.changes().increment();
+    }
+  }
+
   /**
    * Continues the upload at the offset that the receiver has reported. {@code sent} is the offset
    * that it was expected to report.
@@ -247,6 +301,7 @@ final class EvidenceSender implements Closeable {
     }
     upload.offset = (int) stored;
     upload.isOffsetKnown = true;
+    progressByDigest.put(upload.transfer.digest(), new Progress(stored, null));
     if (isVisible) {
       context.changes().increment();
     }
@@ -265,19 +320,16 @@ final class EvidenceSender implements Closeable {
             .isPresent();
   }
 
-  /** Ends a transfer, unless an officer has meanwhile begun it again. */
+  /**
+   * Ends a transfer, unless an officer has meanwhile cancelled it or begun it again. A receipt
+   * overrides a cancellation, which then came too late.
+   */
   private synchronized void end(Outgoing transfer, TransferState state, String receipt)
       throws IOException {
-    if (transfer.equals(transfersByDigest.get(transfer.digest()))) {
-      put(
-          new Outgoing(
-              party,
-              transfer.digest(),
-              transfer.bytes(),
-              transfer.disclosure(),
-              state,
-              context.line().clock().millis(),
-              receipt));
+    Outgoing latest = transfersByDigest.getOrDefault(transfer.digest(), transfer);
+    if (transfer.equals(latest)
+        || (state == TransferState.DELIVERED && latest.state() == TransferState.CANCELLED)) {
+      put(transfer.withState(state, context.line().clock().millis(), receipt));
     }
     current = null;
     backoff.reset();

@@ -26,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
@@ -65,7 +66,7 @@ public final class EvidenceTransfers implements Closeable {
             new TransferFolder(data),
             AuditLog.of(Accounts.inDataFolder(data)));
     sealedFiles = new SealedFiles(data);
-    receiver = new EvidenceReceiver(context);
+    receiver = new EvidenceReceiver(context, sealedFiles);
     try {
       context.folder().readOutgoing(EvidenceTransfers::logDamage).stream()
           .collect(Collectors.groupingBy(Outgoing::party))
@@ -128,8 +129,7 @@ public final class EvidenceTransfers implements Closeable {
           result = result.followedBy(Sentence.of("transfer.separately", seal.title()));
         }
       } catch (IOException e) {
-        return Reply.refused(
-            RefusalCodes.DISK, Sentence.of("reply.disk-unwritable", e.getMessage()));
+        return diskRefusal(e);
       }
     }
     return reply.withState(reply.state(), result);
@@ -170,30 +170,63 @@ public final class EvidenceTransfers implements Closeable {
     return state;
   }
 
+  /** Stops sending a file of an incident to a party. */
+  Reply cancel(IncidentFile file, IncidentRequest.CancelTransfer request) {
+    String party = request.party().strip().toLowerCase(Locale.ROOT);
+    EvidenceSender sender = sendersByParty.get(party);
+    Optional<IncidentBody.Evidence> seal =
+        findSeal(file, request.evidence()).flatMap(Seals::sealOf);
+    try {
+      if (sender == null || seal.isEmpty() || !sender.cancel(seal.get().digest())) {
+        return Reply.refused(RefusalCodes.NOT_UNDERSTOOD, Sentence.of("transfer.cancel.none"));
+      }
+    } catch (IOException e) {
+      return diskRefusal(e);
+    }
+    context.audit("evidence-cancelled", "to " + party, seal.get());
+    return Reply.ok(Sentence.of("transfer.cancel.done", TitleNames.party(party)));
+  }
+
+  /** Deletes a file of an incident that another party has sent. */
+  Reply deleteReceived(IncidentFile file, IncidentRequest.DeleteReceived request) {
+    Exhibit exhibit = findSeal(file, request.evidence()).orElse(null);
+    try {
+      return exhibit != null
+              && receiver.delete(exhibit.said().party(), Seals.sealOf(exhibit).orElseThrow())
+          ? Reply.ok(Sentence.of("transfer.delete.done"))
+          : Reply.refused(RefusalCodes.NOT_UNDERSTOOD, Sentence.of("transfer.delete.none"));
+    } catch (IOException e) {
+      return diskRefusal(e);
+    }
+  }
+
+  private static Reply diskRefusal(IOException e) {
+    return Reply.refused(RefusalCodes.DISK, Sentence.of("reply.disk-unwritable", e.getMessage()));
+  }
+
+  private Optional<Exhibit> findSeal(IncidentFile file, String id) {
+    return Seals.find(line, id)
+        .filter(found ->
+            Seals.listFor(line, file).stream().anyMatch(each -> each.id().equals(found.id())));
+  }
+
   /** Returns the transfers of an incident's files, in the order of their seals. */
   List<EvidenceTransfer> listFor(IncidentFile file) {
     Set<EvidenceTransfer> all = new LinkedHashSet<>();
-    for (Exhibit exhibit : file.exhibits()) {
+    for (Exhibit exhibit : Seals.listFor(line, file)) {
       String party = exhibit.said().party();
-      Seals.sealOf(exhibit)
-          .ifPresent(seal -> {
-            if (party.equals(line.party())) {
-              sendersByParty.values().forEach(each -> each.find(seal.digest()).ifPresent(all::add));
-            } else {
-              SealedFiles.modifiedAt(context.folder().received(party, seal.digest()))
-                  .map(at ->
-                      new EvidenceTransfer(
-                          party,
-                          seal.digest().hex(),
-                          seal.bytes(),
-                          seal.bytes(),
-                          TransferState.RECEIVED,
-                          at))
-                  .ifPresent(all::add);
-            }
-          });
+      IncidentBody.Evidence seal = Seals.sealOf(exhibit).orElseThrow();
+      if (party.equals(line.party())) {
+        sendersByParty.values().forEach(each -> each.find(seal.digest()).ifPresent(all::add));
+      } else {
+        receiver.find(party, seal).ifPresent(all::add);
+      }
     }
     return List.copyOf(all);
+  }
+
+  SealedFiles sealedFiles() {
+    return sealedFiles;
   }
 
   @Override

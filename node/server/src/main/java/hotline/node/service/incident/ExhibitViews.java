@@ -227,8 +227,7 @@ final class ExhibitViews {
 
   /**
    * Builds the content of an exhibit that discloses a sealed evidence file. The disclosure counts
-   * as verified if this node has the file, because the file was checked against its digest when it
-   * was stored.
+   * as verified if this node has an intact copy of the file.
    */
   private ExhibitContent sealedDisclosureContent(StatementId id) {
     Optional<Exhibit> found = context.read(state -> state.incidents().exhibit(id));

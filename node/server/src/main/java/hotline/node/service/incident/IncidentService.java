@@ -15,7 +15,6 @@ import hotline.line.casefile.incident.Exhibit;
 import hotline.line.casefile.incident.FindingDecline;
 import hotline.line.casefile.incident.Incident;
 import hotline.node.base.ChangeCounter;
-import hotline.node.message.StatementText;
 import hotline.node.service.common.InputParser;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.notice.VolumeDisclosure;
@@ -27,7 +26,6 @@ import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -104,7 +102,11 @@ public final class IncidentService implements NodeQueries.SealedFileQueries {
               words.strip(),
               referenceResolver.resolveStatementIds(refers));
       case IncidentRequest.Decline decline -> buildDecline(decline);
-      case IncidentRequest.OpenFrom _, IncidentRequest.AttachTracks _, IncidentRequest.HandOver _ ->
+      case IncidentRequest.OpenFrom _,
+          IncidentRequest.AttachTracks _,
+          IncidentRequest.HandOver _,
+          IncidentRequest.CancelTransfer _,
+          IncidentRequest.DeleteReceived _ ->
           throw new IllegalArgumentException("CaseworkService executes this request.");
       case IncidentRequest.KeepSealed _ ->
           throw new IllegalArgumentException(
@@ -159,21 +161,10 @@ public final class IncidentService implements NodeQueries.SealedFileQueries {
 
   @Override
   public Optional<Content> sealedContent(String exhibitId) throws IOException {
-    Optional<Exhibit> exhibit =
-        StatementText.parseId(exhibitId.strip().toLowerCase(Locale.ROOT))
-            .flatMap(this::findExhibit);
-    if (exhibit.isPresent()
-        && exhibit.get().content()
-            instanceof IncidentBody.Disclosure(StatementId _, IncidentBody.What.Sealed(var id))) {
-      exhibit = findExhibit(id);
-    }
-    return exhibit.isPresent() && exhibit.get().content() instanceof IncidentBody.Evidence evidence
-        ? sealedFiles.readContent(evidence.digest(), evidence.bytes())
+    Optional<IncidentBody.Evidence> seal = Seals.find(context, exhibitId).flatMap(Seals::sealOf);
+    return seal.isPresent()
+        ? sealedFiles.readContent(seal.get().digest(), seal.get().bytes())
         : Optional.empty();
-  }
-
-  private Optional<Exhibit> findExhibit(StatementId id) {
-    return context.read(state -> state.incidents().exhibit(id));
   }
 
   private Optional<Statement> findQueuedSeal(Hash digest, long lengthBytes) {

@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,16 +33,20 @@ public final class SealedFiles {
 
   private final Path folder;
   private final TransferFolder transfers;
+  private final IntactFiles intactFiles = new IntactFiles();
 
   public SealedFiles(Path dataFolder) {
     folder = dataFolder.resolve(FOLDER_NAME);
     transfers = new TransferFolder(dataFolder);
   }
 
-  /** Stores a file under its digest. It is durable when this method returns. */
+  /**
+   * Stores a file under its digest, and replaces a damaged copy. It is durable when this method
+   * returns.
+   */
   synchronized void store(Hash digest, byte[] bytes) throws IOException {
     Path file = folder.resolve(digest.hex());
-    if (Files.exists(file) && Files.size(file) == bytes.length) {
+    if (IntactFiles.checkNow(file)) {
       return;
     }
     if (!Files.isDirectory(folder)) {
@@ -58,7 +64,8 @@ public final class SealedFiles {
    * @throws IOException if the file cannot be read or no longer matches its digest
    */
   Optional<Content> readContent(Hash digest, long lengthBytes) throws IOException {
-    Optional<Path> path = find(digest, lengthBytes);
+    Optional<Path> path =
+        findEvenIfDamaged(digest).filter(file -> lengthOf(file).equals(Optional.of(lengthBytes)));
     if (path.isEmpty() || lengthBytes > BundleFiles.FILE_BYTES_MAX) {
       return Optional.empty();
     }
@@ -69,17 +76,37 @@ public final class SealedFiles {
     return Optional.of(Content.of(file.length(), 0, out -> PartStreams.copy(file, out)));
   }
 
-  /** Returns the file with this digest, if it is stored here. */
-  Optional<Path> find(Hash digest) {
-    Path own = folder.resolve(digest.hex());
-    try {
-      return Files.exists(own) ? Optional.of(own) : transfers.copiesOf(digest).stream().findFirst();
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+  /**
+   * Returns a copy of the file with this digest, for a caller that checks it while reading. It is
+   * damaged only if every copy is.
+   */
+  Optional<Path> findEvenIfDamaged(Hash digest) {
+    List<Path> copies = copiesOf(digest);
+    return (copies.size() > 1 ? find(digest) : Optional.<Path>empty())
+        .or(() -> copies.stream().findFirst());
   }
 
-  /** Returns the file with this digest and length, if it is stored here. */
+  private List<Path> copiesOf(Hash digest) {
+    List<Path> copies = new ArrayList<>();
+    Optional.of(folder.resolve(digest.hex())).filter(Files::exists).ifPresent(copies::add);
+    try {
+      copies.addAll(transfers.copiesOf(digest));
+    } catch (IOException e) {
+      // A folder that cannot be listed has no usable copy.
+    }
+    return copies;
+  }
+
+  boolean isIntact(Path file) {
+    return intactFiles.isIntact(file);
+  }
+
+  /** Returns an intact copy of the file with this digest, if one is stored here. */
+  private Optional<Path> find(Hash digest) {
+    return copiesOf(digest).stream().filter(this::isIntact).findFirst();
+  }
+
+  /** Returns an intact copy of the file with this digest and length, if one is stored here. */
   Optional<Path> find(Hash digest, long lengthBytes) {
     return find(digest).filter(file -> lengthOf(file).equals(Optional.of(lengthBytes)));
   }

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects recorded aircraft positions into a CSV file that can be sealed as evidence. The first
- * columns are those from which a bundle draws a track. An instance is used by one thread.
+ * columns are those from which a bundle of version 1 draws a track. An instance is used by one
+ * thread.
  */
 final class TrackEvidenceFile {
   private static final String HEADER =

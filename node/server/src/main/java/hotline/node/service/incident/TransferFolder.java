@@ -1,11 +1,9 @@
 package hotline.node.service.incident;
 
 import hotline.api.view.casefile.EvidenceViews.TransferState;
-import hotline.line.disclosure.EvidencePart;
 import hotline.node.keys.OwnerOnlyJsonFile;
 import hotline.node.store.StoredFiles;
 import hotline.record.merkle.Hash;
-import hotline.record.merkle.Merkle;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -13,18 +11,24 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The folder {@code transfers} of a node, which releases up to 0.7.0 ignore.
  *
- * <p>{@code from/PARTY/DIGEST} is a file that the party has sent and that matched its seal. The
- * file that is arriving has a dot before its name, so backups omit it. {@code to/PARTY/DIGEST.json}
- * is the state of a file that an officer has handed over.
+ * <p>{@code from/PARTY/DIGEST} is a file that the party has sent and that matched its seal. An
+ * unfinished file has a dot before its name, so backups omit it. {@code to/PARTY/DIGEST.json} is
+ * the state of a file that an officer has handed over. A cancelled transfer has the suffix {@code
+ * .cancelled} instead, because release 0.8.0 cannot read that state.
  *
  * <p>This class is thread-safe, provided that each party's files are written by one thread at a
  * time.
@@ -32,6 +36,10 @@ import java.util.stream.Stream;
 public final class TransferFolder {
   private static final String DIGEST_PATTERN = "[0-9a-f]{64}";
   private static final String STATE_SUFFIX = ".json";
+  private static final String CANCELLED_SUFFIX = ".cancelled";
+
+  /** The number of a party's unfinished files that are kept while smaller ones overtake them. */
+  private static final int UNFINISHED_FILES_MAX = 4;
 
   /**
    * The stored state of a file that is handed over.
@@ -48,6 +56,10 @@ public final class TransferFolder {
       String receipt) {
     Outgoing {
       Stream.of(party, digest, disclosure, state, receipt).forEach(Objects::requireNonNull);
+    }
+
+    Outgoing withState(TransferState next, long atMs, String nextReceipt) {
+      return new Outgoing(party, digest, bytes, disclosure, next, atMs, nextReceipt);
     }
   }
 
@@ -76,17 +88,36 @@ public final class TransferFolder {
         .toList();
   }
 
-  /** Returns where a file is assembled, after deleting any other unfinished file of that party. */
+  /**
+   * Returns where a file is assembled. If the party has too many unfinished files, those with the
+   * fewest bytes are deleted.
+   */
   Path beginReceiving(String party, Hash digest) throws IOException {
     Path folder = createFolder("from", party);
-    Path unfinished = folder.resolve("." + digest.hex());
+    Path unfinished = unfinished(party, digest);
+    Map<Path, Long> others = new HashMap<>();
     for (Path each : list(folder)) {
       if (each.getFileName().toString().matches("[.]" + DIGEST_PATTERN)
           && !each.equals(unfinished)) {
-        Files.delete(each);
+        others.put(each, Files.size(each));
       }
     }
+    while (others.size() >= UNFINISHED_FILES_MAX) {
+      Path smallest = Collections.min(others.entrySet(), Map.Entry.comparingByValue()).getKey();
+      Files.delete(smallest);
+      others.remove(smallest);
+    }
     return unfinished;
+  }
+
+  private Path unfinished(String party, Hash digest) {
+    return received(party, digest).resolveSibling("." + digest.hex());
+  }
+
+  /** Deletes what a party has sent of a file, and returns whether the whole file was there. */
+  boolean deleteReceived(String party, Hash digest) throws IOException {
+    Files.deleteIfExists(unfinished(party, digest));
+    return Files.deleteIfExists(received(party, digest));
   }
 
   /** Stores a complete file. It is durable when this method returns. */
@@ -98,21 +129,39 @@ public final class TransferFolder {
 
   /** Stores the state of a transfer. It is durable when this method returns. */
   void save(Outgoing transfer) throws IOException {
-    stateFile(createFolder("to", transfer.party()).resolve(transfer.digest() + STATE_SUFFIX))
-        .write(transfer);
+    Path folder = createFolder("to", transfer.party());
+    Path active = folder.resolve(transfer.digest() + STATE_SUFFIX);
+    Path cancelled = folder.resolve(transfer.digest() + CANCELLED_SUFFIX);
+    boolean isCancelled = transfer.state() == TransferState.CANCELLED;
+    stateFile(isCancelled ? cancelled : active).write(transfer);
+    if (Files.deleteIfExists(isCancelled ? active : cancelled)) {
+      sync(folder);
+    }
+  }
+
+  /** Returns whether a file has been sent, and every one of its transfers was cancelled. */
+  boolean isCancelled(Hash digest) throws IOException {
+    List<Path> parties = list(root.resolve("to"));
+    Predicate<String> anyHas =
+        suffix ->
+            parties.stream().anyMatch(party -> Files.exists(party.resolve(digest.hex() + suffix)));
+    return anyHas.test(CANCELLED_SUFFIX) && !anyHas.test(STATE_SUFFIX);
   }
 
   /** Returns the states that can be read, and reports each of the others. */
   List<Outgoing> readOutgoing(Consumer<IOException> damageListener) throws IOException {
-    List<Outgoing> all = new ArrayList<>();
-    for (Path each : listBelow("to", STATE_SUFFIX)) {
+    // A transfer has both files after a crash, or if release 0.8.0 has begun it again.
+    List<Path> files = listBelow("to", CANCELLED_SUFFIX);
+    files.addAll(listBelow("to", STATE_SUFFIX));
+    Map<List<String>, Outgoing> all = new LinkedHashMap<>();
+    for (Path each : files) {
       try {
-        stateFile(each).read().ifPresent(all::add);
+        stateFile(each).read().ifPresent(it -> all.put(List.of(it.party(), it.digest()), it));
       } catch (IOException e) {
         damageListener.accept(e);
       }
     }
-    return all;
+    return List.copyOf(all.values());
   }
 
   /** Returns whether any file has been handed over or has arrived. */
@@ -125,18 +174,11 @@ public final class TransferFolder {
     List<String> damage = new ArrayList<>();
     var _ = readOutgoing(e -> damage.add(StoredFiles.describeFileError(e)));
     for (Path each : listBelow("from", "")) {
-      if (!isIntact(each)) {
+      if (!IntactFiles.checkNow(each)) {
         damage.add(each + " no longer matches its seal. Ask that party to hand it over again.");
       }
     }
     return damage;
-  }
-
-  /** Returns whether a received file exists, and has the hash after which it is named. */
-  static boolean isIntact(Path file) throws IOException {
-    return StoredFiles.exists(file)
-        && Files.size(file) <= EvidencePart.FILE_BYTES_MAX
-        && file.endsWith(Merkle.plain(Files.readAllBytes(file)).hex());
   }
 
   private static OwnerOnlyJsonFile<Outgoing> stateFile(Path file) {
@@ -150,12 +192,16 @@ public final class TransferFolder {
           folder,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
       for (Path parent : List.of(root.resolve(direction), root, root.resolve(".."))) {
-        try (FileChannel channel = FileChannel.open(parent, StandardOpenOption.READ)) {
-          channel.force(true);
-        }
+        sync(parent);
       }
     }
     return folder;
+  }
+
+  private static void sync(Path folder) throws IOException {
+    try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
   }
 
   private List<Path> listBelow(String direction, String suffix) throws IOException {

@@ -16,6 +16,8 @@ import hotline.api.view.Content;
 import hotline.api.view.PartyState;
 import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.casefile.EvidenceViews;
+import hotline.api.view.casefile.EvidenceViews.EvidenceTransfer;
+import hotline.api.view.casefile.EvidenceViews.TransferObstacle;
 import hotline.api.view.casefile.EvidenceViews.TransferState;
 import hotline.api.view.casefile.MotionState;
 import hotline.api.view.casefile.SealedSort;
@@ -180,6 +182,96 @@ class JointInvestigationTest {
     awaitState(file, TransferState.DELIVERED);
     assertThat(contentAtSouth(seal)).as("a second hand-over repairs the copy").hasValue(file);
     assertThat(line.north().line().record().size()).isEqualTo(entries);
+  }
+
+  private static EvidenceTransfer transferOf(List<EvidenceTransfer> all, byte[] file) {
+    return all.stream().filter(each -> each.bytes() == file.length).findFirst().orElseThrow();
+  }
+
+  private EvidenceTransfer atNorth(byte[] file) {
+    return transferOf(line.north().casework().evidenceTransfers(incident), file);
+  }
+
+  private EvidenceTransfer atSouth(byte[] file) {
+    return transferOf(line.south().casework().evidenceTransfers(incident), file);
+  }
+
+  @Test
+  void smallFileOvertakesALargeOneWhichCanBeCancelledAndResumed() throws IOException {
+    byte[] large = file(100_000);
+    byte[] small = file(100);
+    // The link stops carrying large parts, so the large file cannot end before the small one.
+    var sentBytes = new AtomicInteger();
+    answerAtSouth((honest, body) ->
+        sentBytes.addAndGet(body.length) > 85_000 && body.length > 550
+            ? PeerReply.empty(503)
+            : honest.post(Call.EVIDENCE, body));
+    String seal = sealAndHandOver(large);
+    line.waitUntil(() -> sentBytes.get() > 85_000, "the large file is held up");
+
+    sealAndHandOver(small);
+
+    awaitState(small, TransferState.DELIVERED);
+    assertThat(atNorth(large).state()).isEqualTo(TransferState.SENDING);
+    var cancel = new IncidentRequest.CancelTransfer(incident, seal, SOUTH);
+    assertSucceeded(line.north().submit(cancel));
+    assertThat(line.north().submit(cancel).done()).isFalse();
+    line.awaitAllEntriesConfirmedAtSouth();
+    line.stop(NORTH);
+    line.stop(SOUTH);
+    var resentBytes = new AtomicInteger();
+    answerAtSouth((honest, body) -> {
+      resentBytes.addAndGet(body.length);
+      return honest.post(Call.EVIDENCE, body);
+    });
+    line.start();
+    assertThat(atNorth(large).state()).isEqualTo(TransferState.CANCELLED);
+    assertThat(line.dataFolder(NORTH).resolve("transfers/to/south"))
+        .as("release 0.8.0 would resume the transfer, or fail to read its state")
+        .isDirectoryNotContaining("glob:**" + Merkle.plain(large).hex() + ".json");
+    assertThat(line.north().casework().withheldFiles(incident).orElseThrow().files())
+        .extracting(EvidenceViews.WithheldFile::id)
+        .containsExactly(seal);
+
+    submit(line.north(), new IncidentRequest.HandOver(incident, List.of(seal), SOUTH));
+
+    awaitState(large, TransferState.DELIVERED);
+    assertThat(contentAtSouth(seal)).hasValue(large);
+    assertThat(resentBytes.get()).isLessThan(large.length / 2);
+    assertThat(line.north().casework().withheldFiles(incident).orElseThrow().files()).isEmpty();
+  }
+
+  @Test
+  void bothEndsSeeWhyAFileIsNotAcceptedAndDeletingFreesTheQuota() throws IOException {
+    byte[] first = file(200);
+    byte[] second = file(150);
+    Path blocker = Files.createFile(line.dataFolder(SOUTH).resolve("transfers"));
+    String firstSeal = sealAndHandOver(first);
+    line.waitUntil(() -> atNorth(first).obstacle() == TransferObstacle.DISK, "North is told");
+    assertThat(atSouth(first).obstacle()).isEqualTo(TransferObstacle.DISK);
+    Files.delete(blocker);
+    awaitState(first, TransferState.DELIVERED);
+    assertThat(List.of(atNorth(first), atSouth(first))).allMatch(each -> each.obstacle() == null);
+
+    Path filler = blocker.resolve("from/north/" + "0".repeat(64));
+    try (var sparse = new RandomAccessFile(filler.toFile(), "rw")) {
+      sparse.setLength((128 << 20) - first.length);
+    }
+    String secondSeal = sealAndHandOver(second);
+    awaitState(second, TransferState.REFUSED);
+    assertThat(List.of(atNorth(second), atSouth(second)))
+        .allMatch(each -> each.obstacle() == TransferObstacle.QUOTA);
+
+    var delete = new IncidentRequest.DeleteReceived(incident, firstSeal);
+    assertThat(line.north().submit(delete).done()).as("a party's own file").isFalse();
+    assertSucceeded(line.south().submit(delete));
+    assertThat(contentAtSouth(firstSeal)).isEmpty();
+    assertThat(line.dataFolder(SOUTH).resolve("officers/audit.log"))
+        .content()
+        .contains("evidence-deleted");
+    submit(line.north(), new IncidentRequest.HandOver(incident, List.of(secondSeal), SOUTH));
+    awaitState(second, TransferState.DELIVERED);
+    assertThat(atSouth(second).state()).isEqualTo(TransferState.RECEIVED);
   }
 
   private PeerReply postPart(String signer, String disclosure, long offset, byte[] data)

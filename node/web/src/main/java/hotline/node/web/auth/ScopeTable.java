@@ -41,7 +41,7 @@ final class ScopeTable {
       /encounters /encounters/csv
       /alerts /alerts/counts /alerts/* /alerts/*/incident /formations
       /incidents /incidents/* /incidents/*/bundle /unattached /items/* /evidence/*/bytes
-      /incidents/*/tracks /incidents/*/transfers
+      /incidents/*/tracks /incidents/*/transfers /incidents/*/withheld-files
       /sealed-files/* /breaches /statistics /cases /cases/* /handed-off /waiting-items
       /third-parties /guests /relays /connectors /layers
       /current-calls /calls /calls/* /calls/*/summaries /calls/*/reception

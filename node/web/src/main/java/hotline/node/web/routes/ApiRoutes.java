@@ -88,7 +88,11 @@ public final class ApiRoutes {
                 new Parameter(
                     "version",
                     "integer",
-                    "1 or 2; if left out, 1 unless the text contains hidden characters")),
+                    "1, 2 or 3; if left out, the oldest that shows the incident correctly"),
+                new Parameter(
+                    "handedOverOnly",
+                    "boolean",
+                    "Leave out the files that this party has not handed over")),
             new Body.NoBody(),
             new ResponseType.Bytes(ZIP_MEDIA_TYPE),
             call ->
@@ -96,7 +100,8 @@ public final class ApiRoutes {
                     call.pathParameter("id"),
                     call.request().queryParameter("version").isEmpty()
                         ? null
-                        : (int) call.integerParameter("version", 1, 1, 2))),
+                        : (int) call.integerParameter("version", 1, 1, 3),
+                    call.booleanParameter("handedOverOnly"))),
         new Route(
             "POST",
             "/notices/batch",
@@ -143,9 +148,10 @@ public final class ApiRoutes {
     return new Views.PastLine(past.at(), past.entries(), past.parties());
   }
 
-  private WebResponse exportBundle(String incidentId, @Nullable Integer version) {
+  private WebResponse exportBundle(
+      String incidentId, @Nullable Integer version, boolean handedOverOnly) {
     try {
-      BundleFile bundle = line.bundles().exportIncident(incidentId, version);
+      BundleFile bundle = line.bundles().exportIncident(incidentId, version, handedOverOnly);
       String name = bundle.name().replaceAll("[^A-Za-z0-9._-]", "_");
       return WebResponse.of(200, ZIP_MEDIA_TYPE, bundle.content())
           .withHeader("Content-Disposition", "attachment; filename=\"" + name + "\"");

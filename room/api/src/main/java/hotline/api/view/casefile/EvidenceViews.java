@@ -1,5 +1,6 @@
 package hotline.api.view.casefile;
 
+import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,40 @@ public final class EvidenceViews {
    */
   public record RecordedAircraft(String id, @Nullable String callsign, String csv) {}
 
-  /** How far a transfer has come. In the last four states, the file must travel separately. */
+  /**
+   * The track in an evidence file, or the reason why it cannot be drawn.
+   *
+   * @param callSign the call sign; empty if the file states none, or none that can be displayed
+   * @param aircraft the sensors' name for the aircraft; empty like the call sign
+   * @param points at least two positions in order of time, or none if the track cannot be drawn
+   * @param fault why the track cannot be drawn, or which rows are left out; null if all were read
+   */
+  public record TrackReading(
+      String callSign, String aircraft, List<TrackPosition> points, @Nullable Sentence fault) {}
+
+  /** A position of a track, with its pressure altitude if the file states one. */
+  public record TrackPosition(
+      Instant at, long latNanodegrees, long lngNanodegrees, @Nullable Double feet) {}
+
+  /**
+   * A file that this party has sealed and stores, but has not handed over.
+   *
+   * @param id the id of the statement that sealed it
+   */
+  public record WithheldFile(String id, String title) {}
+
+  /** The withheld files of an incident, in the order of their seals. */
+  public record WithheldFiles(List<WithheldFile> files) {}
+
+  /** Why the receiving node accepts no more of a file. */
+  public enum TransferObstacle {
+    /** Its disk is nearly full, or cannot be written. The sender keeps trying. */
+    DISK,
+    /** It already stores as much from the sender as it will. The sender has given up. */
+    QUOTA
+  }
+
+  /** How far a transfer has come. */
   public enum TransferState {
     /** The file is being sent, or waits for the record or for the other node. */
     SENDING,
@@ -43,7 +77,11 @@ public final class EvidenceViews {
     NOT_STORED,
     /** The other node does not know the call, as releases up to 0.7.0 do not. */
     UNSUPPORTED,
-    REFUSED
+    REFUSED,
+    /** An officer of this party has stopped the transfer. */
+    CANCELLED,
+    /** This node has received the file, but its copy no longer matches the seal. */
+    DAMAGED
   }
 
   /**
@@ -51,6 +89,8 @@ public final class EvidenceViews {
    *
    * @param bytesSent how much the receiver says that it has
    * @param since when the transfer reached its state
+   * @param incoming whether the other party is the sender
+   * @param obstacle what holds the transfer up or has ended it; null if nothing is known to
    */
   public record EvidenceTransfer(
       String party,
@@ -58,5 +98,7 @@ public final class EvidenceViews {
       long bytes,
       long bytesSent,
       TransferState state,
-      Instant since) {}
+      Instant since,
+      boolean incoming,
+      @Nullable TransferObstacle obstacle) {}
 }

@@ -1,0 +1,101 @@
+package hotline.line.evidence.bundle;
+
+import hotline.line.body.IncidentBody;
+import hotline.line.evidence.bundle.CheckedBundle.EvidenceFile;
+import hotline.line.evidence.track.EvidenceTrack;
+import hotline.line.evidence.track.TrackReader;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Writes the tracks among a bundle's evidence files as GeoJSON. Other files are skipped. */
+final class BundleTracks {
+  private static final int HEADER_BYTES_MAX = 256;
+
+  private BundleTracks() {}
+
+  static void writeGeoJson(CheckedBundle bundle, Consumer<String> out) {
+    GeoJson json = new GeoJson(out);
+    for (EvidenceFile file : bundle.sealed()) {
+      String properties =
+          "\"party\":"
+              + GeoJson.toJsonString(file.sealingEntry().party())
+              + ",\"title\":"
+              + GeoJson.toJsonString(file.evidence().title())
+              + ",\"sha256\":"
+              + GeoJson.toJsonString(file.evidence().digest().hex())
+              + ",\"entry\":"
+              + file.sealingEntry().index();
+      List<String> points;
+      if (bundle.index().version().compareTo(BundleVersion.THREE) < 0) {
+        points = pointsBeforeVersion3(file);
+      } else {
+        EvidenceTrack track = read(file.content());
+        points = pointsOf(track);
+        properties += ",\"omitted\":" + track.omitted();
+      }
+      if (!points.isEmpty()) {
+        json.addLineString(properties, points);
+      }
+    }
+    json.end();
+  }
+
+  /** Returns whether versions 1 and 2 would omit a track, or draw one that is not in its file. */
+  static boolean needVersion3(CheckedBundle bundle) {
+    return bundle.sealed().stream().anyMatch(BundleTracks::needsVersion3);
+  }
+
+  private static boolean needsVersion3(EvidenceFile file) {
+    EvidenceTrack track = read(file.content());
+    List<String> current = pointsOf(track);
+    List<String> older = pointsBeforeVersion3(file);
+    if (current.isEmpty()) {
+      // The older versions need no times and accept any size, so they can still be right.
+      return !older.isEmpty()
+          && (track.form() == EvidenceTrack.Form.SEVERAL_TRACKS
+              || !hasOlderColumnOrder(file.content()));
+    }
+    return current.size() != older.size()
+        || IntStream.range(0, current.size())
+            .anyMatch(i -> !numbersOf(current.get(i)).equals(numbersOf(older.get(i))));
+  }
+
+  private static boolean hasOlderColumnOrder(BundlePart file) {
+    ByteBuffer start = ByteBuffer.allocate(HEADER_BYTES_MAX);
+    file.source().emit(piece -> start.put(piece, 0, Math.min(piece.length, start.remaining())));
+    String[] headings = new String(start.array(), StandardCharsets.UTF_8).split("[,\r\n]", 4);
+    return headings.length > 2 && TrackReader.areLatitudeAndLongitude(headings[1], headings[2]);
+  }
+
+  private static List<BigDecimal> numbersOf(String point) {
+    return Stream.of(point.substring(1, point.length() - 1).split(",", -1))
+        .map(each -> new BigDecimal(each).stripTrailingZeros())
+        .toList();
+  }
+
+  private static List<String> pointsBeforeVersion3(EvidenceFile file) {
+    List<String> points =
+        file.evidence().sort() == IncidentBody.Sort.TRACK
+            ? EvidenceTrackConverter.parseTrackPoints(file.content().source())
+            : List.of();
+    return points.size() > 1 ? points : List.of();
+  }
+
+  private static List<String> pointsOf(EvidenceTrack track) {
+    return track.points().stream().map(each -> GeoJson.formatPoint(each.position())).toList();
+  }
+
+  private static EvidenceTrack read(BundlePart file) {
+    if (file.length() > TrackReader.FILE_BYTES_MAX) {
+      return TrackReader.TOO_LARGE;
+    }
+    ByteBuffer bytes = ByteBuffer.allocate((int) file.length());
+    file.source().emit(bytes::put);
+    return TrackReader.read(bytes.array());
+  }
+}

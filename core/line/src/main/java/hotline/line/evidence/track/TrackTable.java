@@ -1,0 +1,178 @@
+package hotline.line.evidence.track;
+
+import static hotline.line.evidence.track.TrackColumn.AIRCRAFT;
+import static hotline.line.evidence.track.TrackColumn.CALL_SIGN;
+import static hotline.line.evidence.track.TrackColumn.DATE;
+import static hotline.line.evidence.track.TrackColumn.FLIGHT_LEVEL;
+import static hotline.line.evidence.track.TrackColumn.LATITUDE;
+import static hotline.line.evidence.track.TrackColumn.LONGITUDE;
+import static hotline.line.evidence.track.TrackColumn.POSITION;
+import static hotline.line.evidence.track.TrackColumn.PRESSURE_FEET;
+import static hotline.line.evidence.track.TrackColumn.TIME;
+
+import hotline.airspace.Position;
+import hotline.airspace.typed.TypedPosition;
+import hotline.line.evidence.track.EvidenceTrack.Point;
+import hotline.text.BadInput;
+import hotline.traffic.csv.CsvColumns;
+import hotline.traffic.csv.CsvReader;
+import hotline.traffic.csv.CsvReader.Column;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a track from a table whose columns are found by their headings, in any order. */
+final class TrackTable {
+  private static final int HEADER_LINES_MAX = 100;
+  private static final int COLUMNS_MAX = 500;
+  private static final int FEET_MAX = 200_000;
+  private static final Pattern GROUPED_FEET = Pattern.compile("-?\\d\\d?[.,]\\d{3}");
+  private static final Pattern HEMISPHERE = Pattern.compile("[NS] ?\\d.*|\\d.*[NS]");
+
+  /** A first row without a digit in any of these columns is taken for a row of units. */
+  private static final Map<TrackColumn, String> UNITS =
+      Map.of(TIME, "s", DATE, "s", LATITUDE, "deg", LONGITUDE, "deg", PRESSURE_FEET, "ft");
+
+  private final Map<TrackColumn, Column> columns = new EnumMap<>(TrackColumn.class);
+  private final CsvReader rows;
+
+  private TrackTable(String text, Map<TrackColumn, List<String>> headings) {
+    Map<Column, String> units = new HashMap<>();
+    headings.forEach((role, names) -> {
+      // Of several times, the one in UTC is read. Nothing decides between two latitudes.
+      if (names.size() > 1 && Set.of(LATITUDE, LONGITUDE, POSITION, PRESSURE_FEET).contains(role)) {
+        throw new BadInput("csv.column-twice", TrackBuilder.quote(names.getFirst()));
+      }
+      String name =
+          names.stream()
+              .filter(each -> each.toLowerCase(Locale.ROOT).contains("utc"))
+              .findFirst()
+              .orElse(names.getFirst());
+      var column = new Column(name, true);
+      columns.put(role, column);
+      units.put(column, UNITS.getOrDefault(role, ""));
+    });
+    rows = new CsvReader(text.lines().iterator(), List.copyOf(columns.values()), units);
+  }
+
+  /**
+   * Returns the track, or empty if no line resembles the header row of one.
+   *
+   * @throws BadInput if the table cannot be drawn
+   */
+  static Optional<EvidenceTrack> read(String text) {
+    Map<TrackColumn, List<String>> headings =
+        text.lines()
+            .limit(HEADER_LINES_MAX)
+            .map(TrackTable::findHeadings)
+            .max(Comparator.comparingInt(Map::size))
+            .orElse(Map.of());
+    boolean hasLatitude = headings.containsKey(LATITUDE);
+    boolean hasLongitude = headings.containsKey(LONGITUDE);
+    boolean hasPosition = (hasLatitude && hasLongitude) || headings.containsKey(POSITION);
+    if (hasPosition && (headings.containsKey(TIME) || headings.containsKey(DATE))) {
+      return Optional.of(new TrackTable(text, headings).readRows());
+    }
+    if (hasLatitude || hasLongitude) {
+      throw new BadInput("csv.columns-missing", hasPosition ? "time" : hasLatitude ? "lon" : "lat");
+    }
+    return Optional.empty();
+  }
+
+  private static Map<TrackColumn, List<String>> findHeadings(String line) {
+    // The limit bounds the work for a file that consists of separators.
+    List<String> cells =
+        line.chars().filter(each -> ",;\t|".indexOf(each) >= 0).count() > COLUMNS_MAX
+            ? List.of()
+            : CsvColumns.of(line).cells(line).orElse(List.of());
+    Map<TrackColumn, List<String>> found = new EnumMap<>(TrackColumn.class);
+    for (TrackColumn role : TrackColumn.values()) {
+      List<String> names = cells.stream().filter(role::hasHeading).toList();
+      if (!names.isEmpty()) {
+        found.put(role, names);
+      }
+    }
+    return found;
+  }
+
+  private EvidenceTrack readRows() {
+    rows.readHeading();
+    var track = new TrackBuilder();
+    while (true) {
+      Point point;
+      try {
+        if (!rows.next()) {
+          break;
+        }
+        point = new Point(TrackTimes.parse(timeText()), position(), pressureFeet());
+      } catch (BadInput e) {
+        track.omit(rows.line(), e);
+        continue;
+      }
+      track.add(point, text(CALL_SIGN), text(AIRCRAFT));
+    }
+    return track.build();
+  }
+
+  /** Returns the time, preceded by the date if that has its own column. */
+  private String timeText() {
+    String time = text(TIME);
+    boolean lacksDate = time.isEmpty() || time.indexOf(':') == 1 || time.indexOf(':') == 2;
+    return lacksDate ? (text(DATE) + " " + time).strip() : time;
+  }
+
+  private Position position() {
+    if (!columns.containsKey(LATITUDE) || !columns.containsKey(LONGITUDE)) {
+      return parsePosition(text(POSITION));
+    }
+    String latitude = text(LATITUDE);
+    return HEMISPHERE.matcher(latitude).matches()
+        ? parsePosition(latitude + " " + text(LONGITUDE))
+        : TrackBuilder.toPosition(number(LATITUDE), number(LONGITUDE));
+  }
+
+  private static Position parsePosition(String text) {
+    if (text.isEmpty()) {
+      throw new BadInput("track-file.no-position");
+    }
+    return TypedPosition.position(text);
+  }
+
+  private @Nullable Double pressureFeet() {
+    TrackColumn source = columns.containsKey(PRESSURE_FEET) ? PRESSURE_FEET : FLIGHT_LEVEL;
+    double feet;
+    try {
+      feet = number(source) * (source == FLIGHT_LEVEL ? 100 : 1);
+    } catch (BadInput e) {
+      // The mark is not the decimal mark of the coordinates, so it groups thousands.
+      if (source == FLIGHT_LEVEL || !GROUPED_FEET.matcher(text(source)).matches()) {
+        throw e;
+      }
+      feet = Double.parseDouble(text(source).replaceAll("[.,]", ""));
+    }
+    if (Math.abs(feet) > FEET_MAX) {
+      throw rows.wrong(Objects.requireNonNull(columns.get(source)), "csv.large");
+    }
+    return Double.isNaN(feet) ? null : feet;
+  }
+
+  /** Returns a cell of the current row, or an empty string if it has no value. */
+  private String text(TrackColumn role) {
+    Column column = columns.get(role);
+    return column != null && rows.isKnown(column) ? rows.text(column) : "";
+  }
+
+  /** Returns the number in a cell of the current row, or NaN if it has no value. */
+  private double number(TrackColumn role) {
+    Column column = columns.get(role);
+    return column == null ? Double.NaN : rows.number(column);
+  }
+}
