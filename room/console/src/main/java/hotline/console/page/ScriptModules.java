@@ -23,11 +23,13 @@ final class ScriptModules {
       List.of(
           "console.js",
           "edited-forms.js",
+          "import-counts.js",
           "on-watch.js",
           "map-chart.js",
           "map-figure.js",
           "sign-in.js",
-          "track-map.js");
+          "track-map.js",
+          "track-preview.js");
 
   /** All modules are in one folder, so every import has the form {@code "./name.js"}. */
   private static final Pattern IMPORT =
