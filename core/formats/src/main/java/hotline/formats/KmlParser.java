@@ -6,6 +6,7 @@ import hotline.formats.freetext.StatedHeight;
 import hotline.text.BadInput;
 import hotline.text.DisclosureWords;
 import hotline.text.Sentence;
+import hotline.text.XmlFiles;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;

@@ -1,6 +1,7 @@
 package hotline.formats;
 
 import hotline.text.BadInput;
+import hotline.text.XmlFiles;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;

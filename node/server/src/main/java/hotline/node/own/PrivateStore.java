@@ -38,8 +38,7 @@ public final class PrivateStore implements Closeable {
           PilotInstructionStore.CREATE_AMENDMENT_TABLE_SQL,
           PilotInstructionStore.CREATE_KEEP_OUT_TABLE_SQL,
           ImportedRowStore.CREATE_TABLE_SQL,
-          ImportedRowStore.CREATE_PRIVATE_TABLE_SQL,
-          NodeDatabase.CHECKPOINT_EVERY_COMMIT);
+          ImportedRowStore.CREATE_PRIVATE_TABLE_SQL);
 
   private final NodeDatabase database;
 

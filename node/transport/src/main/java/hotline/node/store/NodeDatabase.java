@@ -34,7 +34,7 @@ public final class NodeDatabase implements AutoCloseable {
    * remain only in the log. The copy costs two more syncs, so it begins after the table
    * definitions.
    */
-  public static final String CHECKPOINT_EVERY_COMMIT = "PRAGMA wal_autocheckpoint=1";
+  private static final String CHECKPOINT_EVERY_COMMIT = "PRAGMA wal_autocheckpoint=1";
 
   private static final Set<PosixFilePermission> OWNER_ONLY_PERMISSIONS =
       PosixFilePermissions.fromString("rw-------");

@@ -68,11 +68,7 @@ final class DangerStore implements Closeable {
         NodeDatabase.openOrSetAside(
             file,
             opener,
-            Stream.of(
-                    SCHEMA,
-                    EncounterStore.SCHEMA,
-                    StripStore.SCHEMA,
-                    List.of(NodeDatabase.CHECKPOINT_EVERY_COMMIT))
+            Stream.of(SCHEMA, EncounterStore.SCHEMA, StripStore.SCHEMA)
                 .flatMap(List::stream)
                 .toList());
     encounters = new EncounterStore(database);
