@@ -1,5 +1,6 @@
 package hotline.cli.notice;
 
+import hotline.api.input.SortieText;
 import hotline.api.request.NoticeRequest;
 import hotline.cli.client.FileException;
 import hotline.cli.command.NodeOptions;
@@ -53,7 +54,10 @@ final class VolumeOptions {
       names = "--route",
       paramLabel = "POINTS",
       description =
-          "A route, such as \"Zurich to Geneva\". Alternatively, repeat the option for each point.")
+          "A route, such as \"Zurich to Geneva\". Alternatively, repeat the option for each point."
+              + " For a sortie, give the details of each leg in square brackets, as in \"LSMP [take"
+              + " off, 300 kt] to Chur [FL220, stay 40 min, 10 NM] to LSMP [land]\". It needs only"
+              + " --start.")
   private List<String> routePoints = List.of();
 
   @Option(
@@ -170,12 +174,15 @@ final class VolumeOptions {
     if (!positions.isEmpty() || radius != null || volumesFile != null) {
       throw node.usageError("--route cannot be combined with --at, --radius or --volumes.");
     }
-    if (start == null
-        || (end == null && speed == null)
-        || (level == null && (floor == null || ceiling == null))) {
+    boolean isSortie = SortieText.isSortie(routePoints);
+    boolean isIncomplete =
+        (end == null && speed == null) || (level == null && (floor == null || ceiling == null));
+    if (start == null || (isIncomplete && !isSortie)) {
       throw node.usageError(
-          "A route needs --start, either --speed or --end, and either --level or --floor and"
-              + " --ceiling.");
+          isSortie
+              ? "A sortie needs --start, the time of its take-off."
+              : "A route needs --start, either --speed or --end, and either --level or --floor and"
+                  + " --ceiling.");
     }
     return new NoticeRequest.Route(routePoints, level, floor, ceiling, start, end, speed);
   }

@@ -120,8 +120,8 @@ public final class DayExport {
         hasLegs ? points.getLast() : "",
         hasLegs ? "" : String.join("; ", points),
         row.radius(),
-        row.floor(),
-        row.ceiling(),
+        row.hasSortieText() ? "" : row.floor(),
+        row.hasSortieText() ? "" : row.ceiling(),
         isBroad ? RowReader.BROAD_ACTION : "",
         isEnclosing ? ENCLOSING_REMARK : "");
   }

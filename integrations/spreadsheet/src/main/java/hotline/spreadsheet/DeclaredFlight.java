@@ -3,6 +3,7 @@ package hotline.spreadsheet;
 import hotline.airspace.Datum;
 import hotline.airspace.typed.InputReader;
 import hotline.api.input.FieldReader;
+import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightViews;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param movedFeet the total change of level since the volumes were last entered or imported
  * @param movedSeconds the total shift in time since the volumes were last entered or imported
  * @param isBroad whether the latest version, which may have ended, is broad
+ * @param sortie the flight as it was entered, if it is a sortie that still has its legs
  */
 public record DeclaredFlight(
     String entity,
@@ -32,7 +34,8 @@ public record DeclaredFlight(
     boolean amendedByHand,
     long movedFeet,
     long movedSeconds,
-    boolean isBroad) {
+    boolean isBroad,
+    @Nullable EnteredFlight sortie) {
   boolean hasEnded() {
     return notice == null && !queued;
   }
@@ -72,7 +75,8 @@ public record DeclaredFlight(
    */
   boolean isEnclosedByItsRow(InputReader input) {
     return notice != null
-        && (imported == null || amendedByHand)
+        && sortie == null
+        && (imported == null || amendedByHand || imported.hasSortieText())
         && EnteredVolumes.describe(notice.flownVolumes(), input)
             .filter(EnteredVolumes::isExact)
             .isEmpty();
@@ -86,7 +90,10 @@ public record DeclaredFlight(
     if (notice == null || notice.flownVolumes().isEmpty()) {
       return Optional.empty();
     }
-    if (imported == null || amendedByHand) {
+    if (sortie != null) {
+      return Optional.of(FlightRow.ofSortie(ref(), date(), label(), notice.category(), sortie));
+    }
+    if (imported == null || amendedByHand || imported.hasSortieText()) {
       String category = notice.category();
       return EnteredVolumes.describe(notice.flownVolumes(), input)
           .map(each ->

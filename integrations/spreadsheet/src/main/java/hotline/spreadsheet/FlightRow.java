@@ -6,10 +6,13 @@ import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedPosition;
 import hotline.airspace.typed.TypedRoute;
+import hotline.api.input.SortieText;
 import hotline.api.request.NoticeRequest;
+import hotline.api.view.EnteredFlight;
 import hotline.text.BadInput;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * components must not be renamed.
  *
  * @param ref identifies the flight within {@code date}; empty if the sheet has no such column
- * @param points the centre or corners of an area, or the points of a route
+ * @param points the centre or corners of an area, the points of a route, or the text of a sortie
  * @param radius the radius of a circle, or half the width of a corridor; otherwise empty
  * @param ceiling equal to {@code floor} for a route at one level
  */
@@ -38,11 +41,41 @@ public record FlightRow(
     Instant end) {
   private static final long CORRIDOR_LEG_MAX_MM = 400_000_000;
 
+  /** Returns the row of a sortie, whose floor, ceiling and end follow from its text. */
+  static FlightRow ofSortie(
+      String ref, LocalDate date, String label, String category, EnteredFlight sortie) {
+    return new FlightRow(
+        ref,
+        date,
+        label,
+        category,
+        List.of(sortie.where()),
+        true,
+        "",
+        sortie.levels().getFirst(),
+        sortie.levels().getLast(),
+        sortie.start().truncatedTo(ChronoUnit.SECONDS),
+        sortie.end().truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  boolean hasSortieText() {
+    return SortieText.isSortie(points);
+  }
+
+  /** Returns the points of a route or a sortie. */
+  List<Position> path(InputReader input) {
+    return hasSortieText()
+        ? SortieText.parse(points).positions(input)
+        : TypedRoute.read(points, input).points();
+  }
+
   /**
    * Returns a comparison key, which is equal for rows that differ only in their ref or plan date.
    */
   String content() {
-    return List.of(label, category, points, route, radius, floor, ceiling, start, end)
+    return (hasSortieText()
+            ? List.of(label, category, points, start)
+            : List.of(label, category, points, route, radius, floor, ceiling, start, end))
         .toString()
         .replaceAll("\\s", "")
         .toUpperCase(Locale.ROOT);
@@ -61,12 +94,15 @@ public record FlightRow(
         .volumes(isPath ? List.of() : volumes(input))
         .release(amended == null ? null : amended.release())
         .version(amended == null ? null : amended.version())
-        .route(
-            isPath
-                ? new NoticeRequest.Route(
-                    points, null, floor, ceiling, start.toString(), end.toString(), null)
-                : null)
+        .route(isPath ? toRoute() : null)
         .build();
+  }
+
+  private NoticeRequest.Route toRoute() {
+    return hasSortieText()
+        ? new NoticeRequest.Route(points, null, null, null, start.toString(), null, null)
+        : new NoticeRequest.Route(
+            points, null, floor, ceiling, start.toString(), end.toString(), null);
   }
 
   /**
@@ -77,7 +113,7 @@ public record FlightRow(
     if (!route) {
       return List.of(volume(points, radius.isEmpty() ? null : radius));
     }
-    List<Position> path = TypedRoute.read(points, input).points();
+    List<Position> path = path(input);
     List<NoticeRequest.Volume> volumes = new ArrayList<>();
     Position from = path.getFirst();
     for (Position next : path.subList(1, path.size())) {

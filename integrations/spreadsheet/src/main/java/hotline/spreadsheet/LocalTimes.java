@@ -4,7 +4,6 @@ import hotline.airspace.Position;
 import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.Landmark;
 import hotline.airspace.typed.TypedDistance;
-import hotline.airspace.typed.TypedRoute;
 import hotline.text.Sentence;
 import java.util.List;
 import java.util.Set;
@@ -72,7 +71,7 @@ final class LocalTimes {
     List<End> ends =
         routes.stream()
             .flatMap(row -> Stream.ofNullable(row.flight))
-            .map(flight -> TypedRoute.read(flight.points(), input).points())
+            .map(flight -> flight.path(input))
             .flatMap(path -> Stream.of(path.getFirst(), path.getLast()))
             .distinct()
             .map(position -> new End(position, countryAt(position, input)))

@@ -1,6 +1,7 @@
 package hotline.spreadsheet;
 
 import hotline.airspace.typed.TypedRoute;
+import hotline.api.view.EnteredFlight;
 import hotline.spreadsheet.layout.CellShapes;
 import hotline.spreadsheet.layout.Words;
 import hotline.spreadsheet.table.Grid;
@@ -104,7 +105,22 @@ final class RowReader {
     usesAnsweredDate = times.usesAnsweredDate();
     RowAudit.check(cells, cancelled);
     if (date != null && !cancelled) {
-      readFlight(times, date);
+      LocalDate day = date;
+      RowSortie sortie = new RowSortie(cells);
+      sortie
+          .findField()
+          .ifPresentOrElse(
+              field -> readSortie(sortie.read(field, times, day), day),
+              () -> readFlight(times, day));
+      usesLocalTime = times.usesLocalTime();
+    }
+  }
+
+  private void readSortie(Optional<EnteredFlight> sortie, LocalDate day) {
+    Optional<String> category = cells.attempt("category", this::readCategory);
+    if (faults.isEmpty()) {
+      flight = FlightRow.ofSortie(ref, day, label, category.orElseThrow(), sortie.orElseThrow());
+      content = flight.content();
     }
   }
 
@@ -118,7 +134,6 @@ final class RowReader {
     RowPlaces places = new RowPlaces(cells);
     String ownRadius = cells.attempt("radius", heights::readRadius).orElse("");
     RowPlaces.Place place = places.read();
-    usesLocalTime = times.usesLocalTime();
     if (!faults.isEmpty()) {
       return;
     }

@@ -133,6 +133,11 @@ final class RowTimes {
     }
   }
 
+  /** Returns whether the row gives an end. Its start must be valid. */
+  boolean hasEnd() {
+    return cells.has("end") || cells.has("duration") || clocks().size() == 2;
+  }
+
   Instant readEnd(LocalDate day, Instant start) {
     List<Clock> clocks = clocks();
     boolean isRange = clocks.size() == 2;

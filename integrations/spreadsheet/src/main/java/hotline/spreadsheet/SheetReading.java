@@ -1,7 +1,6 @@
 package hotline.spreadsheet;
 
 import hotline.airspace.Circle;
-import hotline.airspace.typed.TypedRoute;
 import hotline.api.view.SpreadsheetViews;
 import hotline.api.view.SpreadsheetViews.ImportQuestion;
 import hotline.spreadsheet.SpreadsheetReview.Environment;
@@ -41,7 +40,7 @@ public final class SheetReading {
             .toList();
     SpreadsheetViews.COLUMN_SETTING_NAMES.forEach(this::askForColumn);
     if (answers.questions().isEmpty()) {
-      SheetRows read = new SheetRows(tables, answers, line.input(), line.categories());
+      SheetRows read = new SheetRows(tables, answers, line);
       rows = read.flights;
       if (read.skippedCount > 0) {
         notes.add(Sentence.of("spreadsheet.skipped", read.skippedCount));
@@ -137,8 +136,7 @@ public final class SheetReading {
       line.distanceWarning()
           .apply(
               flight.route()
-                  ? new Circle(
-                      TypedRoute.read(flight.points(), line.input()).points().getFirst(), 1)
+                  ? new Circle(flight.path(line.input()).getFirst(), 1)
                   : line.input().footprint(flight.points(), flight.radius()))
           .ifPresent(flight.route() ? row.notes::add : row.warnings::add);
     }

@@ -43,14 +43,12 @@ final class SheetRows {
 
   private Titles sheetTitles = Titles.NONE;
 
-  SheetRows(List<ColumnMap> tables, Answers answers, InputReader input, List<String> categories) {
+  SheetRows(List<ColumnMap> tables, Answers answers, SpreadsheetReview.Environment line) {
     this.answers = answers;
-    this.input = input;
+    input = line.input();
     AirportCodes airports = new AirportCodes(input, answers);
     List<TableContext> contexts =
-        tables.stream()
-            .map(each -> new TableContext(each, answers, input, categories, airports))
-            .toList();
+        tables.stream().map(each -> new TableContext(each, answers, line, airports)).toList();
     List<List<RowReader>> bodies = contexts.stream().map(this::findFlights).toList();
     Titles carried = Titles.NONE;
     for (int i = 0; i < contexts.size(); i++) {

@@ -5,7 +5,6 @@ import hotline.airspace.Footprint;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
 import hotline.airspace.typed.InputReader;
-import hotline.airspace.typed.TypedRoute;
 import hotline.api.RefusedException;
 import hotline.api.query.ImportApi;
 import hotline.api.query.ImportApi.ImportItem;
@@ -14,6 +13,7 @@ import hotline.api.query.ImportApi.ImportReview;
 import hotline.api.query.ImportApi.ImportSetting;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.BroadViews.FlightCounts;
+import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
 import hotline.api.view.SpreadsheetViews;
@@ -44,7 +44,8 @@ public final class SpreadsheetReview {
       List<DeclaredFlight> flights,
       List<FlightViews.Conflict> conflicts,
       Function<NoticeRequest.Declare, NoticePreview> preview,
-      Function<Footprint, Optional<Sentence>> distanceWarning) {}
+      Function<Footprint, Optional<Sentence>> distanceWarning,
+      Function<NoticeRequest.Route, EnteredFlight> sorties) {}
 
   private final SheetReading sheet;
   private final Environment line;
@@ -238,7 +239,7 @@ public final class SpreadsheetReview {
   private List<Long> outline(FlightRow row) {
     Stream<Position> corners;
     if (row.route()) {
-      List<Position> path = TypedRoute.read(row.points(), line.input()).points();
+      List<Position> path = row.path(line.input());
       corners = Stream.concat(path.stream(), path.reversed().stream());
     } else {
       corners =

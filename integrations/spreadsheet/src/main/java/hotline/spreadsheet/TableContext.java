@@ -1,6 +1,8 @@
 package hotline.spreadsheet;
 
 import hotline.airspace.typed.InputReader;
+import hotline.api.request.NoticeRequest;
+import hotline.api.view.EnteredFlight;
 import hotline.spreadsheet.layout.ColumnMap;
 import hotline.spreadsheet.table.Grid;
 import java.time.LocalDate;
@@ -10,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,7 @@ final class TableContext {
   final Answers answers;
   final InputReader input;
   final List<String> categories;
+  final Function<NoticeRequest.Route, EnteredFlight> sorties;
   final AirportCodes airports;
 
   /** What all titles of the sheet state, including those of its other tables. */
@@ -44,14 +48,14 @@ final class TableContext {
   TableContext(
       ColumnMap columns,
       Answers answers,
-      InputReader input,
-      List<String> categories,
+      SpreadsheetReview.Environment line,
       AirportCodes airports) {
     this.airports = airports;
     this.columns = columns;
     this.answers = answers;
-    this.input = input;
-    this.categories = categories;
+    input = line.input();
+    categories = line.categories();
+    sorties = line.sorties();
     shownOrders = findShownOrders(columns);
   }
 

@@ -38,7 +38,10 @@ class DashedCellTest {
             _ -> {
               throw new AssertionError("only a page of the review needs previews");
             },
-            _ -> Optional.empty());
+            _ -> Optional.empty(),
+            _ -> {
+              throw new AssertionError("only a node reads sorties");
+            });
     Spreadsheet sheet = Spreadsheet.read(file.getBytes(UTF_8), 1 << 20).orElseThrow();
     return new SpreadsheetReview(new SheetReading(sheet, Reviews.mapping(""), line), line)
         .decisions()

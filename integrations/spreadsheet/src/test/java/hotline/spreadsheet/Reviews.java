@@ -31,7 +31,10 @@ final class Reviews {
             _ -> {
               throw new AssertionError("only a page of the review needs previews");
             },
-            _ -> Optional.empty());
+            _ -> Optional.empty(),
+            _ -> {
+              throw new AssertionError("only a node reads sorties");
+            });
     Spreadsheet sheet = Spreadsheet.read(file, 64 << 20).orElseThrow();
     sheet.validateSettings(mapping.values());
     return new SpreadsheetReview(new SheetReading(sheet, mapping, line), line);

@@ -226,6 +226,11 @@ public class FakeLine extends FakeDisputeFeatures {
   }
 
   @Override
+  public EnteredFlight readSortie(NoticeRequest.Route route, boolean isEnteredLater) {
+    throw new UnsupportedOperationException("only a node reads sorties");
+  }
+
+  @Override
   public Optional<FlightViews.Notice> noticeDeclaredAt(long index) {
     return Optional.empty();
   }

@@ -2,6 +2,7 @@ package hotline.console;
 
 import hotline.api.query.LineQueries;
 import hotline.api.query.Past;
+import hotline.api.request.NoticeRequest;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightViews;
 import hotline.api.view.MessagingViews;
@@ -65,6 +66,11 @@ record FakePast(FakeLine line, Instant at, List<Views.PartyStatus> parties)
   @Override
   public Optional<EnteredFlight> enteredFlight(String entity, int version) {
     return line.enteredFlight(entity, version);
+  }
+
+  @Override
+  public EnteredFlight readSortie(NoticeRequest.Route route, boolean isEnteredLater) {
+    return line.readSortie(route, isEnteredLater);
   }
 
   @Override

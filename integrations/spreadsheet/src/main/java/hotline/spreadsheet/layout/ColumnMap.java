@@ -1,5 +1,6 @@
 package hotline.spreadsheet.layout;
 
+import hotline.api.input.SortieText;
 import hotline.api.query.ImportApi;
 import hotline.api.view.SpreadsheetViews;
 import hotline.spreadsheet.table.Grid;
@@ -359,9 +360,13 @@ public final class ColumnMap {
         samples.getOrDefault(column("start"), List.of()).stream()
             .map(Words::fold)
             .anyMatch(text -> text.matches(".*\\d:?\\d\\d\\D*(-|/|to|до) ?\\d\\d?[:.]?\\d\\d.*"));
+    // The end of a sortie is computed from its legs.
+    boolean hasSorties =
+        Stream.concat(Stream.of("where"), points("via").stream())
+            .anyMatch(each -> SortieText.isSortie(samples.getOrDefault(column(each), List.of())));
     return !has(field)
         && !answeredFields.contains(field)
-        && !(field.equals("end") && (has("duration") || hasRanges));
+        && !(field.equals("end") && (has("duration") || hasRanges || hasSorties));
   }
 
   /** Returns whether the officer has said that a column does not describe the flight. */

@@ -1,5 +1,8 @@
 package hotline.api.input;
 
+import hotline.airspace.Position;
+import hotline.airspace.typed.InputReader;
+import hotline.airspace.typed.TypedRoute;
 import hotline.text.BadInput;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -75,6 +78,11 @@ public record SortieText(List<Row> rows, Map<Item, String> options) {
       keyword = keywords.split("\\|", -1)[0];
       pattern = Pattern.compile("(?iu)(?:" + keywords + ")(?:[ :]+(?:at |for )?(.*))?");
     }
+
+    /** Returns the item with a value, as it stands in brackets. */
+    public String write(String value) {
+      return (keyword + " " + value).strip();
+    }
   }
 
   /** A place, and the items that concern the leg to it or the stay there. */
@@ -91,6 +99,25 @@ public record SortieText(List<Row> rows, Map<Item, String> options) {
       Map<Item, String> changed = new HashMap<>(items);
       changed.put(item, value);
       return new Row(place, changed);
+    }
+
+    public Row without(Item item) {
+      Map<Item, String> changed = new HashMap<>(items);
+      changed.remove(item);
+      return new Row(place, changed);
+    }
+
+    /** Returns the entry after a change of its level, in the reference in which it was typed. */
+    public Row raised(long feet) {
+      if (feet == 0 || !items.containsKey(Item.LEVEL)) {
+        return this;
+      }
+      List<String> limits = limitsOf(find(Item.LEVEL).orElseThrow());
+      return with(
+          Item.LEVEL,
+          levelOf(
+              FieldReader.raiseLevel(limits.getFirst(), feet),
+              FieldReader.raiseLevel(limits.getLast(), feet)));
     }
   }
 
@@ -142,7 +169,8 @@ public record SortieText(List<Row> rows, Map<Item, String> options) {
     return new SortieText(rows, options);
   }
 
-  private static List<String> placesIn(String text) {
+  /** Splits a text without brackets into its places, or throws {@link BadInput}. */
+  public static List<String> placesIn(String text) {
     if (text.contains("[") || text.contains("]")) {
       throw new BadInput("input.sortie.brackets");
     }
@@ -212,6 +240,39 @@ public record SortieText(List<Row> rows, Map<Item, String> options) {
     return floor.equalsIgnoreCase(ceiling) ? floor : floor + "-" + ceiling;
   }
 
+  /**
+   * Returns the position of each entry. A repeated name is the same place.
+   *
+   * @throws BadInput if a place is not understood
+   */
+  public List<Position> positions(InputReader input) {
+    List<String> names = new ArrayList<>();
+    List<Integer> indexes = new ArrayList<>();
+    for (Row row : rows) {
+      if (names.isEmpty() || !names.getLast().equalsIgnoreCase(row.place())) {
+        names.add(row.place());
+      }
+      indexes.add(names.size() - 1);
+    }
+    List<Position> points =
+        names.size() == 1
+            ? List.of(input.position(names.getFirst()))
+            : TypedRoute.read(names, input).points();
+    if (points.size() != names.size()) {
+      throw new BadInput("input.sortie.brackets");
+    }
+    return indexes.stream().map(points::get).toList();
+  }
+
+  /**
+   * Returns the sortie with every level changed by the same amount.
+   *
+   * @throws BadInput if a level is not understood
+   */
+  public SortieText raised(long feet) {
+    return new SortieText(rows.stream().map(row -> row.raised(feet)).toList(), options);
+  }
+
   /** Returns the sortie as one line, which {@link #parse} reads as the same sortie. */
   public String write() {
     List<String> entries = new ArrayList<>();
@@ -220,7 +281,7 @@ public record SortieText(List<Row> rows, Map<Item, String> options) {
           Stream.concat(
                   row.items().entrySet().stream(),
                   entries.isEmpty() ? options.entrySet().stream() : Stream.empty())
-              .map(each -> (each.getKey().keyword + " " + each.getValue()).strip())
+              .map(each -> each.getKey().write(each.getValue()))
               .collect(Collectors.joining(", "));
       entries.add(items.isEmpty() ? row.place() : row.place() + " [" + items + "]");
     }

@@ -1,5 +1,6 @@
 package hotline.api.query;
 
+import hotline.api.request.NoticeRequest;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightViews;
 import hotline.api.view.MessagingViews;
@@ -40,6 +41,14 @@ public interface LineQueries {
 
     /** Returns the notice that the entry with this index declares or amends, if it does. */
     Optional<FlightViews.Notice> noticeDeclaredAt(long index);
+
+    /**
+     * Reads a route in the notation of a sortie as its declaration would, without declaring it.
+     * Only the node's own pages and imports use this method.
+     *
+     * @throws IllegalArgumentException if the route is invalid
+     */
+    EnteredFlight readSortie(NoticeRequest.Route route, boolean isEnteredLater);
   }
 
   interface ConflictQueries {

@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param isNamed whether {@code where} names a place, rather than giving only coordinates
  * @param routeLatLng the points of a route, as alternating latitudes and longitudes in nanodegrees;
  *     empty for an area
- * @param levels the level of a route that is flown at one level; otherwise the floor and ceiling
+ * @param levels the level of a route that is flown at one level; otherwise the floor and ceiling,
+ *     which for a sortie are those of its lowest and its highest leg
  * @param start the departure, or the start of the activity in an area
  * @param end the arrival, or the end of the activity in an area
  * @param speed the ground speed as it was entered; null if none was
- * @param knots the ground speed that the route's length and times imply; 0 for an area
+ * @param knots the ground speed that the route's length and times imply; 0 for an area or a sortie
+ * @param sortie the legs of a sortie; null for any other flight
  */
 public record EnteredFlight(
     String where,
@@ -30,7 +32,8 @@ public record EnteredFlight(
     Instant start,
     Instant end,
     @Nullable String speed,
-    long knots) {
+    long knots,
+    @Nullable EnteredSortie sortie) {
   public boolean isRoute() {
     return !routeLatLng.isEmpty();
   }

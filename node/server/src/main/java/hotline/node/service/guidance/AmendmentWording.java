@@ -5,7 +5,9 @@ import hotline.airspace.HeightBand;
 import hotline.alarms.SpokenLevels;
 import hotline.alarms.TitleNames;
 import hotline.api.input.FlightParts;
+import hotline.api.input.SortieText;
 import hotline.api.view.EnteredFlight;
+import hotline.api.view.EnteredSortie;
 import hotline.line.commitment.ExactVolume;
 import hotline.node.base.Micros;
 import hotline.node.service.notice.NoticeService;
@@ -40,6 +42,7 @@ final class AmendmentWording {
    * @param band the heights of all volumes, which give the direction of a change of level
    * @param isRoute whether the end follows from the start
    * @param place an object that is equal for versions with the same route or area
+   * @param legLevels the level of each airborne leg of a sortie; empty for any other flight
    */
   record Version(
       List<String> levels,
@@ -47,7 +50,8 @@ final class AmendmentWording {
       Instant start,
       Instant end,
       boolean isRoute,
-      Object place) {
+      Object place,
+      List<String> legLevels) {
     /**
      * Describes a version.
      *
@@ -72,6 +76,9 @@ final class AmendmentWording {
 
       Object footprints =
           planned.stream().map(each -> each.volume().footprint()).collect(Collectors.toSet());
+      if (entered != null && entered.sortie() != null) {
+        return ofSortie(entered, entered.sortie(), band);
+      }
       if (entered != null) {
         return new Version(
             entered.levels(),
@@ -79,7 +86,8 @@ final class AmendmentWording {
             entered.start(),
             entered.end(),
             entered.isRoute(),
-            entered.isRoute() ? entered.routeLatLng() : footprints);
+            entered.isRoute() ? entered.routeLatLng() : footprints,
+            List.of());
       }
       FlightParts parts = new FlightParts(NoticeService.toVolumeViews(planned));
       long endUs =
@@ -90,7 +98,27 @@ final class AmendmentWording {
           parts.start(),
           Micros.toInstant(endUs),
           !paths.isEmpty(),
-          footprints);
+          footprints,
+          List.of());
+    }
+
+    private static Version ofSortie(EnteredFlight entered, EnteredSortie sortie, HeightBand band) {
+      List<String> radii =
+          sortie.legs().stream()
+              .filter(leg -> leg.kind() == EnteredSortie.Kind.STAY)
+              .map(EnteredSortie.Leg::detail)
+              .toList();
+      return new Version(
+          entered.levels(),
+          band,
+          entered.start(),
+          entered.end(),
+          true,
+          List.of(entered.routeLatLng(), radii),
+          sortie.legs().stream()
+              .filter(EnteredSortie.Leg::isAirborne)
+              .map(EnteredSortie.Leg::level)
+              .toList());
     }
   }
 
@@ -105,7 +133,11 @@ final class AmendmentWording {
     List<Instruction> parts = new ArrayList<>();
     List<Version> otherLevels =
         earlier.stream().filter(each -> !each.levels().equals(now.levels())).toList();
-    if (!otherLevels.isEmpty()) {
+    if (!now.legLevels().isEmpty()) {
+      if (earlier.stream().anyMatch(each -> !each.legLevels().equals(now.legLevels()))) {
+        parts.add(describeLegs(now.legLevels()));
+      }
+    } else if (!otherLevels.isEmpty()) {
       parts.add(describeLevels(now, otherLevels, isAirborne));
     }
     if (earlier.stream().anyMatch(each -> differ(each.start(), now.start()))) {
@@ -130,6 +162,18 @@ final class AmendmentWording {
     return now.isRoute()
         ? earlier.end().plus(Duration.between(earlier.start(), now.start()))
         : earlier.end();
+  }
+
+  /** Lists the levels of a sortie. Their range would read as permission to fly a whole block. */
+  private static Instruction describeLegs(List<String> levels) {
+    List<Sentence> spoken =
+        levels.stream()
+            .map(SortieText::limitsOf)
+            .map(it -> speak(it.getFirst(), it.getLast()))
+            .toList();
+    return new Instruction(
+        Sentence.of("pilot.legs", new TitleNames.Identifier(String.join(", ", levels))),
+        Sentence.of("pilot.legs", Sentence.join(", ", spoken)));
   }
 
   private static Instruction describeLevels(

@@ -93,7 +93,8 @@ public final class SpreadsheetFlights {
           flights(all, queuedVersions),
           conflicts.conflicts(false),
           previews,
-          area::warningIfFarFromArea);
+          area::warningIfFarFromArea,
+          route -> notices.readSortie(route, false));
     } catch (IOException e) {
       throw diskFailure(e);
     }
@@ -152,7 +153,13 @@ public final class SpreadsheetFlights {
             ? store
                 .ownAirspace(new NoticeRef(entity, latestVersion(entity, queuedVersion)))
                 .isBroad()
-            : notice.broad() != null);
+            : notice.broad() != null,
+        notice == null
+            ? null
+            : notices
+                .enteredFlight(notice.entity(), notice.version())
+                .filter(entered -> entered.sortie() != null)
+                .orElse(null));
   }
 
   /** Returns the last version of a flight that has ended, or is not recorded yet. */

@@ -13,7 +13,6 @@ import hotline.airspace.typed.Typed;
 import hotline.airspace.typed.TypedRoute;
 import hotline.api.input.FieldReader;
 import hotline.api.input.RouteReader;
-import hotline.api.input.SortieText;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.EnteredFlight;
 import hotline.flight.FlightAirspace;
@@ -29,10 +28,12 @@ import hotline.node.service.common.LongEdges;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.terms.TermsService;
 import hotline.planner.Displacement;
+import hotline.text.BadInput;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -87,13 +88,24 @@ final class EnteredFlightViews {
     return cached.flight();
   }
 
+  /** Reads a sortie as its declaration would, or throws {@link BadInput}. */
+  EnteredFlight readSortie(NoticeRequest.Route route, boolean isEnteredLater) {
+    Terms terms = context.terms().orElseThrow(() -> new BadInput("import.no-terms"));
+    BandReader bands = context.bandReader();
+    VolumeParser.ParsedFlight parsed = SortieReader.read(route, isEnteredLater, bands, terms);
+    return SortieViews.describe(
+        Objects.requireNonNull(parsed.route().sortie()), parsed.readBack(), bands.input());
+  }
+
   private Optional<EnteredFlight> load(NoticeRef notice, Terms terms) throws IOException {
     if (store.ownAirspace(notice).hasLostRoute()) {
       return Optional.empty();
     }
     Sortie sortie = store.ownAirspace(notice).flown().sortie();
     if (sortie != null) {
-      return Optional.of(describeSortie(sortie));
+      return Optional.of(
+          SortieViews.describe(
+              sortie, SortieReader.describe(sortie, false), context.inputReader()));
     }
     NoticeRef version = notice;
     Displacement moved = Displacement.NONE;
@@ -114,25 +126,6 @@ final class EnteredFlightViews {
       version = previousVersion(entry.notice());
     }
     return Optional.empty();
-  }
-
-  private EnteredFlight describeSortie(Sortie sortie) {
-    SortieText text = SortieReader.textOf(sortie, context.inputReader());
-    List<Position> places = SortieReader.positionsOf(text.rows(), context.inputReader());
-    return new EnteredFlight(
-        text.write(),
-        needsNames(input -> SortieReader.positionsOf(text.rows(), input)),
-        TermsService.toLatLngNanodegrees(places),
-        text.rows().stream()
-            .flatMap(row -> row.find(SortieText.Item.LEVEL).stream())
-            .limit(1)
-            .flatMap(level -> SortieText.limitsOf(level).stream())
-            .distinct()
-            .toList(),
-        Micros.toInstant(sortie.startUs()),
-        Micros.toInstant(sortie.endUs()),
-        null,
-        0);
   }
 
   /** Returns whether an amendment only restated the volumes, as one of the call sign does. */
@@ -201,7 +194,8 @@ final class EnteredFlightViews {
         Micros.toInstant(times.stream().mapToLong(TimeInterval::startUs).min().orElseThrow()),
         Micros.toInstant(times.stream().mapToLong(TimeInterval::endUs).max().orElseThrow()),
         null,
-        0);
+        0,
+        null);
   }
 
   private static boolean declares(Footprint typed, Footprint declared) {
@@ -231,7 +225,8 @@ final class EnteredFlightViews {
             Micros.toInstant(times.startUs()),
             Micros.toInstant(times.endUs()),
             blankToNull(entered.speed()),
-            Math.round(route.groundSpeedKnots(times))));
+            Math.round(route.groundSpeedKnots(times)),
+            null));
   }
 
   private static boolean isOnRoute(Position point, List<ExactVolume> volumes) {

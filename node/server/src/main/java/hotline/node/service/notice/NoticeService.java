@@ -134,6 +134,11 @@ public final class NoticeService implements LineQueries.NoticeQueries {
   }
 
   @Override
+  public EnteredFlight readSortie(NoticeRequest.Route route, boolean isEnteredLater) {
+    return enteredFlights.readSortie(route, isEnteredLater);
+  }
+
+  @Override
   public Optional<FlightViews.Notice> noticeDeclaredAt(long index) {
     return context
         .view()

@@ -8,9 +8,7 @@ import hotline.airspace.typed.Typed;
 import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedDuration;
 import hotline.airspace.typed.TypedPosition;
-import hotline.airspace.typed.TypedRoute;
 import hotline.airspace.typed.TypedSpeed;
-import hotline.api.input.FieldReader;
 import hotline.api.input.SortieText;
 import hotline.api.input.SortieText.Item;
 import hotline.api.input.SortieText.Row;
@@ -67,33 +65,13 @@ final class SortieReader {
     this.bands = bands;
     text = SortieText.parse(request.points());
     rows = text.rows();
-    positions = positionsOf(rows, bands.input());
+    positions = text.positions(bands.input());
     intervals = isEnteredAfterFlight ? bands.input()::pastInterval : bands.input()::interval;
   }
 
   static VolumeParser.ParsedFlight read(
       NoticeRequest.Route request, boolean isEnteredAfterFlight, BandReader bands, Terms terms) {
     return new SortieReader(request, isEnteredAfterFlight, bands).read(terms);
-  }
-
-  /** Returns the position of each entry. A repeated name is the same place. */
-  static List<Position> positionsOf(List<Row> rows, InputReader input) {
-    List<String> names = new ArrayList<>();
-    List<Integer> indexes = new ArrayList<>();
-    for (Row row : rows) {
-      if (names.isEmpty() || !names.getLast().equalsIgnoreCase(row.place())) {
-        names.add(row.place());
-      }
-      indexes.add(names.size() - 1);
-    }
-    List<Position> points =
-        names.size() == 1
-            ? List.of(input.position(names.getFirst()))
-            : TypedRoute.read(names, input).points();
-    if (points.size() != names.size()) {
-      throw new BadInput("input.sortie.brackets");
-    }
-    return indexes.stream().map(points::get).toList();
   }
 
   private VolumeParser.ParsedFlight read(Terms terms) {
@@ -123,7 +101,7 @@ final class SortieReader {
     if (complete.stream().noneMatch(each -> each.find(Item.LEVEL).isPresent())) {
       throw new BadInput("input.sortie.no-leg");
     }
-    if (complete.getFirst().find(Item.SPEED).isEmpty() && flightTimeUs(knots) > 0) {
+    if (complete.getFirst().find(Item.SPEED).isEmpty() && knots[0] > 0) {
       complete.set(
           0,
           complete
@@ -159,6 +137,9 @@ final class SortieReader {
     if (index > 0 && !moves && !orbits && (!lands || isOnGround)) {
       throw new BadInput("input.sortie.same-place");
     }
+    if (index == 1 && startsAtOtherLevel(level)) {
+      throw new BadInput("input.sortie.first-level");
+    }
     if (orbits != row.find(Item.RADIUS).isPresent()) {
       throw new BadInput("input.sortie.radius");
     }
@@ -172,7 +153,15 @@ final class SortieReader {
     }
     row.find(Item.LAND)
         .ifPresent(elevation -> builder.ground(index, stayUs, elevationOf(elevation)));
-    return moves || orbits ? row.with(Item.LEVEL, level) : row;
+    return moves || orbits ? row.with(Item.LEVEL, level) : row.without(Item.LEVEL);
+  }
+
+  /** Returns whether the first place has a level that no leg would have, and so none declares. */
+  private boolean startsAtOtherLevel(String levelOfFirstLeg) {
+    Row first = rows.getFirst();
+    return stayUs(0) == 0
+        && first.find(Item.TAKE_OFF).isEmpty()
+        && first.find(Item.LEVEL).filter(it -> !it.equalsIgnoreCase(levelOfFirstLeg)).isPresent();
   }
 
   private boolean isOnGroundAfter(int index) {
@@ -189,6 +178,11 @@ final class SortieReader {
   }
 
   private String firstLevel() {
+    boolean hasFloor = given(request.floor()).isPresent();
+    if (hasFloor != given(request.ceiling()).isPresent()
+        || (hasFloor && given(request.level()).isPresent())) {
+      throw new BadInput("input.impossible.route-level");
+    }
     return given(request.level())
         .or(() ->
             given(request.floor())
@@ -304,7 +298,8 @@ final class SortieReader {
   }
 
   /** Describes what was computed and assumed, for the officer to check. */
-  private Sentence describe(Sortie sortie, boolean hasUnknownElevation) {
+  static Sentence describe(Sortie sortie, boolean hasUnknownElevation) {
+    List<Row> rows = SortieText.parse(List.of(sortie.text())).rows();
     Sentence description =
         Sentence.of(
             "sortie.read-back",
@@ -332,8 +327,7 @@ final class SortieReader {
    */
   static SortieText textOf(Sortie sortie, InputReader input) {
     SortieText entered = SortieText.parse(List.of(sortie.text()));
-    List<Position> named =
-        Typed.of(() -> positionsOf(entered.rows(), input)).asOptional().orElse(List.of());
+    List<Position> named = Typed.of(() -> entered.positions(input)).asOptional().orElse(List.of());
     List<Row> rows = new ArrayList<>(entered.rows());
     for (Sortie.Leg leg : sortie.legs()) {
       Row row = entered.rows().get(leg.row());
@@ -346,16 +340,8 @@ final class SortieReader {
           leg.row(),
           leg.raisedFeet() == 0
               ? placed
-              : placed.with(
-                  Item.LEVEL, raised(row.find(Item.LEVEL).orElseThrow(), leg.raisedFeet())));
+              : new Row(placed.place(), row.raised(leg.raisedFeet()).items()));
     }
     return new SortieText(rows, entered.options());
-  }
-
-  private static String raised(String level, long feet) {
-    List<String> limits = SortieText.limitsOf(level);
-    return SortieText.levelOf(
-        FieldReader.raiseLevel(limits.getFirst(), feet),
-        FieldReader.raiseLevel(limits.getLast(), feet));
   }
 }

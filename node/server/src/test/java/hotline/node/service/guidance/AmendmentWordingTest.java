@@ -60,6 +60,7 @@ class AmendmentWordingTest {
         Instant.ofEpochSecond(60 * startMinute),
         Instant.ofEpochSecond(60 * endMinute),
         false,
-        "area");
+        "area",
+        List.of());
   }
 }

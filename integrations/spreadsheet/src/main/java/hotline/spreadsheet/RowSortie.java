@@ -1,0 +1,99 @@
+package hotline.spreadsheet;
+
+import hotline.api.input.SortieText;
+import hotline.api.request.NoticeRequest;
+import hotline.api.view.EnteredFlight;
+import hotline.spreadsheet.layout.ColumnMap;
+import hotline.text.BadInput;
+import hotline.text.Sentence;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Reads a row whose route is in the notation of {@link SortieText}. Its heights and its end are
+ * optional: the heights apply to legs that have none, and the end gives or confirms the speed.
+ */
+final class RowSortie {
+  private final RowCells cells;
+
+  /** The fields that can hold places, in the order of flight. */
+  private final List<String> fields = new ArrayList<>(List.of("from", "where"));
+
+  RowSortie(RowCells cells) {
+    this.cells = cells;
+    Stream.of("via", "point", "corner").map(cells.columns::points).forEach(fields::addAll);
+    fields.add("to");
+  }
+
+  /** Returns the first field that uses the notation, or empty if the row is not a sortie. */
+  Optional<String> findField() {
+    return fields.stream()
+        .filter(field ->
+            Optional.ofNullable(cells.cell(field))
+                .filter(cell -> SortieText.isSortie(List.of(cell.text())))
+                .isPresent())
+        .findFirst();
+  }
+
+  /** Reads the sortie, or records the errors and returns empty. */
+  Optional<EnteredFlight> read(String field, RowTimes times, LocalDate day) {
+    Optional<Instant> start = cells.attempt("start", () -> times.readStart(day));
+    Optional<Instant> end =
+        start
+            .filter(_ -> times.hasEnd())
+            .flatMap(from -> cells.attempt("end", () -> times.readEnd(day, from)));
+    Optional<RowHeights.Band> band =
+        Stream.of("floor", "ceiling", "level").anyMatch(cells::has)
+            ? new RowHeights(cells).readBand()
+            : Optional.empty();
+    Stream.concat(
+            Stream.of("radius"),
+            fields.stream().map(each -> ColumnMap.coordinateOf(each, "latitude")))
+        .filter(cells::has)
+        .forEach(each -> cells.faults.add(cells.at(each, Sentence.of("spreadsheet.sortie-cell"))));
+    if (!cells.faults.isEmpty()) {
+      return Optional.empty();
+    }
+    return cells.attempt(
+        field,
+        () ->
+            cells.table.sorties.apply(
+                new NoticeRequest.Route(
+                    List.of(readText().write()),
+                    null,
+                    band.map(RowHeights.Band::floor).orElse(null),
+                    band.map(RowHeights.Band::ceiling).orElse(null),
+                    start.orElseThrow().toString(),
+                    end.map(Instant::toString).orElse(null),
+                    null)));
+  }
+
+  /**
+   * Joins the cells. A departure or a destination that the route repeats counts once.
+   *
+   * @throws BadInput if the cells are not in the notation
+   */
+  private SortieText readText() {
+    SortieText text = SortieText.parse(fields.stream().map(cells::text).toList());
+    List<SortieText.Row> rows = new ArrayList<>(text.rows());
+    if (cells.has("from") && rows.size() > 1 && repeats(rows.getFirst(), rows.get(1))) {
+      rows.removeFirst();
+    }
+    if (cells.has("to") && rows.size() > 1 && repeats(rows.getLast(), rows.get(rows.size() - 2))) {
+      rows.removeLast();
+    }
+    SortieText joined = new SortieText(rows, text.options());
+    if (!SortieText.isSortie(List.of(joined.write()))) {
+      throw new BadInput("input.sortie.brackets");
+    }
+    return joined;
+  }
+
+  private static boolean repeats(SortieText.Row end, SortieText.Row neighbour) {
+    return end.items().isEmpty() && end.place().equalsIgnoreCase(neighbour.place());
+  }
+}
