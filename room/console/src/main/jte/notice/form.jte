@@ -24,6 +24,7 @@
 @param List<hotline.api.view.FlightObstacle> obstacles
 @param hotline.api.view.FlightObstacle.Choice choice = null
 !{var form = page.form(NoticeRequest.Declare.class).withFields("do");}
+!{var rows = new hotline.console.notice.SortieRows(typed.form());}
 <main class="watch2 flight" id="main">
   @template.part.form(form, css = "say", id = "flight", body = @`
     !{var permissions = amended == null ? page.permissions() : page.permissionsFor(amended.entity());}
@@ -52,35 +53,37 @@
       @endfor
     @endif
     @template.part.hidden(form, "answers", typed.formField("answers"))
-    <label>
-      ${page.text("notice.form.label")}
-      <input name="label" value="${typed.formField("label")}" maxlength="40" dir="auto">
-    </label>
-    @for(String name : List.of("where", "levels", "when"))
-      !{var note = notes.notesByField().get(name);}
-      !{var invalid = note != null && note.isError() ? "true" : null;}
+    @if(amended == null && typed.formField("repeats").isEmpty() && !rows.isPresent())
+      <p class="to-sortie"><a href="/notices/new?as=sortie">${page.text("sortie.to-rows")}</a></p>
+    @endif
+    @if(rows.isPresent())
+      @template.notice.rows(page, rows, notes)
+    @else
       <label>
-        ${page.word("notice.field", name)}
-        @if(name.equals("where"))
-          <textarea name="where" maxlength="6000" dir="auto" placeholder="${kept == null ? page.word("notice.example", name) : kept.where()}"
-                    aria-invalid="${invalid}">${typed.formField(name).replace("\r", "")}</textarea>
-          @if(kept != null)<span class="note">${page.text("notice.form.parts")}</span>@endif
-        @else
-          <input name="${name}" value="${typed.formField(name)}" maxlength="100" dir="auto" autocomplete="off"
-                 placeholder="${page.word("notice.example", name)}" aria-invalid="${invalid}">
-        @endif
-        @template.part.note(name, note)
+        ${page.text("notice.form.label")}
+        <input name="label" value="${typed.formField("label")}" maxlength="40" dir="auto">
       </label>
-    @endfor
+      @for(String name : List.of("where", "levels", "when"))
+        !{var note = notes.notesByField().get(name);}
+        !{var invalid = note != null && note.isError() ? "true" : null;}
+        <label>
+          ${page.word("notice.field", name)}
+          @if(name.equals("where"))
+            <textarea name="where" maxlength="6000" dir="auto" placeholder="${kept == null ? page.word("notice.example", name) : kept.where()}"
+                      aria-invalid="${invalid}">${typed.formField(name).replace("\r", "")}</textarea>
+            @if(kept != null)<span class="note">${page.text("notice.form.parts")}</span>@endif
+          @else
+            <input name="${name}" value="${typed.formField(name)}" maxlength="100" dir="auto" autocomplete="off"
+                   placeholder="${page.word("notice.example", name)}" aria-invalid="${invalid}">
+          @endif
+          @template.part.note(name, note)
+        </label>
+      @endfor
+    @endif
     <div class="fields">
-      !{var speed = notes.notesByField().get("speed");}
-      <label>
-        ${page.text("notice.field.speed")}
-        <input name="speed" value="${typed.formField("speed")}" maxlength="100" dir="auto" autocomplete="off"
-               placeholder="${page.word("notice.example", "speed")}"
-               aria-invalid="${speed != null && speed.isError() ? "true" : null}">
-        @template.part.note("speed", speed)
-      </label>
+      @if(!rows.isPresent())
+        @template.notice.input(page.text("notice.field.speed"), "speed", typed.formField("speed"), notes.notesByField().get("speed"), page.word("notice.example", "speed"))
+      @endif
       <label>
         ${page.text("notice.field.category")}
         <select name="category">
@@ -109,6 +112,16 @@
         <span>${page.text("notice.form.release", third.title())}</span>
       </label>
     @endfor
+    <div class="stack tight if-broad">
+      @if(rows.isPresent())
+        <p>${page.text("sortie.broad.cost")}</p>
+        <label class="tick">
+          <input type="checkbox" name="one-band" value="yes" checked="${!rows.value("one-band").isEmpty()}">
+          ${page.text("sortie.field.one-band")}
+        </label>
+      @endif
+      <p class="note">${page.text("broad.adjacent-levels")}</p>
+    </div>
     <div class="fields send-bar">
       <p class="brief" aria-hidden="true"></p>
       <div class="row disclosure" role="radiogroup" aria-labelledby="disclosure">
@@ -138,7 +151,7 @@
   `)
   <div class="overview">
     <section class="pane" id="draw-pane" aria-labelledby="hm" data-obstacles="${hotline.console.notice.ObstacleForm.outlinesOf(obstacles)}">
-      @template.map.tools(page, List.of("circle", "outline"))
+      @template.map.tools(page, rows.isPresent() ? List.of() : List.of("circle", "outline"))
       @template.map.chart(page, assets)
     </section>
     <div aria-live="polite">${verdict}</div>

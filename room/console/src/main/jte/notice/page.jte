@@ -60,6 +60,10 @@
           </dd>
         @endfor
       </dl>
+      @if(flight.sortie().isPresent())
+        @template.notice.legs(page, flight.sortie().get())
+        @template.notice.profile(page, flight.sortie().get())
+      @endif
       !{var open = conflicts.stream().filter(each -> each.state() != ConflictState.CLEARED).toList();}
       !{boolean isPast = notice.state() == NoticeStatus.ENDED || (notice.state() == NoticeStatus.ACCEPTED && notice.end().isBefore(page.now()));}
       @if(notice.broad() != null)@template.notice.broad(page, notice.broad(), flight.summary(), isPast)@endif

@@ -14,6 +14,7 @@
 @param hotline.api.Reply refused = null
 @param String outline = null
 @param Boolean isRoute = false
+@param hotline.api.view.EnteredSortie sortie = null
 @param hotline.api.query.FlightCheck result = null
 @param hotline.api.page.Pages.Request typed = null
 @param java.util.List<hotline.api.view.FlightObstacle> obstacles = java.util.List.of()
@@ -60,8 +61,12 @@
     @for(var covered : seen.covered())
       <p>${page.text("notice.condition-of", Format.party(covered.party()))}: ${page.localise(hotline.api.input.FamiliarNotation.of(covered.why()))}</p>
     @endfor
+    @if(sortie != null)@template.notice.profile(page, sortie)@endif
     <div class="stack tight" id="seen">
       @if(checked.broad() != null)
+        @if(sortie != null && !new hotline.console.notice.SortieRows(typed.form()).isPresent())
+          <p>${page.text("sortie.broad.cost")} ${page.text("sortie.broad.notation")}</p>
+        @endif
         @template.notice.blocks(page, checked.broad())
       @else
         !{var times = Format.periodHtml(seen.start(), seen.end(), page.now());}
@@ -73,7 +78,7 @@
         ${MapDrawing.ofArea(page, seen).pane()}
       @endif
     </div>
-    @if(checked.route() != null && isRoute)
+    @if(checked.route() != null && isRoute && sortie == null)
       @template.part.details(page, body = @`<p id="corridor">${page.localise(checked.route())}</p>`)
     @endif
   @elseif(refused != null)
@@ -81,5 +86,6 @@
     @template.notice.obstacles(page, crossed, typed = typed)
   @else
     <h2 id="check-said">${page.text("notice.check.none")}</h2>
+    @if(sortie != null)@template.notice.profile(page, sortie)@endif
   @endif
 </section>

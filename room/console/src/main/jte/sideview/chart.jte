@@ -1,9 +1,9 @@
-<%-- A chart of levels against time. The period from "from" to "to" is highlighted. --%>
+<%-- A chart of levels against time. The period from "from" to "to", if given, is highlighted. --%>
 @import gg.jte.Content
 @import java.time.Instant
 @param hotline.console.sideview.SideChart chart
-@param Instant from
-@param Instant to
+@param Instant from = null
+@param Instant to = null
 @param Content description
 <div class="side-plot" dir="ltr">
   <svg role="img" aria-label="${description}">
@@ -15,7 +15,7 @@
       <text x="${tick.position()}" y="100%" dy="18" text-anchor="middle">${tick.label()}</text>
     @endfor
     <svg viewBox="0 0 100 100" preserveAspectRatio="none">
-      <polygon class="overlap" points="${chart.period(from, to)}"/>
+      @if(from != null)<polygon class="overlap" points="${chart.period(from, to)}"/>@endif
       @for(var trace : chart.traces().reversed())
         <g class="trace ${trace.style()}">
           @for(var block : trace.blocks())<polygon points="${chart.outline(block)}"/>@endfor
@@ -28,6 +28,8 @@
     </svg>
   </svg>
 </div>
-<ul class="side-key">
-  @for(var trace : chart.traces())<li class="trace ${trace.style()}">${trace.label()}</li>@endfor
-</ul>
+@if(!chart.traces().stream().allMatch(trace -> trace.label().isEmpty()))
+  <ul class="side-key">
+    @for(var trace : chart.traces())<li class="trace ${trace.style()}">${trace.label()}</li>@endfor
+  </ul>
+@endif

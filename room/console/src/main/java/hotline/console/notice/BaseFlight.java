@@ -114,6 +114,14 @@ final class BaseFlight {
     if (notice.flownVolumes().isEmpty()) {
       return "";
     }
+    if (entered != null && entered.sortie() != null) {
+      // The text has the levels and the speeds, from which the arrival follows.
+      return switch (name) {
+        case "where" -> entered.where();
+        case "when" -> FieldReader.formatShortTime(start().plus(later));
+        default -> "";
+      };
+    }
     return switch (name) {
       case "where" -> entered == null ? "" : entered.where();
       case "levels" -> String.join(" – ", entered == null ? parts().levels() : entered.levels());
@@ -169,7 +177,9 @@ final class BaseFlight {
     boolean hasSpeed = !Objects.requireNonNull(fields.get("speed")).getFirst().isBlank();
     String when = form.formField("when");
     TypedRange times = TypedRange.splitTimes(when);
-    if (!isChanged(form, "when")) {
+    if (SortieRows.isSortie(Objects.requireNonNull(fields.get("where")).getFirst())) {
+      fields.put("when", List.of(isChanged(form, "when") ? when : entered.start().toString()));
+    } else if (!isChanged(form, "when")) {
       boolean arrivalFollows = hasSpeed && (isChanged(form, "speed") || isChanged(form, "where"));
       String end = arrivalFollows ? "" : entered.end().toString();
       fields.put("when", List.of(new TypedRange(entered.start().toString(), end).format()));

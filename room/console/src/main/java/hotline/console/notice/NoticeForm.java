@@ -10,6 +10,7 @@ import hotline.api.query.IfRecordOpen;
 import hotline.api.query.LineApi;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Right;
+import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightObstacle;
 import hotline.api.view.FlightViews;
 import hotline.console.map.Outlines;
@@ -29,7 +30,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +80,10 @@ public final class NoticeForm {
                 submitted.formField("end"),
                 null));
     fields.putAll(submitted.form());
+    SortieRows rows = new SortieRows(submitted.form());
+    if (rows.isPresent()) {
+      fields.put("where", List.of(rows.text()));
+    }
     this.api = api;
     this.typedForm = submitted.forPage(submitted.path(), Map.copyOf(fields), null);
     this.base = BaseFlight.namedBy(api, typedForm).orElse(null);
@@ -149,8 +153,12 @@ public final class NoticeForm {
               : Optional.of(repeated.broad() != null);
       isBroad.ifPresent(each -> fields.put("disclosure", List.of(BroadText.choice(each))));
     }
+    Map<String, List<String>> shownFields = new HashMap<>(new SortieRows(fields).matchingWhere());
+    if (!redisplayed && amended == null && submitted.queryParameter("as").equals("sortie")) {
+      shownFields.putAll(SortieRows.initialFields());
+    }
     NoticeForm shown =
-        new NoticeForm(context.api(), submitted.forPage(submitted.path(), fields, null));
+        new NoticeForm(context.api(), submitted.forPage(submitted.path(), shownFields, null));
     FieldFeedback notes = new FieldFeedback();
     shown.validateFields(notes, context.now());
     Map<String, Object> parameters =
@@ -258,8 +266,18 @@ public final class NoticeForm {
    */
   private boolean isRoute() {
     return (base == null || !base.keepsVolumes(typedForm))
-        && (!form.formField("speed").isBlank()
+        && (isSortie()
+            || !form.formField("speed").isBlank()
             || api.fieldReader().routeReader().isRoute(locationLines()));
+  }
+
+  private boolean isSortie() {
+    return SortieRows.isSortie(form.formField("where"));
+  }
+
+  private Optional<EnteredFlight> validateSortie(FieldFeedback notes, Instant now) {
+    return new SortieFields(api, new SortieRows(form.form()), readRoute(), isEnteredLater())
+        .validate(notes, now);
   }
 
   private NoticeRequest.Route readRoute() {
@@ -304,6 +322,10 @@ public final class NoticeForm {
       notes.recordParsedValue(
           "members",
           () -> api.fieldReader().validateAircraft(Map.of("members", form.formField("members"))));
+    }
+    if (isSortie()) {
+      var _ = validateSortie(notes, now);
+      return;
     }
     if (base != null && base.keepsVolumes(typedForm)) {
       base.validateMove(typedForm, notes, now);
@@ -388,19 +410,6 @@ public final class NoticeForm {
     return Outlines.toPolygon(area.latLng(), area.radiusMm());
   }
 
-  /** Returns the fields of this form with the levels and times of the alternative. */
-  public static Map<String, List<String>> fieldsForAlternative(
-      FlightCheck.FreeAlternative alternative, Pages.Request typed) {
-    Map<String, List<String>> fields = ownFieldsOf(typed);
-    if (alternative.verticalFeet() != 0) {
-      fields.put("levels", List.of(levelRangeOf(alternative.notice()).format()));
-    }
-    TypedRange times = new TypedRange(alternative.start().toString(), alternative.end().toString());
-    fields.put("when", List.of(times.format()));
-    fields.remove("speed");
-    return fields;
-  }
-
   /** Returns the fields that describe the flight, without those that every form has. */
   static Map<String, List<String>> ownFieldsOf(Pages.Request typed) {
     Map<String, List<String>> fields = new TreeMap<>(typed.form());
@@ -412,26 +421,20 @@ public final class NoticeForm {
     return fields;
   }
 
-  private static TypedRange levelRangeOf(NoticeRequest.Declare notice) {
-    NoticeRequest.Route route = notice.route();
-    if (route == null) {
-      NoticeRequest.Volume volume = Objects.requireNonNull(notice.volumes()).getFirst();
-      return new TypedRange(volume.floor(), volume.ceiling());
-    }
-    return new TypedRange(
-        Objects.requireNonNullElse(route.level(), route.floor()),
-        Objects.requireNonNullElse(route.ceiling(), ""));
-  }
-
   /**
    * Returns the preview of the flight, once {@code notes} has no error.
    *
    * @param enquire whether to ask the other parties; false while the officer is typing
    */
   public Html renderPreview(PageContext page, FieldFeedback notes, boolean enquire) {
-    Map<String, Object> parameters = new HashMap<>(Map.of("page", page, "isRoute", isRoute()));
-    new FieldFeedback()
-        .parseOrRecordError("where", this::mapShapeLatLng)
+    Map<String, Object> parameters =
+        new HashMap<>(Map.of("page", page, "isRoute", isRoute() || isSortie()));
+    Optional<EnteredFlight> sortie =
+        isSortie() ? validateSortie(new FieldFeedback(), page.now()) : Optional.empty();
+    sortie.map(EnteredFlight::sortie).ifPresent(legs -> parameters.put("sortie", legs));
+    sortie
+        .map(EnteredFlight::routeLatLng)
+        .or(() -> new FieldFeedback().parseOrRecordError("where", this::mapShapeLatLng))
         .ifPresent(shape -> parameters.put("outline", shape.toString()));
     if (!notes.hasErrors() && page.visitor().hasRight(Right.SPEAK) && api.urgentOnly().isEmpty()) {
       parameters.put("typed", typedForm);

@@ -1,6 +1,7 @@
 package hotline.console.notice;
 
 import hotline.api.input.FieldReader;
+import hotline.api.input.SortieText;
 import hotline.api.page.Pages;
 import hotline.api.query.FlightCheck;
 import hotline.api.query.IfRecordOpen;
@@ -58,11 +59,16 @@ public final class ObstacleForm {
     Map<String, List<String>> fields = NoticeForm.ownFieldsOf(typed);
     try {
       if (choice.verticalFeet() != 0) {
-        TypedRange levels = TypedRange.splitLevels(typed.formField("levels"));
-        String to =
-            levels.to().isEmpty() ? "" : FieldReader.raiseLevel(levels.to(), choice.verticalFeet());
-        String from = FieldReader.raiseLevel(levels.from(), choice.verticalFeet());
-        fields.put("levels", List.of(new TypedRange(from, to).format()));
+        String where = typed.formField("where");
+        boolean isSortie = SortieRows.isSortie(where);
+        if (isSortie) {
+          fields.put(
+              "where",
+              List.of(SortieText.parse(List.of(where)).raised(choice.verticalFeet()).write()));
+        }
+        if (!isSortie || !typed.formField("levels").isBlank()) {
+          fields.put("levels", List.of(raise(typed.formField("levels"), choice.verticalFeet())));
+        }
       } else {
         fields.put(
             "when", List.of(delay(api.fieldReader(), typed.formField("when"), choice.seconds())));
@@ -71,6 +77,12 @@ public final class ObstacleForm {
     } catch (BadInput e) {
       return Optional.empty();
     }
+  }
+
+  private static String raise(String typed, long feet) {
+    TypedRange levels = TypedRange.splitLevels(typed);
+    String to = levels.to().isEmpty() ? "" : FieldReader.raiseLevel(levels.to(), feet);
+    return new TypedRange(FieldReader.raiseLevel(levels.from(), feet), to).format();
   }
 
   private static String delay(FieldReader reader, String when, long seconds) {

@@ -5,6 +5,7 @@ import hotline.api.input.DeclaredPath;
 import hotline.api.input.FlightParts;
 import hotline.api.query.IfRecordOpen;
 import hotline.api.view.EnteredFlight;
+import hotline.api.view.EnteredSortie;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PlanViews;
@@ -136,6 +137,11 @@ public final class FlightText {
     return Optional.ofNullable(entered);
   }
 
+  /** Returns the legs, if the flight is one of this party's sorties. */
+  public Optional<EnteredSortie> sortie() {
+    return entered().map(EnteredFlight::sortie);
+  }
+
   public String name() {
     return nameOf(notice);
   }
@@ -151,13 +157,16 @@ public final class FlightText {
 
   /** Renders the route or the area. */
   public Html where() {
-    return entered != null && entered.isNamed()
+    return entered != null && entered.isNamed() && entered.sortie() == null
         ? Format.userText(whereText().toString())
         : page.localise(whereText());
   }
 
   /** Returns the words that {@link #where} renders. */
   public Sentence whereText() {
+    if (entered != null && entered.sortie() != null) {
+      return SortieLegs.describePlaces(entered.sortie());
+    }
     if (entered != null && entered.isNamed()) {
       return Sentence.verbatim(entered.where().replace("\n", entered.isRoute() ? " " : "; "));
     }
@@ -246,7 +255,7 @@ public final class FlightText {
   /** Returns the ground speed of a route, as it was entered or as its times imply. */
   public Optional<String> speed() {
     return entered()
-        .filter(EnteredFlight::isRoute)
+        .filter(flight -> flight.isRoute() && flight.sortie() == null)
         .map(route -> route.speed() != null ? route.speed() : route.knots() + " kt");
   }
 

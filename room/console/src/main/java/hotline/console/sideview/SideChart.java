@@ -57,7 +57,9 @@ public final class SideChart {
       trace.blocks().forEach(block -> heights.accept(block.ceilingFeet()));
       trace.lines().forEach(line -> line.forEach(sample -> heights.accept(sample.feet())));
     }
-    double low = (heights.getCount() == 0 ? 0 : heights.getMin()) - LEVEL_MARGIN_FT;
+    double lowest = heights.getCount() == 0 ? 0 : heights.getMin();
+    // The margin alone does not take the axis below sea level.
+    double low = Math.max(lowest - LEVEL_MARGIN_FT, lowest < 0 ? -Double.MAX_VALUE : 0);
     double high = (heights.getCount() == 0 ? 0 : heights.getMax()) + LEVEL_MARGIN_FT;
     levelStep = chooseStep(LEVEL_STEPS_FT, high - low, INTERVALS_MAX - 1);
     bottom = (long) Math.floor(low / levelStep) * levelStep;
