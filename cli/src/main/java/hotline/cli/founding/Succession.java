@@ -17,6 +17,7 @@ import hotline.node.keys.LineFolder;
 import hotline.node.keys.SecretFiles;
 import hotline.node.record.keys.SavedKeys;
 import hotline.node.store.StoredFiles;
+import hotline.node.succession.CarriedLegs;
 import hotline.node.succession.CarryOver;
 import hotline.node.succession.CarryOverFolder;
 import hotline.node.succession.LineSwitch;
@@ -299,15 +300,18 @@ final class Succession {
     Terms draft = draftTerms(next);
     NodeConfigFile settings = nextSettings(next);
     Map<String, byte[]> stored = storedPartyFiles();
-    record Open(CarryOver own, OtherParties others) {}
+    CarryOverFolder earlier = new CarryOverFolder(config.data());
+    CarriedLegs earlierLegs = earlier.readLegs();
+    record Open(CarryOver own, CarriedLegs legs, OtherParties others) {}
     Open open =
         FormerLine.readOffline(
             config,
             node ->
                 new Open(
                     FormerLine.openItems(node, config.data(), genesis, departingParties(next)),
+                    CarriedLegs.of(node.api(), earlierLegs),
                     FormerLine.otherParties(node, next.genesis().parties())));
-    CarryOverFolder earlier = new CarryOverFolder(config.data());
+
     CarryOver items =
         earlier.exists()
             ? open.own().withUnfinishedItemsOf(earlier.readItems(), earlier.readDone())
@@ -331,7 +335,7 @@ final class Succession {
           }
           Files.write(incoming.resolve(LineFolder.GENESIS_FILE), next.genesis().encoded().encode());
           SecretFiles.write(incoming.resolve(NodeConfigFile.FILE_NAME), settings.toToml());
-          new CarryOverFolder(incoming).create(items, others, draft, next.encode());
+          new CarryOverFolder(incoming).create(items, open.legs(), others, draft, next.encode());
         });
     return items;
   }

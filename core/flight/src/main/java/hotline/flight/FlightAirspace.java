@@ -78,10 +78,17 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
    * @throws BadInput if they are not blocks around that route
    */
   public static FlightAirspace broad(List<ExactVolume> blocks, List<ExactVolume> route) {
+    return broad(blocks, FlownRoute.of(route));
+  }
+
+  /** Works like {@link #broad(List, List)}, and keeps the legs of a sortie. */
+  public static FlightAirspace broad(List<ExactVolume> blocks, FlownRoute route) {
     if (!GridBlocks.contain(blocks, route)) {
       throw new BadInput("broad.not-contained");
     }
-    return ofBlocks(blocks, route);
+    return route.volumes().isEmpty()
+        ? ofBlocks(blocks, List.of())
+        : new FlightAirspace(blocks, route, Form.BROAD);
   }
 
   /**

@@ -3,7 +3,9 @@ package hotline.flight;
 import hotline.line.commitment.ExactVolume;
 import hotline.planner.Displacement;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  *     flight appends further volumes, which protect its way to the new level.
  */
 public record FlownRoute(List<ExactVolume> volumes, @Nullable Sortie sortie) {
+  private static final long ROUNDING_FEET = 7;
+
   public FlownRoute {
     volumes = List.copyOf(volumes);
   }
@@ -30,11 +34,27 @@ public record FlownRoute(List<ExactVolume> volumes, @Nullable Sortie sortie) {
   }
 
   /** Returns this route with its legs, or empty if its volumes were not computed from them. */
-  Optional<FlownRoute> withLegs(Sortie legs) {
+  public Optional<FlownRoute> withLegs(Sortie legs) {
     List<ExactVolume> computed = legs.volumes();
-    return volumes.size() >= computed.size() && volumes.subList(0, computed.size()).equals(computed)
+    return volumes.size() >= computed.size()
+            && IntStream.range(0, computed.size())
+                .allMatch(i -> isSame(volumes.get(i), computed.get(i)))
         ? Optional.of(new FlownRoute(volumes, legs))
         : Optional.empty();
+  }
+
+  /**
+   * Converted heights are rounded to whole metres, so a moved level can differ from a typed one.
+   */
+  private static boolean isSame(ExactVolume one, ExactVolume other) {
+    Heights first = Heights.of(one.volume().heights());
+    Heights second = Heights.of(other.volume().heights());
+    return Objects.equals(one.path(), other.path())
+        && one.volume().times().equals(other.volume().times())
+        && one.volume().footprint().equals(other.volume().footprint())
+        && first.datum() == second.datum()
+        && Math.abs(first.floorFeet() - second.floorFeet()) <= ROUNDING_FEET
+        && Math.abs(first.ceilingFeet() - second.ceilingFeet()) <= ROUNDING_FEET;
   }
 
   /** Returns the route after a move; see {@link Sortie#moved}. */

@@ -220,8 +220,9 @@ public class FakeLine extends FakeDisputeFeatures {
         .findFirst();
   }
 
-  @Override
-  public Optional<EnteredFlight> enteredFlight(String entity, int version) {
+  @Override public boolean hasLostLegs(String entity, int version) { return false; }
+
+ @Override public Optional<EnteredFlight> enteredFlight(String entity, int version) {
     return Optional.empty();
   }
 

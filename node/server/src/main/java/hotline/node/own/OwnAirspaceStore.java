@@ -51,7 +51,12 @@ final class OwnAirspaceStore {
   /** The tables with a column {@code entity} whose rows are deleted when a route expires. */
   private static final List<String> TABLES_OF_ROUTES =
       List.of(
-          "private_route", "private_volume", "private_volume_checksum", "private_row", "route_end");
+          "private_route",
+          "private_volume",
+          "private_volume_checksum",
+          "private_row",
+          "route_end",
+          "sortie");
 
   /**
    * A subquery that returns the original request of each version. The number of a refused version
@@ -151,7 +156,12 @@ final class OwnAirspaceStore {
               ? FlightAirspace.ofBlocks(
                   declared, readRoute(notice, declared, RECOVERED_VERSIONS_MAX))
               : FlightAirspace.exact(declared);
-      airspace = sorties.withLegs(notice, airspace);
+      airspace =
+          sorties
+              .find(notice)
+              .flatMap(SortieStore.Stored::decode)
+              .flatMap(airspace::withLegs)
+              .orElse(airspace);
       cache.put(notice, airspace);
     }
     return airspace;
@@ -258,6 +268,10 @@ final class OwnAirspaceStore {
     } catch (JacksonException _) {
       return Optional.empty();
     }
+  }
+
+  boolean hasEarlierLegs(NoticeRef notice) throws IOException {
+    return sorties.find(notice).isPresent();
   }
 
   /** Deletes every copy of the routes of some flights, and keeps their blocks. */

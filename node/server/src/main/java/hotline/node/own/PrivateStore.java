@@ -169,6 +169,11 @@ public final class PrivateStore implements Closeable {
     ownAirspace.writeAdoptedChecksums();
   }
 
+  /** Returns whether a flight was a sortie, and its volumes no longer follow from its legs. */
+  public synchronized boolean hasLostLegs(NoticeRef notice) throws IOException {
+    return ownAirspace(notice).flown().sortie() == null && ownAirspace.hasEarlierLegs(notice);
+  }
+
   /** Returns the private label of one of this party's notices. */
   public synchronized Optional<String> label(EntityId entity) {
     return labelsByNotice.find(entity).filter(label -> !label.isEmpty());

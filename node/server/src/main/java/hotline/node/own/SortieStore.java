@@ -1,7 +1,6 @@
 package hotline.node.own;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import hotline.flight.FlightAirspace;
 import hotline.flight.FlownRoute;
 import hotline.flight.Sortie;
 import hotline.line.base.NoticeRef;
@@ -11,7 +10,6 @@ import hotline.node.store.NodeDatabase;
 import hotline.record.merkle.Merkle;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -65,6 +63,7 @@ final class SortieStore {
     members.put("legs", digestOf(legs));
     if (members.has("volumes")) {
       members.putNull("route");
+      members.remove("privateVolumes");
       members.set(
           "volumes",
           JsonMapper.shared().valueToTree(VolumeRequests.toRequestVolumes(route.volumes())));
@@ -87,21 +86,39 @@ final class SortieStore {
               digestOf(route.legs()),
               route.original(),
               route.legs());
+    } else if (find(notice).isPresent() && JSON.readTree(route.request()).has("volumes")) {
+      // An empty row says that the officer has replaced the legs, which are therefore not lost.
+      int _ =
+          database.executeUpdate(
+              "INSERT INTO sortie VALUES (?, ?, ?, '', '')",
+              entity,
+              notice.version(),
+              digestOf(""));
     }
   }
 
-  /** Returns a flight with its legs, if they are intact and its volumes were computed from them. */
-  FlightAirspace withLegs(NoticeRef notice, FlightAirspace airspace) throws IOException {
-    Optional<Map.Entry<String, String>> stored =
-        database.readFirst(
-            "SELECT digest, legs FROM sortie WHERE entity = ? AND version = ?",
-            row -> Map.entry(row.getString(1), row.getString(2)),
+  /** The legs of a version as JSON, with the digest that they had when they were stored. */
+  record Stored(String digest, String legs) {
+    /** Returns the legs, or empty if they are damaged. */
+    Optional<Sortie> decode() {
+      return digest.equals(digestOf(legs))
+          ? Optional.of(JSON.readValue(legs, Sortie.class))
+          : Optional.empty();
+    }
+  }
+
+  /**
+   * Returns the latest legs up to a version, unless an officer has since entered the flight without
+   * any. They do not fit its volumes if an older release has changed the flight.
+   */
+  Optional<Stored> find(NoticeRef notice) throws IOException {
+    return database
+        .readFirst(
+            "SELECT digest, legs FROM sortie WHERE entity = ? AND version <= ? ORDER BY version DESC LIMIT 1",
+            row -> new Stored(row.getString(1), row.getString(2)),
             notice.entity().bytes(),
-            notice.version());
-    return stored
-        .filter(row -> row.getKey().equals(digestOf(row.getValue())))
-        .flatMap(row -> airspace.withLegs(JSON.readValue(row.getValue(), Sortie.class)))
-        .orElse(airspace);
+            notice.version())
+        .filter(stored -> !stored.legs().isEmpty());
   }
 
   private static String digestOf(String legs) {

@@ -39,12 +39,18 @@ final class CarriedFlights {
   private final Warnings warnings;
   private final CarryOverProgress progress;
   private final List<OpenFlight> flights;
+  private final CarriedLegs legs;
   private final Map<String, Sentence> refusalsByEntity = new LinkedHashMap<>();
   private final Map<String, Integer> attemptsByEntity = new HashMap<>();
   private volatile List<OpenFlight> latestPending;
 
   CarriedFlights(
-      LineApi api, Warnings warnings, CarryOverProgress progress, List<OpenFlight> flights) {
+      LineApi api,
+      Warnings warnings,
+      CarryOverProgress progress,
+      List<OpenFlight> flights,
+      CarriedLegs legs) {
+    this.legs = legs;
     this.api = api;
     this.warnings = warnings;
     this.progress = progress;
@@ -144,7 +150,7 @@ final class CarriedFlights {
         refusalsByEntity.put(flight.entity(), Sentence.EMPTY);
       } else if (notice == null) {
         submitted.add(flight);
-        requests.add(OpenFlight.withChoice(flight.declaration()));
+        requests.add(legs.requestFor(flight));
       } else if (notice.state() == NoticeStatus.ACCEPTED && flight.state() != notice.state()) {
         submitted.add(flight);
         requests.add(new NoticeRequest.ChangeState(notice.entity(), flight.state()));

@@ -16,9 +16,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Manages the folder {@code carry-over}, which exists if the current line continues a former one.
- * It holds the {@link CarryOver}, the {@link OtherParties}, the draft of the first terms, the
- * host's line file and the list of steps that are done. Only that list changes. Both the node and
- * the command line append to it.
+ * It holds the {@link CarryOver}, its {@link CarriedLegs}, the {@link OtherParties}, the draft of
+ * the first terms, the host's line file and the list of steps that are done. Only that list
+ * changes. Both the node and the command line append to it.
  */
 public final class CarryOverFolder {
   /** The folder's name in the data folder. */
@@ -26,6 +26,7 @@ public final class CarryOverFolder {
 
   private static final String ITEMS_FILE = "items.json";
   private static final String OTHERS_FILE = "others.json";
+  private static final String LEGS_FILE = "legs.json";
   private static final String TERMS_FILE = "terms.cbor";
   private static final String LINE_FILE = "host.line";
   private static final String DONE_FILE = "done";
@@ -41,11 +42,14 @@ public final class CarryOverFolder {
   }
 
   /** Creates the folder. The caller must sync it. */
-  public void create(CarryOver items, OtherParties others, Terms draft, byte[] lineFile)
+  public void create(
+      CarryOver items, CarriedLegs legs, OtherParties others, Terms draft, byte[] lineFile)
       throws IOException {
     SecretFiles.createEmptyFolder(folder);
     SecretFiles.write(folder.resolve(ITEMS_FILE), JsonMapper.shared().writeValueAsString(items));
     SecretFiles.write(folder.resolve(OTHERS_FILE), JsonMapper.shared().writeValueAsString(others));
+    SecretFiles.write(
+        folder.resolve(LEGS_FILE), JsonMapper.shared().writeValueAsString(legs.limitedTo(items)));
     SecretFiles.write(folder.resolve(DONE_FILE), "");
     Files.write(folder.resolve(TERMS_FILE), draft.encode());
     Files.write(folder.resolve(LINE_FILE), lineFile);
@@ -59,6 +63,12 @@ public final class CarryOverFolder {
   public OtherParties readOtherParties() throws IOException {
     Path file = folder.resolve(OTHERS_FILE);
     return StoredFiles.exists(file) ? readJson(file, OtherParties.class) : OtherParties.NONE;
+  }
+
+  /** Returns the legs of the carried sorties. Releases up to 0.8.0 did not store them. */
+  public CarriedLegs readLegs() throws IOException {
+    Path file = folder.resolve(LEGS_FILE);
+    return StoredFiles.exists(file) ? readJson(file, CarriedLegs.class) : CarriedLegs.NONE;
   }
 
   private static <T> T readJson(Path file, Class<T> type) throws IOException {

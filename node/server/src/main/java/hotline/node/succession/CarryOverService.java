@@ -85,7 +85,7 @@ public final class CarryOverService implements Closeable {
     progress = new CarryOverProgress(folder);
     progress.refresh();
     stops = new CarriedStops(api, warnings, progress, items.stops());
-    flights = new CarriedFlights(api, warnings, progress, items.flights());
+    flights = new CarriedFlights(api, warnings, progress, items.flights(), folder.readLegs());
     awaitedParties = new AwaitedParties(api, warnings, progress, folder.readOtherParties());
     loop = threads.newLoop("change of line", this::runIteration);
   }

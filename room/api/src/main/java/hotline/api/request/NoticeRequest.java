@@ -23,7 +23,8 @@ public sealed interface NoticeRequest extends Request {
    *     refused if the notice has a newer version.
    * @param enteredLater true if the flight has already taken place, and is being added to the
    *     record afterwards
-   * @param route the flight as a route; null if {@code volumes} are given
+   * @param route the flight as a route; null if {@code volumes} are given, except for the legs of a
+   *     sortie that is copied from another line
    * @param members the further aircraft of a formation, which never leave the node; null keeps
    *     those of an amended flight. Null is not written, so that a request has the same digest as
    *     in earlier releases.

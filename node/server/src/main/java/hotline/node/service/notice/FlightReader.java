@@ -47,7 +47,10 @@ final class FlightReader {
   Flight read(NoticeRequest.Declare request, @Nullable Notice amended, Terms terms) {
     try {
       VolumeParser.ParsedFlight parsed =
-          VolumeParser.parseFlight(request, context.bandReader(), terms);
+          VolumeParser.parseFlight(
+              request.privateVolumes() == null ? request : request.toBuilder().route(null).build(),
+              context.bandReader(),
+              terms);
       List<String> members =
           request.members() == null ? null : MemberNames.parse(request.members());
       requireAllowedCount(parsed.volumes(), terms);
@@ -68,18 +71,24 @@ final class FlightReader {
       NoticeRequest.Declare request, FlownRoute entered, @Nullable Notice amended, Terms terms)
       throws IOException {
     if (request.privateVolumes() != null) {
-      if (!Boolean.TRUE.equals(request.broad()) || request.route() != null) {
+      if (!Boolean.TRUE.equals(request.broad())) {
         throw new BadInput("broad.not-contained");
       }
-      List<ExactVolume> flown =
-          VolumeParser.parseFlight(request.withoutBlocks(), context.bandReader(), terms).volumes();
-      if (!flown.isEmpty()) {
-        requireAllowedCount(flown, terms);
+      FlownRoute flown =
+          VolumeParser.parseFlight(request.withoutBlocks(), context.bandReader(), terms).route();
+      if (!flown.volumes().isEmpty()) {
+        requireAllowedCount(flown.volumes(), terms);
       }
       return FlightAirspace.broad(entered.volumes(), flown);
     }
     if (!(request.broad() == null ? isBroadUnlessChosen(amended) : request.broad())) {
-      return FlightAirspace.exact(entered);
+      // An amendment that only restates the volumes, as for a new call sign, keeps the legs.
+      FlownRoute earlier =
+          amended == null ? entered : store.ownAirspace(amended.versionRef()).flown();
+      return FlightAirspace.exact(
+          entered.sortie() == null && earlier.volumes().equals(entered.volumes())
+              ? earlier
+              : entered);
     }
     return amended == null
         ? FlightAirspace.broad(entered)

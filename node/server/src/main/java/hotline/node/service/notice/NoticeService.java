@@ -43,6 +43,7 @@ import hotline.node.service.common.StatementService;
 import hotline.node.service.terms.TermsService;
 import hotline.record.cbor.Decoded;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -131,6 +132,16 @@ public final class NoticeService implements LineQueries.NoticeQueries {
   @Override
   public Optional<EnteredFlight> enteredFlight(String entity, int version) {
     return parseEntityId(entity).flatMap(id -> enteredFlights.find(new NoticeRef(id, version)));
+  }
+
+  @Override
+  public boolean hasLostLegs(String entity, int version) {
+    try {
+      Optional<EntityId> id = parseEntityId(entity);
+      return id.isPresent() && store.hasLostLegs(new NoticeRef(id.get(), version));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the legs of a flight", e);
+    }
   }
 
   @Override

@@ -10,6 +10,7 @@ import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.airspace.typed.BandReader;
 import hotline.airspace.typed.InputReader;
+import hotline.airspace.typed.Typed;
 import hotline.airspace.typed.TypedPathPoint;
 import hotline.api.RefusalCodes;
 import hotline.api.input.SortieText;
@@ -63,11 +64,29 @@ final class VolumeParser {
               .followedBy(describeConversion(entered, volumes, bands)));
     }
     if (!entered.isEmpty()) {
-      throw new BadInput("input.impossible.route-and-volumes");
+      if (!SortieText.isSortie(route.points())) {
+        throw new BadInput("input.impossible.route-and-volumes");
+      }
+      return withLegs(
+          parseFlight(request.toBuilder().route(null).build(), bands, terms), route, bands, terms);
     }
     return SortieText.isSortie(route.points())
         ? SortieReader.read(route, isEnteredAfterFlight, bands, terms)
         : RouteVolumes.parseRoute(route, isEnteredAfterFlight, bands, terms);
+  }
+
+  /**
+   * Adds its legs to a sortie that is copied from another line. If they do not fit, the volumes
+   * win.
+   */
+  private static ParsedFlight withLegs(
+      ParsedFlight copy, NoticeRequest.Route legs, BandReader bands, Terms terms) {
+    return Typed.of(() -> SortieReader.read(legs, false, bands, terms))
+        .asOptional()
+        .map(read -> read.route().sortie())
+        .flatMap(copy.route()::withLegs)
+        .map(route -> new ParsedFlight(route, copy.readBack()))
+        .orElseGet(() -> new ParsedFlight(copy.route(), Sentence.of("sortie.legs-lost")));
   }
 
   private static Sentence describeEnlargement(

@@ -8,6 +8,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightViews;
 import hotline.node.scenario.TwoNodes;
+import hotline.node.succession.CarryOver;
 import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Takes a sortie through its life on two real nodes. */
@@ -72,11 +74,42 @@ class SortiesTest {
         .isEqualTo(
             "LSMP [take off 1465 ft, 300 kt, rate 3000 ft/min] to Thun [FL240] to Chur [FL240]"
                 + " to Chur [FL200-FL220, stay 40 min, radius 10 NM] to LSMP [FL240, land]");
-    var again =
-        new NoticeRequest.Route(
-            List.of(entered.where()), null, null, null, entered.start().toString(), null, null);
+    var again = legs(entered.where(), entered);
     assertThat(declare(sortie("").toBuilder().label("HAWK3").route(again).build()).flownVolumes())
         .isEqualTo(moved.flownVolumes());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, FL220", "true, FL220", "false, 9000 ft AMSL", "true, 9000 ft AMSL"})
+  void copyFromAnotherLineKeepsItsVolumesAndTheLegsThatFitThem(boolean broad, String level) {
+    String flight =
+        declare(sortie(HAWK2.replace("FL220", level)).toBuilder().broad(broad).build()).entity();
+    assertSucceeded(line.north().submit(new NoticeRequest.Shift(flight, 500L, 60L, null)));
+    FlightViews.Notice moved = line.findNotice(line.north(), flight);
+    EnteredFlight entered = line.north().notices().enteredFlight(flight, 2).orElseThrow();
+    NoticeRequest.Declare copy =
+        CarryOver.OpenFlight.withChoice(CarryOver.OpenFlight.declarationOf(moved));
+
+    FlightViews.Notice whole =
+        declare(copy.toBuilder().label("WHOLE").route(legs(entered.where(), entered)).build());
+    FlightViews.Notice other =
+        declare(
+            copy.toBuilder()
+                .label("OTHER")
+                .route(legs(entered.where().replace("40 min", "30 min"), entered))
+                .build());
+
+    assertThat(List.of(whole, other))
+        .allMatch(each ->
+            each.volumes().equals(moved.volumes())
+                && each.flownVolumes().equals(moved.flownVolumes()));
+    assertThat(line.north().notices().enteredFlight(whole.entity(), 1)).contains(entered);
+    assertThat(line.north().notices().enteredFlight(other.entity(), 1)).isEmpty();
+  }
+
+  private static NoticeRequest.Route legs(String text, EnteredFlight entered) {
+    return new NoticeRequest.Route(
+        List.of(text), null, null, null, entered.start().toString(), null, null);
   }
 
   @Test
