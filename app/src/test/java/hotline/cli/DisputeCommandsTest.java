@@ -140,6 +140,8 @@ class DisputeCommandsTest {
             singleArgument("Near pass"),
             singleArgument("They came close."));
     String incident = runForJson(northDir, "incident show " + opened).get("reference").asString();
+    assertThat(runSuccessfully("incident tracks --data", northDir, incident).out())
+        .contains("recorded no aircraft");
     String volume = submitForEntryIndex(northDir, "incident disclose --notice " + notice, incident);
     Path track = Files.writeString(line.scratchFile("track"), "time,lat,lng\n");
     String sealed =

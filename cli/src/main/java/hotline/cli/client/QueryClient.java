@@ -77,7 +77,7 @@ record QueryClient(ApiConnection connection, Optional<Instant> at, Object delega
       String text = ApiConnection.urlEncode(String.valueOf(arguments[i]));
       if (path.contains(part)) {
         path = path.replace(part, text);
-      } else {
+      } else if (arguments[i] != null) {
         query.add(parameters[i].getName() + "=" + text);
       }
     }
