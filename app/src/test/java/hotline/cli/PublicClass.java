@@ -23,6 +23,9 @@ final class PublicClass {
   /** The prefix of the lines that list the methods that an implementer must provide. */
   static final String TO_IMPLEMENT_PREFIX = "to implement: ";
 
+  /** The prefix of the line that lists the components of a record. */
+  static final String RECORD_PATTERN_PREFIX = "record pattern ";
+
   private static final Set<String> OBJECT_METHODS =
       Arrays.stream(Object.class.getMethods())
           .map(each -> each.getName() + executable(each))
@@ -67,11 +70,18 @@ final class PublicClass {
 
   /**
    * Returns a class's supertypes, constructors, methods and fields, including inherited ones but
-   * not those of {@code Object}.
+   * not those of {@code Object}. The components of a record share one line, because a record
+   * pattern must list all of them in their order.
    */
   static Set<String> describeApi(Class<?> type) {
     Set<String> apiLines = new TreeSet<>();
     addSupertypes(type, apiLines);
+    if (type.isRecord()) {
+      apiLines.add(
+          Arrays.stream(type.getRecordComponents())
+              .map(each -> each.getGenericType().getTypeName() + " " + each.getName())
+              .collect(Collectors.joining(", ", RECORD_PATTERN_PREFIX + "(", ")")));
+    }
     for (Constructor<?> each : type.getConstructors()) {
       apiLines.add("new" + executable(each));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.testkit.Released;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,8 @@ class ReleasedClassesTest {
     "V0_4_0, 311",
     "V0_5_0, 323",
     "V0_6_0, 327",
-    "V0_7_0, 331"
+    "V0_7_0, 331",
+    "V0_8_0, 331"
   })
   void releasedPublicApiIsStillAvailable(Released release, int classes) throws IOException {
     Map<String, Set<String>> released = new LinkedHashMap<>();
@@ -58,6 +60,39 @@ class ReleasedClassesTest {
             ExtendedInterface.class.getName() + ": void rest() is gone",
             ExtendedInterface.class.getName() + ": newly to implement: halt()");
   }
+
+  /** The lists of releases up to 0.7.0 have no components, so those records are held to 0.8.0. */
+  @Test
+  void latestReleaseListsTheComponentsOfEveryRecord() throws IOException {
+    List<String> lines = Released.latest().readLines("classes.txt");
+    assertThat(lines)
+        .filteredOn(each -> each.strip().startsWith(PublicClass.RECORD_PATTERN_PREFIX))
+        .isNotEmpty()
+        .hasSize(Collections.frequency(lines, "  is java.lang.Record"));
+  }
+
+  @Test
+  void changedComponentsOfARecordAreReported() {
+    assertThat(findIncompatibilities(Band.class.getName(), PublicClass.describeApi(Band.class)))
+        .isEmpty();
+    for (Class<?> changed : List.of(ExtendedBand.class, ReorderedBand.class)) {
+      assertThat(findIncompatibilities(changed.getName(), PublicClass.describeApi(Band.class)))
+          .containsExactly(changed.getName() + ": record pattern (int floor, int ceiling) is gone");
+    }
+  }
+
+  /** A record as it was released. */
+  public record Band(int floor, int ceiling) {}
+
+  /** The record with another component. It has retained its released constructor. */
+  public record ExtendedBand(int floor, int ceiling, boolean isKnown) {
+    public ExtendedBand(int floor, int ceiling) {
+      this(floor, ceiling, true);
+    }
+  }
+
+  /** The record with the same constructor and methods, but its components in another order. */
+  public record ReorderedBand(int ceiling, int floor) {}
 
   /** An interface that has gained a method, which existing implementations lack. */
   interface ExtendedInterface {

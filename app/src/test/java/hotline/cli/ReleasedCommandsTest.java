@@ -34,7 +34,8 @@ class ReleasedCommandsTest {
     "V0_4_0, 252",
     "V0_5_0, 266",
     "V0_6_0, 274",
-    "V0_7_0, 281"
+    "V0_7_0, 281",
+    "V0_8_0, 288"
   })
   void everyReleasedCommandAndFlagIsStillAccepted(Released release, int commands)
       throws IOException {

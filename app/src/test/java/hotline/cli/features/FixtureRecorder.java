@@ -40,6 +40,8 @@ final class FixtureRecorder {
     try (ReleaseBuild release = new ReleaseBuild(Path.of(args[0]));
         LineSite site = new LineSite(new WithSmallBackups(release, line), line)) {
       recordLine(release, results, "trial", each -> TrialFixture.write(release, each));
+      recordLine(release, results, "evidence", EvidenceLine::write);
+      recordLine(release, results, "broad", BroadLine::write);
       recordLine(release, results, "strips", StripLine::write);
       recordLine(release, results, "rules-4", Rules4Line::write);
       recordLine(release, results, "urgent-profile", UrgentProfileLine::write);

@@ -98,6 +98,30 @@ class GoingBackTest {
   }
 
   @ParameterizedTest
+  @EnumSource(from = "V0_8_0")
+  void releaseOpensBroadFlightsAndKeepsTheirRoutesPrivate(Released release) throws Exception {
+    try (LineSite site = new LineSite(CURRENT, line)) {
+      BroadLine.write(site);
+    }
+    try (ReleaseBuild build = ReleaseBuild.obtain(release);
+        LineSite site = new LineSite(build, line)) {
+      BroadLine.assertOpensWhole(site, true);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(from = "V0_8_0")
+  void releaseOpensTransfersAndDeclinedFindings(Released release) throws Exception {
+    try (LineSite site = new LineSite(CURRENT, line)) {
+      EvidenceLine.write(site);
+    }
+    try (ReleaseBuild build = ReleaseBuild.obtain(release);
+        LineSite site = new LineSite(build, line)) {
+      EvidenceLine.assertOpensWhole(site, true);
+    }
+  }
+
+  @ParameterizedTest
   @EnumSource(from = "V0_3_0")
   void releaseOpensEverythingAndRetainsEveryRestriction(Released release) throws Exception {
     useEveryFeature();

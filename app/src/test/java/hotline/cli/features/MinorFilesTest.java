@@ -25,7 +25,7 @@ class MinorFilesTest {
           alerts.db tracks.db positions.db proximity.db received confirmed.checkpoint
           metrics.token cookie.id api.url reserve urgent.keys own.party policy record.vkey
           outcomes.vkey blocked-passwords.txt officers/audit.log dted/8_46.dt0
-          keep-outs.json unreadable.json other-mode.json
+          keep-outs.json unreadable.json other-mode.json watched.json lost-volumes.json
           """
               .strip()
               .split("\\s+"));

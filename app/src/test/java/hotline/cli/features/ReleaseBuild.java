@@ -137,7 +137,9 @@ final class ReleaseBuild implements Build, Closeable {
     Await.atMost(Duration.ofMinutes(3))
         .pollingEvery(Duration.ofMillis(50))
         .until(
-            () -> !process.isAlive() || Files.readString(log).contains("ready http"),
+            () ->
+                !process.isAlive()
+                    || Files.readString(log).lines().anyMatch(each -> each.startsWith("ready ")),
             "the start of the node in " + data);
     if (!process.isAlive()) {
       throw new IOException(Files.readString(log));

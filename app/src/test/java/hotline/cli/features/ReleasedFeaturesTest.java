@@ -72,6 +72,25 @@ class ReleasedFeaturesTest {
   }
 
   @ParameterizedTest
+  @EnumSource(from = "V0_8_0")
+  void broadAndRetimedFlightsOpenWhole(Released release, @TempDir Path folder) throws Exception {
+    release.unpackZip("broad.zip", folder);
+    try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
+      BroadLine.assertOpensWhole(site, false);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(from = "V0_8_0")
+  void transfersAndDeclinedFindingsOpenWhole(Released release, @TempDir Path folder)
+      throws Exception {
+    release.unpackZip("evidence.zip", folder);
+    try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
+      EvidenceLine.assertOpensWhole(site, false);
+    }
+  }
+
+  @ParameterizedTest
   @EnumSource(from = "V0_7_0")
   void trialRemainsATrial(Released release, @TempDir Path folder) throws Exception {
     release.unpackZip("trial.zip", folder);
