@@ -220,9 +220,13 @@ public class FakeLine extends FakeDisputeFeatures {
         .findFirst();
   }
 
-  @Override public boolean hasLostLegs(String entity, int version) { return false; }
+  @Override
+  public boolean hasLostLegs(String entity, int version) {
+    return false;
+  }
 
- @Override public Optional<EnteredFlight> enteredFlight(String entity, int version) {
+  @Override
+  public Optional<EnteredFlight> enteredFlight(String entity, int version) {
     return Optional.empty();
   }
 

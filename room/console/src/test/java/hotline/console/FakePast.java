@@ -62,9 +62,13 @@ record FakePast(FakeLine line, Instant at, List<Views.PartyStatus> parties)
     return line.notice(entity).filter(one -> hasArrived(one.delivery().sent()));
   }
 
-  @Override public boolean hasLostLegs(String entity, int version) { return false; }
+  @Override
+  public boolean hasLostLegs(String entity, int version) {
+    return false;
+  }
 
- @Override public Optional<EnteredFlight> enteredFlight(String entity, int version) {
+  @Override
+  public Optional<EnteredFlight> enteredFlight(String entity, int version) {
     return line.enteredFlight(entity, version);
   }
 
