@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
  * hour for twelve hours. A sortie flies at 250 to 350 kt to a random point of the area at least 40
  * NM from its base, orbits within 10 NM of it for 20 to 120 minutes, and returns. The levels of the
  * two transits and the orbit are drawn independently from FL100 to FL250, and those of the transits
- * suit their direction. It climbs and descends at the default rate of 1,000 ft/min.
+ * suit their direction. 
  */
 final class DrawnSorties {
   static final long DAY_START_US = Instant.parse("2027-03-04T06:00:00Z").toEpochMilli() * 1_000;
@@ -47,23 +47,22 @@ final class DrawnSorties {
   private DrawnSorties() {}
 
   /**
-   * Returns the sorties of party 0 or 1. The same seed gives the same sorties, whether or not they
-   * have one band.
+   * Returns the sorties of party 0 or 1. The same seed gives the same sorties with any options.
    */
-  static List<Sortie> draw(long seed, int party, boolean hasOneBand) {
+  static List<Sortie> draw(long seed, int party, SortieBuilder.Options options) {
     var random = new SplittableRandom(2 * seed + party);
     List<Sortie> sorties = new ArrayList<>();
     for (double minute = 20 * random.nextExponential();
         minute < 12 * 60;
         minute += 20 * random.nextExponential()) {
       sorties.add(
-          drawOne(random, BASES.get(party), DAY_START_US + (long) minute * MINUTE_US, hasOneBand));
+          drawOne(random, BASES.get(party), DAY_START_US + ((long) minute) * MINUTE_US, options));
     }
     return sorties;
   }
 
   private static Sortie drawOne(
-      SplittableRandom random, Position base, long takeOffUs, boolean hasOneBand) {
+      SplittableRandom random, Position base, long takeOffUs, SortieBuilder.Options options) {
     Position orbit;
     do {
       orbit = Position.ofDegrees(random.nextDouble(45.8, 47.8), random.nextDouble(6, 10.5));
@@ -77,7 +76,7 @@ final class DrawnSorties {
                 200),
             new SortieBuilder.Clauses(
                 TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS),
-            new SortieBuilder.Options(1_000, 0, 0, hasOneBand),
+            options,
             base,
             takeOffUs)
         .ground(0, 0, null)
