@@ -80,6 +80,17 @@ final class LostVolumes {
     suspects.add(own.entity());
   }
 
+  /**
+   * Reviews the added flights if one of them was reported before this start. If the to-do list were
+   * read without that warning, it would discard the acknowledgement. Otherwise, the start does not
+   * wait for every flight to be read.
+   */
+  synchronized void restoreWarning() {
+    if (suspects.stream().anyMatch(each -> loss.flights().contains(each.hex()))) {
+      review();
+    }
+  }
+
   /** Examines the added flights and those without volumes, and raises or clears the warning. */
   synchronized void review() {
     Map<Lack, List<Notice>> lacking = new EnumMap<>(Lack.class);

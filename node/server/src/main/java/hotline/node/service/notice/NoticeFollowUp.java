@@ -159,9 +159,8 @@ public final class NoticeFollowUp implements Closeable {
    * outstanding work.
    */
   public void start() {
-    // If the list were read without this warning, it would discard an earlier acknowledgement.
     ownLiveNotices().forEach(lostVolumes::add);
-    lostVolumes.review();
+    lostVolumes.restoreWarning();
     detailLoop.start();
     loop.start();
   }
@@ -214,6 +213,8 @@ public final class NoticeFollowUp implements Closeable {
   private Duration processEffectsAndGetNextDelay() {
     if (getAndClearQueueOverflow() || detailExchange.pollExpiryUndone()) {
       try {
+        // A loss must sound without waiting for all comparisons.
+        lostVolumes.review();
         rescanLineState();
       } finally {
         runningTasks.setRestoringConflicts(false);

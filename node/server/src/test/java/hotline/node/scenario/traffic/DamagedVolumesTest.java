@@ -116,8 +116,12 @@ class DamagedVolumesTest extends OutageScenario {
       assertThat(line.findNotice(north, past).volumes()).isEqualTo(blocks);
       assertThat(routeOf(line, active)).hasSize(1);
       line.stop(NORTH);
-      assertThat(line.start(NORTH).api().line().troubles())
-          .noneMatch(each -> each.code().equals("volumes-lost"));
+      try (NodeDatabase database = openDatabase(line)) {
+        flipBit(database, "private_volume", active);
+      }
+      assertThat(textOf(awaitSound(line.start(NORTH).api(), warning("volumes-lost"))))
+          .contains("ACTIVE")
+          .doesNotContain("PAST");
     }
   }
 
