@@ -2,7 +2,6 @@ package hotline.console.incident;
 
 import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.casefile.EvidenceViews.EvidenceTransfer;
-import hotline.api.view.casefile.EvidenceViews.TransferObstacle;
 import hotline.api.view.casefile.EvidenceViews.TransferState;
 import hotline.console.page.Format;
 import hotline.console.page.Html;
@@ -17,13 +16,17 @@ public final class TransferText {
 
   /** Returns what follows the name of a file. */
   public static Html describe(PageContext page, EvidenceTransfer transfer) {
-    TransferObstacle obstacle = transfer.obstacle();
+    boolean isOurs = transfer.incoming();
     String key =
-        obstacle == null
-            ? "transfer.state." + transfer.state()
-            : (transfer.incoming() ? "transfer.our-obstacle." : "transfer.obstacle.") + obstacle;
+        switch (transfer.obstacle()) {
+          case DISK -> isOurs ? "transfer.our-obstacle.disk" : "transfer.obstacle.disk";
+          case QUOTA -> isOurs ? "transfer.our-obstacle.quota" : "transfer.obstacle.quota";
+          case null ->
+              "transfer.state."
+                  + transfer.state().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        };
     return page.text(
-        key.toLowerCase(Locale.ROOT).replace('_', '-'),
+        key,
         Format.party(transfer.party()),
         100 * transfer.bytesSent() / Math.max(1, transfer.bytes()));
   }
