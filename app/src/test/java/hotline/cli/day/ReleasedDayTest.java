@@ -116,7 +116,10 @@ class ReleasedDayTest {
         replayExchange(
             exchange, exchange.party().equals("north") ? north : south, http, comparison);
         if (exchange.path().equals("evidence/bytes")) {
-          backdateSealedFiles(exchange.party());
+          backdateFiles(exchange.party() + "/sealed");
+        } else if (exchange.method().equals("GET") && exchange.path().endsWith("/transfers")) {
+          // North's file has now arrived.
+          backdateFiles("south/transfers");
         }
       }
     }
@@ -209,11 +212,11 @@ class ReleasedDayTest {
   }
 
   /**
-   * Sets the modification time of a party's sealed files to the replay's clock, because a node
-   * treats that time as the time of receipt.
+   * Sets the modification time of a folder's evidence to the replay's clock, because a node treats
+   * that time as the time of receipt.
    */
-  private void backdateSealedFiles(String party) throws IOException {
-    try (Stream<Path> files = Files.list(folder.resolve(party).resolve("sealed"))) {
+  private void backdateFiles(String name) throws IOException {
+    try (Stream<Path> files = Files.walk(folder.resolve(name))) {
       for (Path file : files.toList()) {
         Files.setLastModifiedTime(file, FileTime.from(now()));
       }

@@ -25,12 +25,14 @@ record Reading(String party, String command, JsonNode output) {
   /**
    * Matches the members that are not stored: those that depend on the present time, the random name
    * of a draft, the time at which the running node saw an entry confirmed, the remarks on how a
-   * sheet was read, and the wording of a strip's state.
+   * sheet was read, the wording of a strip's state, and the time at which East received a file,
+   * which is the file's modification time.
    */
   private static final Pattern VOLATILE_PATH_PATTERN =
       Pattern.compile(
           ".*/(startsInSeconds|leadSeconds|delivery/confirmed|spreadsheet/notes|seen/(entity|reference|delivery/sent))"
-              + "|.*: aircraft list: /\\d+/words");
+              + "|.*: aircraft list: /\\d+/words"
+              + "|east: incident transfers \\w+: /\\d+/since");
 
   /** Matches the times that a running node holds more precisely than it stores them. */
   private static final Pattern ROUNDED_TIME_PATH_PATTERN = Pattern.compile(".*/(ended|since)");

@@ -2,8 +2,12 @@ package hotline.cli.features;
 
 import hotline.testkit.GateTest;
 import hotline.testkit.Released;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +89,15 @@ class ReleasedFeaturesTest {
   void transfersAndDeclinedFindingsOpenWhole(Released release, @TempDir Path folder)
       throws Exception {
     release.unpackZip("evidence.zip", folder);
+    // A node treats the modification time of a sealed file as the time of its receipt.
+    FileTime received = FileTime.from(release.timeAtWhichStoredDataIsValid());
+    for (String name : List.of("south/sealed", "east/transfers")) {
+      try (Stream<Path> files = Files.walk(folder.resolve(name))) {
+        for (Path file : files.toList()) {
+          Files.setLastModifiedTime(file, received);
+        }
+      }
+    }
     try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
       EvidenceLine.assertOpensWhole(site, false);
     }
