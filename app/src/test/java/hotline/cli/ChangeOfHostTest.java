@@ -132,6 +132,38 @@ class ChangeOfHostTest {
     awaitKeepOutsAtSouth("east repeated");
   }
 
+  @Test
+  @LongTest
+  void movedSortieKeepsItsLegsOnTheNewLine() throws IOException {
+    line.run(
+        "south",
+        "notice declare --broad --category transit --label S1 --start " + start + " --route",
+        singleArgument(
+            "LSMP [take off, 300 kt] to Chur [FL220, stay 40 min, 10 NM] to LSMP [land]"));
+    line.await("south", "the sortie", api -> ownFlight(api).isPresent());
+    line.run(
+        "south",
+        "notice shift --feet 1000",
+        ownFlight(line.api("south")).orElseThrow().reference());
+    line.await("south", "the move", api -> ownFlight(api).orElseThrow().version() == 2);
+    FlightViews.Notice flight = ownFlight(line.api("south")).orElseThrow();
+    awaitAllEntriesConfirmed();
+    line.stop("north");
+
+    String terms = switchSouth();
+    line.start("south");
+    switchEast(terms);
+    line.start("east");
+    line.sign(terms, "east");
+    line.await("south", "the sortie", api -> ownFlight(api).isPresent());
+
+    FlightViews.Notice again = ownFlight(line.api("south")).orElseThrow();
+    assertThat(again.volumes()).isEqualTo(flight.volumes());
+    assertThat(again.broad()).isEqualTo(flight.broad());
+    assertThat(line.api("south").notices().enteredFlight(again.entity(), 1).orElseThrow().where())
+        .contains("Chur [FL230, stay 40 min, radius 10 NM] to LSMP [FL230, land]");
+  }
+
   private void awaitKeepOutsAtSouth(String... expected) {
     line.await(
         "south",
