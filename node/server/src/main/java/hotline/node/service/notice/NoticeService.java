@@ -43,6 +43,7 @@ import hotline.node.service.common.StatementService;
 import hotline.node.service.terms.TermsService;
 import hotline.record.cbor.Decoded;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -136,6 +137,16 @@ public final class NoticeService implements LineQueries.NoticeQueries {
   @Override
   public EnteredFlight readSortie(NoticeRequest.Route route, boolean isEnteredLater) {
     return enteredFlights.readSortie(route, isEnteredLater);
+  }
+
+  @Override
+  public boolean hasLostLegs(String entity, int version) {
+    try {
+      Optional<EntityId> id = parseEntityId(entity);
+      return id.isPresent() && store.hasLostLegs(new NoticeRef(id.get(), version));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the legs of a flight", e);
+    }
   }
 
   @Override
