@@ -135,6 +135,11 @@ public final class NoticeService implements LineQueries.NoticeQueries {
   }
 
   @Override
+  public EnteredFlight readSortie(NoticeRequest.Route route, boolean isEnteredLater) {
+    return enteredFlights.readSortie(route, isEnteredLater);
+  }
+
+  @Override
   public boolean hasLostLegs(String entity, int version) {
     try {
       Optional<EntityId> id = parseEntityId(entity);
