@@ -5,7 +5,9 @@ import hotline.airspace.Minima;
 import hotline.airspace.ProtectedVolume;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * The relative moves under which two flights are in conflict. A relative move is the first flight's
@@ -13,7 +15,7 @@ import java.util.function.IntPredicate;
  * geometry during the search.
  */
 final class ConflictTable {
-  private static final ConflictTable EMPTY = new ConflictTable(new int[0]);
+  static final ConflictTable EMPTY = new ConflictTable(new int[0]);
 
   /**
    * The conflicting moves as ranges. Each range takes three elements: the level step, the first
@@ -69,6 +71,23 @@ final class ConflictTable {
       }
     }
     return of(cells, relativeGrid);
+  }
+
+  /**
+   * Joins tables that each have only the level step 0.
+   *
+   * @param otherLevel the level step of the second flight, to which the result is relative
+   * @param rows the table for each level step of the first flight
+   */
+  static ConflictTable ofRows(StepRange levels, int otherLevel, IntFunction<ConflictTable> rows) {
+    IntStream.Builder ranges = IntStream.builder();
+    for (int level = levels.first(); level <= levels.last(); level++) {
+      int[] row = rows.apply(level).conflictRanges;
+      for (int i = 0; i < row.length; i += 3) {
+        ranges.add(level - otherLevel).add(row[i + 1]).add(row[i + 2]);
+      }
+    }
+    return new ConflictTable(ranges.build().toArray());
   }
 
   /** Returns the lowest level step from which the minima are the same up to step {@code last}. */

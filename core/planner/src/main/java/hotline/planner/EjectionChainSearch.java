@@ -1,6 +1,5 @@
 package hotline.planner;
 
-import hotline.planner.FlightOptions.PotentialConflict;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -124,7 +123,7 @@ final class EjectionChainSearch {
     choose(flight, searchSpace.gridOf(flight).noMoveCell());
     while (!withdrawn.isEmpty()) {
       int next = withdrawn.remove();
-      for (PotentialConflict other : searchSpace.neighboursOf(next)) {
+      for (Neighbour other : searchSpace.neighboursOf(next)) {
         if (areChosenMovesInConflict(next, other)) {
           choose(other.flightIndex(), searchSpace.gridOf(other.flightIndex()).noMoveCell());
           withdrawn.add(other.flightIndex());
@@ -140,9 +139,9 @@ final class EjectionChainSearch {
     chosenTimeByFlight[flight] = grid.timeStepOf(cell);
   }
 
-  private boolean areChosenMovesInConflict(int flight, PotentialConflict other) {
+  private boolean areChosenMovesInConflict(int flight, Neighbour other) {
     return other
-        .table()
+        .tableAt(chosenLevelByFlight[other.flightIndex()])
         .isConflictAt(
             chosenLevelByFlight[flight] - chosenLevelByFlight[other.flightIndex()],
             chosenTimeByFlight[flight] - chosenTimeByFlight[other.flightIndex()]);
@@ -179,11 +178,11 @@ final class EjectionChainSearch {
   }
 
   /** Returns whether two own flights conflict when they make the given moves. */
-  boolean areInConflict(int flight, int cell, PotentialConflict other, int otherCell) {
+  boolean areInConflict(int flight, int cell, Neighbour other, int otherCell) {
     MoveGrid grid = searchSpace.gridOf(flight);
     MoveGrid otherGrid = searchSpace.gridOf(other.flightIndex());
     return other
-        .table()
+        .tableAt(otherGrid.levelStepOf(otherCell))
         .isConflictAt(
             grid.levelStepOf(cell) - otherGrid.levelStepOf(otherCell),
             grid.timeStepOf(cell) - otherGrid.timeStepOf(otherCell));
@@ -299,7 +298,7 @@ final class EjectionChainSearch {
       return 0;
     }
     long change = 0;
-    for (PotentialConflict other : searchSpace.neighboursOf(flight)) {
+    for (Neighbour other : searchSpace.neighboursOf(flight)) {
       int index = other.flightIndex();
       if (!awaitingMove[index] && areChosenMovesInConflict(flight, other)) {
         change += ejectAndEstimateScoreChange(index, chain);
@@ -327,12 +326,12 @@ final class EjectionChainSearch {
    * @param ejectionCost bounds the random penalty for a first ejection; 0 forbids all ejections
    */
   private void fillPenalties(int flight, int first, int ejectionCost) {
-    List<PotentialConflict> neighbours = searchSpace.neighboursOf(flight);
+    List<Neighbour> neighbours = searchSpace.neighboursOf(flight);
     CellSums sums = penaltySumsByFlight[flight];
     workUnitsSpent +=
         searchSpace.gridOf(flight).cellCount()
             + (long) WORK_UNITS_PER_NEIGHBOUR * neighbours.size();
-    for (PotentialConflict other : neighbours) {
+    for (Neighbour other : neighbours) {
       int index = other.flightIndex();
       if (!awaitingMove[index]) {
         long penalty =
@@ -340,7 +339,7 @@ final class EjectionChainSearch {
                 ? 1 + random.nextInt(ejectionCost) + (long) ejectionCounts[index] * ejectionCost
                 : FlightOptions.EXCLUDED_MOVE_SCORE;
         other
-            .table()
+            .tableAt(chosenLevelByFlight[index])
             .addWeightToConflictingCells(
                 sums, chosenLevelByFlight[index], chosenTimeByFlight[index], penalty);
       }

@@ -51,8 +51,12 @@ record FlightGeometry(
 
   /** Returns false if no relative move in the grid brings the two flights into conflict. */
   boolean mayConflictWith(FlightGeometry other, MoveGrid relativeGrid) {
-    return boundingBall.intersects(other.boundingBall)
-        && times.startUs() + relativeGrid.timeSteps().first() * relativeGrid.stepUs()
+    return boundingBall.intersects(other.boundingBall) && mayCoincideWith(other, relativeGrid);
+  }
+
+  /** Returns whether a relative move in the grid lets the two flights exist at the same time. */
+  boolean mayCoincideWith(FlightGeometry other, MoveGrid relativeGrid) {
+    return times.startUs() + relativeGrid.timeSteps().first() * relativeGrid.stepUs()
             <= other.times.endUs()
         && times.endUs() + relativeGrid.timeSteps().last() * relativeGrid.stepUs()
             >= other.times.startUs();

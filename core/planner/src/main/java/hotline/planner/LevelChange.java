@@ -75,7 +75,11 @@ public final class LevelChange {
       highest = heights.getMax();
     }
     long change = move.heightChangeIn(band.datum());
+    // The ground stays where it is, so a block that reaches it may already end at its datum's
+    // limit.
     return new HeightBand(
-        band.datum(), lowest + Math.min(0, change), highest + Math.max(0, change));
+        band.datum(),
+        Math.max(band.datum().least(), lowest + Math.min(0, change)),
+        Math.min(band.datum().most(), highest + Math.max(0, change)));
   }
 }

@@ -1,6 +1,5 @@
 package hotline.planner;
 
-import hotline.airspace.Datum;
 import hotline.airspace.Minima;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,14 +46,15 @@ final class MoveClearance<K> {
         || hasOnlyPaths(flight.declared())) {
       return false;
     }
+    OwnGeometry raised = ownGeometryOf(flight).afterChangeOf(move.feet()).orElseThrow();
     boolean followsPath = hasOnlyPaths(flight.volumes());
     for (Map.Entry<K, FlightGeometry> other : presentGeometries().entrySet()) {
       boolean isOwnParty = ownById.containsKey(other.getKey());
-      FlightGeometry own = ownGeometryOf(flight).towards(isOwnParty);
+      FlightGeometry own = raised.towards(isOwnParty);
       if (!other.getKey().equals(flight.id())
           && !(isOwnParty && followsPath)
-          && comesWithin(GAP_US, own, move, other.getValue())
-          && !comesWithin(0, own, move, other.getValue())) {
+          && comesWithin(GAP_US, own, move.us(), other.getValue())
+          && !comesWithin(0, own, move.us(), other.getValue())) {
         return true;
       }
     }
@@ -66,15 +66,15 @@ final class MoveClearance<K> {
   }
 
   private static boolean comesWithin(
-      long gapUs, FlightGeometry own, Displacement move, FlightGeometry other) {
+      long gapUs, FlightGeometry own, long delayUs, FlightGeometry other) {
     if (!own.boundingBall().intersects(other.boundingBall())) {
       return false;
     }
     for (FlightGeometry.Part ownPart : own.parts()) {
       for (FlightGeometry.Part otherPart : other.parts()) {
-        if (ownPart.times().startUs() + move.us() - gapUs < otherPart.times().endUs()
-            && otherPart.times().startUs() < ownPart.times().endUs() + move.us() + gapUs
-            && overlapInSpace(ownPart, move, otherPart)) {
+        if (ownPart.times().startUs() + delayUs - gapUs < otherPart.times().endUs()
+            && otherPart.times().startUs() < ownPart.times().endUs() + delayUs + gapUs
+            && overlapInSpace(ownPart, otherPart)) {
           return true;
         }
       }
@@ -82,14 +82,11 @@ final class MoveClearance<K> {
     return false;
   }
 
-  private static boolean overlapInSpace(
-      FlightGeometry.Part own, Displacement move, FlightGeometry.Part other) {
-    Minima minima = own.minimaWith(other, move.feet(), false);
+  private static boolean overlapInSpace(FlightGeometry.Part own, FlightGeometry.Part other) {
+    Minima minima = own.minimaWith(other, 0, false);
     var a = own.protectedBy(minima);
     var b = other.protectedBy(minima);
-    long tenthsOfMm =
-        move.heightChangeIn(a.datum()) * (a.datum().isInFeet() ? Datum.TENTHS_OF_MM_PER_FOOT : 10);
-    return a.overlapsVertically(b, tenthsOfMm) && a.overlapsHorizontally(b);
+    return a.overlapsVertically(b, 0) && a.overlapsHorizontally(b);
   }
 
   /**
@@ -154,16 +151,14 @@ final class MoveClearance<K> {
 
   private FlightGeometry geometryAfter(OwnFlight<K> flight, Map<K, Displacement> moves) {
     Displacement move = moves.get(flight.id());
-    return move == null
-        ? presentGeometryOf(flight)
-        : geometryOf(MoveValidator.applyMove(flight.volumes(), move));
+    return move == null ? presentGeometryOf(flight) : ownGeometryOf(flight).after(move).flown();
   }
 
   private FlightGeometry presentGeometryOf(OwnFlight<K> flight) {
     return ownGeometryOf(flight).flown();
   }
 
-  private OwnGeometry ownGeometryOf(OwnFlight<K> flight) {
+  OwnGeometry ownGeometryOf(OwnFlight<K> flight) {
     return ownGeometryById.computeIfAbsent(
         flight.id(), _ -> OwnGeometry.of(flight, problem.minima()));
   }
@@ -177,7 +172,7 @@ final class MoveClearance<K> {
         || !change.boundingBall().intersects(present.boundingBall())) {
       return false;
     }
-    List<FlightVolume> moved = new ArrayList<>(MoveValidator.applyMove(other.volumes(), move));
+    List<FlightVolume> moved = new ArrayList<>(ownGeometryOf(other).after(move).volumes());
     moved.addAll(levelChangeOf(other, other.volumes(), move));
     return change.conflictsWith(geometryOf(moved));
   }

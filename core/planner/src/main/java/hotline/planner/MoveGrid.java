@@ -41,6 +41,11 @@ record MoveGrid(StepRange levelSteps, StepRange timeSteps, long stepFeet, long s
         levelSteps.minus(other.levelSteps), timeSteps.minus(other.timeSteps), stepFeet, stepUs);
   }
 
+  /** Returns the row of this grid in which the level does not change. */
+  MoveGrid withoutLevels() {
+    return new MoveGrid(new StepRange(0, 0), timeSteps, stepFeet, stepUs);
+  }
+
   int cellCount() {
     return levelSteps.size() * timeSteps.size();
   }

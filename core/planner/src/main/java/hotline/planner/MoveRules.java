@@ -3,6 +3,7 @@ package hotline.planner;
 import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
 import hotline.airspace.TimeInterval;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -68,6 +69,15 @@ record MoveRules(
     return !flight.levelLocked() || !(flight.timeLocked() || isUnderWay());
   }
 
+  /**
+   * Returns the geometry after a change of level, or empty if the flight cannot have that level.
+   */
+  Optional<OwnGeometry> geometryAfterChangeOf(long feet) {
+    return feet == 0 || isValidLevel(new Displacement(feet, 0))
+        ? geometry.afterChangeOf(feet)
+        : Optional.empty();
+  }
+
   /** Returns the cost as documented at {@link Resolution.FlightMove}. */
   int moveCost(Displacement move) {
     if (move.equals(Displacement.NONE)) {
@@ -99,7 +109,9 @@ record MoveRules(
         || cruisingLevel.filter(level -> !level.existsAfter(move.feet())).isPresent()) {
       return false;
     }
-    for (FlightVolume each : flight.declared()) {
+    Rebuilder rebuilder = flight.rebuilder();
+    List<FlightVolume> shifted = rebuilder == null ? flight.declared() : rebuilder.levelVolumes();
+    for (FlightVolume each : shifted) {
       HeightBand band = each.volume().heights();
       long heightChange = move.heightChangeIn(band.datum());
       // The planner does not know the terrain. W84 bands belong to flights near the ground, so they
@@ -110,7 +122,7 @@ record MoveRules(
         return false;
       }
     }
-    return true;
+    return rebuilder == null || geometry.afterChangeOf(move.feet()).isPresent();
   }
 
   private boolean isValidTime(Displacement move) {

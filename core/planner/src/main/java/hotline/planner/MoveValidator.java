@@ -31,7 +31,7 @@ final class MoveValidator {
     Map<K, Displacement> permittedMoves = new HashMap<>();
     List<MovedFlight<K>> all = new ArrayList<>();
     for (OwnFlight<K> flight : problem.own()) {
-      OwnGeometry before = OwnGeometry.of(flight, problem.minima());
+      OwnGeometry before = clearance.ownGeometryOf(flight);
       OwnGeometry after = before;
       Displacement appliedMove = Displacement.NONE;
       Displacement move = moves.getOrDefault(flight.id(), Displacement.NONE);
@@ -49,15 +49,14 @@ final class MoveValidator {
         } else {
           appliedMove = move;
           permittedMoves.put(flight.id(), move);
-          after = OwnGeometry.of(flight, volumes -> applyMove(volumes, move), problem.minima());
+          after = before.after(move);
         }
       }
       all.add(new MovedFlight<>(flight.id(), true, flight.volumes(), appliedMove, before, after));
     }
     for (OtherFlight<K> flight : problem.others()) {
       if (!flight.volumes().isEmpty()) {
-        FlightGeometry known = FlightGeometry.of(flight.volumes(), problem.minima());
-        var geometry = new OwnGeometry(known, known);
+        var geometry = OwnGeometry.of(flight.volumes(), problem.minima());
         all.add(
             new MovedFlight<>(
                 flight.id(), false, flight.volumes(), Displacement.NONE, geometry, geometry));
@@ -87,7 +86,15 @@ final class MoveValidator {
     if (!flight.before().towards(isOwnParty).conflictsWith(other.before().flown())) {
       return true;
     }
-    if (!isOwnParty || flight.move().equals(other.move())) {
+    if (!isOwnParty) {
+      return false;
+    }
+    if (flight.before().isRebuilt() || other.before().isRebuilt()) {
+      return flight.move().us() != other.move().us()
+          || !RebuiltPair.keepsConflictAsItIs(
+              flight.before(), flight.move().feet(), other.before(), other.move().feet());
+    }
+    if (flight.move().equals(other.move())) {
       return false;
     }
     Displacement relative =

@@ -1,6 +1,7 @@
 package hotline.planner;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A flight of the planning party. If both its level and its time are locked, it never moves, but
@@ -11,6 +12,7 @@ import java.util.List;
  *     and otherwise the same volumes
  * @param offset how far earlier moves have displaced it since its officer last entered it. An
  *     offset beyond the limits is accepted, but a move on that axis must end within them
+ * @param rebuilder null if a change of level shifts all volumes alike
  * @param <K> the type that identifies a flight
  */
 public record OwnFlight<K>(
@@ -20,7 +22,8 @@ public record OwnFlight<K>(
     Displacement offset,
     boolean levelLocked,
     boolean timeLocked,
-    MoveConstraints constraints) {
+    MoveConstraints constraints,
+    @Nullable Rebuilder rebuilder) {
   /** Copies the volumes, and rejects a flight without any. */
   public OwnFlight {
     volumes = List.copyOf(volumes);
@@ -28,6 +31,18 @@ public record OwnFlight<K>(
     if (volumes.isEmpty() || declared.isEmpty()) {
       throw new IllegalArgumentException("own flight " + id + " needs at least one volume");
     }
+  }
+
+  /** Creates a flight that keeps its shape. */
+  public OwnFlight(
+      K id,
+      List<FlightVolume> volumes,
+      List<FlightVolume> declared,
+      Displacement offset,
+      boolean levelLocked,
+      boolean timeLocked,
+      MoveConstraints constraints) {
+    this(id, volumes, declared, offset, levelLocked, timeLocked, constraints, null);
   }
 
   /** Creates an exact flight. */
@@ -38,7 +53,7 @@ public record OwnFlight<K>(
       boolean levelLocked,
       boolean timeLocked,
       MoveConstraints constraints) {
-    this(id, volumes, volumes, offset, levelLocked, timeLocked, constraints);
+    this(id, volumes, volumes, offset, levelLocked, timeLocked, constraints, null);
   }
 
   /** Creates an exact flight without {@link MoveConstraints}. */
@@ -75,10 +90,11 @@ public record OwnFlight<K>(
             feet < 0 ? -feet - 1 : constraints.descentMaxFeet(),
             feet > 0 ? feet - 1 : constraints.climbMaxFeet(),
             constraints.usableMovesOnly(),
-            constraints.airborneAtUs()));
+            constraints.airborneAtUs()),
+        rebuilder);
   }
 
-  boolean isBroad() {
-    return !declared.equals(volumes);
+  boolean isRebuilt() {
+    return rebuilder != null;
   }
 }

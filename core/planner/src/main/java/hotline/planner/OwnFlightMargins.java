@@ -1,7 +1,5 @@
 package hotline.planner;
 
-import hotline.planner.FlightOptions.PotentialConflict;
-
 /**
  * Revises the chosen moves so that they leave time between a party's own flights, without resolving
  * fewer conflicts. A move that only just clears an own flight is unsafe if either takes off late,
@@ -69,12 +67,12 @@ final class OwnFlightMargins {
   private long[] penaltiesOf(int flight) {
     MoveGrid grid = space.gridOf(flight);
     var sums = new CellSums(grid);
-    for (PotentialConflict other : space.neighboursOf(flight)) {
+    for (Neighbour other : space.neighboursOf(flight)) {
       MoveGrid otherGrid = space.gridOf(other.flightIndex());
       int cell = search.chosenCell(other.flightIndex());
       int level = otherGrid.levelStepOf(cell);
       int time = otherGrid.timeStepOf(cell);
-      ConflictTable table = other.table();
+      ConflictTable table = other.tableAt(level);
       table.addWeightToConflictingCells(sums, level, time, FlightOptions.EXCLUDED_MOVE_SCORE);
       table
           .widenedInTime(Math.toIntExact(MARGIN_US / grid.stepUs()))

@@ -18,7 +18,7 @@ final class SearchSpace<K> {
   private final List<MoveGrid> gridByFlight = new ArrayList<>();
   private final List<KnownFlight> otherPartyFlights = new ArrayList<>();
   private final @Nullable FlightOptions[] optionsByFlight;
-  private final List<List<PotentialConflict>> neighboursByFlight = new ArrayList<>();
+  private final List<List<Neighbour>> neighboursByFlight = new ArrayList<>();
   private final boolean[] neighboursComputed;
 
   private record KnownFlight(int index, FlightGeometry geometry) {}
@@ -27,7 +27,7 @@ final class SearchSpace<K> {
     this.problem = problem;
     clearance = new MoveClearance<>(problem);
     for (OwnFlight<K> flight : problem.own()) {
-      OwnGeometry geometry = OwnGeometry.of(flight, problem.minima());
+      OwnGeometry geometry = clearance.ownGeometryOf(flight);
       rulesByFlight.add(new MoveRules(flight, geometry, problem.limits(), problem.nowUs()));
       gridByFlight.add(MoveGrid.of(problem.limits(), flight.offset()));
       neighboursByFlight.add(new ArrayList<>());
@@ -75,14 +75,7 @@ final class SearchSpace<K> {
   FlightOptions optionsOf(int flight) {
     FlightOptions cachedOptions = optionsByFlight[flight];
     if (cachedOptions == null) {
-      FlightGeometry geometry = rulesByFlight.get(flight).geometry().declared();
-      List<PotentialConflict> encounters = new ArrayList<>();
-      for (KnownFlight other : otherPartyFlights) {
-        if (geometry.mayConflictWith(other.geometry(), gridOf(flight))) {
-          ConflictTable table = ConflictTable.of(geometry, other.geometry(), gridOf(flight), false);
-          encounters.add(new PotentialConflict(other.index(), table));
-        }
-      }
+      List<PotentialConflict> encounters = encountersOf(rulesByFlight.get(flight), gridOf(flight));
       OwnFlight<K> own = problem.own().get(flight);
       cachedOptions =
           new FlightOptions(
@@ -97,12 +90,42 @@ final class SearchSpace<K> {
     return cachedOptions;
   }
 
+  private List<PotentialConflict> encountersOf(MoveRules rules, MoveGrid grid) {
+    List<PotentialConflict> encounters = new ArrayList<>();
+    for (KnownFlight other : otherPartyFlights) {
+      // A piece that becomes a climb gains the minima around its whole footprint, so the present
+      // geometry does not bound that of a rebuilt flight.
+      if (rules.geometry().isRebuilt()
+          || rules.geometry().declared().mayConflictWith(other.geometry(), grid)) {
+        encounters.add(
+            new PotentialConflict(other.index(), tableOf(rules, other.geometry(), grid)));
+      }
+    }
+    return encounters;
+  }
+
+  private static ConflictTable tableOf(MoveRules rules, FlightGeometry other, MoveGrid grid) {
+    if (!rules.geometry().isRebuilt()) {
+      return ConflictTable.of(rules.geometry().declared(), other, grid, false);
+    }
+    return ConflictTable.ofRows(
+        grid.levelSteps(),
+        0,
+        level ->
+            rules
+                .geometryAfterChangeOf(level * grid.stepFeet())
+                .map(OwnGeometry::declared)
+                .filter(rebuilt -> rebuilt.mayConflictWith(other, grid))
+                .map(rebuilt -> ConflictTable.of(rebuilt, other, grid.withoutLevels(), false))
+                .orElse(ConflictTable.EMPTY));
+  }
+
   /**
    * Returns the party's other flights that could conflict with the given flight, each with the
    * relative moves that must be avoided. See {@link #forbiddenMoves} for flights that already
    * conflict.
    */
-  List<PotentialConflict> neighboursOf(int flight) {
+  List<Neighbour> neighboursOf(int flight) {
     if (!neighboursComputed[flight]) {
       neighboursComputed[flight] = true;
       for (int other = 0; other < ownFlightCount(); other++) {
@@ -116,6 +139,20 @@ final class SearchSpace<K> {
   }
 
   private void addNeighbourPair(int first, int second) {
+    MoveRules one = rulesByFlight.get(first);
+    MoveRules other = rulesByFlight.get(second);
+    if (!one.geometry().isRebuilt() && !other.geometry().isRebuilt()) {
+      addRigidPair(first, second);
+    } else if (one.geometry()
+        .flown()
+        .mayCoincideWith(other.geometry().flown(), gridOf(first).relativeTo(gridOf(second)))) {
+      var pair = new RebuiltPair(one, gridOf(first), other, gridOf(second));
+      neighboursByFlight.get(first).add(new Neighbour(second, pair::tableOfFirst));
+      neighboursByFlight.get(second).add(new Neighbour(first, pair::tableOfSecond));
+    }
+  }
+
+  private void addRigidPair(int first, int second) {
     FlightGeometry a = rulesByFlight.get(first).geometry().flown();
     FlightGeometry b = rulesByFlight.get(second).geometry().flown();
     if (!a.boundingBall().intersects(b.boundingBall())) {
@@ -123,15 +160,15 @@ final class SearchSpace<K> {
     }
     MoveGrid relativeGrid = gridOf(first).relativeTo(gridOf(second));
     if (a.mayConflictWith(b, relativeGrid)) {
-      ConflictTable table = ConflictTable.of(a, b, relativeGrid, true);
-      if (table.isConflictAt(0, 0)) {
-        table = forbiddenMoves(first, second, table, relativeGrid);
-      }
+      ConflictTable conflicts = ConflictTable.of(a, b, relativeGrid, true);
+      ConflictTable table =
+          conflicts.isConflictAt(0, 0)
+              ? forbiddenMoves(first, second, conflicts, relativeGrid)
+              : conflicts;
       if (!table.isEmpty()) {
-        neighboursByFlight.get(first).add(new PotentialConflict(second, table));
-        neighboursByFlight
-            .get(second)
-            .add(new PotentialConflict(first, table.withFlightsSwapped()));
+        ConflictTable swapped = table.withFlightsSwapped();
+        neighboursByFlight.get(first).add(new Neighbour(second, _ -> table));
+        neighboursByFlight.get(second).add(new Neighbour(first, _ -> swapped));
       }
     }
   }

@@ -6,6 +6,7 @@ import hotline.flight.FlightAirspace;
 import hotline.flight.FlightDelay;
 import hotline.flight.GridBlocks;
 import hotline.flight.MovedVolumes;
+import hotline.flight.PlannerFlights;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.planning.Conflict;
@@ -14,7 +15,6 @@ import hotline.line.planning.NoticeVolumes;
 import hotline.line.terms.TermsDefaults;
 import hotline.node.service.guidance.TerrainConstraints;
 import hotline.planner.Displacement;
-import hotline.planner.FlightVolume;
 import hotline.planner.MoveConstraints;
 import hotline.planner.MoveLimits;
 import hotline.planner.MoveRestrictions;
@@ -176,7 +176,7 @@ final class DayPlanning {
                         departed.contains(ref) ? OptionalLong.of(nowUs) : OptionalLong.empty())
                     : new OwnFlight<>(
                         each.ref(),
-                        toFlightVolumes(each.airspace().flown().volumes()),
+                        PlannerFlights.toFlightVolumes(each.airspace().flown().volumes()),
                         Displacement.NONE,
                         true,
                         true))
@@ -283,7 +283,9 @@ final class DayPlanning {
     return new PlanningProblem<>(
         own,
         others.stream()
-            .map(each -> new OtherFlight<>(each.ref(), toFlightVolumes(each.airspace().declared())))
+            .map(each ->
+                new OtherFlight<>(
+                    each.ref(), PlannerFlights.toFlightVolumes(each.airspace().declared())))
             .toList(),
         TermsDefaults.SEPARATION.minimaWith(List.of()),
         LIMITS,
@@ -295,21 +297,13 @@ final class DayPlanning {
     FlightAirspace airspace = sortie.airspace();
     var terrain =
         TerrainConstraints.of(
-            IN_FLIGHT_LEVELS,
-            airspace.flown().volumes(),
-            null,
-            TermsDefaults.SEPARATION.datumMarginFt());
-    return new OwnFlight<>(
+            IN_FLIGHT_LEVELS, airspace.flown(), null, TermsDefaults.SEPARATION.datumMarginFt());
+    return PlannerFlights.toOwnFlight(
         sortie.ref(),
-        toFlightVolumes(airspace.flown().volumes()),
-        toFlightVolumes(airspace.declared()),
+        airspace,
         sortie.moved(),
         false,
         airborneAtUs.isPresent(),
         new MoveConstraints(terrain.descentMaxFeet(), terrain.climbMaxFeet(), true, airborneAtUs));
-  }
-
-  private static List<FlightVolume> toFlightVolumes(List<ExactVolume> volumes) {
-    return volumes.stream().map(each -> new FlightVolume(each.volume(), each.path())).toList();
   }
 }

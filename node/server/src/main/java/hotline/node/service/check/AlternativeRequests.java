@@ -5,17 +5,22 @@ import hotline.airspace.FlightPath;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Volume;
 import hotline.airspace.typed.BandReader;
+import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.TypedHeight;
 import hotline.api.input.FieldReader;
+import hotline.api.input.SortieText;
 import hotline.api.query.FlightCheck;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.PlanViews;
+import hotline.flight.Sortie;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.message.PlaceText;
 import hotline.node.service.notice.NoticeService;
+import hotline.node.service.notice.SortieReader;
 import hotline.node.service.plan.FlightAdvisor;
+import hotline.node.service.plan.MovedLevels;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -32,9 +37,26 @@ final class AlternativeRequests {
   private AlternativeRequests() {}
 
   static FlightCheck.FreeAlternative toFreeAlternative(
-      NoticeRequest.Declare original, FlightAdvisor.Alternative move, Terms terms) {
+      NoticeRequest.Declare original,
+      FlightAdvisor.Alternative move,
+      Terms terms,
+      InputReader input) {
+    Sortie sortie = move.route().sortie();
+    if (sortie != null) {
+      SortieText text = SortieReader.textOf(sortie, input);
+      Instant takeOff = Micros.toInstant(sortie.startUs());
+      var legs =
+          new NoticeRequest.Route(
+              List.of(text.write()), null, null, null, takeOff.toString(), null, null);
+      return describe(
+          move,
+          MovedLevels.of(text),
+          takeOff,
+          Micros.toInstant(sortie.endUs()),
+          original.toBuilder().route(legs).privateVolumes(null).build());
+    }
     NoticeRequest.Route route = original.route();
-    List<Volume> volumes = move.volumes().stream().map(ExactVolume::volume).toList();
+    List<Volume> volumes = move.route().volumes().stream().map(ExactVolume::volume).toList();
     // The volumes of a route begin before its departure and end after its arrival.
     long bufferUs = route == null ? 0 : terms.separation().bufferTimeUs();
     Instant start =
@@ -45,18 +67,28 @@ final class AlternativeRequests {
         Micros.toInstant(
             volumes.stream().mapToLong(each -> each.times().endUs()).max().orElseThrow()
                 - bufferUs);
-    ExactVolume first = move.volumes().getFirst();
+    ExactVolume first = move.route().volumes().getFirst();
     NoticeRequest.Declare request =
         original.toBuilder()
-            .volumes(route == null ? toRequestVolumes(move.volumes()) : List.of())
+            .volumes(route == null ? toRequestVolumes(move.route().volumes()) : List.of())
             .route(route == null ? null : movedRoute(route, first, move.feet(), start, end))
             .privateVolumes(null)
             .build();
+    return describe(
+        move, describeLevels(move.route().volumes(), route != null), start, end, request);
+  }
+
+  private static FlightCheck.FreeAlternative describe(
+      FlightAdvisor.Alternative move,
+      String levels,
+      Instant start,
+      Instant end,
+      NoticeRequest.Declare request) {
     Sentence description =
         Sentence.of(
             "notice.check.move",
             PlanViews.describeMove(move.feet(), move.seconds()),
-            describeLevels(move.volumes(), route != null),
+            levels,
             start.truncatedTo(ChronoUnit.SECONDS),
             end.truncatedTo(ChronoUnit.SECONDS));
     return new FlightCheck.FreeAlternative(

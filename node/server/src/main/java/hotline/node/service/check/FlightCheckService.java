@@ -82,7 +82,7 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
             .alternative()
             .map(move ->
                 AlternativeRequests.toFreeAlternative(
-                    request.withoutBlocks(), move, flight.terms()));
+                    request.withoutBlocks(), move, flight.terms(), context.inputReader()));
     Sentence summary =
         conflicts.isEmpty()
             ? Sentence.of("notice.check.free")

@@ -11,7 +11,7 @@ import hotline.airspace.Volume;
 import hotline.api.input.FieldReader;
 import hotline.flight.FlightAirspace;
 import hotline.flight.GridBlocks;
-import hotline.flight.MovedVolumes;
+import hotline.flight.Sortie;
 import hotline.line.commitment.ExactVolume;
 import hotline.node.base.Micros;
 import hotline.planner.Displacement;
@@ -36,8 +36,12 @@ final class ObstacleChoices {
   /** The number of levels that are tried beyond the estimate, which ignores minima and margins. */
   private static final int LEVELS_TRIED_MAX = 12;
 
-  /** A change that clears the obstacle. */
-  record Clearance(Displacement move, Sentence words) {}
+  /** A change that clears the obstacle, and the volumes that the flight would then declare. */
+  record Clearance(Displacement move, Sentence words, List<ExactVolume> declared) {}
+
+  private final FlightAirspace airspace;
+  private final long nowUs;
+  private final long movesFromUs;
 
   /** The flight as its officer entered it, to which the levels of a choice refer. */
   private final List<ExactVolume> flight;
@@ -50,9 +54,25 @@ final class ObstacleChoices {
   private final AgreedMinima minima;
   private final List<DeclaredVolume> protectedObstacle;
 
-  ObstacleChoices(FlightAirspace airspace, List<ExactVolume> obstacle, AgreedMinima minima) {
-    flight = airspace.flown().volumes();
-    declared = airspace.declared();
+  /**
+   * Prepares the choices for the part of a flight that has not ended.
+   *
+   * @param isAirborne whether the legs that have ended keep their levels
+   */
+  ObstacleChoices(
+      FlightAirspace airspace,
+      long nowUs,
+      boolean isAirborne,
+      List<ExactVolume> obstacle,
+      AgreedMinima minima) {
+    this.airspace = airspace;
+    this.nowUs = nowUs;
+    movesFromUs = isAirborne ? nowUs : Long.MIN_VALUE;
+    FlightAirspace ahead = airspace.remainingAt(nowUs);
+    Sortie sortie = airspace.flown().sortie();
+    List<ExactVolume> legs = sortie == null ? List.of() : remaining(sortie.levelVolumes());
+    flight = legs.isEmpty() ? ahead.flown().volumes() : legs;
+    declared = ahead.declared();
     isBroad = airspace.isBroad();
     this.obstacle = obstacle;
     this.minima = minima;
@@ -167,9 +187,24 @@ final class ObstacleChoices {
   }
 
   private Optional<Clearance> tryMove(Displacement move, Sentence words) {
-    return MovedVolumes.of(declared, move)
-        .filter(moved -> moved.stream().noneMatch(this::crosses))
-        .map(_ -> new Clearance(move, words));
+    return amendedBy(move)
+        .map(FlightAirspace::declared)
+        .filter(moved -> remaining(moved).stream().noneMatch(this::crosses))
+        .map(moved -> new Clearance(move, words, moved));
+  }
+
+  /** Returns the flight as an amendment would declare it, which draws a sortie's blocks afresh. */
+  private Optional<FlightAirspace> amendedBy(Displacement move) {
+    if (!isBroad || airspace.flown().sortie() == null) {
+      return airspace.moved(move, movesFromUs);
+    }
+    return FlightAirspace.exact(airspace.flown())
+        .moved(move, movesFromUs)
+        .map(moved -> airspace.amendedBroadly(moved.flown()));
+  }
+
+  private List<ExactVolume> remaining(List<ExactVolume> volumes) {
+    return volumes.stream().filter(each -> each.occupiedTimes().endUs() > nowUs).toList();
   }
 
   /** Returns the heights at which an aircraft may be, without the buffers around a path. */

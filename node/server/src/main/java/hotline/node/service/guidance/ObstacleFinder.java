@@ -5,7 +5,7 @@ import hotline.api.input.FlightParts;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightObstacle;
 import hotline.flight.FlightAirspace;
-import hotline.flight.MovedVolumes;
+import hotline.flight.Sortie;
 import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
@@ -97,7 +97,12 @@ public final class ObstacleFinder {
         List<ExactVolume> volumes =
             keepOut.volumes().stream().map(each -> new ExactVolume(each, null)).toList();
         ObstacleChoices search =
-            new ObstacleChoices(FlightAirspace.exact(remaining), volumes, flight.terms().minima());
+            new ObstacleChoices(
+                FlightAirspace.exact(flight.airspace().flown()),
+                nowUs,
+                isAirborne(flight),
+                volumes,
+                flight.terms().minima());
         found.add(
             new FlightObstacle(
                 keepOut.id(),
@@ -112,7 +117,9 @@ public final class ObstacleFinder {
       List<ExactVolume> volumes = disclosedVolumes(other);
       if (found.size() - keepOutCount < BLOCKS_MAX
           && volumes.stream().allMatch(each -> each.path() == null)) {
-        ObstacleChoices search = new ObstacleChoices(ahead, volumes, flight.terms().minima());
+        ObstacleChoices search =
+            new ObstacleChoices(
+                flight.airspace(), nowUs, isAirborne(flight), volumes, flight.terms().minima());
         if (search.isCrossed()) {
           Sentence name =
               Sentence.of(
@@ -164,18 +171,13 @@ public final class ObstacleFinder {
     TerrainConstraints terrain =
         TerrainConstraints.of(
             flight.entered(),
-            flight.airspace().flown().volumes(),
+            flight.airspace().flown(),
             context.bandReader().surface(),
             terms.separation().datumMarginFt());
-    boolean isAirborne =
-        context
-            .read(state -> state.notices().findLive(flight.notice().entity()))
-            .filter(current -> current.state() != NoticeState.ACCEPTED)
-            .isPresent();
     return Stream.of(
             search.above(terrain),
             search.below(terrain),
-            isAirborne
+            isAirborne(flight)
                 ? Optional.<ObstacleChoices.Clearance>empty()
                 : search.after(startOf(flight)))
         .flatMap(Optional::stream)
@@ -185,16 +187,23 @@ public final class ObstacleFinder {
                 Math.ceilDiv(each.move().us(), 1_000_000),
                 each.words(),
                 DeclaredExtents.isRefusedBySuspension(
-                    context,
-                    flight.notice(),
-                    MovedVolumes.of(flight.airspace().declared(), each.move())
-                        .orElse(flight.airspace().declared()),
-                    terms)))
+                    context, flight.notice(), each.declared(), terms)))
         .toList();
+  }
+
+  private boolean isAirborne(Flight flight) {
+    return context
+        .read(state -> state.notices().findLive(flight.notice().entity()))
+        .filter(current -> current.state() != NoticeState.ACCEPTED)
+        .isPresent();
   }
 
   /** Returns the start as an officer enters it. A route's volumes begin before its departure. */
   private static Instant startOf(Flight flight) {
+    Sortie sortie = flight.airspace().flown().sortie();
+    if (sortie != null) {
+      return Micros.toInstant(sortie.startUs());
+    }
     Instant start =
         new FlightParts(NoticeService.toVolumeViews(flight.airspace().flown().volumes())).start();
     NoticeRequest.Declare entered = flight.entered();

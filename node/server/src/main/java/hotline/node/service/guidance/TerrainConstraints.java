@@ -7,18 +7,23 @@ import hotline.airspace.typed.BandReader;
 import hotline.airspace.typed.EarthSurface;
 import hotline.airspace.typed.TypedHeight;
 import hotline.api.request.NoticeRequest;
+import hotline.flight.FlownRoute;
+import hotline.flight.Sortie;
+import hotline.flight.Sortie.Reference;
 import hotline.line.commitment.ExactVolume;
 import hotline.planner.MoveConstraints;
 import hotline.text.BadInput;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How far the planner may change a flight's level, given the ground below it and the heights with
- * which it was entered. A flight that begins at the ground keeps its level. A flight descends only
- * if it was entered in flight levels, and stays well above the terrain.
+ * which it was entered. A flight with a band that begins at the ground keeps its level. A flight
+ * descends only if it was entered in flight levels, and stays well above the terrain.
  */
 public record TerrainConstraints(long descentMaxFeet, long climbMaxFeet) {
   private static final TerrainConstraints LEVEL_FIXED = new TerrainConstraints(0, 0);
@@ -30,7 +35,34 @@ public record TerrainConstraints(long descentMaxFeet, long climbMaxFeet) {
   private static final long UNKNOWN_TERRAIN_FLOOR_FEET = 18_000;
 
   /**
-   * Returns the constraints of a flight.
+   * Returns the constraints of a flight that may be a sortie. Only the level legs and stays of a
+   * sortie count, because a move leaves its ends on the ground.
+   */
+  public static TerrainConstraints of(
+      NoticeRequest.@Nullable Declare entered,
+      FlownRoute route,
+      @Nullable EarthSurface earth,
+      long datumMarginFeet) {
+    Sortie sortie = route.sortie();
+    if (sortie == null) {
+      return of(entered, route.volumes(), earth, datumMarginFeet);
+    }
+    Set<Reference> references =
+        sortie.legs().stream().map(Sortie.Leg::reference).collect(Collectors.toSet());
+    if (references.contains(Reference.FROM_SURFACE)) {
+      return LEVEL_FIXED;
+    }
+    List<ExactVolume> atFlightLevels =
+        sortie.pieces().stream()
+            .filter(each -> sortie.legs().get(each.leg()).reference() == Reference.PRESSURE)
+            .map(Sortie.Piece::level)
+            .toList();
+    return overTerrain(
+        atFlightLevels, !references.contains(Reference.ALTITUDE), earth, datumMarginFeet);
+  }
+
+  /**
+   * Returns the constraints of a flight that is not a sortie.
    *
    * @param entered the flight as it was entered; if that is unknown, its level is fixed
    * @param volumes the flight as it is declared now
@@ -54,8 +86,16 @@ public record TerrainConstraints(long descentMaxFeet, long climbMaxFeet) {
     } catch (BadInput enteredUnderOlderSyntax) {
       return LEVEL_FIXED;
     }
+    return overTerrain(hasExactFloors ? volumes : List.of(), mayDescend, earth, datumMarginFeet);
+  }
+
+  private static TerrainConstraints overTerrain(
+      List<ExactVolume> withExactFloors,
+      boolean mayDescend,
+      @Nullable EarthSurface earth,
+      long datumMarginFeet) {
     long descentMaxFeet = mayDescend ? MoveConstraints.UNLIMITED_FEET : 0;
-    for (ExactVolume each : hasExactFloors ? volumes : List.<ExactVolume>of()) {
+    for (ExactVolume each : withExactFloors) {
       Volume volume = each.volume();
       Optional<EarthSurface.Ground> ground = findGround(earth, volume);
       // The page that amends a flight, among others, enters the ground as an exact height.

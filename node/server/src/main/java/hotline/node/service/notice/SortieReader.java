@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Reads a route in the notation of {@link SortieText}. A level and a speed hold until another is
  * given, and those of the request apply before the first. Invalid input throws {@link BadInput}.
  */
-final class SortieReader {
+public final class SortieReader {
   /** The default rates, in ft/min, which nearly every aircraft of that speed exceeds. */
   private static final long FAST_RATE = 1_000;
 
@@ -330,7 +330,7 @@ final class SortieReader {
    * Returns the text of a sortie with its present levels. A name that no longer denotes its place
    * is replaced with coordinates.
    */
-  static SortieText textOf(Sortie sortie, InputReader input) {
+  public static SortieText textOf(Sortie sortie, InputReader input) {
     SortieText entered = SortieText.parse(List.of(sortie.text()));
     List<Position> named =
         Typed.of(() -> positionsOf(entered.rows(), input)).asOptional().orElse(List.of());

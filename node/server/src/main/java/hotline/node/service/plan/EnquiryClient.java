@@ -3,7 +3,7 @@ package hotline.node.service.plan;
 import hotline.airspace.AgreedMinima;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
-import hotline.flight.MovedVolumes;
+import hotline.flight.PlannerFlights;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.DetailAnswer;
@@ -98,13 +98,15 @@ final class EnquiryClient {
     Displacement offset = flight.offset();
     boolean canChangeLevel = !flight.locks().level();
     boolean canChangeTime = !flight.locks().time() && !flight.isActivated();
-    List<ExactVolume> centre =
-        MovedVolumes.of(
-                flight.airspace().declared(),
-                new Displacement(
-                    canChangeLevel ? -offset.feet() : 0, canChangeTime ? -offset.us() : 0))
-            .orElseThrow(MovableFlight::volumesMissingException);
     long levelChangeFt = canChangeLevel ? Math.max(limits.limitFeet(), Math.abs(offset.feet())) : 0;
+    List<ExactVolume> centre =
+        PlannerFlights.centreOfReach(
+                flight.airspace(),
+                new Displacement(
+                    canChangeLevel ? -offset.feet() : 0, canChangeTime ? -offset.us() : 0),
+                levelChangeFt,
+                flight.movesFromUs())
+            .orElseThrow(MovableFlight::volumesMissingException);
     Extents reach =
         surroundingsOf(new Surroundings(centre, terms.minima(), levelChangeFt, terms.granularity()))
             .widenedForShifts(

@@ -4,14 +4,15 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
+import hotline.flight.FlownRoute;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
-import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Conflict;
 import hotline.line.planning.KnownVolumes;
 import hotline.line.planning.NoticeVolumes;
+import hotline.node.base.Micros;
 import hotline.node.own.EnteredFlightStore;
 import hotline.node.own.MoveRestrictionStore.FlightLocks;
 import hotline.planner.Displacement;
@@ -53,10 +54,10 @@ public final class FlightAdvisor {
   public record FoundConflict(Notice other, Conflict conflict) {}
 
   /**
-   * A change of level and time that avoids a flight's conflicts, and the volumes that an officer
+   * A change of level and time that avoids a flight's conflicts, and the route that an officer
    * would then enter.
    */
-  public record Alternative(long feet, long seconds, List<ExactVolume> volumes) {}
+  public record Alternative(long feet, long seconds, FlownRoute route) {}
 
   /** The moves that clear a flight, best first, and whether a keep-out has ruled out others. */
   record FoundMoves(List<Displacement> moves, boolean restrictedByKeepOut) {}
@@ -97,7 +98,8 @@ public final class FlightAdvisor {
             Displacement.NONE,
             locks,
             entered,
-            awaitsPermission(replaced, entered));
+            awaitsPermission(replaced, entered),
+            Micros.fromInstant(surveyFactory.context().clock().instant()));
     TrafficSurvey survey = surveyFactory.newSurvey(false);
     survey.addFlightRetryingOnRateLimit(flight);
     List<FoundConflict> conflicts =
@@ -125,9 +127,7 @@ public final class FlightAdvisor {
                     .after(displacement)
                     .map(moved ->
                         new Alternative(
-                            displacement.feet(),
-                            timeShiftSeconds(displacement),
-                            moved.flown().volumes()))));
+                            displacement.feet(), timeShiftSeconds(displacement), moved.flown()))));
   }
 
   /**
@@ -170,7 +170,7 @@ public final class FlightAdvisor {
    * @throws RefusedException if the search is incomplete, or if the flight's locks leave no move
    */
   FoundMoves findConflictFreeMoves(Notice notice, int movesMax) {
-    MovableFlight flight = MovableFlight.load(notice, surveyFactory.store());
+    MovableFlight flight = MovableFlight.load(notice, surveyFactory);
     if (flight.awaitsPermission()) {
       throw new RefusedException(RefusalCodes.LOCKED, Sentence.of("plan.reservation"));
     }

@@ -59,7 +59,7 @@ final class KeepOutRestrictions {
     }
     List<ExactVolume> moved =
         flight
-            .afterLevelChange(move, nowUs, clearedByUs)
+            .afterLevelChange(move, clearedByUs)
             .map(after -> after.flown().volumes())
             .orElse(List.of());
     boolean enters = avoided.stream().anyMatch(each -> each.isCrossedBy(moved, nowUs));

@@ -7,6 +7,7 @@ import hotline.flight.FlightAirspace;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
+import hotline.node.base.Micros;
 import hotline.node.own.MoveRestrictionStore.FlightLocks;
 import hotline.node.own.PrivateStore;
 import hotline.node.own.VolumeRequests;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param entered the request with which the officer last entered the flight, or null if unknown
  * @param awaitsPermission whether the flight is or may be a published reservation, for which the
  *     planner proposes no move until an officer permits it
+ * @param readAtUs when the flight was read. A move is checked and declared as of this time, so that
+ *     both agree on the legs that an airborne flight has yet to fly
  */
 record MovableFlight(
     NoticeRef ref,
@@ -33,14 +36,16 @@ record MovableFlight(
     Displacement offset,
     FlightLocks locks,
     NoticeRequest.@Nullable Declare entered,
-    boolean awaitsPermission) {
+    boolean awaitsPermission,
+    long readAtUs) {
 
   /**
    * Reads a declared flight from the private database.
    *
    * @throws RefusedException if its volumes are missing or cannot be read
    */
-  static MovableFlight load(Notice notice, PrivateStore store) {
+  static MovableFlight load(Notice notice, TrafficSurvey.Factory node) {
+    PrivateStore store = node.store();
     try {
       FlightAirspace airspace = store.ownAirspace(notice.versionRef());
       if (airspace.declared().isEmpty()) {
@@ -53,7 +58,8 @@ record MovableFlight(
           store.moveRestrictions().totalDisplacement(notice.versionRef()),
           store.moveRestrictions().locksOf(notice.entity()),
           store.enteredFlights().findRequest(notice.versionRef()).orElse(null),
-          store.enteredFlights().awaitsPermission(notice.versionRef()));
+          store.enteredFlights().awaitsPermission(notice.versionRef()),
+          Micros.fromInstant(node.context().clock().instant()));
     } catch (IOException e) {
       throw diskFailureException(e);
     }
@@ -92,13 +98,19 @@ record MovableFlight(
             NoticeRequest.Declare.builder("")
                 .volumes(VolumeRequests.toRequestVolumes(airspace.declared()))
                 .build(),
-            awaitsPermission)
+            awaitsPermission,
+            readAtUs)
         : this;
   }
 
-  /** Returns the airspace after a move, or empty if a height or time would be out of range. */
+  /** Returns the time from which a move changes the levels of a sortie's legs. */
+  long movesFromUs() {
+    return isActivated() ? readAtUs : Long.MIN_VALUE;
+  }
+
+  /** Returns the airspace after a move, or empty if the move is impossible. */
   Optional<FlightAirspace> after(Displacement move) {
-    return airspace.moved(move);
+    return airspace.moved(move, movesFromUs());
   }
 
   /**
@@ -107,7 +119,7 @@ record MovableFlight(
    *
    * @param clearedByUs the time by which the move is applied
    */
-  Optional<FlightAirspace> afterLevelChange(Displacement move, long nowUs, long clearedByUs) {
-    return isActivated() ? airspace.movedInFlight(move, nowUs, clearedByUs) : after(move);
+  Optional<FlightAirspace> afterLevelChange(Displacement move, long clearedByUs) {
+    return isActivated() ? airspace.movedInFlight(move, readAtUs, clearedByUs) : after(move);
   }
 }

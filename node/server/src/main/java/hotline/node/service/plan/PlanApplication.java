@@ -211,7 +211,7 @@ final class PlanApplication implements PlanTask {
                   new RefusedException(
                       RefusalCodes.VERSION_OUTDATED,
                       Sentence.of("plan.check.outdated", move.view().reference())));
-      survey.addFlight(MovableFlight.load(notice, surveyFactory.store()));
+      survey.addFlight(MovableFlight.load(notice, surveyFactory));
       displacements.put(move.flight(), move.by());
     }
     List<Rejection<NoticeRef>> rejections =

@@ -107,7 +107,7 @@ final class PlanSearch implements PlanTask {
     Notice next = flightsToSurvey.get(surveyedFlightCount);
     try {
       try {
-        survey.addFlight(MovableFlight.load(next, surveyFactory.store()));
+        survey.addFlight(MovableFlight.load(next, surveyFactory));
         rateLimitWait.recordFlightAnswered();
       } catch (RateLimitedException rateLimitException) {
         hasWaitedForRateLimit = true;

@@ -75,7 +75,7 @@ final class ShiftService {
               request.entity(),
               request.version(),
               notice -> {
-                MovableFlight flight = MovableFlight.load(notice, surveyFactory.store());
+                MovableFlight flight = MovableFlight.load(notice, surveyFactory);
                 requireMoveAllowed(flight, displacement, limits);
                 if (Boolean.TRUE.equals(request.onlyIfClear())) {
                   requireFreeOfConflicts(flight, displacement);
@@ -111,7 +111,7 @@ final class ShiftService {
     // A shift without a check is the officer's own amendment, and declares only what was asked.
     FlightAirspace moved =
         (Boolean.TRUE.equals(request.onlyIfClear())
-                ? flight.afterLevelChange(displacement, nowUs, nowUs)
+                ? flight.afterLevelChange(displacement, nowUs)
                 : flight.after(displacement))
             .orElseThrow(() ->
                 new RefusedException(

@@ -3,6 +3,7 @@ package hotline.node.service.plan;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.flight.FlightAirspace;
+import hotline.flight.PlannerFlights;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.Activity;
 import hotline.line.body.Condition;
@@ -26,7 +27,6 @@ import hotline.node.service.common.ViewContext;
 import hotline.node.service.guidance.TerrainConstraints;
 import hotline.node.service.notice.UntimelyFlight;
 import hotline.planner.Displacement;
-import hotline.planner.FlightVolume;
 import hotline.planner.MoveConstraints;
 import hotline.planner.MoveLimits;
 import hotline.planner.MoveRestrictions.Permission;
@@ -167,7 +167,7 @@ final class TrafficSurvey {
       try {
         List<Extents> enquiries = new ArrayList<>();
         for (Notice each : upcoming.subList(0, count)) {
-          enquiries.addAll(reachOf(MovableFlight.load(each, store)));
+          enquiries.addAll(reachOf(MovableFlight.load(each, factory)));
         }
         enquiryClient.prefetch(enquiries, terms, failuresByParty);
       } catch (RefusedException _) {
@@ -248,10 +248,7 @@ final class TrafficSurvey {
               flight,
               flight.locksForProposals(),
               new MoveConstraints(
-                  terrain.descentMaxFeet(),
-                  terrain.climbMaxFeet(),
-                  true,
-                  airborneAtUs(flight, now)));
+                  terrain.descentMaxFeet(), terrain.climbMaxFeet(), true, airborneAtUs(flight)));
         },
         ownExtentsByNotice,
         Micros.fromInstant(now.plus(MOVE_LEAD_TIME_MIN)));
@@ -267,9 +264,7 @@ final class TrafficSurvey {
     return buildProblem(
         flight ->
             toOwnFlight(
-                flight,
-                flight.locks(),
-                new MoveConstraints(any, any, false, airborneAtUs(flight, now))),
+                flight, flight.locks(), new MoveConstraints(any, any, false, airborneAtUs(flight))),
         ownExtentsByNotice,
         Micros.fromInstant(now));
   }
@@ -286,21 +281,20 @@ final class TrafficSurvey {
         _ ->
             TerrainConstraints.of(
                 flight.entered(),
-                flight.airspace().flown().volumes(),
+                flight.airspace().flown(),
                 context.bandReader().surface(),
                 terms.separation().datumMarginFt()));
   }
 
-  private static OptionalLong airborneAtUs(MovableFlight flight, Instant now) {
-    return flight.isActivated() ? OptionalLong.of(Micros.fromInstant(now)) : OptionalLong.empty();
+  private static OptionalLong airborneAtUs(MovableFlight flight) {
+    return flight.isActivated() ? OptionalLong.of(flight.readAtUs()) : OptionalLong.empty();
   }
 
   private static OwnFlight<NoticeRef> toOwnFlight(
       MovableFlight flight, FlightLocks locks, MoveConstraints constraints) {
-    return new OwnFlight<>(
+    return PlannerFlights.toOwnFlight(
         flight.ref(),
-        toFlightVolumes(flight.airspace().flown().volumes()),
-        toFlightVolumes(flight.airspace().declared()),
+        flight.airspace(),
         flight.offset(),
         locks.level(),
         locks.time() || flight.isActivated(),
@@ -322,7 +316,8 @@ final class TrafficSurvey {
     return new PlanningProblem<>(
         flights,
         otherPartyVolumes().stream()
-            .map(each -> new OtherFlight<>(each.notice(), toFlightVolumes(each.volumes())))
+            .map(each ->
+                new OtherFlight<>(each.notice(), PlannerFlights.toFlightVolumes(each.volumes())))
             .toList(),
         terms.minima(),
         moveLimits,
@@ -348,15 +343,12 @@ final class TrafficSurvey {
             RefusalCodes.VOLUMES_MISSING,
             Sentence.of("plan.own-volumes-missing", NoticeText.shortReference(ref.entity())));
       }
-      return volumes.map(
-          known -> new OwnFlight<>(ref, toFlightVolumes(known), Displacement.NONE, true, true));
+      return volumes.map(known ->
+          new OwnFlight<>(
+              ref, PlannerFlights.toFlightVolumes(known), Displacement.NONE, true, true));
     } catch (IOException e) {
       throw MovableFlight.diskFailureException(e);
     }
-  }
-
-  static List<FlightVolume> toFlightVolumes(List<ExactVolume> volumes) {
-    return volumes.stream().map(each -> new FlightVolume(each.volume(), each.path())).toList();
   }
 
   /**

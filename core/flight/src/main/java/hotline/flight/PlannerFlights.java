@@ -1,0 +1,113 @@
+package hotline.flight;
+
+import hotline.line.commitment.ExactVolume;
+import hotline.planner.Displacement;
+import hotline.planner.FlightVolume;
+import hotline.planner.MoveConstraints;
+import hotline.planner.OwnFlight;
+import hotline.planner.Rebuilder;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Presents flights to the planner, so that it examines each move exactly as {@link
+ * FlightAirspace#moved} will declare it.
+ */
+public final class PlannerFlights {
+  private PlannerFlights() {}
+
+  private record Rebuilt(FlightAirspace airspace, long fromUs, List<FlightVolume> levelVolumes)
+      implements Rebuilder {
+    @Override
+    public Optional<Shape> afterChangeOf(long feet) {
+      return airspace
+          .moved(new Displacement(feet, 0), fromUs)
+          .map(moved ->
+              new Shape(
+                  toFlightVolumes(moved.flown().volumes()), toFlightVolumes(moved.declared())));
+    }
+  }
+
+  /**
+   * Returns a flight for the planner; see {@link OwnFlight} for the parameters. If the constraints
+   * say that it is airborne, the legs that have ended by then keep their levels.
+   */
+  public static <K> OwnFlight<K> toOwnFlight(
+      K id,
+      FlightAirspace airspace,
+      Displacement offset,
+      boolean levelLocked,
+      boolean timeLocked,
+      MoveConstraints constraints) {
+    long fromUs = constraints.airborneAtUs().orElse(Long.MIN_VALUE);
+    boolean keepsShape =
+        airspace.flown().sortie() == null
+            && !(airspace.isBroad()
+                && airspace.declared().stream().anyMatch(PlannerFlights::hasLowestFloor));
+    return new OwnFlight<>(
+        id,
+        toFlightVolumes(airspace.flown().volumes()),
+        toFlightVolumes(airspace.declared()),
+        offset,
+        levelLocked,
+        timeLocked,
+        constraints,
+        keepsShape
+            ? null
+            : new Rebuilt(airspace, fromUs, toFlightVolumes(levelVolumesOf(airspace, fromUs))));
+  }
+
+  public static List<FlightVolume> toFlightVolumes(List<ExactVolume> volumes) {
+    return volumes.stream().map(each -> new FlightVolume(each.volume(), each.path())).toList();
+  }
+
+  private static List<ExactVolume> levelVolumesOf(FlightAirspace airspace, long fromUs) {
+    Sortie sortie = airspace.flown().sortie();
+    if (sortie == null) {
+      return airspace.flown().volumes().stream().filter(each -> !hasLowestFloor(each)).toList();
+    }
+    return sortie.pieces().stream()
+        .filter(each -> {
+          Sortie.Leg leg = sortie.legs().get(each.leg());
+          return !leg.isOnGround() && (airspace.isBroad() || leg.endUs() >= fromUs);
+        })
+        .map(Sortie.Piece::level)
+        .toList();
+  }
+
+  private static boolean hasLowestFloor(ExactVolume each) {
+    return each.volume().heights().floor() == each.volume().heights().datum().least();
+  }
+
+  /**
+   * Returns volumes that contain the declared volumes after any change of level, once they are
+   * widened by {@code reachFeet} in both directions. For a broad flight, they depend on its blocks
+   * alone. The result is empty if the flight cannot be moved to the centre.
+   *
+   * @param toCentre the move to the centre of the flight's reach
+   * @param fromUs see {@link FlightAirspace#moved(Displacement, long)}
+   */
+  public static Optional<List<ExactVolume>> centreOfReach(
+      FlightAirspace airspace, Displacement toCentre, long reachFeet, long fromUs) {
+    FlightAirspace known = airspace.withoutRoute();
+    Optional<List<ExactVolume>> centre =
+        known.moved(toCentre, fromUs).map(FlightAirspace::declared);
+    if (centre.isEmpty() || known.flown().sortie() == null) {
+      return centre;
+    }
+    // A climb or a descent is longest at one of the two extreme levels.
+    Set<ExactVolume> volumes = new LinkedHashSet<>(centre.get());
+    for (long feet : new long[] {-reachFeet, reachFeet}) {
+      known.moved(toCentre.plus(new Displacement(feet, 0)), fromUs).stream()
+          .flatMap(extreme -> extreme.declared().stream())
+          .map(each ->
+              MovedVolumes.of(List.of(each), new Displacement(-feet, 0))
+                  .map(List::getFirst)
+                  .orElse(each))
+          .forEach(volumes::add);
+    }
+    return Optional.of(List.copyOf(volumes));
+  }
+}
