@@ -31,6 +31,9 @@
         </li>
       @endfor
     @endif
+    @if(best != null && found != null && found.caution() != null)
+      <li data-key="caution"><p>${page.localise(found.caution())}</p></li>
+    @endif
     @if(movable && best == null && page.offers(Right.SPEAK))
       <li data-key="${found == null ? "search" : "search-again"}" data-search="${found == null ? conflict.ownEntity() + ":" + profile.own().version() : null}">
         <p role="status">

@@ -144,6 +144,17 @@ class SortiePlanningTest {
   }
 
   @Test
+  void eachLegHasItsOwnDirectionAndAStayHasNone() {
+    var problem =
+        problem(List.of(FlightAirspace.exact(sortie(BASE, 90, 0, 150, 160, 140))), List.of());
+    assertThat(Planner.endsAtOpposedLevel(problem, 0, UP)).isFalse();
+    assertThat(Planner.endsAtOpposedLevel(problem, 0, new Displacement(1_000, 0))).isTrue();
+    var visualLegs =
+        problem(List.of(FlightAirspace.exact(sortie(BASE, 90, 0, 155, 160, 145))), List.of());
+    assertThat(Planner.check(visualLegs, Map.of(0, new Displacement(500, 0)))).isNotEmpty();
+  }
+
+  @Test
   void longerDescentIsCheckedAgainstOtherPartiesAndOwnFlights() {
     FlightAirspace raised = eastAndBack().moved(UP).orElseThrow();
     List<ExactVolume> shifted = MovedVolumes.of(eastAndBack().declared(), UP).orElseThrow();

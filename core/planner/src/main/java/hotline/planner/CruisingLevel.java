@@ -2,6 +2,7 @@ package hotline.planner;
 
 import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
+import hotline.airspace.HeightBand;
 import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The level of a flight that cruises at one flight level, and the levels that it can be given
+ * The level of a leg that is flown at one flight level, and the levels that it can be given
  * instead. These follow the table of cruising levels in ICAO Annex 2, with true tracks in place of
  * magnetic ones.
  *
@@ -27,24 +28,58 @@ record CruisingLevel(long feet, Direction direction) {
   /** The level above which cruising levels are 2,000 ft apart. */
   private static final long RVSM_CEILING_FEET = 41_000;
 
-  /** The direction from a flight's first point to its last. */
+  /** The direction from a leg's first point to its last. */
   enum Direction {
     EAST,
     WEST,
-    /** The flight ends where it began. */
+    /** A stay, or a path that ends where it began. */
     NONE
   }
 
   /**
-   * Returns the cruising level of a flight. The result is empty if the flight has no path, changes
-   * its level, or cannot reach other cruising levels in whole steps.
+   * Returns the cruising levels of the legs that a flight has yet to fly. The result is empty if
+   * other cruising levels cannot be reached in whole steps. A flight that is not a sortie has them
+   * only if it keeps one level, because the pieces of a recorded climb are not legs.
    */
-  static Optional<CruisingLevel> of(List<FlightVolume> volumes, long stepFeet) {
-    List<FlightPath> paths =
-        volumes.stream().map(FlightVolume::path).filter(Objects::nonNull).toList();
+  static List<CruisingLevel> of(OwnFlight<?> flight, long stepFeet) {
+    Rebuilder rebuilder = flight.rebuilder();
+    if ((LEVEL_FEET % stepFeet != 0 && stepFeet % LEVEL_FEET != 0)
+        || (rebuilder == null
+            && levelOf(
+                    flight.volumes().stream()
+                        .map(FlightVolume::path)
+                        .filter(Objects::nonNull)
+                        .toList())
+                .isEmpty())) {
+      return List.of();
+    }
+    long fromUs = flight.constraints().airborneAtUs().orElse(Long.MIN_VALUE);
+    return (rebuilder == null ? flight.volumes() : rebuilder.levelVolumes())
+        .stream()
+            .filter(each -> each.volume().times().endUs() > fromUs)
+            .flatMap(each -> of(each).stream())
+            .distinct()
+            .toList();
+  }
+
+  private static Optional<CruisingLevel> of(FlightVolume volume) {
+    FlightPath path = volume.path();
+    if (path != null) {
+      return levelOf(List.of(path)).map(level -> new CruisingLevel(level, directionOf(path)));
+    }
+    // A stay at one level is a block of the smallest possible height.
+    HeightBand band = volume.volume().heights();
+    return band.datum() == Datum.STANDARD_PRESSURE
+            && band.ceiling() - band.floor() == 1
+            && band.floor() % HALF_LEVEL_FEET == 0
+        ? Optional.of(new CruisingLevel(band.floor(), Direction.NONE))
+        : Optional.empty();
+  }
+
+  /** Returns the flight level that some paths keep, if there is one. */
+  private static Optional<Long> levelOf(List<FlightPath> paths) {
     if (paths.isEmpty()
-        || paths.stream().anyMatch(path -> path.datum() != Datum.STANDARD_PRESSURE)
-        || (LEVEL_FEET % stepFeet != 0 && stepFeet % LEVEL_FEET != 0)) {
+        || paths.stream().anyMatch(path -> path.datum() != Datum.STANDARD_PRESSURE)) {
       return Optional.empty();
     }
     LongSummaryStatistics heights =
@@ -53,25 +88,36 @@ record CruisingLevel(long feet, Direction direction) {
             .mapToLong(PathPoint::height)
             .summaryStatistics();
     long level = HALF_LEVEL_FEET * Math.round(heights.getAverage() / HALF_LEVEL_FEET);
-    if (heights.getMin() < level - JITTER_FEET || heights.getMax() > level + JITTER_FEET) {
-      return Optional.empty();
-    }
-    Position from = paths.getFirst().points().getFirst().position();
-    Position to = paths.getLast().points().getLast().position();
-    Direction direction =
-        from.equals(to)
-            ? Direction.NONE
-            : from.initialBearingMillidegrees(to) < 180_000 ? Direction.EAST : Direction.WEST;
-    return Optional.of(new CruisingLevel(level, direction));
+    return heights.getMin() < level - JITTER_FEET || heights.getMax() > level + JITTER_FEET
+        ? Optional.empty()
+        : Optional.of(level);
   }
 
-  /** Returns whether a change of level ends at a cruising level. */
+  private static Direction directionOf(FlightPath path) {
+    Position from = path.points().getFirst().position();
+    Position to = path.points().getLast().position();
+    if (from.equals(to)) {
+      return Direction.NONE;
+    }
+    return from.initialBearingMillidegrees(to) < 180_000 ? Direction.EAST : Direction.WEST;
+  }
+
+  /**
+   * Returns whether a change of level ends at a cruising level. From an instrument level, that is
+   * never a visual one.
+   */
   boolean existsAfter(long changeFeet) {
     long level = feet + changeFeet;
     if (level > RVSM_CEILING_FEET) {
       return (level - RVSM_CEILING_FEET) % (2 * LEVEL_FEET) == 0;
     }
-    return level % (level < HALF_LEVELS_BELOW_FEET ? HALF_LEVEL_FEET : LEVEL_FEET) == 0;
+    boolean mayBeVisual = feet % LEVEL_FEET != 0 && level < HALF_LEVELS_BELOW_FEET;
+    return level % (mayBeVisual ? HALF_LEVEL_FEET : LEVEL_FEET) == 0;
+  }
+
+  /** Returns whether a move gives a leg a new level that is meant for the opposite direction. */
+  static boolean isAnyOpposedAfter(List<CruisingLevel> legs, Displacement move) {
+    return move.feet() != 0 && legs.stream().anyMatch(each -> each.isOpposedAfter(move.feet()));
   }
 
   /** Returns whether a change of level ends at a level for the opposite direction. */

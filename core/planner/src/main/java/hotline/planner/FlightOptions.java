@@ -72,6 +72,10 @@ final class FlightOptions {
     return grid;
   }
 
+  boolean endsAtOpposedLevel(int cell) {
+    return rules.endsAtOpposedLevel(grid.displacementOf(cell));
+  }
+
   /** Returns the conflicts that the flight has if it does not move. */
   List<PotentialConflict> existingConflicts() {
     return existingConflicts;

@@ -7,8 +7,8 @@ import java.util.OptionalLong;
  *
  * @param descentMaxFeet the greatest descent from the flight's current level
  * @param climbMaxFeet the greatest climb from the flight's current level
- * @param usableMovesOnly whether the move must be one that a controller would give: a flight at one
- *     level ends at a cruising level, preferably one for its direction, a block that is moved in
+ * @param usableMovesOnly whether the move must be one that a controller would give: a leg at one
+ *     level ends at a cruising level, if possible one for its direction, a block that is moved in
  *     time leaves a gap to other flights, and own flights keep their {@link OwnFlightMargins}
  * @param airborneAtUs if the flight is airborne, the time at which it is at its current level. Its
  *     {@link LevelChange} must then be clear of all other flights

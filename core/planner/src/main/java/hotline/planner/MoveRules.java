@@ -9,19 +9,21 @@ import java.util.Optional;
 /**
  * The rules and the cost of one own flight's moves, without regard to other flights.
  *
- * @param cruisingLevel the flight's level, if it must end at a cruising level
+ * @param cruisingLevels the levels of the legs that must end at a cruising level
  */
 record MoveRules(
     OwnFlight<?> flight,
     OwnGeometry geometry,
     MoveLimits limits,
     long nowUs,
-    Optional<CruisingLevel> cruisingLevel) {
+    List<CruisingLevel> cruisingLevels) {
   static final int MOVE_COST_MAX = 999;
 
   private static final int BASE_MOVE_COST = 10;
   private static final int HALF_LEVEL_EXTRA_COST = 5;
-  private static final int OPPOSED_LEVEL_EXTRA_COST = 6;
+
+  /** The extra cost of a level for the opposite direction, which makes it the last resort. */
+  private static final int OPPOSED_LEVEL_EXTRA_COST = Integer.getInteger("opp", 300);
 
   /**
    * The extra cost of a change of time, which makes it dearer than a change of up to 2,000 ft. A
@@ -40,8 +42,8 @@ record MoveRules(
         limits,
         nowUs,
         flight.constraints().usableMovesOnly()
-            ? CruisingLevel.of(flight.volumes(), limits.stepFeet())
-            : Optional.empty());
+            ? CruisingLevel.of(flight, limits.stepFeet())
+            : List.of());
   }
 
   /** Returns the first rule that a move breaks, in the order of {@link Obstacle}. */
@@ -85,17 +87,18 @@ record MoveRules(
     }
     boolean halfLevel =
         move.feet() != 0 && (flight.offset().feet() + move.feet()) % LEVEL_SPACING_FEET != 0;
-    boolean opposedLevel =
-        move.feet() != 0
-            && cruisingLevel.filter(level -> level.isOpposedAfter(move.feet())).isPresent();
     long points =
         BASE_MOVE_COST
             + Math.ceilDiv(Math.abs(move.feet()), FEET_PER_COST_POINT)
             + Math.ceilDiv(Math.abs(move.us()), US_PER_COST_POINT)
             + (move.us() != 0 ? TIME_EXTRA_COST : 0)
             + (halfLevel ? HALF_LEVEL_EXTRA_COST : 0)
-            + (opposedLevel ? OPPOSED_LEVEL_EXTRA_COST : 0);
+            + (endsAtOpposedLevel(move) ? OPPOSED_LEVEL_EXTRA_COST : 0);
     return (int) Math.min(points, MOVE_COST_MAX);
+  }
+
+  boolean endsAtOpposedLevel(Displacement move) {
+    return CruisingLevel.isAnyOpposedAfter(cruisingLevels, move);
   }
 
   private boolean isUnderWay() {
@@ -106,7 +109,7 @@ record MoveRules(
     if (!isTotalOffsetWithinLimit(flight.offset().feet(), move.feet(), limits.limitFeet())
         || move.feet() > flight.constraints().climbMaxFeet()
         || move.feet() < -flight.constraints().descentMaxFeet()
-        || cruisingLevel.filter(level -> !level.existsAfter(move.feet())).isPresent()) {
+        || !cruisingLevels.stream().allMatch(level -> level.existsAfter(move.feet()))) {
       return false;
     }
     Rebuilder rebuilder = flight.rebuilder();

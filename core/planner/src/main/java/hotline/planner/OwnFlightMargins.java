@@ -53,6 +53,7 @@ final class OwnFlightMargins {
     boolean isBetter =
         best >= 0
             && options.trafficScore(best) <= trafficScoreMax
+            && (!options.endsAtOpposedLevel(best) || options.endsAtOpposedLevel(chosen))
             && options.score(best) + penalties[best] < options.score(chosen) + penalties[chosen];
     if (isBetter) {
       search.choose(flight, best);

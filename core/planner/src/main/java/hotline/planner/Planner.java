@@ -109,4 +109,17 @@ public final class Planner {
       PlanningProblem<K> problem, Map<K, Displacement> moves) {
     return MoveValidator.findRejections(problem, moves);
   }
+
+  /**
+   * Returns whether a move gives a leg of an own flight a level for the opposite direction. The
+   * planner proposes such a move only as a last resort, and the officer must be told.
+   *
+   * @throws IllegalArgumentException if {@code flight} is not an own flight
+   */
+  public static <K> boolean endsAtOpposedLevel(
+      PlanningProblem<K> problem, K flight, Displacement move) {
+    OwnFlight<K> own = problem.own().get(problem.indexOfOwnFlight(flight));
+    return CruisingLevel.isAnyOpposedAfter(
+        CruisingLevel.of(own, problem.limits().stepFeet()), move);
+  }
 }

@@ -28,8 +28,8 @@ public record Resolution<K>(
    *     it
    * @param cost the disruption in points: 10 for moving at all, 1 for each 250 ft, 1 for each
    *     minute, 15 for any change of time, 5 if the new level differs from the entered one by other
-   *     than a multiple of 1,000 ft, and 6 for a cruising level of the opposite direction; at most
-   *     999
+   *     than a multiple of 1,000 ft, and 300 for a cruising level of the opposite direction; at
+   *     most 999
    * @param resolves the other parties' flights with which this flight is no longer in conflict;
    *     empty if the move only makes room for another own flight
    * @param requires the own flights that must move as well, because this move takes their place

@@ -236,6 +236,39 @@ class FlyableMovesTest {
   }
 
   @Test
+  void levelForTheOppositeDirectionIsTheLastResort() {
+    var own = List.of(proposable("a", cruise(CENTRE, EAST, 19_000, 60), false));
+    var below = new OtherFlight<>("below", block(10_000, 18_000, 0, 200));
+    var above = new OtherFlight<>("above", block(21_000, 30_000, 0, 200));
+    var leaving = List.of(below, above, new OtherFlight<>("x", block(18_900, 19_000, 0, 69)));
+    assertThat(plan(own, leaving)).isEqualTo(Map.of("a", new Displacement(0, 9 * MINUTE_US)));
+
+    var staying = List.of(below, above, new OtherFlight<>("x", block(18_900, 19_000, 0, 200)));
+    var opposed = new Displacement(1_000, 0);
+    assertThat(plan(own, staying)).isEqualTo(Map.of("a", opposed));
+    assertThat(Planner.endsAtOpposedLevel(problem(own, staying), "a", opposed)).isTrue();
+  }
+
+  @Test
+  void directionIsJudgedForEachLeg() {
+    var out = cruise(CENTRE, EAST, 19_000, 60).getFirst();
+    var back = cruise(CENTRE.toward(90_000, 49 * NM_MM), 300, 19_000, 70).getFirst();
+    var problem = problem(List.of(proposable("a", List.of(out, back), false)), List.of());
+    assertThat(LongStream.of(1_000, 2_000))
+        .allMatch(feet -> Planner.endsAtOpposedLevel(problem, "a", new Displacement(feet, 0)));
+  }
+
+  @Test
+  void flightAtAnInstrumentLevelIsNotMovedToAVisualOne() {
+    var own = List.of(proposable("a", cruise(CENTRE, EAST, 11_000, 60), false));
+    var others =
+        List.of(
+            new OtherFlight<>("x", block(5_000, 10_500, 0, 200)),
+            new OtherFlight<>("y", block(12_500, 20_000, 0, 200)));
+    assertThat(plan(own, others)).isEmpty();
+  }
+
+  @Test
   void levelThatDoesNotExistIsRejected() {
     var problem =
         problem(List.of(proposable("a", cruise(CENTRE, EAST, 41_000, 60), false)), List.of());

@@ -12,9 +12,20 @@ import org.jspecify.annotations.Nullable;
  * @param moves the alternatives, best first; each one alone resolves all of the flight's conflicts
  * @param problem why the search could not be completed, or that a keep-out has left no move, in
  *     which case a move may still exist; null otherwise
+ * @param caution what the officer must know before applying the moves, or null
  */
 public record FlightMoves(
-    int version, Instant searchedAt, List<SuggestedMove> moves, @Nullable Sentence problem) {
+    int version,
+    Instant searchedAt,
+    List<SuggestedMove> moves,
+    @Nullable Sentence problem,
+    @Nullable Sentence caution) {
+  /** Creates a result without a caution. */
+  public FlightMoves(
+      int version, Instant searchedAt, List<SuggestedMove> moves, @Nullable Sentence problem) {
+    this(version, searchedAt, moves, problem, null);
+  }
+
   /**
    * A change of a whole flight's level and time.
    *

@@ -52,6 +52,9 @@ public record FlightShift(long feet, long seconds) {
           found.moves().isEmpty()
               ? Sentence.of("notice.move.none").followedBy(describeObstacles(api, entity))
               : describeMove(api, of(found.moves().getFirst()));
+      if (found.caution() != null) {
+        outcome = outcome.followedBy(found.caution());
+      }
       if (namesConflict && (!fromCard || found.moves().isEmpty())) {
         return new FormResponse(FormResult.searched(outcome), "/?view=map&select=" + selection);
       }

@@ -74,8 +74,12 @@ final class AlternativeRequests {
             .route(route == null ? null : movedRoute(route, first, move.feet(), start, end))
             .privateVolumes(null)
             .build();
-    return describe(
-        move, describeLevels(move.route().volumes(), route != null), start, end, request);
+    NoticeRequest.Route moved = request.route();
+    String levels =
+        moved != null && followsTerrain(moved, first)
+            ? MovedLevels.of(typedLevelsOf(moved).toList(), 0)
+            : describeLevels(move.route().volumes(), route != null);
+    return describe(move, levels, start, end, request);
   }
 
   private static FlightCheck.FreeAlternative describe(
@@ -91,6 +95,9 @@ final class AlternativeRequests {
             levels,
             start.truncatedTo(ChronoUnit.SECONDS),
             end.truncatedTo(ChronoUnit.SECONDS));
+    if (move.endsAtOpposedLevel()) {
+      description = description.followedBy(Sentence.of("plan.opposite-level.one"));
+    }
     return new FlightCheck.FreeAlternative(
         move.feet(), move.seconds(), description, start, end, request);
   }
@@ -109,12 +116,7 @@ final class AlternativeRequests {
       Instant end) {
     HeightBand band = firstMovedVolume.volume().heights();
     FlightPath path = firstMovedVolume.path();
-    boolean followsTerrain =
-        band.datum() == Datum.W84
-            && Stream.of(route.level(), route.floor(), route.ceiling())
-                .filter(height -> height != null && !height.isBlank())
-                .noneMatch(BandReader::isExact);
-    if (followsTerrain) {
+    if (followsTerrain(route, firstMovedVolume)) {
       // Each block has a band of its own, so the typed heights are moved instead. The result can
       // differ from the checked volumes by the rounding to whole metres.
       return new NoticeRequest.Route(
@@ -134,6 +136,17 @@ final class AlternativeRequests {
         start.toString(),
         end.toString(),
         null);
+  }
+
+  private static boolean followsTerrain(NoticeRequest.Route route, ExactVolume first) {
+    return first.volume().heights().datum() == Datum.W84
+        && typedLevelsOf(route).noneMatch(BandReader::isExact);
+  }
+
+  private static Stream<String> typedLevelsOf(NoticeRequest.Route route) {
+    return Stream.of(route.level(), route.floor(), route.ceiling())
+        .flatMap(Stream::ofNullable)
+        .filter(height -> !height.isBlank());
   }
 
   private static @Nullable String raise(@Nullable String height, long feet) {

@@ -24,6 +24,7 @@ import hotline.planner.Resolution;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,10 +58,17 @@ public final class FlightAdvisor {
    * A change of level and time that avoids a flight's conflicts, and the route that an officer
    * would then enter.
    */
-  public record Alternative(long feet, long seconds, FlownRoute route) {}
+  public record Alternative(
+      long feet, long seconds, FlownRoute route, boolean endsAtOpposedLevel) {}
 
-  /** The moves that clear a flight, best first, and whether a keep-out has ruled out others. */
-  record FoundMoves(List<Displacement> moves, boolean restrictedByKeepOut) {}
+  /**
+   * The moves that clear a flight, best first.
+   *
+   * @param restrictedByKeepOut whether a keep-out has ruled out other moves
+   * @param endAtOpposedLevel whether the only move leads to a level for the opposite direction
+   */
+  record FoundMoves(
+      List<Displacement> moves, boolean restrictedByKeepOut, boolean endAtOpposedLevel) {}
 
   private final TrafficSurvey.Factory surveyFactory;
 
@@ -114,20 +122,22 @@ public final class FlightAdvisor {
     Map<NoticeRef, Extents> ownExtentsByNotice =
         OwnTraffic.extentsByNotice(surveyFactory.context());
     ownExtentsByNotice.keySet().removeIf(each -> each.entity().equals(amendedNoticeId));
+    PlanningProblem<NoticeRef> problem =
+        forbidding(
+            survey.toPlanningProblemForSearch(ownExtentsByNotice),
+            move -> !canBeEntered(flight, move));
     return new Advice(
         conflicts,
-        moveThatResolvesAllConflicts(
-                Planner.resolveOne(
-                    forbidding(
-                        survey.toPlanningProblemForSearch(ownExtentsByNotice),
-                        move -> !canBeEntered(flight, move)),
-                    DRAFT_NOTICE_REF))
+        moveThatResolvesAllConflicts(Planner.resolveOne(problem, DRAFT_NOTICE_REF))
             .flatMap(displacement ->
                 flight
                     .after(displacement)
                     .map(moved ->
                         new Alternative(
-                            displacement.feet(), timeShiftSeconds(displacement), moved.flown()))));
+                            displacement.feet(),
+                            timeShiftSeconds(displacement),
+                            moved.flown(),
+                            Planner.endsAtOpposedLevel(problem, DRAFT_NOTICE_REF, displacement)))));
   }
 
   /**
@@ -189,13 +199,16 @@ public final class FlightAdvisor {
                   .label(flight.ref().entity())
                   .orElse(PlanText.shortReference(flight.ref()))));
     }
-    return new FoundMoves(moves, survey.isRestrictedByKeepOut(flight.ref()));
+    return new FoundMoves(
+        moves,
+        survey.isRestrictedByKeepOut(flight.ref()),
+        moves.stream().anyMatch(each -> Planner.endsAtOpposedLevel(problem, flight.ref(), each)));
   }
 
   /**
    * Returns the best move in each of the directions up, down, later and earlier. Clients written
    * for release 0.2.0 expect a move to change only the level or the time, so a combined move is
-   * offered only if no simple move exists.
+   * offered only if no simple move exists. A level for the opposite direction comes after both.
    */
   private static List<Displacement> searchEachDirection(
       PlanningProblem<NoticeRef> problem, NoticeRef flight, int movesMax) {
@@ -207,7 +220,7 @@ public final class FlightAdvisor {
         return smallestConflictFreeMove(problem, flight).stream().toList();
       }
       Optional<Displacement> move = moveThatResolvesAllConflicts(resolution);
-      if (move.isEmpty()) {
+      if (move.isEmpty() || Planner.endsAtOpposedLevel(problem, flight, move.get())) {
         break;
       }
       moves.add(move.get());
@@ -266,6 +279,7 @@ public final class FlightAdvisor {
                 new Displacement(-step * limits.stepFeet(), 0),
                 new Displacement(0, step * limits.stepUs()),
                 new Displacement(0, -step * limits.stepUs())))
+        .sorted(Comparator.comparing(move -> Planner.endsAtOpposedLevel(problem, flight, move)))
         .filter(move -> Planner.check(problem, Map.of(flight, move)).isEmpty())
         .findFirst();
   }

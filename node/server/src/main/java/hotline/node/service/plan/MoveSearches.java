@@ -40,10 +40,13 @@ final class MoveSearches {
   FlightMoves search(Notice notice) {
     List<FlightMoves.SuggestedMove> moves = List.of();
     Sentence problem = null;
+    Sentence caution = null;
     try {
       FlightAdvisor.FoundMoves found = advisor.findConflictFreeMoves(notice, MOVES_MAX);
       if (found.moves().isEmpty() && found.restrictedByKeepOut()) {
         problem = Sentence.of("plan.keep-out");
+      } else if (found.endAtOpposedLevel()) {
+        caution = Sentence.of("plan.opposite-level.one");
       }
       moves =
           found.moves().stream()
@@ -54,7 +57,7 @@ final class MoveSearches {
       problem = refused.reply().sentence();
     }
     int version = Math.toIntExact(notice.versionRef().version());
-    FlightMoves result = new FlightMoves(version, clock.instant(), moves, problem);
+    FlightMoves result = new FlightMoves(version, clock.instant(), moves, problem, caution);
     results.put(notice.versionRef(), result);
     return result;
   }

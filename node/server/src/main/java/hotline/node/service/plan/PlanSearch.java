@@ -1,6 +1,7 @@
 package hotline.node.service.plan;
 
 import hotline.api.RefusedException;
+import hotline.api.view.EnteredFlight;
 import hotline.api.view.PlanViews.PlanState;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
@@ -11,6 +12,7 @@ import hotline.node.details.ConflictTracker.PairState;
 import hotline.node.details.RateLimitedException;
 import hotline.planner.Obstacle;
 import hotline.planner.Planner;
+import hotline.planner.PlanningProblem;
 import hotline.planner.Resolution;
 import hotline.text.Sentence;
 import java.util.ArrayList;
@@ -18,7 +20,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -31,6 +36,7 @@ import java.util.stream.Collectors;
  */
 final class PlanSearch implements PlanTask {
   private final TrafficSurvey.Factory surveyFactory;
+  private final Function<NoticeRef, Optional<EnteredFlight>> enteredFlights;
   private final TrafficSurvey survey;
   private final RateLimitWait rateLimitWait;
   private final List<PairState> openConflicts;
@@ -53,7 +59,9 @@ final class PlanSearch implements PlanTask {
   PlanSearch(
       TrafficSurvey.Factory surveyFactory,
       ConflictTracker conflictTracker,
+      Function<NoticeRef, Optional<EnteredFlight>> enteredFlights,
       boolean useDoubledLimits) {
+    this.enteredFlights = enteredFlights;
     this.surveyFactory = surveyFactory;
     survey = surveyFactory.newSurvey(useDoubledLimits);
     rateLimitWait = new RateLimitWait(surveyFactory.threads());
@@ -129,6 +137,7 @@ final class PlanSearch implements PlanTask {
           surveyedFlightCount,
           surveyedFlightCount);
     }
+    PlanningProblem<NoticeRef> problem;
     Resolution<NoticeRef> resolution;
     try {
       Map<NoticeRef, Extents> ownExtents = OwnTraffic.extentsByNotice(surveyFactory.context());
@@ -142,15 +151,21 @@ final class PlanSearch implements PlanTask {
           return progress();
         }
       }
-      resolution = Planner.resolve(survey.toPlanningProblemForSearch(ownExtents));
+      problem = survey.toPlanningProblemForSearch(ownExtents);
+      resolution = Planner.resolve(problem);
     } catch (RefusedException e) {
       return new Progress(
           PlanState.FAILED, e.reply().sentence(), surveyedFlightCount, surveyedFlightCount);
     }
     proposal =
         ProposedPlan.of(
-            resolution, survey, openConflicts, surveyFailureByFlight, surveyFactory.store());
-    Sentence summary = surveyFactory.context().withProfileNote(proposal.summary());
+            resolution,
+            survey,
+            openConflicts,
+            surveyFailureByFlight,
+            surveyFactory,
+            enteredFlights);
+    Sentence summary = surveyFactory.context().withProfileNote(summaryWithCaution(problem));
     return new Progress(
         PlanState.READY,
         surveyFailureByFlight.isEmpty()
@@ -158,6 +173,18 @@ final class PlanSearch implements PlanTask {
             : summary.followedBy(Sentence.of("plan.ready.incomplete")),
         surveyedFlightCount,
         surveyedFlightCount);
+  }
+
+  /** Returns the summary, which names the flights that get a level for the opposite direction. */
+  private Sentence summaryWithCaution(PlanningProblem<NoticeRef> problem) {
+    List<String> opposed =
+        proposal.moves().stream()
+            .filter(each -> Planner.endsAtOpposedLevel(problem, each.flight(), each.by()))
+            .map(each -> Objects.requireNonNullElse(each.view().label(), each.view().reference()))
+            .toList();
+    return opposed.isEmpty()
+        ? proposal.summary()
+        : proposal.summary().followedBy(Sentence.of("plan.opposite-level", opposed));
   }
 
   /**

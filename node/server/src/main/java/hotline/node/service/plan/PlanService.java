@@ -259,7 +259,14 @@ public final class PlanService implements PlanApi, Closeable {
     if (isApplyingPlan) {
       throw planBusyException();
     }
-    PlanSearch search = new PlanSearch(surveyFactory, conflictTracker, useDoubledLimits);
+    PlanSearch search =
+        new PlanSearch(
+            surveyFactory,
+            conflictTracker,
+            flight ->
+                noticeService.enteredFlight(
+                    flight.entity().hex(), Math.toIntExact(flight.version())),
+            useDoubledLimits);
     interruptedPlans.discard();
     String id = "P-%08X".formatted(random.nextInt());
     currentPlan = new PlanRun(id, context.clock().instant(), useDoubledLimits, search);

@@ -2,9 +2,11 @@ package hotline.node.service.plan;
 
 import hotline.airspace.HeightBand;
 import hotline.airspace.Volume;
+import hotline.api.view.EnteredFlight;
 import hotline.api.view.PlanViews.PlannedMove;
 import hotline.api.view.PlanViews.RemainingConflict;
 import hotline.api.view.PlanViews.RemainingReason;
+import hotline.flight.FlightAirspace;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
@@ -12,7 +14,6 @@ import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
 import hotline.node.details.ConflictTracker.PairState;
 import hotline.node.message.PlaceText;
-import hotline.node.own.PrivateStore;
 import hotline.node.service.notice.ConflictViews;
 import hotline.planner.Displacement;
 import hotline.planner.Obstacle;
@@ -24,6 +25,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The moves that the planner proposes and the conflicts that they leave unresolved, with the exact
@@ -66,7 +69,8 @@ record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int co
       TrafficSurvey survey,
       List<PairState> openConflicts,
       Map<EntityId, Sentence> surveyFailureByFlight,
-      PrivateStore store) {
+      TrafficSurvey.Factory node,
+      Function<NoticeRef, Optional<EnteredFlight>> enteredFlights) {
     List<UnresolvedConflict> remaining = new ArrayList<>();
     for (PairState each : openConflicts) {
       Sentence failure = surveyFailureByFlight.get(each.own().entity());
@@ -98,7 +102,7 @@ record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int co
     }
     List<Move> moves =
         resolution.moves().stream()
-            .map(each -> toProposedMove(each, survey, store))
+            .map(each -> toProposedMove(each, survey, node, enteredFlights.apply(each.flight())))
             .sorted(Comparator.comparing(each -> each.view().start()))
             .toList();
     int resolved = moves.stream().mapToInt(each -> each.resolves().size()).sum();
@@ -120,13 +124,14 @@ record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int co
   }
 
   private static Move toProposedMove(
-      FlightMove<NoticeRef> plannedMove, TrafficSurvey survey, PrivateStore store) {
+      FlightMove<NoticeRef> plannedMove,
+      TrafficSurvey survey,
+      TrafficSurvey.Factory node,
+      Optional<EnteredFlight> entered) {
     MovableFlight flight = survey.findMovableFlight(plannedMove.flight()).orElseThrow();
     List<Notice> resolves = plannedMove.resolves().stream().map(survey::otherPartyNotice).toList();
-    List<Volume> moved =
-        flight.after(plannedMove.displacement()).orElseThrow().declared().stream()
-            .map(ExactVolume::volume)
-            .toList();
+    FlightAirspace after = flight.after(plannedMove.displacement()).orElseThrow();
+    List<Volume> moved = after.declared().stream().map(ExactVolume::volume).toList();
     long startUs = moved.stream().mapToLong(each -> each.times().startUs()).min().orElseThrow();
     long endUs = moved.stream().mapToLong(each -> each.times().endUs()).max().orElseThrow();
     return new Move(
@@ -137,13 +142,18 @@ record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int co
         new PlannedMove(
             flight.ref().entity().hex(),
             PlanText.shortReference(flight.ref()),
-            store.label(flight.ref().entity()).orElse(null),
+            node.store().label(flight.ref().entity()).orElse(null),
             Math.toIntExact(flight.ref().version()),
             plannedMove.displacement().feet(),
             FlightAdvisor.timeShiftSeconds(plannedMove.displacement()),
             plannedMove.totalDisplacement().feet(),
             FlightAdvisor.timeShiftSeconds(plannedMove.totalDisplacement()),
-            PlaceText.describeBand(enclosingBand(moved)),
+            MovedLevels.asEntered(
+                PlaceText.describeBand(enclosingBand(moved)),
+                after,
+                entered.orElse(null),
+                plannedMove.displacement().feet(),
+                node.context().inputReader()),
             Micros.toInstant(startUs),
             Micros.toInstant(endUs),
             resolves.stream().map(other -> conflictReference(flight, other)).toList(),
