@@ -4,14 +4,15 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
+import hotline.flight.FlownRoute;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
-import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Conflict;
 import hotline.line.planning.KnownVolumes;
 import hotline.line.planning.NoticeVolumes;
+import hotline.node.base.Micros;
 import hotline.node.own.EnteredFlightStore;
 import hotline.node.own.MoveRestrictionStore.FlightLocks;
 import hotline.planner.Displacement;
@@ -23,6 +24,7 @@ import hotline.planner.Resolution;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,13 +55,20 @@ public final class FlightAdvisor {
   public record FoundConflict(Notice other, Conflict conflict) {}
 
   /**
-   * A change of level and time that avoids a flight's conflicts, and the volumes that an officer
+   * A change of level and time that avoids a flight's conflicts, and the route that an officer
    * would then enter.
    */
-  public record Alternative(long feet, long seconds, List<ExactVolume> volumes) {}
+  public record Alternative(
+      long feet, long seconds, FlownRoute route, boolean endsAtOpposedLevel) {}
 
-  /** The moves that clear a flight, best first, and whether a keep-out has ruled out others. */
-  record FoundMoves(List<Displacement> moves, boolean restrictedByKeepOut) {}
+  /**
+   * The moves that clear a flight, best first.
+   *
+   * @param restrictedByKeepOut whether a keep-out has ruled out other moves
+   * @param endAtOpposedLevel whether the only move leads to a level for the opposite direction
+   */
+  record FoundMoves(
+      List<Displacement> moves, boolean restrictedByKeepOut, boolean endAtOpposedLevel) {}
 
   private final TrafficSurvey.Factory surveyFactory;
 
@@ -97,7 +106,8 @@ public final class FlightAdvisor {
             Displacement.NONE,
             locks,
             entered,
-            awaitsPermission(replaced, entered));
+            awaitsPermission(replaced, entered),
+            Micros.fromInstant(surveyFactory.context().clock().instant()));
     TrafficSurvey survey = surveyFactory.newSurvey(false);
     survey.addFlightRetryingOnRateLimit(flight);
     List<FoundConflict> conflicts =
@@ -112,14 +122,13 @@ public final class FlightAdvisor {
     Map<NoticeRef, Extents> ownExtentsByNotice =
         OwnTraffic.extentsByNotice(surveyFactory.context());
     ownExtentsByNotice.keySet().removeIf(each -> each.entity().equals(amendedNoticeId));
+    PlanningProblem<NoticeRef> problem =
+        forbidding(
+            survey.toPlanningProblemForSearch(ownExtentsByNotice),
+            move -> !canBeEntered(flight, move));
     return new Advice(
         conflicts,
-        moveThatResolvesAllConflicts(
-                Planner.resolveOne(
-                    forbidding(
-                        survey.toPlanningProblemForSearch(ownExtentsByNotice),
-                        move -> !canBeEntered(flight, move)),
-                    DRAFT_NOTICE_REF))
+        moveThatResolvesAllConflicts(Planner.resolveOne(problem, DRAFT_NOTICE_REF))
             .flatMap(displacement ->
                 flight
                     .after(displacement)
@@ -127,7 +136,8 @@ public final class FlightAdvisor {
                         new Alternative(
                             displacement.feet(),
                             timeShiftSeconds(displacement),
-                            moved.flown().volumes()))));
+                            moved.flown(),
+                            Planner.endsAtOpposedLevel(problem, DRAFT_NOTICE_REF, displacement)))));
   }
 
   /**
@@ -170,7 +180,7 @@ public final class FlightAdvisor {
    * @throws RefusedException if the search is incomplete, or if the flight's locks leave no move
    */
   FoundMoves findConflictFreeMoves(Notice notice, int movesMax) {
-    MovableFlight flight = MovableFlight.load(notice, surveyFactory.store());
+    MovableFlight flight = MovableFlight.load(notice, surveyFactory);
     if (flight.awaitsPermission()) {
       throw new RefusedException(RefusalCodes.LOCKED, Sentence.of("plan.reservation"));
     }
@@ -189,13 +199,16 @@ public final class FlightAdvisor {
                   .label(flight.ref().entity())
                   .orElse(PlanText.shortReference(flight.ref()))));
     }
-    return new FoundMoves(moves, survey.isRestrictedByKeepOut(flight.ref()));
+    return new FoundMoves(
+        moves,
+        survey.isRestrictedByKeepOut(flight.ref()),
+        moves.stream().anyMatch(each -> Planner.endsAtOpposedLevel(problem, flight.ref(), each)));
   }
 
   /**
    * Returns the best move in each of the directions up, down, later and earlier. Clients written
    * for release 0.2.0 expect a move to change only the level or the time, so a combined move is
-   * offered only if no simple move exists.
+   * offered only if no simple move exists. A level for the opposite direction comes after both.
    */
   private static List<Displacement> searchEachDirection(
       PlanningProblem<NoticeRef> problem, NoticeRef flight, int movesMax) {
@@ -207,7 +220,7 @@ public final class FlightAdvisor {
         return smallestConflictFreeMove(problem, flight).stream().toList();
       }
       Optional<Displacement> move = moveThatResolvesAllConflicts(resolution);
-      if (move.isEmpty()) {
+      if (move.isEmpty() || Planner.endsAtOpposedLevel(problem, flight, move.get())) {
         break;
       }
       moves.add(move.get());
@@ -266,6 +279,7 @@ public final class FlightAdvisor {
                 new Displacement(-step * limits.stepFeet(), 0),
                 new Displacement(0, step * limits.stepUs()),
                 new Displacement(0, -step * limits.stepUs())))
+        .sorted(Comparator.comparing(move -> Planner.endsAtOpposedLevel(problem, flight, move)))
         .filter(move -> Planner.check(problem, Map.of(flight, move)).isEmpty())
         .findFirst();
   }
