@@ -138,7 +138,7 @@ public record Sortie(
   public Optional<Sortie> moved(Displacement move, long fromUs) {
     long[] feet =
         legs.stream()
-            .mapToLong(leg -> leg.isOnGround() || leg.endUs() < fromUs ? 0 : move.feet())
+            .mapToLong(leg -> leg.isOnGround() || leg.endUs() + assumptions.timeMarginUs() < fromUs ? 0 : move.feet())
             .toArray();
     List<Piece> movedPieces = new ArrayList<>();
     for (Piece each : pieces) {

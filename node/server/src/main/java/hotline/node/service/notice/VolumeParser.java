@@ -1,5 +1,6 @@
 package hotline.node.service.notice;
 
+import hotline.airspace.typed.TypedRoute;
 import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
 import hotline.airspace.Footprint;
@@ -70,7 +71,7 @@ final class VolumeParser {
       return withLegs(
           parseFlight(request.toBuilder().route(null).build(), bands, terms), route, bands, terms);
     }
-    return SortieText.isSortie(route.points())
+    return isSortie(route, bands.input())
         ? SortieReader.read(route, isEnteredAfterFlight, bands, terms)
         : RouteVolumes.parseRoute(route, isEnteredAfterFlight, bands, terms);
   }
@@ -88,6 +89,11 @@ final class VolumeParser {
         .map(route -> new ParsedFlight(route, copy.readBack()))
         .orElseGet(() -> new ParsedFlight(copy.route(), Sentence.of("sortie.legs-lost")));
   }
+
+  /** Returns whether a route has legs. Its brackets may instead belong to the title of a point. */
+ private static boolean isSortie(NoticeRequest.Route route, InputReader input) {
+  return SortieText.isSortie(route.points()) && (input.points().stream().noneMatch(point -> point.getKey().contains("[")) || Typed.of(() -> TypedRoute.read(route.points(), input)).asOptional().isEmpty());
+ }
 
   private static Sentence describeEnlargement(
       List<NoticeRequest.Volume> entered, List<ExactVolume> parsed) {
