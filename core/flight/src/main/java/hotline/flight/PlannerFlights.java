@@ -69,10 +69,9 @@ public final class PlannerFlights {
       return airspace.flown().volumes().stream().filter(each -> !hasLowestFloor(each)).toList();
     }
     return sortie.pieces().stream()
-        .filter(each -> {
-          Sortie.Leg leg = sortie.legs().get(each.leg());
-          return !leg.isOnGround() && (airspace.isBroad() || leg.endUs() >= fromUs);
-        })
+        .filter(each ->
+            sortie.isMovable(
+                sortie.legs().get(each.leg()), airspace.isBroad() ? Long.MIN_VALUE : fromUs))
         .map(Sortie.Piece::level)
         .toList();
   }

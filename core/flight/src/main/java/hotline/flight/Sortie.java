@@ -137,9 +137,7 @@ public record Sortie(
    */
   public Optional<Sortie> moved(Displacement move, long fromUs) {
     long[] feet =
-        legs.stream()
-            .mapToLong(leg -> leg.isOnGround() || leg.endUs() + assumptions.timeMarginUs() < fromUs ? 0 : move.feet())
-            .toArray();
+        legs.stream().mapToLong(leg -> isMovable(leg, fromUs) ? move.feet() : 0).toArray();
     List<Piece> movedPieces = new ArrayList<>();
     for (Piece each : pieces) {
       var volume =
@@ -179,6 +177,11 @@ public record Sortie(
       }
     }
     return Optional.of(new Sortie(text, assumptions, movedLegs, movedPieces, movedChanges));
+  }
+
+  /** Returns whether a leg is in the air, and may still be flown at the given time or later. */
+  boolean isMovable(Leg leg, long fromUs) {
+    return !leg.isOnGround() && leg.endUs() + assumptions.timeMarginUs() >= fromUs;
   }
 
   /** Returns no position, because the route may be secret. */

@@ -1,17 +1,30 @@
 package hotline.bench.planning;
 
-import hotline.flight.SortieBuilder;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlownRoute;
+import hotline.flight.PlannerFlights;
+import hotline.flight.SortieBuilder;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.planning.KnownVolumes;
 import hotline.line.planning.NoticeVolumes;
 import hotline.line.terms.TermsDefaults;
+import hotline.node.service.guidance.TerrainConstraints;
+import hotline.planner.Displacement;
+import hotline.planner.MoveConstraints;
+import hotline.planner.MoveLimits;
+import hotline.planner.MoveRestrictions;
+import hotline.planner.OtherFlight;
+import hotline.planner.OwnFlight;
+import hotline.planner.Planner;
+import hotline.planner.PlanningProblem;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,28 +32,97 @@ import java.util.stream.Stream;
 
 /**
  * Counts the conflicts between two parties' {@linkplain DrawnSorties sorties}, when they are exact,
- * broad, and broad with one band.
+ * broad, and broad with one band. The parties then plan the exact sorties in turn, twice each
+ * within the default limits, and twice each searching twice as far. Each sees only the other's
+ * current plans.
  *
- * <p>Usage: {@code SortieRounds [FEET-PER-MINUTE]}. The argument replaces the default for the slowest rate of climb and descent. It uses the days with the seeds 1 to 6.
+ * <p>Usage: {@code SortieRounds [FEET-PER-MINUTE]}. The argument replaces the default for the
+ * slowest rate of climb and descent. It uses the days with the seeds 1 to 6.
  */
 public final class SortieRounds {
-  private static final int DAYS = 6; private static final long DEFAULT_FEET_PER_MINUTE = 1_000;
+  private static final int DAYS = 6;
+  private static final long DEFAULT_FEET_PER_MINUTE = 1_000;
+
+  private static final int PLANS = 4;
+  private static final MoveLimits LIMITS =
+      new MoveLimits(
+          TermsDefaults.PLANNING.verticalStepFt(),
+          TermsDefaults.PLANNING.verticalLimitFt(),
+          TermsDefaults.PLANNING.timeStepUs(),
+          TermsDefaults.PLANNING.timeLimitUs());
 
   private SortieRounds() {}
 
-  public static void main(String[] args) { long rate = args.length == 0 ? DEFAULT_FEET_PER_MINUTE : Long.parseLong(args[0]);
-    System.out.printf("%4s %8s %6s %6s %9s%n", "seed", "sorties", "exact", "broad", "one band");
+  public static void main(String[] args) {
+    long rate = args.length == 0 ? DEFAULT_FEET_PER_MINUTE : Long.parseLong(args[0]);
+    System.out.printf(
+        "%4s %8s %6s %9s %6s %6s %11s%n",
+        "seed", "sorties", "broad", "one band", "exact", "left", "twice as far");
     for (long seed = 1; seed <= DAYS; seed++) {
       List<List<FlightAirspace>> exact = day(seed, rate, false, FlightAirspace::exact);
+      Map<NoticeRef, Displacement> offsets = new HashMap<>();
       System.out.printf(
           Locale.ROOT,
-          "%4d %8d %6d %6d %9d%n",
+          "%4d %8d %6d %9d %6d %6d %11d%n",
           seed,
           exact.getFirst().size() + exact.getLast().size(),
-          countConflicts(exact),
           countConflicts(day(seed, rate, false, FlightAirspace::broad)),
-          countConflicts(day(seed, rate, true, FlightAirspace::broad)));
+          countConflicts(day(seed, rate, true, FlightAirspace::broad)),
+          countConflicts(exact),
+          plan(exact, offsets, LIMITS),
+          plan(exact, offsets, LIMITS.withDoubledLimits()));
     }
+  }
+
+  /** Lets the parties move their flights in turn, and returns the number of conflicts left. */
+  private static int plan(
+      List<List<FlightAirspace>> parties, Map<NoticeRef, Displacement> offsets, MoveLimits limits) {
+    for (int turn = 0; turn < PLANS && countConflicts(parties) > 0; turn++) {
+      int party = turn % 2;
+      List<FlightAirspace> flights = parties.get(party);
+      List<OwnFlight<NoticeRef>> own = new ArrayList<>();
+      for (FlightAirspace each : flights) {
+        NoticeRef ref = refOf(party, own.size());
+        var terrain =
+            TerrainConstraints.of(
+                null,
+                each.flown(),
+                DrawnSorties.FLAT_LAND,
+                TermsDefaults.SEPARATION.datumMarginFt());
+        var constraints =
+            new MoveConstraints(
+                terrain.descentMaxFeet(), terrain.climbMaxFeet(), true, OptionalLong.empty());
+        own.add(
+            PlannerFlights.toOwnFlight(
+                ref,
+                each,
+                offsets.getOrDefault(ref, Displacement.NONE),
+                false,
+                false,
+                constraints));
+      }
+      List<OtherFlight<NoticeRef>> others =
+          noticesOf(parties, 1 - party).stream()
+              .map(each ->
+                  new OtherFlight<>(each.notice(), PlannerFlights.toFlightVolumes(each.volumes())))
+              .toList();
+      Map<NoticeRef, Displacement> moves =
+          Planner.resolve(
+                  new PlanningProblem<>(
+                      own,
+                      others,
+                      TermsDefaults.SEPARATION.minimaWith(List.of()),
+                      limits,
+                      0,
+                      MoveRestrictions.none()))
+              .displacements();
+      for (int i = 0; i < flights.size(); i++) {
+        Displacement move = moves.getOrDefault(refOf(party, i), Displacement.NONE);
+        flights.set(i, flights.get(i).moved(move).orElseThrow());
+        offsets.merge(refOf(party, i), move, Displacement::plus);
+      }
+    }
+    return countConflicts(parties);
   }
 
   /** Returns the flights of both parties. */
@@ -48,7 +130,8 @@ public final class SortieRounds {
       long seed, long rate, boolean hasOneBand, Function<FlownRoute, FlightAirspace> form) {
     return Stream.of(0, 1)
         .<List<FlightAirspace>>map(party ->
-            DrawnSorties.draw(seed, party, new SortieBuilder.Options(rate, 0, 0, hasOneBand)).stream()
+            DrawnSorties.draw(seed, party, new SortieBuilder.Options(rate, 0, 0, hasOneBand))
+                .stream()
                 .map(FlownRoute::of)
                 .map(form)
                 .collect(Collectors.toCollection(ArrayList::new)))
