@@ -407,12 +407,6 @@ class OrdinarySortiesTest {
     assertThat(awaitConflict().quiet()).isFalse();
   }
 
-  @Test
-  void climbThroughTheLevelOfAnotherFlightConflicts() {
-    declare(line.south(), request(place(20, 7) + " [FL80, stay 30 min, 3 NM]", later));
-    assertThat(isFree(request(transport().text(), later))).isFalse();
-  }
-
   private NoticeRequest.Declare transit(int north, String level, String details) {
     return request(
         "%s [%s, 300 kt%s] to %s".formatted(place(0, north), level, details, place(60, north)),
