@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Chooses a move for each own flight by simulated annealing over ejection chains.
+ * Chooses a move for each own flight by simulated annealing over ejection chains. A group of
+ * linked flights counts as one flight here; see {@link SearchSpace}.
  *
  * <p>One step takes a flight to a different move, even if own flights are in the way. Each of those
  * is ejected and must find another move in turn. The step is undone if a flight finds none, or if
@@ -92,15 +93,15 @@ final class EjectionChainSearch {
 
   EjectionChainSearch(SearchSpace<?> searchSpace) {
     this.searchSpace = searchSpace;
-    chosenCellByFlight = new int[searchSpace.ownFlightCount()];
-    chosenLevelByFlight = new int[searchSpace.ownFlightCount()];
-    chosenTimeByFlight = new int[searchSpace.ownFlightCount()];
-    canMoveByFlight = new boolean[searchSpace.ownFlightCount()];
-    penaltySumsByFlight = new CellSums[searchSpace.ownFlightCount()];
+    chosenCellByFlight = new int[searchSpace.groupCount()];
+    chosenLevelByFlight = new int[searchSpace.groupCount()];
+    chosenTimeByFlight = new int[searchSpace.groupCount()];
+    canMoveByFlight = new boolean[searchSpace.groupCount()];
+    penaltySumsByFlight = new CellSums[searchSpace.groupCount()];
     Arrays.setAll(chosenCellByFlight, flight -> searchSpace.gridOf(flight).noMoveCell());
     Arrays.setAll(penaltySumsByFlight, flight -> new CellSums(searchSpace.gridOf(flight)));
-    awaitingMove = new boolean[searchSpace.ownFlightCount()];
-    ejectionCounts = new int[searchSpace.ownFlightCount()];
+    awaitingMove = new boolean[searchSpace.groupCount()];
+    ejectionCounts = new int[searchSpace.groupCount()];
     int largest = 0;
     for (int flight = 0; flight < chosenCellByFlight.length; flight++) {
       canMoveByFlight[flight] = searchSpace.canMove(flight);

@@ -1,14 +1,16 @@
 package hotline.planner;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The candidate moves of one own flight, scored against the other parties' flights. Those flights
- * do not move, so the scores are computed once. A lower score is better.
+ * The candidate moves of one own flight, or of a group of linked ones, scored against the other
+ * parties' flights. Those flights do not move, so the scores are computed once. A lower score is
+ * better.
  */
 final class FlightOptions {
   /** The score of one unresolved conflict. It exceeds the cost of any single move. */
@@ -17,10 +19,13 @@ final class FlightOptions {
   /** Scores from this value upward mark moves that must not be chosen. */
   static final long EXCLUDED_MOVE_SCORE = 1L << 44;
 
-  /** Another flight, by its index in the problem, and the relative moves that conflict with it. */
-  record PotentialConflict(int flightIndex, ConflictTable table) {}
+  /**
+   * An own and another party's flight, by their indexes in the problem, and the moves under which
+   * they conflict.
+   */
+  record PotentialConflict(int ownIndex, int otherIndex, ConflictTable table) {}
 
-  private final MoveRules rules;
+  private final List<MoveRules> rules;
   private final MoveGrid grid;
   private final Function<Displacement, Optional<Obstacle>> restrictions;
   private final List<PotentialConflict> existingConflicts = new ArrayList<>();
@@ -31,7 +36,7 @@ final class FlightOptions {
   private long minPossibleScore = -1;
 
   FlightOptions(
-      MoveRules rules,
+      List<MoveRules> rules,
       MoveGrid grid,
       List<PotentialConflict> others,
       Function<Displacement, Optional<Obstacle>> restrictions) {
@@ -55,17 +60,28 @@ final class FlightOptions {
     for (int cell = 0; cell < scoreByCell.length; cell++) {
       Displacement move = grid.displacementOf(cell);
       scoreByCell[cell] =
-          rules.findObstacle(move).isPresent()
+          findObstacle(move).isPresent()
               ? EXCLUDED_MOVE_SCORE
-              : trafficScoreByCell[cell] + rules.moveCost(move);
+              : trafficScoreByCell[cell]
+                  + Math.min(
+                      MoveRules.MOVE_COST_MAX,
+                      rules.stream().mapToInt(each -> each.moveCost(move)).sum());
     }
     restrictionCheckedByCell = new boolean[grid.cellCount()];
     restrictionCheckedByCell[grid.noMoveCell()] = true;
     restrictionByCell = new Obstacle[grid.cellCount()];
   }
 
-  MoveRules rules() {
-    return rules;
+  /** Returns the first rule that a move breaks for any of the flights. */
+  Optional<Obstacle> findObstacle(Displacement move) {
+    return rules.stream()
+        .flatMap(each -> each.findObstacle(move).stream())
+        .min(Comparator.naturalOrder());
+  }
+
+  /** See {@link MoveConstraints#usableMovesOnly}. */
+  boolean hasUsableMovesOnly() {
+    return rules.stream().allMatch(each -> each.flight().constraints().usableMovesOnly());
   }
 
   MoveGrid grid() {
@@ -73,7 +89,7 @@ final class FlightOptions {
   }
 
   boolean endsAtOpposedLevel(int cell) {
-    return rules.endsAtOpposedLevel(grid.displacementOf(cell));
+    return rules.stream().anyMatch(each -> each.endsAtOpposedLevel(grid.displacementOf(cell)));
   }
 
   /** Returns the conflicts that the flight has if it does not move. */

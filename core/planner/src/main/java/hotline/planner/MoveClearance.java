@@ -47,11 +47,12 @@ final class MoveClearance<K> {
       return false;
     }
     OwnGeometry raised = ownGeometryOf(flight).afterChangeOf(move.feet()).orElseThrow();
+    List<K> group = problem.groupOf(flight.id());
     boolean followsPath = hasOnlyPaths(flight.volumes());
     for (Map.Entry<K, FlightGeometry> other : presentGeometries().entrySet()) {
       boolean isOwnParty = ownById.containsKey(other.getKey());
       FlightGeometry own = raised.towards(isOwnParty);
-      if (!other.getKey().equals(flight.id())
+      if (!group.contains(other.getKey())
           && !(isOwnParty && followsPath)
           && comesWithin(GAP_US, own, move.us(), other.getValue())
           && !comesWithin(0, own, move.us(), other.getValue())) {

@@ -66,8 +66,11 @@ final class MoveValidator {
       if (flight.move().equals(Displacement.NONE)) {
         continue;
       }
+      List<K> group = problem.groupOf(flight.id());
       for (MovedFlight<K> other : all) {
-        if (!other.id().equals(flight.id()) && createsOrWorsensConflict(flight, other)) {
+        if (group.contains(other.id())
+            ? !flight.move().equals(other.move())
+            : createsOrWorsensConflict(flight, other)) {
           Obstacle reason = other.isOwnParty() ? Obstacle.OWN_FLIGHTS : Obstacle.OTHER_FLIGHTS;
           rejections.add(new Rejection<>(flight.id(), reason, other.id()));
         }

@@ -3,7 +3,7 @@ package hotline.planner;
 import java.util.function.IntFunction;
 
 /**
- * An own flight that could come into conflict with another one.
+ * An own flight, by the index of its group, that could come into conflict with another one.
  *
  * @param tables the other flight's forbidden relative moves, for each level step of this one
  */

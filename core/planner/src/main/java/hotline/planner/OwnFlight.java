@@ -94,7 +94,8 @@ public record OwnFlight<K>(
         rebuilder);
   }
 
-  boolean isRebuilt() {
-    return rebuilder != null;
+  /** Returns a copy of this flight whose constraints forbid every change of level. */
+  OwnFlight<K> atItsLevel() {
+    return withoutChangesFrom(1).withoutChangesFrom(-1);
   }
 }

@@ -30,7 +30,7 @@ final class OwnFlightMargins {
   void reviseAll() {
     for (boolean isRevised = true; isRevised; ) {
       isRevised = false;
-      for (int flight = 0; flight < space.ownFlightCount(); flight++) {
+      for (int flight = 0; flight < space.groupCount(); flight++) {
         isRevised |= revise(flight);
       }
     }
@@ -42,7 +42,7 @@ final class OwnFlightMargins {
   boolean revise(int flight) {
     FlightOptions options = space.optionsOf(flight);
     int chosen = search.chosenCell(flight);
-    if (options.score(chosen) == 0 || !options.rules().flight().constraints().usableMovesOnly()) {
+    if (options.score(chosen) == 0 || !options.hasUsableMovesOnly()) {
       return false;
     }
     long[] penalties = penaltiesOf(flight);

@@ -53,12 +53,12 @@ public final class Planner {
       for (Rejection<K> each : blocked) {
         int flight = problem.indexOfOwnFlight(each.flight());
         space.excludeChangesFrom(flight, Objects.requireNonNull(moves.get(each.flight())).feet());
-        search.withdrawMove(flight);
+        search.withdrawMove(space.groupOf(flight));
       }
       search.optimiseAll(next);
     }
     ResolutionBuilder<K> builder = new ResolutionBuilder<>(problem, space, search);
-    for (int flight = 0; flight < space.ownFlightCount(); flight++) {
+    for (int flight = 0; flight < problem.own().size(); flight++) {
       builder.addFlightResult(flight);
     }
     return builder.build();
@@ -68,9 +68,9 @@ public final class Planner {
   private static <K> Map<K, Displacement> chosenMoves(
       PlanningProblem<K> problem, SearchSpace<K> space, EjectionChainSearch search) {
     Map<K, Displacement> moves = new LinkedHashMap<>();
-    for (int flight = 0; flight < space.ownFlightCount(); flight++) {
-      MoveGrid grid = space.gridOf(flight);
-      int cell = search.chosenCell(flight);
+    for (int flight = 0; flight < problem.own().size(); flight++) {
+      MoveGrid grid = space.gridOf(space.groupOf(flight));
+      int cell = search.chosenCell(space.groupOf(flight));
       if (cell != grid.noMoveCell()) {
         moves.put(problem.own().get(flight).id(), grid.displacementOf(cell));
       }
@@ -80,7 +80,8 @@ public final class Planner {
 
   /**
    * Finds the best move of one own flight by trying every move, while all other flights are left
-   * unchanged. The result lists only this flight's move and its remaining conflicts.
+   * unchanged. The result lists only the moves and the remaining conflicts of this flight and of
+   * those that are linked to it.
    *
    * @throws IllegalArgumentException if {@code flight} is not an own flight
    */
@@ -88,10 +89,11 @@ public final class Planner {
     int index = problem.indexOfOwnFlight(flight);
     SearchSpace<K> space = new SearchSpace<>(problem);
     EjectionChainSearch search = new EjectionChainSearch(space);
-    search.tryImproveFlight(index);
-    new OwnFlightMargins(space, search).revise(index);
+    int group = space.groupOf(index);
+    search.tryImproveFlight(group);
+    new OwnFlightMargins(space, search).revise(group);
     ResolutionBuilder<K> builder = new ResolutionBuilder<>(problem, space, search);
-    builder.addFlightResult(index);
+    space.flightsOf(group).forEach(builder::addFlightResult);
     return builder.build();
   }
 

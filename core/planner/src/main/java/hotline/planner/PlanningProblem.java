@@ -13,6 +13,8 @@ import java.util.stream.Stream;
  *     conflict
  * @param others the known volumes of the other parties' flights
  * @param nowUs the present; a flight that starts at or before it is under way
+ * @param linked disjoint groups of own flights that one aircraft flies in succession. The flights
+ *     of a group keep their levels, and all make the same change of time
  * @param <K> the type that identifies a flight; no two flights have equal identifiers
  */
 public record PlanningProblem<K>(
@@ -21,10 +23,17 @@ public record PlanningProblem<K>(
     AgreedMinima minima,
     MoveLimits limits,
     long nowUs,
-    MoveRestrictions<K> restrictions) {
+    MoveRestrictions<K> restrictions,
+    List<List<K>> linked) {
   /** Copies the lists, and rejects an identifier that occurs twice. */
   public PlanningProblem {
-    own = List.copyOf(own);
+    linked = linked.stream().map(List::copyOf).toList();
+    Set<K> linkedFlights = new HashSet<>();
+    linked.forEach(linkedFlights::addAll);
+    own =
+        own.stream()
+            .map(each -> linkedFlights.contains(each.id()) ? each.atItsLevel() : each)
+            .toList();
     others = List.copyOf(others);
     Set<K> seen = new HashSet<>();
     Stream.concat(own.stream().map(OwnFlight::id), others.stream().map(OtherFlight::id))
@@ -33,6 +42,25 @@ public record PlanningProblem<K>(
             throw new IllegalArgumentException("flight " + id + " is given twice");
           }
         });
+  }
+
+  /** Creates a problem in which every flight moves by itself. */
+  public PlanningProblem(
+      List<OwnFlight<K>> own,
+      List<OtherFlight<K>> others,
+      AgreedMinima minima,
+      MoveLimits limits,
+      long nowUs,
+      MoveRestrictions<K> restrictions) {
+    this(own, others, minima, limits, nowUs, restrictions, List.of());
+  }
+
+  /** Returns the own flights that move together with a flight, including that flight. */
+  public List<K> groupOf(K flight) {
+    return linked.stream()
+        .filter(each -> each.contains(flight))
+        .findFirst()
+        .orElse(List.of(flight));
   }
 
   /** Returns the position of an own flight in {@link #own}. */

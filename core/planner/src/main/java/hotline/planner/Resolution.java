@@ -32,7 +32,8 @@ public record Resolution<K>(
    *     most 999
    * @param resolves the other parties' flights with which this flight is no longer in conflict;
    *     empty if the move only makes room for another own flight
-   * @param requires the own flights that must move as well, because this move takes their place
+   * @param requires the own flights that must move as well, because this move takes their place or
+   *     because they are linked to this flight
    */
   public record FlightMove<K>(
       K flight,

@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Describes the result of a search, and finds the reason for each conflict that remains. */
 final class ResolutionBuilder<K> {
@@ -40,23 +41,27 @@ final class ResolutionBuilder<K> {
   /** Adds the move and the remaining conflicts of one own flight. */
   void addFlightResult(int index) {
     OwnFlight<K> flight = problem.own().get(index);
-    FlightOptions options = space.optionsOf(index);
+    int group = space.groupOf(index);
+    FlightOptions options = space.optionsOf(group);
     MoveGrid grid = options.grid();
-    int cell = search.chosenCell(index);
+    int cell = search.chosenCell(group);
     List<K> resolvedFlights = new ArrayList<>();
     for (PotentialConflict conflict : options.existingConflicts()) {
+      if (conflict.ownIndex() != index) {
+        continue;
+      }
       initialConflictCount++;
-      K other = problem.others().get(conflict.flightIndex()).id();
+      K other = problem.others().get(conflict.otherIndex()).id();
       if (conflict.table().isConflictAt(grid.levelStepOf(cell), grid.timeStepOf(cell))) {
         remainingConflicts.add(
-            new RemainingConflict<>(flight.id(), other, findReasonForConflict(index, conflict)));
+            new RemainingConflict<>(flight.id(), other, findReasonForConflict(group, conflict)));
       } else {
         resolvedFlights.add(other);
       }
     }
     if (cell != grid.noMoveCell()) {
       Displacement displacement = grid.displacementOf(cell);
-      int cost = options.rules().moveCost(displacement);
+      int cost = space.rulesOf(index).moveCost(displacement);
       moves.add(
           new FlightMove<>(
               flight.id(),
@@ -73,11 +78,18 @@ final class ResolutionBuilder<K> {
   }
 
   private List<K> flightsThatMustAlsoMove(int index, int cell) {
-    return space.neighboursOf(index).stream()
-        .filter(other ->
-            search.areInConflict(
-                index, cell, other, space.gridOf(other.flightIndex()).noMoveCell()))
-        .map(other -> problem.own().get(other.flightIndex()).id())
+    int group = space.groupOf(index);
+    Stream<Integer> inTheWay =
+        space.neighboursOf(group).stream()
+            .filter(other ->
+                search.areInConflict(
+                    group, cell, other, space.gridOf(other.flightIndex()).noMoveCell()))
+            .map(Neighbour::flightIndex);
+    return Stream.concat(inTheWay, Stream.of(group))
+        .distinct()
+        .flatMap(each -> space.flightsOf(each).stream())
+        .filter(other -> other != index)
+        .map(other -> problem.own().get(other).id())
         .toList();
   }
 
@@ -87,15 +99,15 @@ final class ResolutionBuilder<K> {
    * Otherwise the reason is the traffic that blocks the permitted moves or, if no move is
    * permitted, the rule that forbids them.
    */
-  private Obstacle findReasonForConflict(int index, PotentialConflict conflict) {
-    FlightOptions options = space.optionsOf(index);
+  private Obstacle findReasonForConflict(int group, PotentialConflict conflict) {
+    FlightOptions options = space.optionsOf(group);
     MoveGrid grid = options.grid();
-    long trafficNow = options.trafficScore(search.chosenCell(index));
+    long trafficNow = options.trafficScore(search.chosenCell(group));
     Set<Obstacle> ofClearMoves = EnumSet.noneOf(Obstacle.class);
     Set<Obstacle> ofPermittedMoves = EnumSet.noneOf(Obstacle.class);
     Set<Obstacle> ofOtherMoves = EnumSet.noneOf(Obstacle.class);
     for (int cell = 0; cell < grid.cellCount(); cell++) {
-      Optional<Obstacle> rule = options.rules().findObstacle(grid.displacementOf(cell));
+      Optional<Obstacle> rule = options.findObstacle(grid.displacementOf(cell));
       if (conflict.table().isConflictAt(grid.levelStepOf(cell), grid.timeStepOf(cell))
           || rule.equals(Optional.of(Obstacle.LIMITS))) {
         continue;
@@ -103,7 +115,7 @@ final class ResolutionBuilder<K> {
       Optional<Obstacle> traffic =
           options.trafficScore(cell) >= trafficNow
               ? Optional.of(Obstacle.OTHER_FLIGHTS)
-              : search.isClearOfOwnFlights(index, cell)
+              : search.isClearOfOwnFlights(group, cell)
                   ? Optional.empty()
                   : Optional.of(Obstacle.OWN_FLIGHTS);
       if (traffic.isEmpty()) {

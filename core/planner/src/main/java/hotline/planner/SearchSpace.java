@@ -3,22 +3,29 @@ package hotline.planner;
 import hotline.planner.FlightOptions.PotentialConflict;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A problem translated into grids and conflict tables. Flights are identified by their index in the
- * problem. Tables are computed on first use, so flights that stay out of the search cost little.
+ * A problem translated into grids and conflict tables. The search moves groups, each of which is a
+ * single flight or a set of {@linkplain PlanningProblem#linked linked} ones. Flights are identified
+ * by their index in the problem. Tables are computed on first use, so flights that stay out of the
+ * search cost little.
  */
 final class SearchSpace<K> {
   private final PlanningProblem<K> problem;
   private final MoveClearance<K> clearance;
   private final List<MoveRules> rulesByFlight = new ArrayList<>();
-  private final List<MoveGrid> gridByFlight = new ArrayList<>();
+  private final List<List<Integer>> flightsByGroup = new ArrayList<>();
+  private final List<Integer> groupByFlight = new ArrayList<>();
+  private final List<MoveGrid> gridByGroup = new ArrayList<>();
   private final List<KnownFlight> otherPartyFlights = new ArrayList<>();
-  private final @Nullable FlightOptions[] optionsByFlight;
-  private final List<List<Neighbour>> neighboursByFlight = new ArrayList<>();
+  private final @Nullable FlightOptions[] optionsByGroup;
+  private final List<List<Neighbour>> neighboursByGroup = new ArrayList<>();
   private final boolean[] neighboursComputed;
 
   private record KnownFlight(int index, FlightGeometry geometry) {}
@@ -26,11 +33,20 @@ final class SearchSpace<K> {
   SearchSpace(PlanningProblem<K> problem) {
     this.problem = problem;
     clearance = new MoveClearance<>(problem);
+    Map<K, Integer> groupByLeader = new HashMap<>();
     for (OwnFlight<K> flight : problem.own()) {
+      int index = rulesByFlight.size();
       OwnGeometry geometry = clearance.ownGeometryOf(flight);
       rulesByFlight.add(new MoveRules(flight, geometry, problem.limits(), problem.nowUs()));
-      gridByFlight.add(MoveGrid.of(problem.limits(), flight.offset()));
-      neighboursByFlight.add(new ArrayList<>());
+      int group =
+          groupByLeader.computeIfAbsent(problem.groupOf(flight.id()).getFirst(), _ -> groupCount());
+      if (group == groupCount()) {
+        flightsByGroup.add(new ArrayList<>());
+        gridByGroup.add(MoveGrid.of(problem.limits(), flight.offset()));
+        neighboursByGroup.add(new ArrayList<>());
+      }
+      flightsByGroup.get(group).add(index);
+      groupByFlight.add(group);
     }
     for (int i = 0; i < problem.others().size(); i++) {
       List<FlightVolume> volumes = problem.others().get(i).volumes();
@@ -38,21 +54,32 @@ final class SearchSpace<K> {
         otherPartyFlights.add(new KnownFlight(i, FlightGeometry.of(volumes, problem.minima())));
       }
     }
-    optionsByFlight = new FlightOptions[ownFlightCount()];
-    neighboursComputed = new boolean[ownFlightCount()];
+    optionsByGroup = new FlightOptions[groupCount()];
+    neighboursComputed = new boolean[groupCount()];
   }
 
-  /** Returns the number of own flights. */
-  int ownFlightCount() {
-    return rulesByFlight.size();
+  int groupCount() {
+    return flightsByGroup.size();
   }
 
-  MoveGrid gridOf(int flight) {
-    return gridByFlight.get(flight);
+  int groupOf(int flight) {
+    return groupByFlight.get(flight);
   }
 
-  boolean canMove(int flight) {
-    return rulesByFlight.get(flight).canMove();
+  List<Integer> flightsOf(int group) {
+    return flightsByGroup.get(group);
+  }
+
+  MoveRules rulesOf(int flight) {
+    return rulesByFlight.get(flight);
+  }
+
+  MoveGrid gridOf(int group) {
+    return gridByGroup.get(group);
+  }
+
+  boolean canMove(int group) {
+    return flightsOf(group).stream().map(this::rulesOf).allMatch(MoveRules::canMove);
   }
 
   MoveClearance<K> clearance() {
@@ -69,28 +96,33 @@ final class SearchSpace<K> {
             rules.geometry(),
             problem.limits(),
             problem.nowUs()));
-    optionsByFlight[flight] = null;
+    optionsByGroup[groupOf(flight)] = null;
   }
 
-  FlightOptions optionsOf(int flight) {
-    FlightOptions cachedOptions = optionsByFlight[flight];
+  FlightOptions optionsOf(int group) {
+    FlightOptions cachedOptions = optionsByGroup[group];
     if (cachedOptions == null) {
-      List<PotentialConflict> encounters = encountersOf(rulesByFlight.get(flight), gridOf(flight));
-      OwnFlight<K> own = problem.own().get(flight);
+      List<Integer> flights = flightsOf(group);
       cachedOptions =
           new FlightOptions(
-              rulesByFlight.get(flight),
-              gridOf(flight),
-              encounters,
+              flights.stream().map(this::rulesOf).toList(),
+              gridOf(group),
+              flights.stream().flatMap(each -> encountersOf(each, gridOf(group)).stream()).toList(),
               move ->
-                  findRestriction(problem, own.id(), move)
-                      .or(() -> clearance.findObstacle(own, move)));
-      optionsByFlight[flight] = cachedOptions;
+                  flights.stream()
+                      .map(problem.own()::get)
+                      .flatMap(own ->
+                          findRestriction(problem, own.id(), move)
+                              .or(() -> clearance.findObstacle(own, move))
+                              .stream())
+                      .findFirst());
+      optionsByGroup[group] = cachedOptions;
     }
     return cachedOptions;
   }
 
-  private List<PotentialConflict> encountersOf(MoveRules rules, MoveGrid grid) {
+  private List<PotentialConflict> encountersOf(int flight, MoveGrid grid) {
+    MoveRules rules = rulesOf(flight);
     List<PotentialConflict> encounters = new ArrayList<>();
     for (KnownFlight other : otherPartyFlights) {
       // A piece that becomes a climb gains the minima around its whole footprint, so the present
@@ -98,7 +130,7 @@ final class SearchSpace<K> {
       if (rules.geometry().isRebuilt()
           || rules.geometry().declared().mayConflictWith(other.geometry(), grid)) {
         encounters.add(
-            new PotentialConflict(other.index(), tableOf(rules, other.geometry(), grid)));
+            new PotentialConflict(flight, other.index(), tableOf(rules, other.geometry(), grid)));
       }
     }
     return encounters;
@@ -121,56 +153,53 @@ final class SearchSpace<K> {
   }
 
   /**
-   * Returns the party's other flights that could conflict with the given flight, each with the
+   * Returns the party's other flights that could conflict with the given group, each with the
    * relative moves that must be avoided. See {@link #forbiddenMoves} for flights that already
    * conflict.
    */
-  List<Neighbour> neighboursOf(int flight) {
-    if (!neighboursComputed[flight]) {
-      neighboursComputed[flight] = true;
-      for (int other = 0; other < ownFlightCount(); other++) {
-        // If the other flight's neighbours have been computed, this pair is already in both lists.
-        if (!neighboursComputed[other]) {
-          addNeighbourPair(flight, other);
+  List<Neighbour> neighboursOf(int group) {
+    if (!neighboursComputed[group]) {
+      neighboursComputed[group] = true;
+      for (int other = 0; other < rulesByFlight.size(); other++) {
+        // If the other group's neighbours have been computed, this pair is already in both lists.
+        if (!neighboursComputed[groupOf(other)]) {
+          for (int flight : flightsOf(group)) {
+            addNeighbourPair(flight, other);
+          }
         }
       }
     }
-    return neighboursByFlight.get(flight);
+    return neighboursByGroup.get(group);
   }
 
   private void addNeighbourPair(int first, int second) {
-    MoveRules one = rulesByFlight.get(first);
-    MoveRules other = rulesByFlight.get(second);
-    if (!one.geometry().isRebuilt() && !other.geometry().isRebuilt()) {
-      addRigidPair(first, second);
-    } else if (one.geometry()
-        .flown()
-        .mayCoincideWith(other.geometry().flown(), gridOf(first).relativeTo(gridOf(second)))) {
-      var pair = new RebuiltPair(one, gridOf(first), other, gridOf(second));
-      neighboursByFlight.get(first).add(new Neighbour(second, pair::tableOfFirst));
-      neighboursByFlight.get(second).add(new Neighbour(first, pair::tableOfSecond));
-    }
-  }
-
-  private void addRigidPair(int first, int second) {
-    FlightGeometry a = rulesByFlight.get(first).geometry().flown();
-    FlightGeometry b = rulesByFlight.get(second).geometry().flown();
-    if (!a.boundingBall().intersects(b.boundingBall())) {
-      return;
-    }
-    MoveGrid relativeGrid = gridOf(first).relativeTo(gridOf(second));
-    if (a.mayConflictWith(b, relativeGrid)) {
-      ConflictTable conflicts = ConflictTable.of(a, b, relativeGrid, true);
+    OwnGeometry one = rulesOf(first).geometry();
+    OwnGeometry other = rulesOf(second).geometry();
+    MoveGrid firstGrid = gridOf(groupOf(first));
+    MoveGrid secondGrid = gridOf(groupOf(second));
+    MoveGrid relativeGrid = firstGrid.relativeTo(secondGrid);
+    if (one.isRebuilt() || other.isRebuilt()) {
+      if (one.flown().mayCoincideWith(other.flown(), relativeGrid)) {
+        var pair = new RebuiltPair(rulesOf(first), firstGrid, rulesOf(second), secondGrid);
+        addNeighbour(first, second, pair::tableOfFirst);
+        addNeighbour(second, first, pair::tableOfSecond);
+      }
+    } else if (one.flown().mayConflictWith(other.flown(), relativeGrid)) {
+      ConflictTable conflicts = ConflictTable.of(one.flown(), other.flown(), relativeGrid, true);
       ConflictTable table =
           conflicts.isConflictAt(0, 0)
               ? forbiddenMoves(first, second, conflicts, relativeGrid)
               : conflicts;
       if (!table.isEmpty()) {
         ConflictTable swapped = table.withFlightsSwapped();
-        neighboursByFlight.get(first).add(new Neighbour(second, _ -> table));
-        neighboursByFlight.get(second).add(new Neighbour(first, _ -> swapped));
+        addNeighbour(first, second, _ -> table);
+        addNeighbour(second, first, _ -> swapped);
       }
     }
+  }
+
+  private void addNeighbour(int flight, int other, IntFunction<ConflictTable> tables) {
+    neighboursByGroup.get(groupOf(flight)).add(new Neighbour(groupOf(other), tables));
   }
 
   /**

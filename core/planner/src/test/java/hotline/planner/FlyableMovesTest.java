@@ -279,6 +279,48 @@ class FlyableMovesTest {
         .containsExactly(-1_000L, 2_000L);
   }
 
+  private static PlanningProblem<String> linkedProblem(List<OtherFlight<String>> others) {
+    var alone =
+        problem(
+            List.of(
+                proposable("climb", block(0, 17_000, 60, 66), false),
+                proposable("transit", cruise(CENTRE, EAST, 17_000, 66), false),
+                proposable("orbit", block(16_000, 18_000, 76, 116), false)),
+            others);
+    return new PlanningProblem<>(
+        alone.own(),
+        others,
+        alone.minima(),
+        alone.limits(),
+        NOW_US,
+        alone.restrictions(),
+        List.of(List.of("climb", "transit", "orbit")));
+  }
+
+  @Test
+  void linkedFlightsMoveTogetherInTimeAndKeepTheirLevels() {
+    var problem = linkedProblem(List.of(new OtherFlight<>("x", block(17_500, 18_000, 113, 130))));
+    var earlier = new Displacement(0, -4 * MINUTE_US);
+    var plan = Planner.resolve(problem);
+    assertThat(plan.displacements())
+        .isEqualTo(Map.of("climb", earlier, "transit", earlier, "orbit", earlier));
+    assertThat(plan.moves()).allMatch(move -> move.requires().size() == 2);
+    assertThat(plan.moves().getLast().resolves()).containsExactly("x");
+    assertThat(Planner.resolveOne(problem, "orbit")).isEqualTo(plan);
+    assertThat(Planner.check(problem, plan.displacements())).isEmpty();
+    assertThat(Planner.check(problem, Map.of("climb", earlier))).isNotEmpty();
+  }
+
+  @Test
+  void linkedFlightsStayIfTheMoveWouldBringOneOfThemIntoConflict() {
+    var problem =
+        linkedProblem(
+            List.of(
+                new OtherFlight<>("x", block(17_500, 18_000, 113, 130)),
+                new OtherFlight<>("y", block(1_000, 2_000, 40, 59))));
+    assertThat(Planner.resolve(problem).moves()).isEmpty();
+  }
+
   @Test
   void moveInTimeLeavesAGapBetweenBlocks() {
     var own = List.of(proposable("a", block(10_000, 20_000, 60, 120), false));

@@ -65,10 +65,14 @@ public final class FlightAdvisor {
    * The moves that clear a flight, best first.
    *
    * @param restrictedByKeepOut whether a keep-out has ruled out other moves
+   * @param isLinked whether the flight can move only together with others, and so has no move
    * @param endAtOpposedLevel whether the only move leads to a level for the opposite direction
    */
   record FoundMoves(
-      List<Displacement> moves, boolean restrictedByKeepOut, boolean endAtOpposedLevel) {}
+      List<Displacement> moves,
+      boolean restrictedByKeepOut,
+      boolean isLinked,
+      boolean endAtOpposedLevel) {}
 
   private final TrafficSurvey.Factory surveyFactory;
 
@@ -122,6 +126,8 @@ public final class FlightAdvisor {
     Map<NoticeRef, Extents> ownExtentsByNotice =
         OwnTraffic.extentsByNotice(surveyFactory.context());
     ownExtentsByNotice.keySet().removeIf(each -> each.entity().equals(amendedNoticeId));
+    ownExtentsByNotice.put(
+        DRAFT_NOTICE_REF, Extents.enclosing(airspace.declared(), survey.terms().granularity()));
     PlanningProblem<NoticeRef> problem =
         forbidding(
             survey.toPlanningProblemForSearch(ownExtentsByNotice),
@@ -202,6 +208,7 @@ public final class FlightAdvisor {
     return new FoundMoves(
         moves,
         survey.isRestrictedByKeepOut(flight.ref()),
+        !survey.flightsLinkedWith(flight.ref()).isEmpty(),
         moves.stream().anyMatch(each -> Planner.endsAtOpposedLevel(problem, flight.ref(), each)));
   }
 
@@ -254,7 +261,8 @@ public final class FlightAdvisor {
         (flight, move) ->
             isForbidden.test(move)
                 ? MoveRestrictions.Permission.FORBIDDEN
-                : problem.restrictions().permissionToMove(flight, move));
+                : problem.restrictions().permissionToMove(flight, move),
+        problem.linked());
   }
 
   private static boolean hasSameDirection(Displacement one, Displacement other) {

@@ -53,7 +53,14 @@ final class InterruptedPlans {
   void save(PlanRun run, List<Move> chosenMoves) {
     List<DependentMove> dependent = new ArrayList<>();
     for (Move move : chosenMoves) {
-      move.requires()
+      // Linked flights touch where one follows the other, which is no conflict to report.
+      Set<NoticeRef> linked =
+          chosenMoves.stream()
+              .filter(other -> LinkedFlights.areLinked(move, other))
+              .map(Move::flight)
+              .collect(Collectors.toSet());
+      move.requires().stream()
+          .filter(each -> !linked.contains(each))
           .forEach(each -> dependent.add(new DependentMove(move.flight().entity(), each.entity())));
     }
     try {

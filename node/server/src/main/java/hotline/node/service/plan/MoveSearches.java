@@ -43,7 +43,9 @@ final class MoveSearches {
     Sentence caution = null;
     try {
       FlightAdvisor.FoundMoves found = advisor.findConflictFreeMoves(notice, MOVES_MAX);
-      if (found.moves().isEmpty() && found.restrictedByKeepOut()) {
+      if (found.isLinked()) {
+        problem = Sentence.of("plan.linked.alone");
+      } else if (found.moves().isEmpty() && found.restrictedByKeepOut()) {
         problem = Sentence.of("plan.keep-out");
       } else if (found.endAtOpposedLevel()) {
         caution = Sentence.of("plan.opposite-level.one");

@@ -170,6 +170,7 @@ final class PlanApplication implements PlanTask {
       if (!signedMoves.isEmpty()) {
         return false;
       }
+      requireNoNewLinks(ownExtentsByNotice);
       checkMoves(survey, List.copyOf(moves.unrecorded()), ownExtentsByNotice);
       ownNoticesAtLastMoveCheck = new HashSet<>(ownExtentsByNotice.keySet());
       return true;
@@ -215,9 +216,49 @@ final class PlanApplication implements PlanTask {
       displacements.put(move.flight(), move.by());
     }
     List<Rejection<NoticeRef>> rejections =
-        Planner.check(survey.toPlanningProblemForCheck(ownExtentsByNotice), displacements);
+        Planner.check(survey.toPlanningProblemForCheck(ownExtentsByNotice), displacements).stream()
+            .filter(each -> !isCompletedBy(each, checked))
+            .toList();
     if (!rejections.isEmpty()) {
       throw PlanText.toRefusal(rejections.getFirst(), survey);
+    }
+  }
+
+  /**
+   * Returns whether a move is rejected only because of a flight that it requires, and that this
+   * plan has moved already. The plan was checked for where both end, so the move must still be
+   * made.
+   */
+  private boolean isCompletedBy(Rejection<NoticeRef> rejection, List<Move> checked) {
+    return checked.stream()
+        .filter(move -> move.flight().equals(rejection.flight()))
+        .flatMap(move -> move.requires().stream())
+        .filter(movedFlights::contains)
+        .anyMatch(
+            moved -> new NoticeRef(moved.entity(), moved.version() + 1).equals(rejection.other()));
+  }
+
+  /**
+   * Refuses a plan that would leave behind a flight that has become linked to one of its flights.
+   */
+  private void requireNoNewLinks(Map<NoticeRef, Extents> ownExtentsByNotice) {
+    for (List<NoticeRef> group :
+        LinkedFlights.among(
+            ownExtentsByNotice, each -> surveyFactory.store().label(each.entity()))) {
+      for (Move move : moves.unrecorded()) {
+        for (NoticeRef other : group.contains(move.flight()) ? group : List.<NoticeRef>of()) {
+          boolean movesAlong =
+              other.entity().equals(move.flight().entity())
+                  || move.requires().contains(other)
+                  || movedFlights.stream().anyMatch(each -> each.entity().equals(other.entity()));
+          if (!movesAlong) {
+            throw new RefusedException(
+                RefusalCodes.MOVE_NOT_ALLOWED,
+                Sentence.of(
+                    "plan.check.linked", move.view().reference(), PlanText.shortReference(other)));
+          }
+        }
+      }
     }
   }
 
@@ -324,7 +365,9 @@ final class PlanApplication implements PlanTask {
           summary =
               summary.followedBy(
                   Sentence.of(
-                      "plan.stopped.own-conflict",
+                      LinkedFlights.areLinked(move, unapplied)
+                          ? "plan.stopped.linked"
+                          : "plan.stopped.own-conflict",
                       move.view().reference(),
                       unapplied.view().reference()));
         }

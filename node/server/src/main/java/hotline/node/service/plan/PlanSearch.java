@@ -70,9 +70,22 @@ final class PlanSearch implements PlanTask {
     ownNotices = OwnTraffic.recordedNotices(surveyFactory.context());
     var inConflict =
         openConflicts.stream().map(each -> each.own().entity()).collect(Collectors.toSet());
-    ownNotices.stream()
-        .filter(each -> inConflict.contains(each.entity()))
-        .forEach(flightsToSurvey::add);
+    addToSurvey(ownNotices.stream().filter(each -> inConflict.contains(each.entity())).toList());
+  }
+
+  /** Adds flights and those that are linked to them, and returns whether any of them is new. */
+  private boolean addToSurvey(List<Notice> flights) {
+    Set<NoticeRef> added =
+        flights.stream().map(Notice::versionRef).collect(Collectors.toCollection(HashSet::new));
+    LinkedFlights.among(
+            OwnTraffic.extentsByNotice(surveyFactory.context()),
+            each -> surveyFactory.store().label(each.entity()))
+        .stream()
+        .filter(group -> group.stream().anyMatch(added::contains))
+        .forEach(added::addAll);
+    flightsToSurvey.forEach(each -> added.remove(each.versionRef()));
+    return flightsToSurvey.addAll(
+        ownNotices.stream().filter(each -> added.contains(each.versionRef())).toList());
   }
 
   /** Returns the proposed plan, which is empty until the search has finished. */
@@ -144,7 +157,7 @@ final class PlanSearch implements PlanTask {
       if (!hasAddedBlockingFlights) {
         hasAddedBlockingFlights = true;
         if (flightsToSurvey.size() < ownNotices.size()
-            && flightsToSurvey.addAll(
+            && addToSurvey(
                 findBlockingFlights(
                     Planner.resolveBriefly(
                         survey.withoutRoutes().toPlanningProblemForSearch(ownExtents))))) {
@@ -187,20 +200,14 @@ final class PlanSearch implements PlanTask {
         : proposal.summary().followedBy(Sentence.of("plan.opposite-level", opposed));
   }
 
-  /**
-   * Returns this party's flights that may be blocking a move of another of its flights, and whose
-   * surrounding traffic has not been obtained yet.
-   */
+  /** Returns this party's flights that may be blocking a move of another of its flights. */
   private List<Notice> findBlockingFlights(Resolution<NoticeRef> resolution) {
     Set<NoticeRef> blocked =
         resolution.remaining().stream()
             .filter(each -> each.reason() == Obstacle.OWN_FLIGHTS)
             .map(Resolution.RemainingConflict::flight)
             .collect(Collectors.toSet());
-    Set<NoticeRef> surveyed =
-        new HashSet<>(flightsToSurvey.stream().map(Notice::versionRef).toList());
     return ownNotices.stream()
-        .filter(each -> !surveyed.contains(each.versionRef()))
         .filter(each ->
             blocked.stream()
                 .anyMatch(

@@ -9,6 +9,7 @@ import hotline.node.service.common.NoticeText;
 import hotline.planner.Obstacle;
 import hotline.planner.Rejection;
 import hotline.text.Sentence;
+import java.util.List;
 
 /**
  * Converts the planner's reasons for not moving a flight into the reasons and refusal messages of
@@ -34,6 +35,23 @@ final class PlanText {
     };
   }
 
+  /** Works like {@link #toRemainingReason(Obstacle, MovableFlight)}, for the result of a search. */
+  static RemainingReason toRemainingReason(
+      Obstacle obstacle, MovableFlight flight, TrafficSurvey survey) {
+    List<NoticeRef> linked = survey.flightsLinkedWith(flight.ref());
+    List<MovableFlight> surveyed =
+        linked.stream().flatMap(each -> survey.findMovableFlight(each).stream()).toList();
+    if (surveyed.size() < linked.size()) {
+      return RemainingReason.NOT_KNOWN;
+    }
+    return toRemainingReason(
+        obstacle,
+        surveyed.stream()
+            .filter(each -> each.locksForProposals().time())
+            .findFirst()
+            .orElse(flight));
+  }
+
   /** Explains why a conflict remains, including any restriction that the officer has not set. */
   static Sentence explain(RemainingReason reason, MovableFlight flight, TrafficSurvey survey) {
     if (flight.awaitsPermission()) {
@@ -43,7 +61,9 @@ final class PlanText {
     if (survey.isRestrictedByKeepOut(flight.ref())) {
       general = general.followedBy(Sentence.of("plan.keep-out"));
     }
-    if (survey.terrainConstraintsOf(flight).descentMaxFeet() == 0) {
+    if (!survey.flightsLinkedWith(flight.ref()).isEmpty()) {
+      general = general.followedBy(Sentence.of("plan.linked"));
+    } else if (survey.terrainConstraintsOf(flight).descentMaxFeet() == 0) {
       general = general.followedBy(Sentence.of("plan.terrain"));
     }
     return flight.airspace().privateRoute().isEmpty()

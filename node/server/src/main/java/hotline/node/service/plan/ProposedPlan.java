@@ -91,7 +91,7 @@ record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int co
             RemainingReason reason =
                 each.reason() == Obstacle.OWN_FLIGHTS && !surveyFailureByFlight.isEmpty()
                     ? RemainingReason.NOT_KNOWN
-                    : PlanText.toRemainingReason(each.reason(), flight);
+                    : PlanText.toRemainingReason(each.reason(), flight, survey);
             remaining.add(
                 toUnresolvedConflict(
                     toConflictPair(flight, other),

@@ -2,6 +2,7 @@ package hotline.node.service.plan;
 
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
+import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
 import hotline.flight.PlannerFlights;
 import hotline.line.base.NoticeRef;
@@ -85,6 +86,8 @@ final class TrafficSurvey {
   private final Map<NoticeRef, TerrainConstraints> terrainByFlight = new HashMap<>();
   private final Map<NoticeRef, List<Held>> heldAirspaceByFlight = new HashMap<>();
   private final Map<String, Sentence> failuresByParty = new HashMap<>();
+
+  private List<List<NoticeRef>> linked = List.of();
 
   /** The surroundings of a flight that is airborne outside its time. */
   private record Held(Extents surroundings, boolean isOwn) {}
@@ -241,6 +244,7 @@ final class TrafficSurvey {
   PlanningProblem<NoticeRef> toPlanningProblemForSearch(
       Map<NoticeRef, Extents> ownExtentsByNotice) {
     Instant now = context.clock().instant();
+    linked = LinkedFlights.among(ownExtentsByNotice, this::callSignOf);
     return buildProblem(
         flight -> {
           TerrainConstraints terrain = terrainConstraintsOf(flight);
@@ -251,7 +255,22 @@ final class TrafficSurvey {
                   terrain.descentMaxFeet(), terrain.climbMaxFeet(), true, airborneAtUs(flight)));
         },
         ownExtentsByNotice,
+        linked,
         Micros.fromInstant(now.plus(MOVE_LEAD_TIME_MIN)));
+  }
+
+  /** Returns the call sign of a declared flight or of a draft. */
+  private Optional<String> callSignOf(NoticeRef ref) {
+    Optional<MovableFlight> flight = findMovableFlight(ref);
+    return store
+        .label(ref.entity())
+        .or(() -> flight.map(MovableFlight::entered).map(NoticeRequest.Declare::label))
+        .or(() -> flight.map(MovableFlight::notice).flatMap(each -> store.label(each.entity())));
+  }
+
+  /** Returns the flights that had to move with a flight in the last search, or an empty list. */
+  List<NoticeRef> flightsLinkedWith(NoticeRef flight) {
+    return linked.stream().filter(each -> each.contains(flight)).findFirst().orElse(List.of());
   }
 
   /**
@@ -266,6 +285,7 @@ final class TrafficSurvey {
             toOwnFlight(
                 flight, flight.locks(), new MoveConstraints(any, any, false, airborneAtUs(flight))),
         ownExtentsByNotice,
+        List.of(),
         Micros.fromInstant(now));
   }
 
@@ -304,6 +324,7 @@ final class TrafficSurvey {
   private PlanningProblem<NoticeRef> buildProblem(
       Function<MovableFlight, OwnFlight<NoticeRef>> converter,
       Map<NoticeRef, Extents> ownExtentsByNotice,
+      List<List<NoticeRef>> groups,
       long nowUs) {
     keepOuts.update(nowUs);
     List<OwnFlight<NoticeRef>> flights =
@@ -322,7 +343,8 @@ final class TrafficSurvey {
         terms.minima(),
         moveLimits,
         nowUs,
-        this::movePermission);
+        this::movePermission,
+        groups);
   }
 
   /**

@@ -1,0 +1,93 @@
+package hotline.node.service.plan;
+
+import hotline.airspace.TimeInterval;
+import hotline.api.RefusalCodes;
+import hotline.api.RefusedException;
+import hotline.line.base.NoticeRef;
+import hotline.line.disclosure.Extents;
+import hotline.text.Sentence;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Finds the flights that are parts of one sortie: those with the same call sign that overlap in
+ * time or follow each other closely. No proposal may tear them apart.
+ *
+ * <p>The times are those of the record, never those of a private route, because the result decides
+ * which flights another party is asked about.
+ */
+final class LinkedFlights {
+  private static final long GAP_MAX_US = 5 * 60_000_000L;
+
+  private record Part(NoticeRef flight, TimeInterval times) {}
+
+  private LinkedFlights() {}
+
+  /** Returns the groups of linked flights, each in the order of flight. */
+  static List<List<NoticeRef>> among(
+      Map<NoticeRef, Extents> flights, Function<NoticeRef, Optional<String>> callSigns) {
+    Map<String, List<Part>> partsByCallSign = new TreeMap<>();
+    flights.forEach((flight, extents) ->
+        callSigns
+            .apply(flight)
+            .map(LinkedFlights::normalise)
+            .filter(each -> !each.isEmpty())
+            .ifPresent(each ->
+                partsByCallSign
+                    .computeIfAbsent(each, _ -> new ArrayList<>())
+                    .add(new Part(flight, extents.times()))));
+    List<List<NoticeRef>> groups = new ArrayList<>();
+    for (List<Part> parts : partsByCallSign.values()) {
+      parts.sort(Comparator.comparingLong(each -> each.times().startUs()));
+      long endUs = Long.MIN_VALUE;
+      for (Part each : parts) {
+        if (each.times().startUs() - GAP_MAX_US > endUs) {
+          groups.add(new ArrayList<>());
+        }
+        groups.getLast().add(each.flight());
+        endUs = Math.max(endUs, each.times().endUs());
+      }
+    }
+    // A flight is listed twice while its amendment waits for the record.
+    groups.removeIf(group -> group.stream().map(NoticeRef::entity).distinct().count() == 1);
+    return groups;
+  }
+
+  /** Returns whether the flights of two moves of one plan are linked. */
+  static boolean areLinked(ProposedPlan.Move one, ProposedPlan.Move other) {
+    String callSign = one.view().label();
+    String otherCallSign = other.view().label();
+    return one.requires().contains(other.flight())
+        && one.by().equals(other.by())
+        && callSign != null
+        && otherCallSign != null
+        && normalise(callSign).equals(normalise(otherCallSign));
+  }
+
+  /**
+   * Checks a selection from the pending moves of a plan.
+   *
+   * @throws RefusedException if it has only some of the moves of linked flights
+   */
+  static void requireWholeGroups(List<ProposedPlan.Move> chosen, List<ProposedPlan.Move> pending) {
+    for (ProposedPlan.Move move : chosen) {
+      for (ProposedPlan.Move other : pending) {
+        if (areLinked(move, other) && !chosen.contains(other)) {
+          throw new RefusedException(
+              RefusalCodes.MOVE_NOT_ALLOWED,
+              Sentence.of("plan.check.linked", move.view().reference(), other.view().reference()));
+        }
+      }
+    }
+  }
+
+  private static String normalise(String callSign) {
+    return callSign.replaceAll("[\\s-]", "").toUpperCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,164 @@
+package hotline.node.scenario.notice;
+
+import static hotline.node.scenario.TwoNodes.assertSucceeded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.api.query.FlightCheck;
+import hotline.api.request.NoticeRequest;
+import hotline.api.request.PlanRequest;
+import hotline.api.view.PlanViews;
+import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests on two real nodes that proposed moves keep a sortie whole. Times are minutes from a start.
+ */
+@GateTest
+class SortieMovesTest {
+  private static final String BASE = "46.843 N 6.915 E";
+  private static final String STATION = "46.850 N 9.533 E";
+
+  @TempDir Path folder;
+  private TwoNodes line;
+  private final Instant start =
+      Instant.now().plus(2, ChronoUnit.HOURS).truncatedTo(ChronoUnit.MINUTES);
+
+  @BeforeEach
+  void startLine() throws IOException {
+    line = new TwoNodes(folder).start().agreeOnTerms();
+  }
+
+  @AfterEach
+  void stopLine() throws IOException {
+    line.close();
+  }
+
+  private String at(int minute) {
+    return start.plus(minute, ChronoUnit.MINUTES).toString();
+  }
+
+  private NoticeRequest.Declare area(String label, String floor, String ceiling, int from, int to) {
+    var volume =
+        new NoticeRequest.Volume(List.of(STATION), "4 NM", floor, ceiling, at(from), at(to), null);
+    return NoticeRequest.Declare.builder("transit").label(label).volumes(List.of(volume)).build();
+  }
+
+  private NoticeRequest.Declare route(
+      String label, List<String> points, String level, int from, int to) {
+    return NoticeRequest.Declare.builder("transit")
+        .label(label)
+        .route(new NoticeRequest.Route(points, level, null, null, at(from), at(to), null))
+        .build();
+  }
+
+  private void declare(NoticeRequest.Declare south, NoticeRequest.Declare... north) {
+    assertSucceeded(line.south().submit(south));
+    for (NoticeRequest.Declare each : north) {
+      assertSucceeded(line.north().submit(each));
+    }
+    line.waitUntil(
+        () -> line.north().notices().notices(false).size() == north.length + 1,
+        "all flights are listed");
+  }
+
+  private PlanViews.Plan plan() {
+    line.waitUntil(
+        () -> !line.north().conflicts().conflicts(false).isEmpty(), "a conflict is listed");
+    assertSucceeded(line.north().submit(new PlanRequest.Resolve(false)));
+    line.waitUntil(
+        () -> !line.north().planner().plan().orElseThrow().state().inProgress(),
+        "the plan is ready");
+    return line.north().planner().plan().orElseThrow();
+  }
+
+  @Test
+  void consecutiveFlightsOfOneCallSignMoveOnlyTogether() {
+    declare(
+        area("BLOCK", "FL050", "FL400", 0, 15),
+        route("HAWK2", List.of(BASE, STATION), "FL170", -7, 13),
+        area("HAWK2", "FL160", "FL180", 13, 53),
+        route("hawk 2", List.of(STATION, BASE), "FL170", 53, 73));
+    PlanViews.Plan plan = plan();
+    assertThat(plan.remaining()).isEmpty();
+    assertThat(plan.moves())
+        .hasSize(3)
+        .allMatch(each ->
+            each.verticalFeet() == 0 && each.seconds() == plan.moves().getFirst().seconds());
+    String first = plan.moves().getFirst().entity();
+    assertThat(line.north().planner().findShift(first)).isEmpty();
+    assertThat(
+            line.north()
+                .flightChecks()
+                .checkFlight(area("HAWK2", "FL250", "FL260", 13, 20))
+                .alternative())
+        .isNull();
+    assertThat(
+            line.north()
+                .flightChecks()
+                .checkFlight(area("HAWK3", "FL250", "FL260", 13, 20))
+                .alternative())
+        .isNotNull();
+
+    assertThat(
+            line.north()
+                .submit(new PlanRequest.Apply(plan.id(), List.of(first)))
+                .sentence()
+                .toString())
+        .contains("must move together");
+    assertSucceeded(line.north().submit(new PlanRequest.Apply(plan.id(), null)));
+    line.waitUntil(
+        () ->
+            line.north().planner().plan().orElseThrow().moves().stream()
+                .allMatch(PlanViews.PlannedMove::applied),
+        "all moves are applied");
+    assertThat(line.north().planner().ownConflicts()).isEmpty();
+  }
+
+  @Test
+  void planGivesAnAltitudeAsItWasEntered() {
+    declare(
+        area("BLOCK", "5000 ft AMSL", "6500 ft AMSL", -60, 120),
+        route("HELI", List.of(BASE, STATION), "7000 ft AMSL", 0, 45));
+    PlanViews.PlannedMove move = plan().moves().getFirst();
+    assertThat(move.band().text()).isEqualTo((7_000 + move.verticalFeet()) + " ft AMSL");
+  }
+
+  @Test
+  void sortieFromTheGroundIsRaisedByCheckAndByThePlanAndKeepsItsLegs() {
+    String text =
+        BASE
+            + " [take off 1465 ft, 300 kt, rate 3000 ft/min] to "
+            + STATION
+            + " [FL210, stay 40 min, 10 NM] to "
+            + BASE
+            + " [FL220, land]";
+    var sortie =
+        NoticeRequest.Declare.builder("transit")
+            .label("HAWK2")
+            .route(new NoticeRequest.Route(List.of(text), null, null, null, at(0), null, null))
+            .build();
+    declare(area("BLOCK", "FL180", "FL220", 35, 45));
+    FlightCheck.FreeAlternative alternative =
+        Objects.requireNonNull(line.north().flightChecks().checkFlight(sortie).alternative());
+    assertThat(Objects.requireNonNull(alternative.notice().route()).points().getFirst())
+        .contains("FL230", "stay 40 min", "[FL240, land]");
+    assertThat(line.north().flightChecks().checkFlight(alternative.notice()).free()).isTrue();
+
+    assertSucceeded(line.north().submit(sortie));
+    PlanViews.Plan plan = plan();
+    assertThat(plan.moves().getFirst().band().text()).isEqualTo("FL230, FL240");
+    assertSucceeded(line.north().submit(new PlanRequest.Apply(plan.id(), null)));
+    line.waitUntil(
+        () -> line.north().conflicts().conflicts(false).isEmpty(), "the conflict is gone");
+  }
+}
