@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Chooses a move for each own flight by simulated annealing over ejection chains. A group of
- * linked flights counts as one flight here; see {@link SearchSpace}.
+ * Chooses a move for each own flight by simulated annealing over ejection chains. A group of linked
+ * flights counts as one flight here; see {@link SearchSpace}.
  *
  * <p>One step takes a flight to a different move, even if own flights are in the way. Each of those
  * is ejected and must find another move in turn. The step is undone if a flight finds none, or if
  * the total score rises by more than the temperature permits. Between steps the assignment
  * therefore never contains a new conflict.
  *
- * <p>The first phase runs hot and concentrates on the flights with conflicts. The second phase runs
- * cold and removes needless moves. The constants were chosen with the benchmark {@code
- * PlannerRounds}.
+ * <p>The first phase runs hot and concentrates on the flights with conflicts, until it stops
+ * resolving any. The second phase runs cold and removes needless moves. The constants were chosen
+ * with the benchmark {@code PlannerRounds}.
  */
 final class EjectionChainSearch {
   /**
@@ -30,17 +30,20 @@ final class EjectionChainSearch {
    * @param chainLengthMax the chain length at which no further flight may be ejected
    * @param triesPerConflict the number of chains tried per round for a flight that could have fewer
    *     conflicts
+   * @param stalledRoundsMax the number of rounds without fewer conflicts after which the phase ends
    */
   private record AnnealingPhase(
       int rounds,
       int initialTemperature,
       int ejectionPenaltyMax,
       int chainLengthMax,
-      int triesPerConflict) {}
+      int triesPerConflict,
+      int stalledRoundsMax) {}
 
   private static final AnnealingPhase CONFLICT_RESOLUTION_PHASE =
-      new AnnealingPhase(100, 400, 1_500, 60, 30);
-  private static final AnnealingPhase COST_REDUCTION_PHASE = new AnnealingPhase(80, 8, 30, 8, 1);
+      new AnnealingPhase(100, 400, 1_500, 60, 8, 10);
+  private static final AnnealingPhase COST_REDUCTION_PHASE =
+      new AnnealingPhase(80, 8, 30, 8, 1, Integer.MAX_VALUE);
 
   /**
    * The amount of work after which a phase ends early, which happens only in extremely dense
@@ -49,7 +52,13 @@ final class EjectionChainSearch {
    */
   private static final long WORK_UNITS_PER_PHASE_MAX = 10_000_000_000L;
 
+  /** The work without a resolved conflict before a phase ends. A small problem never reaches it. */
+  private static final long STALLED_WORK_UNITS_MIN = 100_000_000;
+
   private static final int WORK_UNITS_PER_NEIGHBOUR = 50;
+
+  /** The number of low bits of a rank that hold the cost. The others count the conflicts. */
+  private static final int RANK_COST_BITS = 32;
 
   /** How many of each phase's rounds are run. */
   enum Effort {
@@ -212,7 +221,13 @@ final class EjectionChainSearch {
     workUnitsSpent = 0;
     int[] best = chosenCellByFlight.clone();
     long bestRank = rankCurrentAssignment();
-    for (int round = 1; round <= rounds; round++) {
+    int stalledRounds = 0;
+    long workUnitsAtLastGain = 0;
+    for (int round = 1;
+        round <= rounds
+            && (stalledRounds < phase.stalledRoundsMax()
+                || workUnitsSpent - workUnitsAtLastGain < STALLED_WORK_UNITS_MIN);
+        round++) {
       double temperature = phase.initialTemperature() * (1 - (double) round / rounds);
       for (int flight = 0;
           flight < chosenCellByFlight.length && workUnitsSpent < WORK_UNITS_PER_PHASE_MAX;
@@ -224,8 +239,14 @@ final class EjectionChainSearch {
           tryEjectionChain(flight, phase, temperature);
         }
       }
-      if (rankCurrentAssignment() < bestRank) {
-        bestRank = rankCurrentAssignment();
+      long rank = rankCurrentAssignment();
+      stalledRounds++;
+      if (rank >> RANK_COST_BITS < bestRank >> RANK_COST_BITS) {
+        stalledRounds = 0;
+        workUnitsAtLastGain = workUnitsSpent;
+      }
+      if (rank < bestRank) {
+        bestRank = rank;
         best = chosenCellByFlight.clone();
       }
     }
@@ -249,7 +270,7 @@ final class EjectionChainSearch {
     for (int flight = 0; flight < chosenCellByFlight.length; flight++) {
       long score = currentScore(flight);
       rank +=
-          ((score / FlightOptions.UNRESOLVED_CONFLICT_SCORE) << 32)
+          ((score / FlightOptions.UNRESOLVED_CONFLICT_SCORE) << RANK_COST_BITS)
               + score % FlightOptions.UNRESOLVED_CONFLICT_SCORE;
     }
     return rank;
