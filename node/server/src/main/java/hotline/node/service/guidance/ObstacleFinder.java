@@ -6,6 +6,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightObstacle;
 import hotline.flight.FlightAirspace;
 import hotline.flight.Sortie;
+import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
@@ -26,7 +27,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -167,6 +170,9 @@ public final class ObstacleFinder {
   }
 
   private List<FlightObstacle.Choice> choices(Flight flight, ObstacleChoices search) {
+    if (isLinked(flight)) {
+      return List.of();
+    }
     Terms terms = flight.terms();
     TerrainConstraints terrain =
         TerrainConstraints.of(
@@ -189,6 +195,30 @@ public final class ObstacleFinder {
                 DeclaredExtents.isRefusedBySuspension(
                     context, flight.notice(), each.declared(), terms)))
         .toList();
+  }
+
+  /** Returns whether a change of this flight alone would tear it from others of its call sign. */
+  private boolean isLinked(Flight flight) {
+    Notice own = flight.notice();
+    Map<NoticeRef, Extents> flights = new HashMap<>();
+    context
+        .read(state ->
+            state.notices().liveNotices().stream()
+                .filter(each -> each.party().equals(context.party()) && each.mode() == own.mode())
+                .filter(each -> !each.entity().equals(own.entity()))
+                .toList())
+        .forEach(each -> flights.put(each.versionRef(), new Extents(each.extents())));
+    flights.put(own.versionRef(), new Extents(own.extents()));
+    Optional<String> entered =
+        Optional.ofNullable(flight.entered()).map(NoticeRequest.Declare::label);
+    return LinkedFlights.among(
+            flights,
+            each ->
+                entered
+                    .filter(_ -> each.equals(own.versionRef()))
+                    .or(() -> store.label(each.entity())))
+        .stream()
+        .anyMatch(group -> group.contains(own.versionRef()));
   }
 
   private boolean isAirborne(Flight flight) {

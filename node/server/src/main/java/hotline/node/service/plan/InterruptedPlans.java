@@ -56,7 +56,7 @@ final class InterruptedPlans {
       // Linked flights touch where one follows the other, which is no conflict to report.
       Set<NoticeRef> linked =
           chosenMoves.stream()
-              .filter(other -> LinkedFlights.areLinked(move, other))
+              .filter(other -> LinkedMoves.areLinked(move, other))
               .map(Move::flight)
               .collect(Collectors.toSet());
       move.requires().stream()

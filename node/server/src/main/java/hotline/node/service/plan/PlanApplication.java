@@ -11,6 +11,7 @@ import hotline.node.base.Threads;
 import hotline.node.details.RateLimitedException;
 import hotline.node.message.StatementText;
 import hotline.node.service.common.SigningContext;
+import hotline.node.service.guidance.LinkedFlights;
 import hotline.node.service.plan.ProposedPlan.Move;
 import hotline.planner.Displacement;
 import hotline.planner.Planner;
@@ -365,7 +366,7 @@ final class PlanApplication implements PlanTask {
           summary =
               summary.followedBy(
                   Sentence.of(
-                      LinkedFlights.areLinked(move, unapplied)
+                      LinkedMoves.areLinked(move, unapplied)
                           ? "plan.stopped.linked"
                           : "plan.stopped.own-conflict",
                       move.view().reference(),

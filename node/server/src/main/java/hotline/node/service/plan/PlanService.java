@@ -344,7 +344,7 @@ public final class PlanService implements PlanApi, Closeable {
     if (chosen.isEmpty()) {
       throw new RefusedException(RefusalCodes.NO_MOVES, Sentence.of("plan.nothing-chosen"));
     }
-    LinkedFlights.requireWholeGroups(
+    LinkedMoves.requireWholeGroups(
         chosen, all.stream().filter(each -> !run.movedFlights.contains(each.flight())).toList());
     return chosen;
   }

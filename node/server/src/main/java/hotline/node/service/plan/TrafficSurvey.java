@@ -25,6 +25,7 @@ import hotline.node.own.PrivateStore;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.ViewContext;
+import hotline.node.service.guidance.LinkedFlights;
 import hotline.node.service.guidance.TerrainConstraints;
 import hotline.node.service.notice.UntimelyFlight;
 import hotline.planner.Displacement;

@@ -96,18 +96,14 @@ class SortieMovesTest {
             each.verticalFeet() == 0 && each.seconds() == plan.moves().getFirst().seconds());
     String first = plan.moves().getFirst().entity();
     assertThat(line.north().planner().findShift(first)).isEmpty();
-    assertThat(
-            line.north()
-                .flightChecks()
-                .checkFlight(area("HAWK2", "FL250", "FL260", 13, 20))
-                .alternative())
-        .isNull();
-    assertThat(
-            line.north()
-                .flightChecks()
-                .checkFlight(area("HAWK3", "FL250", "FL260", 13, 20))
-                .alternative())
-        .isNotNull();
+    FlightCheck linked =
+        line.north().flightChecks().checkFlight(area("HAWK2", "FL250", "FL260", 13, 20));
+    assertThat(linked.alternative()).isNull();
+    assertThat(linked.preview().obstacles().getFirst().choices()).isEmpty();
+    FlightCheck alone =
+        line.north().flightChecks().checkFlight(area("HAWK3", "FL250", "FL260", 13, 20));
+    assertThat(alone.alternative()).isNotNull();
+    assertThat(alone.preview().obstacles().getFirst().choices()).isNotEmpty();
 
     assertThat(
             line.north()
@@ -153,6 +149,15 @@ class SortieMovesTest {
     assertThat(Objects.requireNonNull(alternative.notice().route()).points().getFirst())
         .contains("FL230", "stay 40 min", "[FL240, land]");
     assertThat(line.north().flightChecks().checkFlight(alternative.notice()).free()).isTrue();
+    assertThat(
+            line.north()
+                .flightChecks()
+                .checkFlight(sortie)
+                .preview()
+                .obstacles()
+                .getFirst()
+                .choices())
+        .anyMatch(each -> each.words().toString().contains("FL230"));
 
     assertSucceeded(line.north().submit(sortie));
     PlanViews.Plan plan = plan();

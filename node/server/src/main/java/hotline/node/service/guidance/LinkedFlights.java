@@ -1,11 +1,8 @@
-package hotline.node.service.plan;
+package hotline.node.service.guidance;
 
 import hotline.airspace.TimeInterval;
-import hotline.api.RefusalCodes;
-import hotline.api.RefusedException;
 import hotline.line.base.NoticeRef;
 import hotline.line.disclosure.Extents;
-import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +19,7 @@ import java.util.function.Function;
  * <p>The times are those of the record, never those of a private route, because the result decides
  * which flights another party is asked about.
  */
-final class LinkedFlights {
+public final class LinkedFlights {
   private static final long GAP_MAX_US = 5 * 60_000_000L;
 
   private record Part(NoticeRef flight, TimeInterval times) {}
@@ -30,7 +27,7 @@ final class LinkedFlights {
   private LinkedFlights() {}
 
   /** Returns the groups of linked flights, each in the order of flight. */
-  static List<List<NoticeRef>> among(
+  public static List<List<NoticeRef>> among(
       Map<NoticeRef, Extents> flights, Function<NoticeRef, Optional<String>> callSigns) {
     Map<String, List<Part>> partsByCallSign = new TreeMap<>();
     flights.forEach((flight, extents) ->
@@ -59,35 +56,8 @@ final class LinkedFlights {
     return groups;
   }
 
-  /** Returns whether the flights of two moves of one plan are linked. */
-  static boolean areLinked(ProposedPlan.Move one, ProposedPlan.Move other) {
-    String callSign = one.view().label();
-    String otherCallSign = other.view().label();
-    return one.requires().contains(other.flight())
-        && one.by().equals(other.by())
-        && callSign != null
-        && otherCallSign != null
-        && normalise(callSign).equals(normalise(otherCallSign));
-  }
-
-  /**
-   * Checks a selection from the pending moves of a plan.
-   *
-   * @throws RefusedException if it has only some of the moves of linked flights
-   */
-  static void requireWholeGroups(List<ProposedPlan.Move> chosen, List<ProposedPlan.Move> pending) {
-    for (ProposedPlan.Move move : chosen) {
-      for (ProposedPlan.Move other : pending) {
-        if (areLinked(move, other) && !chosen.contains(other)) {
-          throw new RefusedException(
-              RefusalCodes.MOVE_NOT_ALLOWED,
-              Sentence.of("plan.check.linked", move.view().reference(), other.view().reference()));
-        }
-      }
-    }
-  }
-
-  private static String normalise(String callSign) {
+  /** Returns a call sign in the form in which it is compared. */
+  public static String normalise(String callSign) {
     return callSign.replaceAll("[\\s-]", "").toUpperCase(Locale.ROOT);
   }
 }
