@@ -140,7 +140,9 @@ class SortieEntryTest {
   void typingReadsBackTimesShortLegsAndTheRowOfAnError() {
     String typing = "checked=/act/notices&when=tomorrow 14:40&";
     assertThat(submit("/notices/new", "/act/check", typing + ROWS))
-        .containsPattern("data-note=\"time-4\"[^>]*>15:02–15:42")
+        .containsPattern("data-note=\"time-4\"[^>]*>15:01–15:41")
+        .containsPattern("data-note=\"time-2\"[^>]*>14:45")
+        .containsPattern("data-note=\"time-6\"[^>]*>16:03")
         .contains("Leg 2 (Thun) is too short", "sortie-profile");
     assertThat(submit("/notices/new", "/act/check", typing + "where=" + TEXT))
         .contains("Leg 2 (Thun) is too short", "sortie-profile")

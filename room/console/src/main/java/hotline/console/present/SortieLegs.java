@@ -41,8 +41,8 @@ public final class SortieLegs {
     return LevelText.range(minuteOf(leg.span().start()), minuteOf(leg.span().end()));
   }
 
-  /** Returns the nearest minute, as in {@code 14:40}. */
+  /** Returns the time without its seconds, as in {@code 14:40}. */
   public static String minuteOf(Instant at) {
-    return Format.clockTime(at.plusSeconds(30)).substring(0, "HH:mm".length());
+    return Format.clockTime(at).substring(0, "HH:mm".length());
   }
 }
