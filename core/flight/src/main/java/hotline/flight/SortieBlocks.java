@@ -24,8 +24,8 @@ import java.util.function.BinaryOperator;
  * Computes the blocks of a broad sortie, in which each square has only the levels that are flown
  * there. All blocks have one period.
  *
- * <p>Where the aircraft climbs from the ground or descends to it, a block begins at the lowest
- * height of its datum. That floor stays where it is in a move, so moved blocks follow from the old
+ * <p>Where the aircraft climbs from the ground or descends to it, a block begins at a fixed height
+ * below all land. That floor stays where it is in a move, so moved blocks follow from the old
  * blocks alone, and reveal nothing new.
  */
 final class SortieBlocks {
@@ -35,12 +35,27 @@ final class SortieBlocks {
    */
   private static final long HEADROOM_FEET = 4_000;
 
+  /**
+   * A height below all land, in mm above the ellipsoid. The lowest height of that datum will not
+   * do: the record accepts only multiples of the terms' step, and cannot round that height down.
+   */
+  private static final long GROUND_MM = -1_000_000;
+
   private static final Comparator<HeightBand> ORDER =
       Comparator.comparing(HeightBand::datum)
           .thenComparingLong(HeightBand::floor)
           .thenComparingLong(HeightBand::ceiling);
 
   private SortieBlocks() {}
+
+  private static long groundIn(Datum datum) {
+    return datum == Datum.W84 ? GROUND_MM : datum.least();
+  }
+
+  /** Returns whether a block has a floor that stays where it is in a move. */
+  static boolean beginsAtGround(HeightBand band) {
+    return band.floor() <= groundIn(band.datum());
+  }
 
   static List<ExactVolume> around(Sortie sortie, TimeInterval period) {
     long marginFeet = sortie.assumptions().datumMarginFeet();
@@ -75,7 +90,9 @@ final class SortieBlocks {
     heightsBySquare.forEach((square, heights) -> {
       HeightBand band = GridBlocks.roundedOutward((hasOneBand ? overall : heights).toBand());
       if (hasOneBand ? !nearGround.isEmpty() : nearGround.contains(square)) {
-        band = new HeightBand(band.datum(), band.datum().least(), band.ceiling());
+        band =
+            new HeightBand(
+                band.datum(), Math.min(band.floor(), groundIn(band.datum())), band.ceiling());
       }
       squaresByBand.computeIfAbsent(band, _ -> new HashSet<>()).add(square);
     });
@@ -93,7 +110,7 @@ final class SortieBlocks {
       HeightBand band = each.volume().heights();
       Datum datum = band.datum();
       long change = move.heightChangeIn(datum);
-      long floor = band.floor() == datum.least() ? band.floor() : band.floor() + change;
+      long floor = beginsAtGround(band) ? band.floor() : band.floor() + change;
       Volume later = each.shifted(move.us(), 0).map(ExactVolume::volume).orElse(null);
       if (later == null || HeightBand.check(datum, floor, band.ceiling() + change).isPresent()) {
         return Optional.empty();
