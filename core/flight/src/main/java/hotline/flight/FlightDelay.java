@@ -1,5 +1,6 @@
 package hotline.flight;
 
+import hotline.airspace.Circle;
 import hotline.airspace.FlightPath;
 import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
@@ -43,7 +44,7 @@ public final class FlightDelay {
   /**
    * Returns the delay of an aircraft, or empty if it is not flying along the route. If the route
    * passes its position more than once, the result is empty too, unless it is on time for one of
-   * the laps.
+   * the laps. The same holds within an orbit, where the aircraft may have any direction.
    */
   public static OptionalLong measure(
       List<ExactVolume> route,
@@ -52,6 +53,7 @@ public final class FlightDelay {
       long atUs,
       SeparationTerms terms) {
     List<Passage> passages = new ArrayList<>();
+    boolean mayBeOrbiting = false;
     for (ExactVolume each : route) {
       FlightPath path = each.path();
       Volume volume = each.volume();
@@ -67,6 +69,8 @@ public final class FlightDelay {
           && atUs < volume.times().endUs()
           && volume.footprint().contains(position)) {
         return OptionalLong.of(0);
+      } else if (volume.footprint() instanceof Circle orbit) {
+        mayBeOrbiting |= orbit.centre().distanceMm(position) <= orbit.radiusMm() + OFF_PATH_MIN_MM;
       }
     }
     Passage best =
@@ -75,8 +79,9 @@ public final class FlightDelay {
             .orElse(null);
     return best != null
             && (Math.abs(best.delayUs) <= terms.bufferTimeUs()
-                || passages.stream()
-                    .allMatch(each -> Math.abs(each.delayUs - best.delayUs) < LAP_MIN_US))
+                || (!mayBeOrbiting
+                    && passages.stream()
+                        .allMatch(each -> Math.abs(each.delayUs - best.delayUs) < LAP_MIN_US)))
         ? OptionalLong.of(best.delayUs)
         : OptionalLong.empty();
   }
@@ -122,11 +127,14 @@ public final class FlightDelay {
    */
   public static long shiftUs(
       FlightAirspace airspace, long delayUs, long nowUs, SeparationTerms terms) {
+    Sortie sortie = airspace.flown().sortie();
     long bufferUs =
-        airspace.flown().volumes().stream()
-            .mapToLong(each -> each.timeBufferUs(terms.bufferTimeUs()))
-            .min()
-            .orElse(DELAY_MAX_US);
+        sortie != null
+            ? sortie.assumptions().timeMarginUs()
+            : airspace.flown().volumes().stream()
+                .mapToLong(each -> each.timeBufferUs(terms.bufferTimeUs()))
+                .min()
+                .orElse(DELAY_MAX_US);
     long shiftUs = STEP_US * Math.round((double) delayUs / STEP_US);
     if (Math.abs(delayUs) <= bufferUs + MARGIN_US || Math.abs(delayUs) > DELAY_MAX_US) {
       return 0;

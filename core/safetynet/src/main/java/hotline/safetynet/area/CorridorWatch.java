@@ -144,7 +144,7 @@ final class CorridorWatch {
       return false;
     }
     DeclaredCorridor corridor = source.corridorOf(notice.versionRef(), true);
-    return corridor.hasLegs() && !hasStrayingAircraft(notice.versionRef(), corridor);
+    return corridor.isPathAt(scene.nowUs()) && !hasStrayingAircraft(notice.versionRef(), corridor);
   }
 
   /**

@@ -3,6 +3,7 @@ package hotline.safetynet.area;
 import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
 import hotline.airspace.PathPoint;
+import hotline.airspace.TimeInterval;
 import hotline.line.commitment.ExactVolume;
 import hotline.traffic.report.Ellipsoid;
 import hotline.traffic.watch.AircraftState;
@@ -12,7 +13,8 @@ import java.util.List;
 
 /**
  * The known legs of a flight that is declared along a path at pressure altitudes. It tells whether
- * an aircraft is flying them.
+ * an aircraft is flying them. Nothing is known of the aircraft's way during a block, such as the
+ * climb or the orbit of a sortie, or shortly before one.
  */
 public final class DeclaredCorridor {
   /** How far from the path an aircraft that follows it may be. */
@@ -32,13 +34,15 @@ public final class DeclaredCorridor {
 
   private final List<Leg> legs = new ArrayList<>();
 
-  /** Creates the corridor of some volumes. It has no legs if any of them lacks a usable path. */
+  /** The times of the volumes that have no usable path. */
+  private final List<TimeInterval> blockTimes = new ArrayList<>();
+
   public DeclaredCorridor(Collection<ExactVolume> volumes, long agreedBufferUs) {
     for (ExactVolume volume : volumes) {
       FlightPath path = volume.path();
       if (path == null || path.datum() != Datum.STANDARD_PRESSURE) {
-        legs.clear();
-        return;
+        blockTimes.add(volume.volume().times());
+        continue;
       }
       for (int i = 1; i < path.points().size(); i++) {
         PathPoint from = path.points().get(i - 1);
@@ -49,13 +53,17 @@ public final class DeclaredCorridor {
     }
   }
 
-  boolean hasLegs() {
-    return !legs.isEmpty();
+  /** Returns whether the flight is known to follow a path from the given time on for a while. */
+  boolean isPathAt(long nowUs) {
+    return !legs.isEmpty()
+        && blockTimes.stream()
+            .noneMatch(each -> each.startUs() <= nowUs + CONTINUATION_US && nowUs < each.endUs());
   }
 
   /** Returns whether a known leg is flown at the given time. */
   boolean isFlownAt(long nowUs) {
-    return legs.stream().anyMatch(leg -> leg.startUs() <= nowUs && nowUs <= leg.endUs());
+    return isPathAt(nowUs)
+        && legs.stream().anyMatch(leg -> leg.startUs() <= nowUs && nowUs <= leg.endUs());
   }
 
   /**
@@ -64,6 +72,9 @@ public final class DeclaredCorridor {
    * @param extraTimeUs by how much the buffer in time is enlarged
    */
   boolean isFollowedBy(AircraftState aircraft, long nowUs, long extraTimeUs) {
+    if (!isPathAt(nowUs)) {
+      return false;
+    }
     for (int i = 0; i < legs.size(); i++) {
       Leg leg = legs.get(i);
       long bufferUs = leg.bufferUs() + extraTimeUs;

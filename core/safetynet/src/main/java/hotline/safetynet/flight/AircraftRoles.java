@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,12 @@ final class AircraftRoles {
   /** Returns the flight of a role, or null if it has none or that is no longer live. */
   @Nullable OwnNotice flightOf(AircraftRole role) {
     return flightsById.get(role.flight());
+  }
+
+  /** Returns the declared stop at which an aircraft has landed, or was last seen. */
+  Optional<GroundStop> stopOf(Strip strip, long clockOffsetUs) {
+    return Optional.ofNullable(flightsById.get(strip.flight()))
+        .flatMap(flight -> flight.stopOf(strip, clockOffsetUs));
   }
 
   /**

@@ -3,6 +3,7 @@ package hotline.safetynet.flight;
 import hotline.safetynet.flight.Strip.ExpectedLoss;
 import hotline.traffic.track.Track;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +77,8 @@ final class ExpectedLosses {
   }
 
   /** Returns why the loss of a strip's track is expected, or null if it is not. */
-  static @Nullable ExpectedLoss of(Strip strip, Airfields airfields, long clockOffsetUs) {
+  static @Nullable ExpectedLoss of(
+      Strip strip, Optional<GroundStop> stop, Airfields airfields, long clockOffsetUs) {
     LastSeen seen = strip.seen();
     PositionFix last = seen == null ? null : seen.fix();
     if (seen == null || last == null || !seen.isTrusted() || strip.isUnconfirmed()) {
@@ -87,6 +89,10 @@ final class ExpectedLosses {
     if ((isNormalApproach(seen, last)
             && (isRolling || isInbound(seen, last, strip.ground(), airfields)))
         || (seen.descendedUs() != 0 && isTaxiing(last, strip.ground(), airfields))) {
+      return ExpectedLoss.PRESUMED_LANDED;
+    }
+    if (stop.filter(each -> each.explainsLossAt(last.atUs() + clockOffsetUs)).isPresent()
+        && hasApproachMotion(last)) {
       return ExpectedLoss.PRESUMED_LANDED;
     }
     PositionFix end = strip.routeEnd();

@@ -2,12 +2,14 @@ package hotline.safetynet.flight;
 
 import hotline.airspace.Volume;
 import hotline.flight.FlightAirspace;
+import hotline.flight.Sortie;
 import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.traffic.watch.DeclaredWay;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param volumes the volumes in which the aircraft flies, or empty if this node does not have them
  * @param ways the declared flight paths, if the volumes were built around a path
  * @param members the names of the further aircraft of a formation
- * @param routeEnd where and when its last declared path ends, in µs since 1970 UTC; null if it ends
- *     with a block
+ * @param routeEnd where and when its last path or leg ends, in µs since 1970 UTC; null if it ends
+ *     in an area
  * @param broad the blocks of a broad flight; null for an exact one
+ * @param sortie its legs; null if it was not declared with legs
  */
 public record OwnNotice(
     Notice notice,
@@ -29,7 +32,8 @@ public record OwnNotice(
     List<DeclaredWay> ways,
     List<String> members,
     @Nullable PositionFix routeEnd,
-    @Nullable BroadPlan broad) {
+    @Nullable BroadPlan broad,
+    @Nullable Sortie sortie) {
   /**
    * How long before the start of a notice a surveillance track may be matched to it, in
    * microseconds.
@@ -44,7 +48,7 @@ public record OwnNotice(
   /** Creates a flight of one aircraft. */
   OwnNotice(
       Notice notice, AircraftIdentifiers flownBy, List<Volume> volumes, List<DeclaredWay> ways) {
-    this(notice, flownBy, volumes, ways, List.of(), null, null);
+    this(notice, flownBy, volumes, ways, List.of(), null, null, null);
   }
 
   /** Creates a flight from its airspace and the terms' buffer in time. */
@@ -55,26 +59,66 @@ public record OwnNotice(
       List<String> members,
       long timeBufferUs) {
     List<ExactVolume> exact = airspace.flown().volumes();
-    PositionFix routeEnd =
-        exact.stream()
-            .max(Comparator.comparingLong(each -> each.volume().times().endUs()))
-            .map(ExactVolume::path)
-            .map(path -> path.points().getLast())
-            .map(end -> new PositionFix(end.position(), end.timeUs(), null, null, null))
-            .orElse(null);
+    Sortie sortie = airspace.flown().sortie();
     return new OwnNotice(
         notice,
         flownBy,
         exact.stream().map(ExactVolume::volume).toList(),
         DeclaredPaths.fromVolumes(exact, true),
         members,
-        routeEnd,
-        airspace.isBroad() ? BroadPlan.of(airspace, timeBufferUs) : null);
+        sortie == null ? endOf(exact) : endOf(sortie.legs().getLast()),
+        airspace.isBroad() ? BroadPlan.of(airspace, timeBufferUs) : null,
+        sortie);
+  }
+
+  private static @Nullable PositionFix endOf(List<ExactVolume> volumes) {
+    return volumes.stream()
+        .max(Comparator.comparingLong(each -> each.volume().times().endUs()))
+        .map(ExactVolume::path)
+        .map(path -> path.points().getLast())
+        .map(end -> new PositionFix(end.position(), end.timeUs(), null, null, null))
+        .orElse(null);
+  }
+
+  private static @Nullable PositionFix endOf(Sortie.Leg last) {
+    long endUs = last.isOnGround() ? last.startUs() : last.endUs();
+    return last.isStay() && !last.isOnGround()
+        ? null
+        : new PositionFix(last.place(), endUs, null, null, null);
+  }
+
+  /** Returns whether the aircraft is to leave an area at the end, and not to reach a point. */
+  boolean endsInArea() {
+    return sortie == null ? ways.isEmpty() : routeEnd == null;
+  }
+
+  boolean endsWithLanding() {
+    return sortie != null && sortie.legs().getLast().isOnGround();
+  }
+
+  /** Returns the stop of this flight at which an aircraft has landed, or was last seen. */
+  Optional<GroundStop> stopOf(Strip strip, long clockOffsetUs) {
+    PositionFix last = strip.seen() == null ? null : strip.seen().fix();
+    if (sortie == null || last == null || !strip.flown().contains(id())) {
+      return Optional.empty();
+    }
+    long atUs = strip.state() == Strip.State.LANDED ? strip.sinceUs() : last.atUs();
+    return GroundStop.at(last.position(), atUs + clockOffsetUs, sortie);
+  }
+
+  /**
+   * Returns whether an aircraft is on the ground, or presumed to be, at a stop after which this
+   * flight is still to continue.
+   */
+  public boolean isPausedBy(Strip strip, long clockOffsetUs, long utcUs) {
+    return (strip.state() == Strip.State.LANDED || strip.expectedLoss() != null)
+        && utcUs < notice.endUs()
+        && stopOf(strip, clockOffsetUs).isPresent();
   }
 
   /** Returns a broad flight as other parties see it, which is an exact flight in its blocks. */
   OwnNotice asDeclared(BroadPlan plan) {
-    return new OwnNotice(notice, flownBy, plan.blocks(), List.of(), members, null, null);
+    return new OwnNotice(notice, flownBy, plan.blocks(), List.of(), members, null, null, null);
   }
 
   /**

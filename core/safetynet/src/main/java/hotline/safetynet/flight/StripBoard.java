@@ -231,9 +231,18 @@ public final class StripBoard {
                 && !input.outages().failedSinceUs().containsKey(seen.feed())
                 && !input.isEndangered().test(last);
         strip.lose(
-            mayBeExpected ? ExpectedLosses.of(last, airfields, clockOffsetUs) : null,
+            mayBeExpected
+                ? ExpectedLosses.of(
+                    last, roles.stopOf(last, clockOffsetUs), airfields, clockOffsetUs)
+                : null,
             input.nowUs());
         expected += strip.isExpectedLoss() ? 1 : 0;
+      } else if (strip.isExpectedLoss()
+          && roles
+              .stopOf(strip.toStrip(), clockOffsetUs)
+              .filter(stop -> stop.isOverAt(input.nowUs() + clockOffsetUs))
+              .isPresent()) {
+        strip.lose(null, input.nowUs());
       }
     }
   }

@@ -164,8 +164,8 @@ final class WatchedNotice {
 
   /**
    * Returns whether the aircraft of a broad flight is outside its route only because the route has
-   * not begun, or has been flown. An aircraft that stays in an area after its time has not
-   * completed its route.
+   * not begun, or has been flown. An aircraft that stays in an area after its time, or flies on
+   * instead of landing, has not completed its route.
    */
   private boolean isBeforeOrAfterRoute(
       OwnNotice notice, BroadPlan broad, Observation observation, FlightCheckContext check) {
@@ -180,12 +180,12 @@ final class WatchedNotice {
     hasFlownRoute = isRouteOver && (hasFlownRoute || isOnRoute);
     isOnRoute = false;
     boolean lingers =
-        notice.ways().isEmpty()
+        notice.endsInArea()
             && observation.fit != null
             && observation.fit.horizontalMm() == 0
             && observation.fit.timeUs() > 0;
     return (!wasInside && check.nowUs() + check.clockOffsetUs() < broad.dueUs())
-        || (hasFlownRoute && !lingers);
+        || (hasFlownRoute && !lingers && !notice.endsWithLanding());
   }
 
   /**

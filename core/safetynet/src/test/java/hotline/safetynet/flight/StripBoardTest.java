@@ -267,6 +267,7 @@ class StripBoardTest extends StripFixture {
             List.of(),
             List.of(),
             end,
+            null,
             null));
     after(second, named("00000a", "ONE").at(northNm));
     flights.clear();

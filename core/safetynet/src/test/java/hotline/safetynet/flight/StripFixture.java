@@ -165,6 +165,7 @@ abstract class StripFixture {
             List.of(),
             List.of(members),
             null,
+            null,
             null));
     return flights.getLast();
   }

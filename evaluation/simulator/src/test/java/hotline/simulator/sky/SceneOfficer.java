@@ -80,6 +80,17 @@ final class SceneOfficer {
     changesState(leader, NoticeStatus.ACTIVATED);
   }
 
+  /** Declares and activates a sortie that begins at second 0. */
+  void launchesSortie(String text, SceneAircraft leader) {
+    var route =
+        new NoticeRequest.Route(
+            List.of(text), null, null, null, scene.zero().toString(), null, null);
+    declares(
+        NoticeRequest.Declare.builder("transit").label(leader.callsign).route(route).build(),
+        leader);
+    changesState(leader, NoticeStatus.ACTIVATED);
+  }
+
   private void declares(
       NoticeRequest.Declare request, SceneAircraft leader, SceneAircraft... members) {
     submits(

@@ -12,7 +12,6 @@ import hotline.node.service.common.ViewContext;
 import hotline.record.statement.Mode;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,9 +21,10 @@ import java.util.Optional;
  * is known only as coarsely as the record has it.
  *
  * @param early true if the flight has not begun, false if it is overdue
- * @param extent the first or the last airspace of the flight, with the time for which it is held
+ * @param heldAirspace the first or the last extents of the flight, with the time for which they are
+ *     held. All extents of a broad sortie are among them, because they have one period.
  */
-public record UntimelyFlight(Notice notice, boolean early, Extent extent) {
+public record UntimelyFlight(Notice notice, boolean early, Extents heldAirspace) {
   /** How long before its start a flight may be activated, for example while it taxis. */
   private static final long EARLY_TOLERANCE_US = Duration.ofMinutes(15).toNanos() / 1_000;
 
@@ -73,10 +73,10 @@ public record UntimelyFlight(Notice notice, boolean early, Extent extent) {
     if (notice.startUs() - activatedUs <= EARLY_TOLERANCE_US) {
       return Optional.empty();
     }
-    Extent first =
+    List<Extent> first =
         notice.extents().stream()
-            .min(Comparator.comparingLong(each -> each.times().startUs()))
-            .orElseThrow();
+            .filter(each -> each.times().startUs() == notice.startUs())
+            .toList();
     return Optional.of(
         new UntimelyFlight(
             notice,
@@ -84,26 +84,21 @@ public record UntimelyFlight(Notice notice, boolean early, Extent extent) {
             during(first, activatedUs, Math.min(notice.startUs(), activatedUs + HOLD_US))));
   }
 
-  private static UntimelyFlight asOverdue(Notice notice) {
-    Extent last =
-        notice.extents().stream()
-            .max(Comparator.comparingLong(each -> each.times().endUs()))
-            .orElseThrow();
+  static UntimelyFlight asOverdue(Notice notice) {
+    List<Extent> last =
+        notice.extents().stream().filter(each -> each.times().endUs() == notice.endUs()).toList();
     return new UntimelyFlight(
         notice, false, during(last, notice.endUs(), notice.endUs() + HOLD_US));
   }
 
-  static Extent during(Extent extent, long startUs, long endUs) {
-    return new Extent(extent.cells(), extent.heights(), new TimeInterval(startUs, endUs));
+  static Extents during(List<Extent> extents, long startUs, long endUs) {
+    var times = new TimeInterval(startUs, endUs);
+    return new Extents(
+        extents.stream().map(each -> new Extent(each.cells(), each.heights(), times)).toList());
   }
 
   boolean isHeldAt(long nowUs) {
-    return nowUs < extent.times().endUs();
-  }
-
-  /** Returns the held airspace. */
-  public Extents heldAirspace() {
-    return new Extents(List.of(extent));
+    return nowUs < heldAirspace.times().endUs();
   }
 
   /** Returns the airspace within the minima of the held airspace. This takes some milliseconds. */
@@ -126,7 +121,7 @@ public record UntimelyFlight(Notice notice, boolean early, Extent extent) {
         notice.state(),
         notice.mode(),
         notice.category(),
-        List.of(extent),
+        heldAirspace.list(),
         notice.commitment(),
         notice.leaves(),
         notice.answers(),

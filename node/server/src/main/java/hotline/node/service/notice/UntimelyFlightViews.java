@@ -41,7 +41,7 @@ final class UntimelyFlightViews {
   private final ViewContext context;
   private final PrivateStore store;
   private final Supplier<FlightCoverage> coverage;
-  private final Map<SurroundingsKey, Extent> cachedSurroundings =
+  private final Map<SurroundingsKey, List<Extent>> cachedSurroundings =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_SURROUNDINGS_MAX));
 
   UntimelyFlightViews(ViewContext context, PrivateStore store, Supplier<FlightCoverage> coverage) {
@@ -58,7 +58,7 @@ final class UntimelyFlightViews {
     long nowUs = Micros.fromInstant(context.view().instant());
     Map<String, Integer> countByParty = new HashMap<>();
     List<UntimelyFlight> flights = new ArrayList<>(UntimelyFlight.findAll(context));
-    flights.sort(Comparator.comparingLong(each -> -each.extent().times().startUs()));
+    flights.sort(Comparator.comparingLong(each -> -each.heldAirspace().times().startUs()));
     List<OutOfTimeFlight> views = new ArrayList<>();
     for (UntimelyFlight flight : flights) {
       // A flight that is reported as deviating is listed as such.
@@ -81,10 +81,10 @@ final class UntimelyFlightViews {
   /** Returns the flights of the opposite side that come near an untimely flight's airspace. */
   private List<Notice> findNearby(UntimelyFlight flight, Terms terms, long fromUs, long toUs) {
     Notice notice = flight.notice();
-    Extent surroundings =
+    List<Extent> surroundings =
         cachedSurroundings.computeIfAbsent(
             new SurroundingsKey(notice.versionRef(), flight.early(), terms.number()),
-            _ -> flight.surroundings(terms).list().getFirst());
+            _ -> flight.surroundings(terms).list());
     return context
         .read(state ->
             state
@@ -92,7 +92,7 @@ final class UntimelyFlightViews {
                 .findOverlapping(
                     notice.party(),
                     notice.mode(),
-                    List.of(UntimelyFlight.during(surroundings, fromUs, toUs)),
+                    UntimelyFlight.during(surroundings, fromUs, toUs).list(),
                     terms.separation().datumMarginFt()))
         .stream()
         .filter(each -> isOwn(notice) || isOwn(each))
@@ -111,7 +111,7 @@ final class UntimelyFlightViews {
         Math.toIntExact(notice.version()),
         flight.early(),
         Micros.toInstant(flight.early() ? notice.startUs() : notice.endUs()),
-        isHeld ? Micros.toInstant(flight.extent().times().endUs()) : null,
+        isHeld ? Micros.toInstant(flight.heldAirspace().times().endUs()) : null,
         nearby.stream().limit(NEARBY_NAMED_MAX).map(this::nameOf).toList(),
         isHeld
             && !findNearby(flight, terms, nowUs, nowUs + SOON_US).isEmpty()

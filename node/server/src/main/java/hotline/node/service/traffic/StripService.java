@@ -120,6 +120,7 @@ public final class StripService {
     var builder = new StripViewBuilder(context, strips);
     Map<Long, AircraftStrip> seen = new LinkedHashMap<>();
     Map<String, AircraftStrip> offers = new LinkedHashMap<>();
+    List<AircraftStrip> expectedLosses = new ArrayList<>();
     List<AircraftStrip> unlocated = new ArrayList<>();
     for (Strips.Followed each : strips.all()) {
       Strip strip = each.strip();
@@ -130,6 +131,9 @@ public final class StripService {
       seen.put(strip.number(), view);
       if (view.offer() != null) {
         offers.putIfAbsent(strip.flight(), view);
+      }
+      if (strip.expectedLoss() != null && !builder.isAtDeclaredStop(strip)) {
+        expectedLosses.add(view);
       }
       if (strip.state() == Strip.State.EXPECTED
           && strip.seen().onGround()
@@ -150,11 +154,7 @@ public final class StripService {
       }
     }
     return new StripViews.Attention(
-        context.party(),
-        dangers,
-        seen.values().stream().filter(each -> each.expectedLoss() != null).toList(),
-        List.copyOf(offers.values()),
-        unlocated);
+        context.party(), dangers, expectedLosses, List.copyOf(offers.values()), unlocated);
   }
 
   static AircraftDanger toView(
@@ -229,8 +229,20 @@ public final class StripService {
         Set<Long> wanted = Set.copyOf(numbers);
         yield replyTo(release(each -> wanted.contains(each.number()), post, officer));
       }
-      case StripRequest.ReleaseExpected(String post, String officer) ->
-          replyTo(release(each -> each.expectedLoss() != null, post, officer));
+      case StripRequest.ReleaseExpected(String post, String officer) -> {
+        var builder = new StripViewBuilder(context, net.strips());
+        Set<Long> paused =
+            net.strips().all().stream()
+                .map(Strips.Followed::strip)
+                .filter(builder::isAtDeclaredStop)
+                .map(Strip::number)
+                .collect(Collectors.toSet());
+        yield replyTo(
+            release(
+                each -> each.expectedLoss() != null && !paused.contains(each.number()),
+                post,
+                officer));
+      }
       case StripRequest.EndAndRelease both -> endAndRelease(both);
     };
   }

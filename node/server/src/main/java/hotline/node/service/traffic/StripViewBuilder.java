@@ -93,9 +93,12 @@ final class StripViewBuilder {
         .orElseGet(() -> NoticeText.shortReference(id));
   }
 
+  private KnownFlights.@Nullable OwnFlight findFlight(String flight) {
+    return context.flights().own().get(new EntityId(HexFormat.of().parseHex(flight)));
+  }
+
   private @Nullable Notice findLive(String flight) {
-    KnownFlights.OwnFlight known =
-        context.flights().own().get(new EntityId(HexFormat.of().parseHex(flight)));
+    KnownFlights.OwnFlight known = findFlight(flight);
     return known == null ? null : known.plan().notice();
   }
 
@@ -120,6 +123,12 @@ final class StripViewBuilder {
         && !(flight.state().isDeviating() && flight.endUs() <= utcUs);
   }
 
+  /** Returns whether an aircraft has landed at a stop after which its sortie continues. */
+  boolean isAtDeclaredStop(Strip strip) {
+    KnownFlights.OwnFlight known = strip.flight() == null ? null : findFlight(strip.flight());
+    return known != null && known.plan().isPausedBy(strip, clockOffsetUs, utcUs);
+  }
+
   /** The end is offered once all aircraft of the flight that took off have landed. */
   private @Nullable NoticeStatus offerOf(Strip strip, Notice flight) {
     String id = flight.entity().hex();
@@ -135,6 +144,7 @@ final class StripViewBuilder {
     return strip.state() == Strip.State.LANDED
             && strip.flown().contains(id)
             && !flightsInTheAir.contains(id)
+            && !isAtDeclaredStop(strip)
         ? NoticeStatus.ENDED
         : null;
   }
