@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.node.oracle.SeparationChecker;
 import hotline.node.oracle.SeparationOracle;
+import hotline.node.oracle.SortieOracle;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
 import hotline.testkit.Suite;
@@ -24,6 +25,8 @@ class SeparationOracleTest {
    * detect every deliberate bug that {@code SeparationMutantsTest} injects.
    */
   static final int MIN_SEED_COUNT = 24;
+
+  private static final int MIN_SORTIE_SEED_COUNT = 2;
 
   @Test
   void shownConflictsAndProposedMovesMatchTheSeparationModel(@TempDir Path folder)
@@ -62,6 +65,25 @@ class SeparationOracleTest {
                 "broad flight shown on 2 screens",
                 "move in an own pair with a broad flight")
             .doesNotContainKey("broad flight shown on 1 screens");
+      }
+    }
+  }
+
+  @Test
+  void sortiesThatLoseSeparationAreShownAsConflicts(@TempDir Path folder) throws IOException {
+    List<Long> seeds = Suite.selectSeedsWithFixed(MIN_SORTIE_SEED_COUNT, 30).boxed().toList();
+    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+      var oracle = new SortieOracle(line.nodes, seeds);
+      oracle.shiftAtRandom();
+
+      assertThat(oracle.violations()).isEmpty();
+      if (seeds.size() >= MIN_SORTIE_SEED_COUNT) {
+        assertThat(oracle.countBySituation())
+            .containsKeys(
+                "as declared: lost",
+                "as declared: clear",
+                "after shifts: lost",
+                "after shifts: clear");
       }
     }
   }
