@@ -7,6 +7,7 @@ import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.PlanRequest;
+import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.node.peer.PeerEndpoints;
 import hotline.simulator.world.Machine;
@@ -45,6 +46,23 @@ class TwoDaysTest {
     }
   }
 
+  /** A sortie from a base to an orbit and back. Its places are those two, as in {@link Route}. */
+  private record Patrol(
+      int startS, List<Integer> places, int knots, int stayMinutes, int radiusNm) {
+    NoticeRequest.Declare declare(String label) {
+      String base = SceneArea.place(places.get(0), places.get(1)).typedPlace();
+      String orbit = SceneArea.place(places.get(2), places.get(3)).typedPlace();
+      String text =
+          "%s [take off 500 ft, %d kt, rate 4000 ft/min] to %s [FL200, stay %d min, radius %d NM] to %s [land 500 ft]"
+              .formatted(base, knots, orbit, stayMinutes, radiusNm, base);
+      return NoticeRequest.Declare.builder("transit")
+          .label(label)
+          .route(
+              new NoticeRequest.Route(List.of(text), null, null, null, timeAt(startS), null, null))
+          .build();
+    }
+  }
+
   /**
    * North's secrets on one day.
    *
@@ -53,13 +71,15 @@ class TwoDaysTest {
    * @param planned the route of a later flight, which South's flights and keep-out obstruct
    * @param amended the route to which that flight is amended
    * @param neighbour the route of another of North's flights in the same blocks
+   * @param patrol a sortie with legs, which is moved
    */
   private record Secrets(
       Route flown,
       Function<Scene, SceneAircraft> aircraft,
       Route planned,
       Route amended,
-      Route neighbour) {}
+      Route neighbour,
+      Patrol patrol) {}
 
   /**
    * The aircraft leaves its route, and the later routes meet each other and all of South's areas.
@@ -79,7 +99,8 @@ class TwoDaysTest {
                   .turns(6),
           new Route(7_320, 7_900, List.of(7, 8, 7, 52)),
           new Route(7_400, 7_950, List.of(7, 8, 14, 30, 7, 52)),
-          new Route(7_320, 7_900, List.of(7, 52, 7, 8)));
+          new Route(7_320, 7_900, List.of(7, 52, 7, 8)),
+          new Patrol(7_300, List.of(9, 10, 9, 104), 240, 20, 5));
 
   /** The aircraft keeps to its route, and the later routes meet nothing. */
   private static final Secrets SOUTHBOUND =
@@ -88,7 +109,8 @@ class TwoDaysTest {
           scene -> scene.aircraft("HAWK1", 20, 70).flies(180, 300, 15_000).at(700).turns(6),
           new Route(7_700, 7_980, List.of(22, 40, 21, 36, 22, 30, 21, 26, 22, 20)),
           new Route(7_330, 7_500, List.of(22, 24, 22, 36)),
-          new Route(7_320, 7_480, List.of(22, 35, 22, 25)));
+          new Route(7_320, 7_480, List.of(22, 35, 22, 25)),
+          new Patrol(7_400, List.of(19, 11, 18, 106), 250, 23, 8));
 
   @Test
   void southReceivesTheSameBytesOnBothDays() {
@@ -99,6 +121,10 @@ class TwoDaysTest {
     assertThat(first.received)
         .anyMatch(each -> each.contains("north asks DETAILS"))
         .anyMatch(each -> each.contains("north answers DETAILS"));
+    assertThat(second.patrolRoute).isNotEqualTo(first.patrolRoute);
+    assertThat(first.patrolBlocks.stream().map(each -> each.band()).distinct())
+        .as("the squares of the sortie have levels of their own")
+        .hasSizeGreaterThan(1);
     assertThat(first.reportedStates).containsExactly(NoticeStatus.ACTIVATED, NoticeStatus.ENDED);
     assertThat(first.listed)
         .as("North itself knows the difference")
@@ -115,6 +141,8 @@ class TwoDaysTest {
     private final Scene scene;
     private final List<String> received = new ArrayList<>();
     private final List<NoticeStatus> reportedStates = new ArrayList<>();
+    private final List<FlightViews.Volume> patrolRoute = new ArrayList<>();
+    private final List<FlightViews.Volume> patrolBlocks = new ArrayList<>();
     private final Set<ItemKind> listed = EnumSet.noneOf(ItemKind.class);
 
     private Day(Scene scene) {
@@ -183,8 +211,14 @@ class TwoDaysTest {
       scene.south.submits(
           MessageRequest.Send.readBack(
               flight, SceneArea.place(7, 30).typedPlace(), "FL220", "FL240"));
+      scene.north.submits(secrets.patrol().declare("HAWK4"));
+      declareForSouth(SceneArea.circle(2).around(9, 75).between(21_900, 22_100));
+      scene.north.submits(new NoticeRequest.Shift(flightId("HAWK4"), 2_000L, 120L, null));
       var _ = scene.south.api().flightChecks().checkFlight(forSouth(SceneArea.circle(90), 0));
       scene.playUntil(60);
+      FlightViews.Notice movedPatrol = north.notices().notice(flightId("HAWK4")).orElseThrow();
+      patrolRoute.addAll(movedPatrol.flownVolumes());
+      patrolBlocks.addAll(movedPatrol.volumes());
       scene.restartNorth();
     }
 
