@@ -152,6 +152,19 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
     return form == Form.BROAD ? Optional.of(flown) : Optional.empty();
   }
 
+  /**
+   * Returns the rate for which a change of level in flight allows. Other parties see how long its
+   * blocks last, so the rate of a broad sortie shows only whether it is slower than usual.
+   */
+  long slowestFeetPerMinute() {
+    Sortie sortie = flown.sortie();
+    long rate =
+        sortie == null ? LevelChange.FEET_PER_MINUTE : sortie.assumptions().slowestFeetPerMinute();
+    return isBroad() && rate < LevelChange.FEET_PER_MINUTE
+        ? SortieBuilder.FEET_PER_MINUTE_MIN
+        : rate;
+  }
+
   /** Returns this flight as another party can know it. */
   public FlightAirspace withoutRoute() {
     return isBroad() ? ofBlocks(declared, List.of()) : this;
@@ -219,7 +232,8 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
                         .toList(),
                     move,
                     nowUs,
-                    clearedByUs)
+                    clearedByUs,
+                    slowestFeetPerMinute())
                 .stream()
                 .map(block -> new ExactVolume(block, null))
                 .toList();

@@ -111,9 +111,7 @@ final class LevelChanges {
                 change,
                 earliestUs[i] - (isEarly ? LATITUDE_US : 0),
                 arrivalUs,
-                change.endsAtLeg()
-                    ? Math.max(arrivalUs, next.startUs() + change.afterUs())
-                    : arrivalUs,
+                change.endsAtLeg() ? Math.max(arrivalUs, next.startUs()) : arrivalUs,
                 legs.get(i).isOnGround() || next.isOnGround()));
         previousArrivalUs = arrivalUs;
       }

@@ -21,6 +21,11 @@ public final class PlannerFlights {
   private record Rebuilt(FlightAirspace airspace, long fromUs, List<FlightVolume> levelVolumes)
       implements Rebuilder {
     @Override
+    public long slowestFeetPerMinute() {
+      return airspace.slowestFeetPerMinute();
+    }
+
+    @Override
     public Optional<Shape> afterChangeOf(long feet) {
       return airspace
           .moved(new Displacement(feet, 0), fromUs)
@@ -77,7 +82,8 @@ public final class PlannerFlights {
   }
 
   private static boolean hasLowestFloor(ExactVolume each) {
-    return each.volume().heights().floor() == each.volume().heights().datum().least();
+    return each.volume().heights().floor()
+        <= SortieBlocks.groundIn(each.volume().heights().datum());
   }
 
   /**

@@ -83,7 +83,7 @@ public record Sortie(
    * @param endsAtLeg whether the aircraft arrives at the new level, as for a stay or a landing;
    *     otherwise it sets out for that level when the leg begins
    * @param beforeUs how long before the leg the change must be complete, or 0
-   * @param afterUs how much longer than usual the aircraft may be between the levels
+   * @param afterUs how long after the start of the leg the aircraft may still be in a stay, or 0
    */
   public record Change(Heights from, Heights to, boolean endsAtLeg, long beforeUs, long afterUs) {}
 

@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * <p>This class is not thread-safe.
  */
 public final class SortieBuilder {
+  /** The lowest rate of climb and descent that a sortie can have. */
+  public static final long FEET_PER_MINUTE_MIN = 100;
+
   private static final long NM_MM = TypedDistance.NAUTICAL_MILE_MM;
   private static final long SECOND_US = 1_000_000;
 
@@ -55,8 +58,8 @@ public final class SortieBuilder {
   /** The pieces at each end of a leg over whose terrain a change of level is converted. */
   private static final int CHANGE_PIECES = 3;
 
-  /** The elevation that is assumed for a base without terrain, which is that of the lowest land. */
-  private static final String LOWEST_LAND = "-1500 ft AMSL";
+  /** The elevation of a base without terrain: from the lowest land to the highest airfield. */
+  private static final Level ANY_ELEVATION = new Level("-1500 ft AMSL", "15000 ft AMSL");
 
   /** The clauses of the terms that shape the volumes of a sortie. */
   public record Clauses(SeparationTerms separation, Planning planning, Limits limits) {
@@ -106,6 +109,7 @@ public final class SortieBuilder {
   private final long halfWidthMm;
   private final List<Entry> entries = new ArrayList<>();
   private final List<Piece> pieces = new ArrayList<>();
+  private final Position origin;
   private Position position;
   private long timeUs;
 
@@ -122,16 +126,13 @@ public final class SortieBuilder {
     this.bands = bands;
     this.terms = terms;
     this.options = options;
+    this.origin = origin;
     position = origin;
     timeUs = startUs;
     SeparationTerms separation = terms.separation();
     marginUs = Math.max(separation.bufferTimeUs(), options.timeMarginUs());
-    // Only the centre line of a path is widened by the minima, so a wider path must include them.
-    long bufferMm =
-        options.widthMm() == 0
-            ? separation.bufferHorizontalMm()
-            : Math.max(separation.bufferHorizontalMm(), separation.horizontalMm() / 2);
-    halfWidthMm = options.widthMm() / 2 + bufferMm + INTERPOLATION_MARGIN_MM;
+    halfWidthMm =
+        Math.max(options.widthMm() / 2, separation.bufferHorizontalMm()) + INTERPOLATION_MARGIN_MM;
   }
 
   /** Returns the time that a distance takes, in whole seconds. */
@@ -158,9 +159,9 @@ public final class SortieBuilder {
             Math.ceilDiv(durationUs, terms.planning().segmentUs()),
             Math.ceilDiv(lengthMm, PIECE_MAX_MM));
     List<Footprint> footprints = new ArrayList<>();
-    Position origin = position;
+    Position from = position;
     for (long i = 1; i <= count; i++) {
-      Position end = i == count ? to : origin.toward(bearing, lengthMm * i / count);
+      Position end = i == count ? to : from.toward(bearing, lengthMm * i / count);
       long endUs = leg.startUs() + durationUs * i / count / 1_000 * 1_000;
       Footprint footprint = Outline.around(List.of(position, end), halfWidthMm);
       footprints.add(footprint);
@@ -169,7 +170,7 @@ public final class SortieBuilder {
       timeUs = endUs;
     }
     entries.add(new Entry(leg, knots, 0, true, footprints, area -> heightsOf(level, area)));
-    trackMillidegrees = to.initialBearingMillidegrees(origin) + 180_000;
+    trackMillidegrees = to.initialBearingMillidegrees(from) + 180_000;
     lastLevel = level;
     return this;
   }
@@ -202,7 +203,7 @@ public final class SortieBuilder {
         elevation != null
             ? Optional.of(heightsOf(Level.of(elevation), field))
             : Typed.of(() -> heightsOf(new Level("GND", "1 ft AGL"), field)).asOptional();
-    Heights heights = known.orElseGet(() -> heightsOf(Level.of(LOWEST_LAND), field));
+    Heights heights = known.orElseGet(() -> heightsOf(ANY_ELEVATION, field));
     var leg = new Leg(row, true, position, Reference.GROUND, timeUs, timeUs + durationUs, 0);
     entries.add(new Entry(leg, 0, 0, known.isPresent(), List.of(), _ -> heights));
     if (durationUs > 0) {
@@ -231,7 +232,7 @@ public final class SortieBuilder {
   public Sortie build(String text) {
     List<Change> changes = new ArrayList<>();
     for (int i = 1; i < entries.size(); i++) {
-      changes.add(changeBetween(entries.get(i - 1), entries.get(i)));
+      changes.add(changeInto(i));
     }
     return new Sortie(
         text,
@@ -251,9 +252,8 @@ public final class SortieBuilder {
     if (entry.radiusMm() == 0) {
       return piece;
     }
-    long entryUs = piece.leg() == 0 ? 0 : crossingUs(entry, entries.get(piece.leg() - 1));
-    long exitUs =
-        piece.leg() == entries.size() - 1 ? 0 : crossingUs(entry, entries.get(piece.leg() + 1));
+    long entryUs = crossingUs(piece.leg(), -1);
+    long exitUs = crossingUs(piece.leg(), 1);
     Volume volume = piece.level().volume();
     var times =
         new TimeInterval(volume.times().startUs() - entryUs, volume.times().endUs() + exitUs);
@@ -264,32 +264,47 @@ public final class SortieBuilder {
         new ExactVolume(new Volume(volume.footprint(), volume.heights(), times), null));
   }
 
-  /** Returns the time that a neighbouring leg spends between the centre and the edge of a stay. */
-  private static long crossingUs(Entry stay, Entry neighbour) {
-    return stay.radiusMm() == 0 || neighbour.leg().isStay()
-        ? 0
-        : Math.min(
-            flightTimeUs(stay.radiusMm(), neighbour.knots()),
-            neighbour.leg().endUs() - neighbour.leg().startUs());
+  /**
+   * Returns the time that the aircraft needs between the centre and the edge of a stay, or 0 if the
+   * leg is no stay in the air.
+   *
+   * @param step -1 for the way in, or 1 for the way out
+   */
+  private long crossingUs(int stay, int step) {
+    Position centre = entries.get(stay).leg().place();
+    long radiusMm = entries.get(stay).radiusMm();
+    long totalUs = 0;
+    Position near = centre;
+    for (int i = stay + step;
+        i >= 0 && i < entries.size() && near.distanceMm(centre) < radiusMm;
+        i += step) {
+      Leg leg = entries.get(i).leg();
+      if (leg.isStay()) {
+        break;
+      }
+      totalUs +=
+          Math.min(
+              leg.endUs() - leg.startUs(),
+              flightTimeUs(radiusMm + near.distanceMm(centre), entries.get(i).knots()));
+      near = step > 0 ? leg.place() : i == 0 ? origin : entries.get(i - 1).leg().place();
+    }
+    return totalUs;
   }
 
-  private Change changeBetween(Entry previous, Entry next) {
+  private Change changeInto(int index) {
+    Entry previous = entries.get(index - 1);
+    Entry next = entries.get(index);
     boolean endsAtLeg =
         next.leg().isOnGround() || (next.leg().isStay() && !previous.leg().isStay());
     List<Footprint> below =
         (endsAtLeg ? previous.footprints().reversed() : next.footprints())
             .stream().limit(CHANGE_PIECES).toList();
-    // On the ground at an unknown elevation, the aircraft can be at any height that it came from.
-    long afterUs =
-        endsAtLeg
-            ? (next.isKnown() ? 0 : next.leg().endUs() - next.leg().startUs())
-            : crossingUs(previous, next);
     return new Change(
         heightsOver(previous, below),
         heightsOver(next, below),
         endsAtLeg,
-        crossingUs(next, previous),
-        afterUs);
+        crossingUs(index, -1),
+        crossingUs(index - 1, 1));
   }
 
   private static Heights heightsOver(Entry entry, List<Footprint> footprints) {
@@ -322,11 +337,14 @@ public final class SortieBuilder {
             new ExactVolume(new Volume(footprint, heights.toBand(), times), null)));
   }
 
-  /** Returns a narrow path for one flight level, and otherwise a block. */
+  /**
+   * Returns a path for one flight level. A band or a width needs a block, because the minima
+   * protect only the centre line of a path.
+   */
   private ExactVolume volumeAlong(Footprint footprint, Level level, Position end, long endUs) {
     Heights heights = heightsOf(level, footprint);
     TimeInterval times = new TimeInterval(timeUs, endUs).widenedBy(marginUs);
-    if (heights.floor() != heights.ceiling()) {
+    if (heights.floor() != heights.ceiling() || options.widthMm() > 0) {
       return new ExactVolume(new Volume(footprint, heights.toBand(), times), null);
     }
     long bufferFeet = terms.separation().bufferVerticalFt();

@@ -17,8 +17,8 @@ public final class LevelChange {
   /** The time allowed for passing the clearance to the crew, and for the crew to react. */
   private static final long REACTION_US = 60_000_000;
 
-  /** The time allowed for each foot, which corresponds to 500 ft per minute. */
-  private static final long US_PER_FOOT = 120_000;
+  /** The rate that is assumed unless a flight has declared a slower one. */
+  public static final long FEET_PER_MINUTE = 500;
 
   private LevelChange() {}
 
@@ -33,10 +33,26 @@ public final class LevelChange {
    */
   public static List<Volume> blocks(
       List<FlightVolume> volumes, Displacement move, long fromUs, long clearedByUs) {
+    return blocks(volumes, move, fromUs, clearedByUs, FEET_PER_MINUTE);
+  }
+
+  /**
+   * Works like {@link #blocks(List, Displacement, long, long)}, for a flight with its own slowest
+   * rate.
+   */
+  public static List<Volume> blocks(
+      List<FlightVolume> volumes,
+      Displacement move,
+      long fromUs,
+      long clearedByUs,
+      long feetPerMinute) {
     if (move.feet() == 0) {
       return List.of();
     }
-    long arrivalUs = clearedByUs + REACTION_US + US_PER_FOOT * Math.abs(move.feet());
+    long arrivalUs =
+        clearedByUs
+            + REACTION_US
+            + 60_000_000 * Math.abs(move.feet()) / Math.min(FEET_PER_MINUTE, feetPerMinute);
     List<Volume> blocks = new ArrayList<>();
     for (FlightVolume each : volumes) {
       long startUs = Math.max(fromUs, each.volume().times().startUs());

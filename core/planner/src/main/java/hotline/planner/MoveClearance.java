@@ -181,9 +181,12 @@ final class MoveClearance<K> {
   private List<FlightVolume> levelChangeOf(
       OwnFlight<K> flight, List<FlightVolume> volumes, Displacement move) {
     var airborneAtUs = flight.constraints().airborneAtUs();
+    Rebuilder rebuilder = flight.rebuilder();
+    long rate = rebuilder == null ? LevelChange.FEET_PER_MINUTE : rebuilder.slowestFeetPerMinute();
     return airborneAtUs.isEmpty()
         ? List.of()
-        : LevelChange.blocks(volumes, move, airborneAtUs.getAsLong(), problem.nowUs()).stream()
+        : LevelChange.blocks(volumes, move, airborneAtUs.getAsLong(), problem.nowUs(), rate)
+            .stream()
             .map(block -> new FlightVolume(block, null))
             .toList();
   }

@@ -16,4 +16,7 @@ public interface Rebuilder {
 
   /** Returns the volumes that a change of level shifts, without any climb or descent. */
   List<FlightVolume> levelVolumes();
+
+  /** Returns the slowest rate at which the flight climbs and descends. */
+  long slowestFeetPerMinute();
 }

@@ -6,6 +6,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlownRoute;
 import hotline.flight.GridBlocks;
+import hotline.flight.Sortie;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
@@ -54,7 +55,8 @@ final class FlightReader {
       List<String> members =
           request.members() == null ? null : MemberNames.parse(request.members());
       requireAllowedCount(parsed.volumes(), terms);
-      FlightAirspace airspace = airspaceOf(request, parsed.route(), amended, terms);
+      FlightAirspace airspace =
+          keepingLegs(airspaceOf(request, parsed.route(), amended, terms), amended);
       requireAllowedCount(airspace, terms);
       requireNotOver(parsed.volumes(), request);
       return new Flight(airspace, parsed.readBack(), members);
@@ -65,6 +67,16 @@ final class FlightReader {
     } catch (IllegalArgumentException e) {
       throw new RefusedException(RefusalCodes.IMPOSSIBLE_VOLUME, Sentence.from(e));
     }
+  }
+
+  /** Keeps the legs of a sortie whose amendment only restates its volumes. */
+  private FlightAirspace keepingLegs(FlightAirspace next, @Nullable Notice amended)
+      throws IOException {
+    Sortie earlier =
+        amended == null || next.flown().sortie() != null
+            ? null
+            : store.ownAirspace(amended.versionRef()).flown().sortie();
+    return earlier == null ? next : next.withLegs(earlier).orElse(next);
   }
 
   private FlightAirspace airspaceOf(
@@ -82,13 +94,7 @@ final class FlightReader {
       return FlightAirspace.broad(entered.volumes(), flown);
     }
     if (!(request.broad() == null ? isBroadUnlessChosen(amended) : request.broad())) {
-      // An amendment that only restates the volumes, as for a new call sign, keeps the legs.
-      FlownRoute earlier =
-          amended == null ? entered : store.ownAirspace(amended.versionRef()).flown();
-      return FlightAirspace.exact(
-          entered.sortie() == null && earlier.volumes().equals(entered.volumes())
-              ? earlier
-              : entered);
+      return FlightAirspace.exact(entered);
     }
     return amended == null
         ? FlightAirspace.broad(entered)

@@ -47,7 +47,7 @@ public final class SortieReader {
   private static final double FAST_KNOTS = 200;
   private static final Pattern RATE =
       Pattern.compile("(?i)(\\d{1,5}(?:\\.\\d)?) ?(ft/min|fpm|m/s)");
-  private static final long RATE_MIN = 100;
+
   private static final long RATE_MAX = 20_000;
   private static final long DISTANCE_MAX_MM = 100 * TypedDistance.NAUTICAL_MILE_MM;
   private static final long MARGIN_MAX_US = TimeUnit.HOURS.toMicros(1);
@@ -279,7 +279,7 @@ public final class SortieReader {
                 (Double.parseDouble(rate.group(1))
                     * (rate.group(2).equalsIgnoreCase("m/s") ? 196.85 : 1))
             : 0;
-    if (feetPerMinute < RATE_MIN || feetPerMinute > RATE_MAX) {
+    if (feetPerMinute < SortieBuilder.FEET_PER_MINUTE_MIN || feetPerMinute > RATE_MAX) {
       throw new BadInput("input.sortie.rate");
     }
     return feetPerMinute;

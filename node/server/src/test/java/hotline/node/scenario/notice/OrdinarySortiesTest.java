@@ -312,15 +312,16 @@ class OrdinarySortiesTest {
     }
   }
 
+  /** A block is at least 1 ft high, so the level that is exactly 1,000 ft above it is not clear. */
   @ParameterizedTest
-  @CsvSource({"FL190, true", "FL200, false", "FL210, true"})
+  @CsvSource({"FL190, true", "FL200, false", "FL211, true"})
   void transitAtTheNextLevelIsClearOfAnOrbitAtOneLevel(String level, boolean isClear) {
     declare(line.south(), request(place(30, 0) + " [FL200, stay 40 min, 10 NM]", later));
     assertThat(isFree(transit(0, level, ""))).isEqualTo(isClear);
   }
 
   @ParameterizedTest
-  @CsvSource({"FL190", "FL210"})
+  @CsvSource({"FL190", "FL211"})
   void transitAtTheNextLevelIsClearOfACorner(String level) {
     declare(
         line.south(),
@@ -332,7 +333,7 @@ class OrdinarySortiesTest {
 
   /** The wide flight may be 5 NM from its centre line, and so 1 NM from the other aircraft. */
   @ParameterizedTest
-  @CsvSource({"FL400, FL400, false", "FL400, FL410, true", "FL430, FL440, false"})
+  @CsvSource({"FL400, FL400, false", "FL400, FL390, true", "FL430, FL440, false"})
   void widthCountsAtEveryLevel(String wide, String other, boolean isClear) {
     declare(line.south(), transit(0, wide, ", width 10 NM"));
     assertThat(isFree(transit(6, other, ""))).isEqualTo(isClear);
@@ -340,7 +341,7 @@ class OrdinarySortiesTest {
 
   /** The aircraft may come within 2 NM of each other, and need 2,000 ft above FL410. */
   @ParameterizedTest
-  @CsvSource({"FL390, FL400, true", "FL430, FL440, false"})
+  @CsvSource({"FL380, FL400, true", "FL430, FL440, false"})
   void twoWideFlightsKeepTheLargerVerticalMinimum(String one, String other, boolean isClear) {
     declare(line.south(), transit(0, one, ", width 10 NM"));
     assertThat(isFree(transit(12, other, ", width 10 NM"))).isEqualTo(isClear);
