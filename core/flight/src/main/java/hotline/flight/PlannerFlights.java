@@ -82,8 +82,7 @@ public final class PlannerFlights {
   }
 
   private static boolean hasLowestFloor(ExactVolume each) {
-    return each.volume().heights().floor()
-        <= SortieBlocks.groundIn(each.volume().heights().datum());
+    return SortieBlocks.beginsAtGround(each.volume().heights());
   }
 
   /**

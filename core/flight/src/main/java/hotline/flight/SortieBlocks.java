@@ -48,7 +48,7 @@ final class SortieBlocks {
 
   private SortieBlocks() {}
 
-  static long groundIn(Datum datum) {
+  private static long groundIn(Datum datum) {
     return datum == Datum.W84 ? GROUND_MM : datum.least();
   }
 

@@ -14,7 +14,7 @@ final class Aircraft {
 
   private record Call(long arrivesS, String words) {}
 
-  final Sortie sortie;
+  final StudiedFlight sortie;
   private final boolean followsAdvice;
   private final Queue<Call> calls = new ArrayDeque<>();
   private FlownPath path;
@@ -22,7 +22,7 @@ final class Aircraft {
   private boolean isChangingLevel;
   private long firstCallS = FlownPath.NEVER;
 
-  Aircraft(Sortie sortie, boolean followsAdvice) {
+  Aircraft(StudiedFlight sortie, boolean followsAdvice) {
     this.sortie = sortie;
     this.followsAdvice = followsAdvice;
     path = sortie.flown();

@@ -13,7 +13,8 @@ import java.util.SplittableRandom;
  * @param atS when the near collision begins, or else when the aircraft are closest
  * @param weight its weight in the risk ratio; a drawn near collision has the weight 1
  */
-record DayEncounter(Origin origin, Sortie first, Sortie second, long atS, double weight) {
+record DayEncounter(
+    Origin origin, StudiedFlight first, StudiedFlight second, long atS, double weight) {
   /** How long the watch runs before the pass, and for how long the aircraft fly on after it. */
   private static final int WATCHED_S = 200;
 
@@ -72,12 +73,12 @@ record DayEncounter(Origin origin, Sortie first, Sortie second, long atS, double
 
   /** Returns the encounters of a day. */
   static List<DayEncounter> findAll(
-      List<Sortie> day, double weightOfChance, SplittableRandom random) {
+      List<StudiedFlight> day, double weightOfChance, SplittableRandom random) {
     List<DayEncounter> found = new ArrayList<>();
     List<DayEncounter> wider = new ArrayList<>();
     for (int i = 0; i < day.size(); i++) {
-      Sortie first = day.get(i);
-      for (Sortie second : day.subList(i + 1, day.size())) {
+      StudiedFlight first = day.get(i);
+      for (StudiedFlight second : day.subList(i + 1, day.size())) {
         if (Math.abs(first.flown().startS - second.flown().startS) > RecordedFlight.DURATION_MAX_S
             || first.draw().recorded().number() == second.draw().recorded().number()) {
           continue;
@@ -118,8 +119,8 @@ record DayEncounter(Origin origin, Sortie first, Sortie second, long atS, double
    * it. One of the colliding take-offs is kept, and is weighted by their share of the minute.
    */
   private static void findCausedByMoves(
-      Sortie first,
-      Sortie second,
+      StudiedFlight first,
+      StudiedFlight second,
       double weightOfChance,
       SplittableRandom random,
       List<DayEncounter> into) {
@@ -128,7 +129,7 @@ record DayEncounter(Origin origin, Sortie first, Sortie second, long atS, double
         || first.flown().entryS(second.flown(), reach) == FlownPath.NEVER) {
       return;
     }
-    List<Sortie> colliding = new ArrayList<>();
+    List<StudiedFlight> colliding = new ArrayList<>();
     for (int offsetS = -30; offsetS < 30; offsetS++) {
       int laterS = offsetS - second.draw().lateSeconds();
       if (collide(first.flown(), second.flown().delayed(laterS))
@@ -137,7 +138,7 @@ record DayEncounter(Origin origin, Sortie first, Sortie second, long atS, double
       }
     }
     if (!colliding.isEmpty()) {
-      Sortie chosen = colliding.get(random.nextInt(colliding.size()));
+      StudiedFlight chosen = colliding.get(random.nextInt(colliding.size()));
       long atS = first.flown().entryS(chosen.flown(), Box.NEAR_COLLISION);
       into.add(
           new DayEncounter(
@@ -145,7 +146,7 @@ record DayEncounter(Origin origin, Sortie first, Sortie second, long atS, double
     }
   }
 
-  private static boolean collideWithoutLine(Sortie first, Sortie second, int laterS) {
+  private static boolean collideWithoutLine(StudiedFlight first, StudiedFlight second, int laterS) {
     return collide(first.draw().path(), second.draw().path().delayed(laterS));
   }
 
@@ -168,14 +169,14 @@ record DayEncounter(Origin origin, Sortie first, Sortie second, long atS, double
   }
 
   /** Flies the encounter and its surroundings before both parties' live watch. */
-  Result fly(List<Sortie> day, Premises premises, SplittableRandom random) {
+  Result fly(List<StudiedFlight> day, Premises premises, SplittableRandom random) {
     long fromS = atS - WATCHED_S;
     long untilS = atS + WATCHED_S;
     List<Aircraft> all = new ArrayList<>();
-    for (Sortie each : List.of(first, second)) {
+    for (StudiedFlight each : List.of(first, second)) {
       all.add(new Aircraft(each, random.nextDouble() < premises.followedShare()));
     }
-    for (Sortie each : day) {
+    for (StudiedFlight each : day) {
       if (!each.draw().equals(first.draw())
           && !each.draw().equals(second.draw())
           && isNear(each, fromS, untilS)) {
@@ -207,7 +208,7 @@ record DayEncounter(Origin origin, Sortie first, Sortie second, long atS, double
         after < 0.75 * before || after < before - 0.1);
   }
 
-  private boolean isNear(Sortie third, long fromS, long untilS) {
+  private boolean isNear(StudiedFlight third, long fromS, long untilS) {
     return first.flown().entryS(third.flown(), SURROUNDINGS, fromS, untilS) != FlownPath.NEVER
         || second.flown().entryS(third.flown(), SURROUNDINGS, fromS, untilS) != FlownPath.NEVER;
   }

@@ -46,7 +46,7 @@ final class DayPlanning {
   private static final NoticeRequest.Declare IN_FLIGHT_LEVELS =
       NoticeRequest.Declare.builder("").build();
 
-  private final Map<NoticeRef, Sortie> sorties = new LinkedHashMap<>();
+  private final Map<NoticeRef, StudiedFlight> sorties = new LinkedHashMap<>();
 
   private final Set<NoticeRef> departed = new HashSet<>();
 
@@ -54,8 +54,8 @@ final class DayPlanning {
   private int conflictCount;
 
   /** Declares the flights of a day, and resolves their conflicts before the first takes off. */
-  DayPlanning(List<Sortie> drawn, boolean areBroad) {
-    for (Sortie each : drawn) {
+  DayPlanning(List<StudiedFlight> drawn, boolean areBroad) {
+    for (StudiedFlight each : drawn) {
       var toPlannedTime =
           new Displacement(0, (each.draw().plannedS() - RecordedFlight.ROUTE_START_S) * 1_000_000);
       List<ExactVolume> route =
@@ -66,7 +66,7 @@ final class DayPlanning {
               : each.with(areBroad ? FlightAirspace.broad(route) : FlightAirspace.exact(route)));
     }
     KnownVolumes ofSouth = volumesOf(false, sorties.values());
-    for (Sortie each : declaredBy(true, sorties.values())) {
+    for (StudiedFlight each : declaredBy(true, sorties.values())) {
       conflictCount += ofSouth.conflictsOf(toVolumes(each)).size();
     }
     boolean isClear = resolve(true) || resolve(false);
@@ -93,7 +93,7 @@ final class DayPlanning {
   DayPlanning afterTakeOffs(boolean areSeen, Premises premises) {
     var day = new DayPlanning(this);
     while (day.departed.size() < sorties.size()) {
-      Sortie next =
+      StudiedFlight next =
           day.sorties.values().stream()
               .filter(each -> !day.departed.contains(each.ref()))
               .min(Comparator.comparingLong(DayPlanning::takeOffMinuteS))
@@ -107,15 +107,15 @@ final class DayPlanning {
   }
 
   /** Returns the time of a take-off without the seconds, on which no plan may depend. */
-  private static long takeOffMinuteS(Sortie sortie) {
+  private static long takeOffMinuteS(StudiedFlight sortie) {
     return sortie.flown().startS - sortie.draw().lateSeconds();
   }
 
-  private static boolean isHeeded(Sortie sortie, Premises premises) {
+  private static boolean isHeeded(StudiedFlight sortie, Premises premises) {
     return new SplittableRandom(sortie.draw().address()).nextDouble() < premises.followedShare();
   }
 
-  private void takeOff(Sortie sortie, boolean isSeen, Premises premises) {
+  private void takeOff(StudiedFlight sortie, boolean isSeen, Premises premises) {
     FlownPath path = sortie.flown();
     for (int afterS = 0; afterS < Premises.RUN_UP_S; afterS += 10) {
       long nowUs = (takeOffMinuteS(sortie) + afterS) * 1_000_000;
@@ -165,8 +165,8 @@ final class DayPlanning {
 
   /** Applies the move that clears one flight, if there is one. */
   private void moveOne(NoticeRef ref, long nowUs, Premises premises) {
-    Sortie sortie = get(ref);
-    List<Sortie> near = sortiesNear(sortie, LIMITS.limitUs());
+    StudiedFlight sortie = get(ref);
+    List<StudiedFlight> near = sortiesNear(sortie, LIMITS.limitUs());
     List<OwnFlight<NoticeRef>> own =
         declaredBy(sortie.isNorth(), near).stream()
             .map(each ->
@@ -193,7 +193,7 @@ final class DayPlanning {
   }
 
   private List<NoticeRef> conflictsOf(NoticeRef ref) {
-    Sortie sortie = get(ref);
+    StudiedFlight sortie = get(ref);
     return volumesOf(!sortie.isNorth(), sortiesNear(sortie, 0))
         .conflictsOf(toVolumes(sortie))
         .stream()
@@ -201,7 +201,7 @@ final class DayPlanning {
         .toList();
   }
 
-  private List<Sortie> sortiesNear(Sortie sortie, long marginUs) {
+  private List<StudiedFlight> sortiesNear(StudiedFlight sortie, long marginUs) {
     TimeInterval times = GridBlocks.spanOf(sortie.airspace().declared()).widenedBy(2 * marginUs);
     return sorties.values().stream()
         .filter(each ->
@@ -210,11 +210,11 @@ final class DayPlanning {
         .toList();
   }
 
-  private Sortie get(NoticeRef ref) {
+  private StudiedFlight get(NoticeRef ref) {
     return Objects.requireNonNull(sorties.get(ref));
   }
 
-  List<Sortie> sorties() {
+  List<StudiedFlight> sorties() {
     return List.copyOf(sorties.values());
   }
 
@@ -223,7 +223,7 @@ final class DayPlanning {
   }
 
   /** Returns whether the declarations of two flights are in conflict. */
-  static boolean areInConflict(Sortie one, Sortie other) {
+  static boolean areInConflict(StudiedFlight one, StudiedFlight other) {
     return volumesOf(other.isNorth(), List.of(other)).conflictsWith(one.airspace().declared());
   }
 
@@ -243,7 +243,7 @@ final class DayPlanning {
 
   private void makeExactWhatConflicts(boolean isNorth) {
     KnownVolumes others = volumesOf(!isNorth, sorties.values());
-    for (Sortie each : declaredBy(isNorth, sorties.values())) {
+    for (StudiedFlight each : declaredBy(isNorth, sorties.values())) {
       if (others.conflictsWith(each.airspace().declared())) {
         put(each.with(FlightAirspace.exact(each.airspace().flown().volumes())));
       }
@@ -251,35 +251,35 @@ final class DayPlanning {
   }
 
   /** Moves a flight. Its pilot begins a change of level at the given time, if already airborne. */
-  private void move(Sortie sortie, Displacement move, long fromS) {
+  private void move(StudiedFlight sortie, Displacement move, long fromS) {
     put(
-        new Sortie(
+        new StudiedFlight(
             sortie.draw(),
             sortie.flown().delayed(move.us() / 1_000_000).raised((double) move.feet(), fromS),
             sortie.airspace().moved(move).orElseThrow(),
             sortie.moved().plus(move)));
   }
 
-  private void put(Sortie sortie) {
+  private void put(StudiedFlight sortie) {
     sorties.put(sortie.ref(), sortie);
   }
 
-  private static List<Sortie> declaredBy(boolean isNorth, Collection<Sortie> among) {
+  private static List<StudiedFlight> declaredBy(boolean isNorth, Collection<StudiedFlight> among) {
     return among.stream().filter(each -> each.isDeclared() && each.isNorth() == isNorth).toList();
   }
 
-  private static KnownVolumes volumesOf(boolean isNorth, Collection<Sortie> among) {
+  private static KnownVolumes volumesOf(boolean isNorth, Collection<StudiedFlight> among) {
     return KnownVolumes.of(
         declaredBy(isNorth, among).stream().map(DayPlanning::toVolumes).toList(),
         TermsDefaults.SEPARATION);
   }
 
-  private static NoticeVolumes toVolumes(Sortie sortie) {
+  private static NoticeVolumes toVolumes(StudiedFlight sortie) {
     return new NoticeVolumes(sortie.ref(), sortie.airspace().declared());
   }
 
   private static PlanningProblem<NoticeRef> problem(
-      List<OwnFlight<NoticeRef>> own, List<Sortie> others, long nowUs) {
+      List<OwnFlight<NoticeRef>> own, List<StudiedFlight> others, long nowUs) {
     return new PlanningProblem<>(
         own,
         others.stream()
@@ -293,7 +293,7 @@ final class DayPlanning {
         MoveRestrictions.none());
   }
 
-  private static OwnFlight<NoticeRef> toOwnFlight(Sortie sortie, OptionalLong airborneAtUs) {
+  private static OwnFlight<NoticeRef> toOwnFlight(StudiedFlight sortie, OptionalLong airborneAtUs) {
     FlightAirspace airspace = sortie.airspace();
     var terrain =
         TerrainConstraints.of(

@@ -1,7 +1,7 @@
 package hotline.bench.outcome;
 
 import hotline.bench.outcome.FlownPath.Box;
-import hotline.bench.outcome.Sortie.Draw;
+import hotline.bench.outcome.StudiedFlight.Draw;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,9 +75,9 @@ final class Days {
   }
 
   /** Returns the flights of a day. Their paths do not depend on the premises. */
-  List<Sortie> draw(int day, Premises premises) {
+  List<StudiedFlight> draw(int day, Premises premises) {
     var random = new SplittableRandom(seed * 1_000_003 + day);
-    List<Sortie> sorties = new ArrayList<>();
+    List<StudiedFlight> sorties = new ArrayList<>();
     for (int hour = 0; hour < HOURS; hour++) {
       Pair pair = pairs.get(day * HOURS + hour);
       long takeOffS = START_S + 3_600L * hour + random.nextInt(3_600);
@@ -89,7 +89,7 @@ final class Days {
     for (int hour = 0; hour < HOURS; hour++) {
       for (int added = 2; added < 2 * Premises.FLIGHTS_PER_HOUR; ) {
         long takeOffS = START_S + 3_600L * hour + random.nextInt(3_600);
-        Sortie next =
+        StudiedFlight next =
             sortie(
                 anyFlight(random), added % 2 == 0, takeOffS, -1, sorties.size(), premises, random);
         if (sorties.stream()
@@ -103,7 +103,7 @@ final class Days {
     return sorties;
   }
 
-  private static Sortie sortie(
+  private static StudiedFlight sortie(
       RecordedFlight flight,
       boolean isNorth,
       long takeOffS,
@@ -111,7 +111,7 @@ final class Days {
       int number,
       Premises premises,
       SplittableRandom random) {
-    return new Sortie(
+    return new StudiedFlight(
         new Draw(
             flight,
             // The order of two addresses decides which aircraft turns, so it must be random.

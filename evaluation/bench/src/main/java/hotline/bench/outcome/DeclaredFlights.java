@@ -42,7 +42,7 @@ final class DeclaredFlights implements CorridorSource {
   private static final long BUFFER_US = TermsDefaults.SEPARATION.bufferTimeUs();
   private static final long MARGIN_FT = TermsDefaults.SEPARATION.datumMarginFt();
 
-  private record Flight(Sortie sortie, boolean isOwn, Extents extents, OwnNotice plan) {
+  private record Flight(StudiedFlight sortie, boolean isOwn, Extents extents, OwnNotice plan) {
     boolean isActive(long nowS) {
       return Math.min(extents.times().startUs() / 1_000_000, sortie.flown().startS) <= nowS
           && nowS < Math.max(extents.times().endUs() / 1_000_000, sortie.flown().endS());
@@ -52,8 +52,8 @@ final class DeclaredFlights implements CorridorSource {
   private final List<Flight> flights = new ArrayList<>();
   private List<Flight> active = List.of();
 
-  DeclaredFlights(boolean isNorth, List<Sortie> sorties) {
-    for (Sortie each : sorties.stream().filter(Sortie::isDeclared).toList()) {
+  DeclaredFlights(boolean isNorth, List<StudiedFlight> sorties) {
+    for (StudiedFlight each : sorties.stream().filter(StudiedFlight::isDeclared).toList()) {
       Extents extents = Extents.enclosing(each.airspace().declared(), TermsDefaults.GRANULARITY);
       var notice =
           new Notice(

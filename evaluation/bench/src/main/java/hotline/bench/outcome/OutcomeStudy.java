@@ -70,7 +70,7 @@ public final class OutcomeStudy {
   }
 
   private Map<Arm, ArmTally> measureDay(int day) {
-    List<Sortie> drawn = days.draw(day, premises);
+    List<StudiedFlight> drawn = days.draw(day, premises);
     var exact = new DayPlanning(drawn, false);
     var broad = new DayPlanning(drawn, true);
     Map<Arm, ArmTally> tallies = new EnumMap<>(Arm.class);
@@ -89,11 +89,11 @@ public final class OutcomeStudy {
     return tallies;
   }
 
-  private void count(Arm arm, int day, List<Sortie> sorties, ArmTally tally) {
+  private void count(Arm arm, int day, List<StudiedFlight> sorties, ArmTally tally) {
     tally.add(Sum.DRAWN, Days.HOURS);
     tally.add(Sum.FLIGHTS, sorties.size());
     sorties.stream()
-        .filter(Sortie::isDeclared)
+        .filter(StudiedFlight::isDeclared)
         .forEach(each ->
             tally.add(each.airspace().isBroad() ? Sum.BROAD_FLIGHTS : Sum.EXACT_FLIGHTS, 1));
     var random = new SplittableRandom(seed * 1_000_033 + day);
@@ -111,8 +111,8 @@ public final class OutcomeStudy {
   }
 
   private static String causeInPlanning(DayEncounter encounter) {
-    Sortie first = encounter.first();
-    Sortie second = encounter.second();
+    StudiedFlight first = encounter.first();
+    StudiedFlight second = encounter.second();
     String cause;
     if (first.isNorth() == second.isNorth()) {
       cause = "same party";
@@ -130,7 +130,7 @@ public final class OutcomeStudy {
    * Flies an encounter before the live watch. A near collision of great weight is flown several
    * times, so that one random draw of pilots does not dominate the result.
    */
-  private void fly(DayEncounter encounter, List<Sortie> sorties, ArmTally tally, int day) {
+  private void fly(DayEncounter encounter, List<StudiedFlight> sorties, ArmTally tally, int day) {
     // The same pair meets the same pilots and the same errors of the feeds in every arm.
     var random =
         new SplittableRandom(
@@ -160,7 +160,7 @@ public final class OutcomeStudy {
    * Counts the alarms at both parties. The drawn near collisions are omitted, because they would
    * not occur in an ordinary hour, and no pilot follows advice.
    */
-  private void countSounds(List<Sortie> sorties, ArmTally tally, SplittableRandom random) {
+  private void countSounds(List<StudiedFlight> sorties, ArmTally tally, SplittableRandom random) {
     long untilS = Days.START_S + 3_600L * HEARD_HOURS;
     List<Aircraft> heard =
         sorties.stream()

@@ -168,7 +168,7 @@ final class WatchRoom {
     }
   }
 
-  boolean hasSoundedFor(Sortie one, Sortie other) {
+  boolean hasSoundedFor(StudiedFlight one, StudiedFlight other) {
     return soundedPairs.contains(Set.of(one.address(), other.address()));
   }
 

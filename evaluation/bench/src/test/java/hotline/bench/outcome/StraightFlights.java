@@ -3,7 +3,7 @@ package hotline.bench.outcome;
 import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
 import hotline.airspace.PathPoint;
-import hotline.bench.outcome.Sortie.Draw;
+import hotline.bench.outcome.StudiedFlight.Draw;
 import hotline.line.planning.FlightPathConverter;
 import hotline.line.terms.TermsDefaults;
 import java.util.List;
@@ -21,12 +21,12 @@ abstract class StraightFlights {
         List.of(encounter.first(), encounter.second()), premises, new SplittableRandom(1));
   }
 
-  static List<DayEncounter> find(Sortie... day) {
+  static List<DayEncounter> find(StudiedFlight... day) {
     return DayEncounter.findAll(List.of(day), 100, new SplittableRandom(1));
   }
 
-  static Sortie sortie(int number, boolean isNorth, FlownPath path, int pair) {
-    return new Sortie(
+  static StudiedFlight sortie(int number, boolean isNorth, FlownPath path, int pair) {
+    return new StudiedFlight(
         new Draw(
             recorded(number, path), 0x4b0000 + number, isNorth, false, Days.START_S, 0, 0, pair));
   }

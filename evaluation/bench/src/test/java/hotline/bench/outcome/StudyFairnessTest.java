@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import hotline.bench.outcome.DayEncounter.Ending;
 import hotline.bench.outcome.DayEncounter.Origin;
 import hotline.bench.outcome.FlownPath.Box;
-import hotline.bench.outcome.Sortie.Draw;
+import hotline.bench.outcome.StudiedFlight.Draw;
 import hotline.planner.Displacement;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,14 +42,14 @@ class StudyFairnessTest extends StraightFlights {
   /** The planner does not know the undeclared flight, and moves the declared one to its level. */
   @Test
   void moveOntoAnUndeclaredFlightOfTheSamePartyIsCounted() {
-    Sortie before = sortie(1, true, level(0), -1);
+    StudiedFlight before = sortie(1, true, level(0), -1);
     var moved =
-        new Sortie(
+        new StudiedFlight(
             before.draw(),
             before.flown().raised(1_000, 0),
             before.airspace(),
             new Displacement(1_000, 0));
-    Sortie undeclared = sortie(2, true, path(0, 0, 21_000, 90, 200, 0), -1);
+    StudiedFlight undeclared = sortie(2, true, path(0, 0, 21_000, 90, 200, 0), -1);
     assertThat(moved.flown().entryS(undeclared.flown(), Box.NEAR_COLLISION))
         .isNotEqualTo(FlownPath.NEVER);
     assertThat(find(moved, undeclared)).isNotEmpty();
@@ -58,8 +58,8 @@ class StudyFairnessTest extends StraightFlights {
   /** One aircraft levels off 3,000 ft below the other, 110 s before they pass. */
   @Test
   void passThatIsAdvisedBeforeAnEarlyLevelOffIsFlown() {
-    Sortie north = sortie(1, true, level(0), -1);
-    Sortie south = sortie(2, false, path(0, 0, 20_000, 180, 200, 27).toLevel(17_000, 0), -1);
+    StudiedFlight north = sortie(1, true, level(0), -1);
+    StudiedFlight south = sortie(2, false, path(0, 0, 20_000, 180, 200, 27).toLevel(17_000, 0), -1);
     var pass = new DayEncounter(Origin.WIDER, north, south, Days.START_S + MIDDLE_S, 100);
     assertThat(!fly(pass, ALL_FOLLOW).hasManoeuvred() || !find(north, south).isEmpty())
         .as("a pass with a manoeuvre belongs to the study")
@@ -76,7 +76,7 @@ class StudyFairnessTest extends StraightFlights {
   @Test
   void undeclaredAircraftAreWatchedAndCalledLikeDeclaredOnes() {
     DayEncounter crossing = drawn(level(0), level(90));
-    assertThat(List.of(crossing.first(), crossing.second())).noneMatch(Sortie::isDeclared);
+    assertThat(List.of(crossing.first(), crossing.second())).noneMatch(StudiedFlight::isDeclared);
     assertThat(fly(crossing, ALL_FOLLOW).ending()).isEqualTo(Ending.CLEAR);
   }
 
@@ -112,18 +112,18 @@ class StudyFairnessTest extends StraightFlights {
     var planning =
         new DayPlanning(
             List.of(
-                new Sortie(new Draw(north, 1, true, true, Days.START_S, 8, 0, 0)),
-                new Sortie(new Draw(south, 2, false, true, Days.START_S, 3, 0, 0))),
+                new StudiedFlight(new Draw(north, 1, true, true, Days.START_S, 8, 0, 0)),
+                new StudiedFlight(new Draw(south, 2, false, true, Days.START_S, 3, 0, 0))),
             false);
-    Sortie one = planning.sorties().getFirst();
-    Sortie other = planning.sorties().getLast();
+    StudiedFlight one = planning.sorties().getFirst();
+    StudiedFlight other = planning.sorties().getLast();
     assertThat(DayPlanning.areInConflict(retimed(one), other)).isFalse();
     assertThat(DayPlanning.areInConflict(one, retimed(other))).isFalse();
     assertThat(planning.afterTakeOffs(true, ALL_FOLLOW).sorties())
         .anyMatch(each -> each.moved().feet() != 0);
   }
 
-  private static Sortie retimed(Sortie sortie) {
+  private static StudiedFlight retimed(StudiedFlight sortie) {
     long shiftUs = 60_000_000L * sortie.draw().lateMinutes();
     return sortie.with(sortie.airspace().retimed(shiftUs).orElseThrow());
   }

@@ -7,7 +7,7 @@ import hotline.bench.outcome.ArmTally.Sum;
 import hotline.bench.outcome.DayEncounter.Ending;
 import hotline.bench.outcome.DayEncounter.Origin;
 import hotline.bench.outcome.FlownPath.Box;
-import hotline.bench.outcome.Sortie.Draw;
+import hotline.bench.outcome.StudiedFlight.Draw;
 import hotline.planner.Displacement;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,14 +134,14 @@ class StudyPartsTest extends StraightFlights {
 
   @Test
   void planningWithoutDeclarationsChangesNothing() {
-    List<Sortie> day = List.of(headOn().first(), headOn().second());
+    List<StudiedFlight> day = List.of(headOn().first(), headOn().second());
     assertThat(new DayPlanning(day, false).afterTakeOffs(true, ALL_FOLLOW).sorties())
         .isEqualTo(day);
   }
 
   @Test
   void moveOntoTheOtherPartysLevelCountsByItsSeconds() {
-    Sortie south = sortie(2, false, path(0, 0, 21_000, 90, 200, 0), -1);
+    StudiedFlight south = sortie(2, false, path(0, 0, 21_000, 90, 200, 0), -1);
     assertThat(find(raised(sortie(1, true, level(0), -1)), south))
         .singleElement()
         .matches(each -> each.origin() == Origin.MOVED && each.weight() == 100 * 3 / 60.0);
@@ -151,8 +151,8 @@ class StudyPartsTest extends StraightFlights {
   @Test
   void passThatKeepsTheMinimaButIsAdvisedIsFlown() {
     FlownPath climbing = path(0, 0, 20_500, 180, 200, 25).toLevel(19_000, 0);
-    Sortie north = sortie(1, true, level(0), -1);
-    Sortie south = sortie(2, false, climbing, -1);
+    StudiedFlight north = sortie(1, true, level(0), -1);
+    StudiedFlight south = sortie(2, false, climbing, -1);
     var pass = new DayEncounter(Origin.WIDER, north, south, Days.START_S + MIDDLE_S, 100);
     assertThat(fly(pass, ALL_FOLLOW).hasManoeuvred()).as("advice is flown").isTrue();
     assertThat(find(north, south)).as("the study flies this pass").isNotEmpty();
@@ -164,7 +164,7 @@ class StudyPartsTest extends StraightFlights {
     assertThat(planning.conflictCount()).isZero();
     DayPlanning flown = planning.afterTakeOffs(true, NONE_FOLLOWS);
 
-    assertThat(flown.sorties()).extracting(Sortie::moved).containsOnly(Displacement.NONE);
+    assertThat(flown.sorties()).extracting(StudiedFlight::moved).containsOnly(Displacement.NONE);
   }
 
   /** Both aircraft are airborne when the conflict appears, so neither can start later. */
@@ -172,7 +172,7 @@ class StudyPartsTest extends StraightFlights {
   void conflictAfterALateTakeOffIsResolvedByLevel() {
     DayPlanning planning = lateCrossing();
     assertThat(planning.afterTakeOffs(true, ALL_FOLLOW).sorties())
-        .extracting(Sortie::moved)
+        .extracting(StudiedFlight::moved)
         .allMatch(each -> each.us() == 0)
         .anyMatch(each -> each.feet() != 0);
   }
@@ -183,8 +183,8 @@ class StudyPartsTest extends StraightFlights {
     RecordedFlight south = recorded(2, path(-48_000, 0, 20_000, 90, 200, 0));
     return new DayPlanning(
         List.of(
-            new Sortie(new Draw(north, 1, true, true, Days.START_S, 5, 0, 0)),
-            new Sortie(new Draw(south, 2, false, true, Days.START_S - 1, 0, 0, 0))),
+            new StudiedFlight(new Draw(north, 1, true, true, Days.START_S, 5, 0, 0)),
+            new StudiedFlight(new Draw(south, 2, false, true, Days.START_S - 1, 0, 0, 0))),
         false);
   }
 
@@ -192,8 +192,8 @@ class StudyPartsTest extends StraightFlights {
     return find(sortie(1, true, level(0), 0), sortie(2, false, level(180), 0)).getFirst();
   }
 
-  private static Sortie raised(Sortie sortie) {
-    return new Sortie(
+  private static StudiedFlight raised(StudiedFlight sortie) {
+    return new StudiedFlight(
         sortie.draw(),
         sortie.flown().raised(1_000, 0),
         sortie.airspace(),

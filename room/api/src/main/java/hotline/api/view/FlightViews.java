@@ -61,7 +61,8 @@ public final class FlightViews {
 
     /** Returns whether the floor is the lowest height of its datum, which stands for the ground. */
     public boolean startsAtGround() {
-      return floor == datum.least();
+      // The blocks of a broad sortie begin 1,000 m below the ellipsoid, which is below all land.
+      return floor <= (datum == Datum.W84 ? -1_000_000 : datum.least());
     }
 
     /** Returns whether the ceiling is the highest height of its datum. */

@@ -87,14 +87,18 @@ public final class FlightText {
 
   /**
    * Renders the levels that a planned move gives a flight. The move's own band includes the
-   * buffers, so it is used only if the flight has no path or has been amended in another way.
+   * buffers, so it is used only if the flight has no path or has been amended in another way. Its
+   * text gives the levels as they were entered, where those differ from the declared heights.
    */
   public static Html levelsAfter(PageContext page, PlanViews.PlannedMove move) {
     return findUnchanged(page, move)
         .flatMap(
             notice -> pathLevels(notice.flownVolumes(), move.applied() ? 0 : move.verticalFeet()))
         .map(Format::isolateValue)
-        .orElseGet(() -> LevelText.of(move.band()));
+        .orElseGet(() ->
+            findUnchanged(page, move).filter(notice -> of(page, notice).entered != null).isPresent()
+                ? Format.isolateValue(move.band().text())
+                : LevelText.of(move.band()));
   }
 
   /** Renders the period that a planned move gives a flight, like {@link #levelsAfter}. */

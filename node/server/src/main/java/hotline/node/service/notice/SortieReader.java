@@ -316,6 +316,9 @@ public final class SortieReader {
                   rows.get(each.leg().row()).place(),
                   Math.ceilDiv(each.neededUs(), 60_000_000L)));
     }
+    if (!sortie.shortLegs().isEmpty()) {
+      description = description.followedBy(Sentence.of("sortie.faster-rate"));
+    }
     return hasUnknownElevation
         ? description.followedBy(Sentence.of("sortie.unknown-elevation"))
         : description;

@@ -75,6 +75,7 @@ class SeparationOracleTest {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
       var oracle = new SortieOracle(line.nodes, seeds);
       oracle.shiftAtRandom();
+      oracle.applyPlans();
 
       assertThat(oracle.violations()).isEmpty();
       if (seeds.size() >= MIN_SORTIE_SEED_COUNT) {

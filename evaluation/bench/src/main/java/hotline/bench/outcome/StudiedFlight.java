@@ -16,7 +16,7 @@ import java.util.HexFormat;
  * @param airspace what is declared for it; {@link FlightAirspace#UNKNOWN} if nothing is
  * @param moved the sum of the planner's moves
  */
-record Sortie(Draw draw, FlownPath flown, FlightAirspace airspace, Displacement moved) {
+record StudiedFlight(Draw draw, FlownPath flown, FlightAirspace airspace, Displacement moved) {
   /**
    * What has been drawn for a flight, which is the same in every arm.
    *
@@ -44,16 +44,16 @@ record Sortie(Draw draw, FlownPath flown, FlightAirspace airspace, Displacement 
     }
   }
 
-  Sortie(Draw draw) {
+  StudiedFlight(Draw draw) {
     this(draw, draw.path(), FlightAirspace.UNKNOWN, Displacement.NONE);
   }
 
-  Sortie with(FlightAirspace next) {
-    return new Sortie(draw, flown, next, moved);
+  StudiedFlight with(FlightAirspace next) {
+    return new StudiedFlight(draw, flown, next, moved);
   }
 
-  Sortie delayed(long byS) {
-    return new Sortie(draw, flown.delayed(byS), airspace, moved);
+  StudiedFlight delayed(long byS) {
+    return new StudiedFlight(draw, flown.delayed(byS), airspace, moved);
   }
 
   boolean isDeclared() {
