@@ -200,7 +200,10 @@ public final class GridBlocks {
     return contain(blocks, FlownRoute.of(route));
   }
 
-  /** Works like {@link #contain(List, List)}. A sortie may lie in blocks of another datum. */
+  /**
+   * Works like {@link #contain(List, List)}. A block of pressure altitudes may hold a converted
+   * height.
+   */
   static boolean contain(List<ExactVolume> blocks, FlownRoute route) {
     Map<Square, List<Volume>> blocksBySquare = new HashMap<>();
     for (ExactVolume block : blocks) {
@@ -222,7 +225,7 @@ public final class GridBlocks {
 
   private static boolean holds(Volume block, ExactVolume part, @Nullable Sortie sortie) {
     HeightBand heights = part.volume().heights();
-    return (sortie != null || block.heights().datum() == heights.datum())
+    return (block.heights().datum() == Datum.STANDARD_PRESSURE || heights.datum() == Datum.W84)
         && block
             .heights()
             .holds(heights, sortie == null ? 0 : sortie.assumptions().datumMarginFeet())

@@ -52,9 +52,17 @@ public record Heights(Datum datum, long floor, long ceiling) {
         : asPressure(datumMarginFeet).including(other.asPressure(datumMarginFeet), 0);
   }
 
-  /** Returns how far an aircraft at these heights may have to climb or descend to reach others. */
-  long feetTo(Heights other, long datumMarginFeet) {
-    long feet = Math.max(other.floorFeet() - floorFeet(), ceilingFeet() - other.ceilingFeet());
+  /**
+   * Returns how far an aircraft at these heights may have to climb or descend to reach others.
+   *
+   * @param isAnyEnough whether it need only enter them. Otherwise they stand for one height that is
+   *     not known exactly, such as that of the ground.
+   */
+  long feetTo(Heights other, boolean isAnyEnough, long datumMarginFeet) {
+    long feet =
+        isAnyEnough || equals(other)
+            ? Math.max(other.floorFeet() - floorFeet(), ceilingFeet() - other.ceilingFeet())
+            : Math.max(other.ceilingFeet() - floorFeet(), ceilingFeet() - other.floorFeet());
     return Math.max(0, feet + (datum == other.datum ? 0 : datumMarginFeet));
   }
 

@@ -55,7 +55,9 @@ final class LevelChanges {
 
   private long durationUs(int change) {
     Change each = changes.get(change);
-    return Math.ceilDiv(each.from().feetTo(each.to(), marginFeet) * MINUTE_US, feetPerMinute);
+    boolean isExact = legs.get(change + 1).reference() == Sortie.Reference.PRESSURE;
+    return Math.ceilDiv(
+        each.from().feetTo(each.to(), isExact, marginFeet) * MINUTE_US, feetPerMinute);
   }
 
   /** Returns when a change would begin at the slowest rate, if it were the only one. */
