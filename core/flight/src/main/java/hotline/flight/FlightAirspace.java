@@ -10,6 +10,7 @@ import hotline.planner.LevelChange;
 import hotline.text.BadInput;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -123,7 +124,10 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
         earlier != null
             && earlier.assumptions().equals(sortie.assumptions())
             && flown
-                .moved(new Displacement(0, sortie.startUs() - earlier.startUs()), Long.MIN_VALUE)
+                .moved(
+                    new Displacement(0, sortie.startUs() - earlier.startUs()),
+                    Long.MIN_VALUE,
+                    Long.MIN_VALUE)
                 .filter(retimed -> retimed.volumes().equals(next.volumes()))
                 .isPresent();
     return isOnlyRetimed
@@ -181,6 +185,30 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
         : exact(remaining.apply(declared));
   }
 
+  /**
+   * Returns this amended sortie with the blocks that still protect the earlier version's way to a
+   * level that it was given in flight.
+   */
+  public FlightAirspace withWayOf(FlightAirspace earlier, long nowUs) {
+    Predicate<ExactVolume> remains = each -> each.occupiedTimes().endUs() > nowUs;
+    List<ExactVolume> way = earlier.flown.appended().stream().filter(remains).toList();
+    if (way.isEmpty() || flown.sortie() == null || !flown.appended().isEmpty()) {
+      return this;
+    }
+    TimeInterval period = earlier.declared.getFirst().volume().times();
+    List<ExactVolume> further =
+        !isBroad()
+            ? way
+            : earlier.isBroad()
+                ? earlier.declared.stream()
+                    .filter(remains)
+                    .filter(each -> !each.volume().times().equals(period))
+                    .toList()
+                : GridBlocks.around(way, List.of());
+    return new FlightAirspace(
+        Stream.concat(declared.stream(), further.stream()).toList(), flown.followedBy(way), form);
+  }
+
   /** Returns this flight with the legs of its sortie, or empty if it was not computed from them. */
   public Optional<FlightAirspace> withLegs(Sortie legs) {
     return flown.withLegs(legs).map(route -> new FlightAirspace(declared, route, form));
@@ -203,14 +231,14 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
    */
   public Optional<FlightAirspace> moved(Displacement move, long fromUs) {
     if (!isBroad()) {
-      return flown.moved(move, fromUs).map(FlightAirspace::exact);
+      return flown.moved(move, fromUs, fromUs).map(FlightAirspace::exact);
     }
     return SortieBlocks.moved(declared, move)
         .flatMap(blocks ->
             hasLostRoute()
                 ? Optional.of(ofBlocks(blocks, List.of()))
                 : flown
-                    .moved(move, Long.MIN_VALUE)
+                    .moved(move, Long.MIN_VALUE, fromUs)
                     .filter(route ->
                         move.feet() == 0
                             || route.sortie() == null
@@ -251,7 +279,7 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
    */
   public Optional<FlightAirspace> retimed(long shiftUs) {
     return flown
-        .moved(new Displacement(0, shiftUs), Long.MIN_VALUE)
+        .moved(new Displacement(0, shiftUs), Long.MIN_VALUE, Long.MIN_VALUE)
         .filter(route -> !route.volumes().isEmpty())
         .map(route -> isBroad() ? amendedBroadly(route) : exact(route));
   }

@@ -58,14 +58,19 @@ public record FlownRoute(List<ExactVolume> volumes, @Nullable Sortie sortie) {
   }
 
   /** Returns the route after a move; see {@link Sortie#moved}. */
-  Optional<FlownRoute> moved(Displacement move, long fromUs) {
+  Optional<FlownRoute> moved(Displacement move, long fromUs, long toldUs) {
     if (sortie == null) {
       return MovedVolumes.of(volumes, move).map(FlownRoute::of);
     }
-    List<ExactVolume> appended = volumes.subList(sortie.volumes().size(), volumes.size());
+
     return sortie
-        .moved(move, fromUs)
-        .flatMap(legs -> MovedVolumes.of(appended, move).map(of(legs)::followedBy));
+        .moved(move, fromUs, toldUs)
+        .flatMap(legs -> MovedVolumes.of(appended(), move).map(of(legs)::followedBy));
+  }
+
+  /** Returns the volumes that moves in flight have appended to a sortie. */
+  List<ExactVolume> appended() {
+    return sortie == null ? List.of() : volumes.subList(sortie.volumes().size(), volumes.size());
   }
 
   FlownRoute followedBy(List<ExactVolume> further) {

@@ -52,18 +52,12 @@ public record Heights(Datum datum, long floor, long ceiling) {
         : asPressure(datumMarginFeet).including(other.asPressure(datumMarginFeet), 0);
   }
 
-  /**
-   * Returns how far an aircraft at these heights may have to climb or descend to reach others.
-   *
-   * @param isAnyEnough whether it need only enter them. Otherwise they stand for one height that is
-   *     not known exactly, such as that of the ground.
-   */
-  long feetTo(Heights other, boolean isAnyEnough, long datumMarginFeet) {
-    long feet =
-        isAnyEnough || equals(other)
-            ? Math.max(other.floorFeet() - floorFeet(), ceilingFeet() - other.ceilingFeet())
-            : Math.max(other.ceilingFeet() - floorFeet(), ceilingFeet() - other.floorFeet());
-    return Math.max(0, feet + (datum == other.datum ? 0 : datumMarginFeet));
+  /** Returns the greatest climb or descent from one of these heights to one of the others. */
+  long feetTo(Heights other, long datumMarginFeet) {
+    return equals(other)
+        ? 0
+        : Math.max(other.ceilingFeet() - floorFeet(), ceilingFeet() - other.floorFeet())
+            + (datum == other.datum ? 0 : datumMarginFeet);
   }
 
   Heights raised(long feet) {

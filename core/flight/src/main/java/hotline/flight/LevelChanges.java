@@ -37,7 +37,7 @@ final class LevelChanges {
    * @param arrivalUs the latest time at which the aircraft reaches the new level
    */
   private record Window(
-      Change change, long startUs, long arrivalUs, long endUs, boolean reachesGround) {}
+      int index, Change change, long startUs, long arrivalUs, long endUs, boolean reachesGround) {}
 
   private final Sortie sortie;
   private final List<Leg> legs;
@@ -55,9 +55,8 @@ final class LevelChanges {
 
   private long durationUs(int change) {
     Change each = changes.get(change);
-    boolean isExact = legs.get(change + 1).reference() == Sortie.Reference.PRESSURE;
-    return Math.ceilDiv(
-        each.from().feetTo(each.to(), isExact, marginFeet) * MINUTE_US, feetPerMinute);
+
+    return Math.ceilDiv(each.from().feetTo(each.to(), marginFeet) * MINUTE_US, feetPerMinute);
   }
 
   /** Returns when a change would begin at the slowest rate, if it were the only one. */
@@ -110,6 +109,7 @@ final class LevelChanges {
         boolean isEarly = change.endsAtLeg() || earliestUs[i] < plannedStartUs(i);
         windows.add(
             new Window(
+                i,
                 change,
                 earliestUs[i] - (isEarly ? LATITUDE_US : 0),
                 arrivalUs,
@@ -119,6 +119,16 @@ final class LevelChanges {
       }
     }
     return windows;
+  }
+
+  /** Returns whether a change may be under way at some time of a period. */
+  boolean isUnderWay(int change, long fromUs, long untilUs) {
+    long marginUs = sortie.assumptions().timeMarginUs();
+    return windows().stream()
+        .anyMatch(each ->
+            each.index() == change
+                && each.startUs() - marginUs < untilUs
+                && fromUs < each.endUs() + marginUs);
   }
 
   List<Part> parts() {

@@ -23,6 +23,7 @@ import java.util.Optional;
  */
 public record Sortie(
     String text,
+    Position origin,
     Assumptions assumptions,
     List<Leg> legs,
     List<Piece> pieces,
@@ -136,6 +137,21 @@ public record Sortie(
    * @param fromUs the time before which a leg must have ended in order to keep its level
    */
   public Optional<Sortie> moved(Displacement move, long fromUs) {
+    return moved(move, fromUs, fromUs);
+  }
+
+  /**
+   * Works like {@link #moved(Displacement, long)}. A climb or descent that the aircraft may begin
+   * before it has reached its new level can also begin at the old one.
+   *
+   * @param toldUs when the pilot is told, or {@link Long#MIN_VALUE} if that is before the flight
+   */
+  Optional<Sortie> moved(Displacement move, long fromUs, long toldUs) {
+    var present = new LevelChanges(this);
+    long reachedUs =
+        toldUs
+            + 2 * LevelChanges.LATITUDE_US
+            + 60_000_000 * Math.abs(move.feet()) / assumptions.slowestFeetPerMinute();
     long[] feet =
         legs.stream().mapToLong(leg -> isMovable(leg, fromUs) ? move.feet() : 0).toArray();
     List<Piece> movedPieces = new ArrayList<>();
@@ -167,16 +183,18 @@ public record Sortie(
               leg.raisedFeet() + feet[i]));
       if (i > 0) {
         Change change = changes.get(i - 1);
+        Heights from = change.from().raised(feet[i - 1]);
+        boolean lags = toldUs != Long.MIN_VALUE && present.isUnderWay(i - 1, toldUs, reachedUs);
         movedChanges.add(
             new Change(
-                change.from().raised(feet[i - 1]),
+                lags ? from.including(change.from(), 0) : from,
                 change.to().raised(feet[i]),
                 change.endsAtLeg(),
                 change.beforeUs(),
                 change.afterUs()));
       }
     }
-    return Optional.of(new Sortie(text, assumptions, movedLegs, movedPieces, movedChanges));
+    return Optional.of(new Sortie(text, origin, assumptions, movedLegs, movedPieces, movedChanges));
   }
 
   /** Returns whether a leg is in the air, and may still be flown at the given time or later. */

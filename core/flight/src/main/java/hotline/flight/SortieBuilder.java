@@ -55,9 +55,6 @@ public final class SortieBuilder {
   /** The speed in a circuit, which limits the turns after a take-off and before a landing. */
   private static final double CIRCUIT_KNOTS = 200;
 
-  /** The pieces at each end of a leg over whose terrain a change of level is converted. */
-  private static final int CHANGE_PIECES = 3;
-
   /** The elevation of a base without terrain: from the lowest land to the highest airfield. */
   private static final Level ANY_ELEVATION = new Level("-1500 ft AMSL", "15000 ft AMSL");
 
@@ -236,6 +233,7 @@ public final class SortieBuilder {
     }
     return new Sortie(
         text,
+        origin,
         new Sortie.Assumptions(
             options.slowestFeetPerMinute(),
             marginUs,
@@ -296,9 +294,12 @@ public final class SortieBuilder {
     Entry next = entries.get(index);
     boolean endsAtLeg =
         next.leg().isOnGround() || (next.leg().isStay() && !previous.leg().isStay());
+    // Both levels are converted over the leg in which the change is flown, and where it adjoins.
     List<Footprint> below =
-        (endsAtLeg ? previous.footprints().reversed() : next.footprints())
-            .stream().limit(CHANGE_PIECES).toList();
+        Stream.concat(
+                previous.footprints().reversed().stream().limit(endsAtLeg ? Long.MAX_VALUE : 1),
+                next.footprints().stream().limit(endsAtLeg ? 1 : Long.MAX_VALUE))
+            .toList();
     return new Change(
         heightsOver(previous, below),
         heightsOver(next, below),

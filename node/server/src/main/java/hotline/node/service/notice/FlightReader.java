@@ -69,14 +69,15 @@ final class FlightReader {
     }
   }
 
-  /** Keeps the legs of a sortie whose amendment only restates its volumes. */
+  /** Keeps the legs of a sortie whose volumes are only restated, and its way to a new level. */
   private FlightAirspace keepingLegs(FlightAirspace next, @Nullable Notice amended)
       throws IOException {
-    Sortie earlier =
-        amended == null || next.flown().sortie() != null
-            ? null
-            : store.ownAirspace(amended.versionRef()).flown().sortie();
-    return earlier == null ? next : next.withLegs(earlier).orElse(next);
+    FlightAirspace earlier =
+        amended == null ? FlightAirspace.UNKNOWN : store.ownAirspace(amended.versionRef());
+    Sortie legs = earlier.flown().sortie();
+    return legs == null || next.flown().sortie() != null
+        ? next.withWayOf(earlier, Micros.fromInstant(context.clock().instant()))
+        : next.withLegs(legs).orElse(next);
   }
 
   private FlightAirspace airspaceOf(

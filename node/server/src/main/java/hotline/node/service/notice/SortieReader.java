@@ -161,7 +161,11 @@ public final class SortieReader {
     Row first = rows.getFirst();
     return stayUs(0) == 0
         && first.find(Item.TAKE_OFF).isEmpty()
-        && first.find(Item.LEVEL).filter(it -> !it.equalsIgnoreCase(levelOfFirstLeg)).isPresent();
+        && first
+            .find(Item.LEVEL)
+            .or(() -> given(request.level()))
+            .filter(it -> !it.equalsIgnoreCase(levelOfFirstLeg))
+            .isPresent();
   }
 
   private boolean isOnGroundAfter(int index) {
@@ -332,6 +336,9 @@ public final class SortieReader {
     SortieText entered = SortieText.parse(List.of(sortie.text()));
     List<Position> named = Typed.of(() -> entered.positions(input)).asOptional().orElse(List.of());
     List<Row> rows = new ArrayList<>(entered.rows());
+    if (named.isEmpty() || !named.getFirst().equals(sortie.origin())) {
+      rows.set(0, new Row(TypedPosition.write(sortie.origin()), rows.getFirst().items()));
+    }
     for (Sortie.Leg leg : sortie.legs()) {
       Row row = entered.rows().get(leg.row());
       boolean isNamed = !named.isEmpty() && named.get(leg.row()).equals(leg.place());

@@ -25,7 +25,7 @@ import hotline.node.details.DetailLoop;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.scenario.notice.SortiePilot.Level;
 import hotline.node.succession.CarryOver;
-import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans and flies ordinary sorties on two real nodes, which have no terrain. */
-@GateTest
+@LongTest
 class OrdinarySortiesTest {
   private static TwoNodes line;
   private static int flightCount;
