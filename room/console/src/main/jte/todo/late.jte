@@ -14,7 +14,9 @@
 @else
 <p><b>${page.text("todo.late.conflicts", page.localise(flight.conflicts().stream().map(each -> FlightText.link(page, each, each)).toList()))}</b></p>
 @endif
-@if(page.offers(Right.SPEAK) && page.permissionsFor(flight.entity()).allows(LineAction.MOVE))
+@if(!flight.followers().isEmpty())
+<p><b>${page.text("todo.late.followers", page.localise(flight.followers().stream().map(each -> FlightText.link(page, each, each)).toList()), PlanViews.describeMove(0, flight.seconds()))}</b></p>
+@elseif(page.offers(Right.SPEAK) && page.permissionsFor(flight.entity()).allows(LineAction.MOVE))
 !{var form = page.form(NoticeRequest.Retime.class, flight.entity());}
 @template.part.form(form, css = "row", explain = false, body = @`
   @template.part.hidden(form, "version", flight.version())

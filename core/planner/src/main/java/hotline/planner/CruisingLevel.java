@@ -43,7 +43,7 @@ record CruisingLevel(long feet, Direction direction) {
    */
   static List<CruisingLevel> of(OwnFlight<?> flight, long stepFeet) {
     Rebuilder rebuilder = flight.rebuilder();
-    if ((LEVEL_FEET % stepFeet != 0 && stepFeet % LEVEL_FEET != 0)
+    if (!areReachedBy(stepFeet)
         || (rebuilder == null
             && levelOf(
                     flight.volumes().stream()
@@ -60,6 +60,11 @@ record CruisingLevel(long feet, Direction direction) {
             .flatMap(each -> of(each).stream())
             .distinct()
             .toList();
+  }
+
+  /** Returns whether whole steps of the given size lead from one cruising level to another. */
+  static boolean areReachedBy(long stepFeet) {
+    return LEVEL_FEET % stepFeet == 0 || stepFeet % LEVEL_FEET == 0;
   }
 
   private static Optional<CruisingLevel> of(FlightVolume volume) {

@@ -12,13 +12,25 @@ import java.util.OptionalLong;
  *     time leaves a gap to other flights, and own flights keep their {@link OwnFlightMargins}
  * @param airborneAtUs if the flight is airborne, the time at which it is at its current level. Its
  *     {@link LevelChange} must then be clear of all other flights
+ * @param wholeThousandsOnly whether the level may change only by whole thousands of feet, provided
+ *     that the step of the moves leads to them
  */
 public record MoveConstraints(
-    long descentMaxFeet, long climbMaxFeet, boolean usableMovesOnly, OptionalLong airborneAtUs) {
+    long descentMaxFeet,
+    long climbMaxFeet,
+    boolean usableMovesOnly,
+    OptionalLong airborneAtUs,
+    boolean wholeThousandsOnly) {
   /** The value of a limit that does not apply. */
   public static final long UNLIMITED_FEET = Long.MAX_VALUE;
 
   /** No constraints, for a flight that has not started. */
   public static final MoveConstraints NONE =
       new MoveConstraints(UNLIMITED_FEET, UNLIMITED_FEET, false, OptionalLong.empty());
+
+  /** Creates constraints that allow every step of level. */
+  public MoveConstraints(
+      long descentMaxFeet, long climbMaxFeet, boolean usableMovesOnly, OptionalLong airborneAtUs) {
+    this(descentMaxFeet, climbMaxFeet, usableMovesOnly, airborneAtUs, false);
+  }
 }

@@ -109,6 +109,9 @@ record MoveRules(
     if (!isTotalOffsetWithinLimit(flight.offset().feet(), move.feet(), limits.limitFeet())
         || move.feet() > flight.constraints().climbMaxFeet()
         || move.feet() < -flight.constraints().descentMaxFeet()
+        || (flight.constraints().wholeThousandsOnly()
+            && CruisingLevel.areReachedBy(limits.stepFeet())
+            && move.feet() % LEVEL_SPACING_FEET != 0)
         || !cruisingLevels.stream().allMatch(level -> level.existsAfter(move.feet()))) {
       return false;
     }

@@ -90,7 +90,8 @@ public record OwnFlight<K>(
             feet < 0 ? -feet - 1 : constraints.descentMaxFeet(),
             feet > 0 ? feet - 1 : constraints.climbMaxFeet(),
             constraints.usableMovesOnly(),
-            constraints.airborneAtUs()),
+            constraints.airborneAtUs(),
+            constraints.wholeThousandsOnly()),
         rebuilder);
   }
 

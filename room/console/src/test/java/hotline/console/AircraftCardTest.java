@@ -57,12 +57,31 @@ class AircraftCardTest extends EncounterFixture {
     String flight = "ab".repeat(16);
     line.lateFlights.add(
         new FlightAttentionApi.LateFlight(
-            flight, "NOR1", 3, 420, true, false, List.of("N-8ZHAX"), List.of(), 1));
+            flight, "NOR1", 3, 420, true, false, List.of("N-8ZHAX"), List.of(), 1, List.of()));
     assertThat(onlyItemWith("is 7 min late"))
         .contains("may conflict with", "/act/notices/" + flight + "/retime", "7 min later");
 
     var _ = screen.postForm("/act/notices/" + flight + "/retime", "version=3&seconds=420");
     assertThat(line.receivedRequests).contains(new NoticeRequest.Retime(flight, 420, 3).toString());
+  }
+
+  @Test
+  void lateFlightWithFollowersIsNotShiftedAlone() {
+    line.lateFlights.add(
+        new FlightAttentionApi.LateFlight(
+            "ab".repeat(16),
+            "NOR1",
+            3,
+            420,
+            true,
+            false,
+            List.of(),
+            List.of(),
+            0,
+            List.of("N-8ZHAX")));
+    assertThat(onlyItemWith("is 7 min late"))
+        .contains("same call sign", "N-8ZHAX", "7 min later")
+        .doesNotContain("/retime");
   }
 
   private List<String> soundingDangers() {

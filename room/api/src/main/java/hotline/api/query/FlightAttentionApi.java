@@ -113,6 +113,8 @@ public interface FlightAttentionApi {
    *     conflict. No enquiry has been sent, but it is clear if there are none.
    * @param keepOuts a warning for each keep-out that only the shifted flight crosses
    * @param warningCount how many different conflicts and keep-outs the offer has named so far
+   * @param followers the references of the flights that follow it under the same call sign. If
+   *     there are any, it should not be shifted without them.
    */
   record LateFlight(
       String entity,
@@ -123,5 +125,6 @@ public interface FlightAttentionApi {
       boolean broad,
       List<String> conflicts,
       List<Sentence> keepOuts,
-      int warningCount) {}
+      int warningCount,
+      List<String> followers) {}
 }

@@ -19,6 +19,7 @@ import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.notice.DeclaredExtents;
 import hotline.node.service.notice.DraftedFlight;
+import hotline.node.service.notice.LinkedFlights;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.watch.keepout.KeepOutObstacle;
 import hotline.text.Sentence;

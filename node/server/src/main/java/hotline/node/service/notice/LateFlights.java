@@ -10,10 +10,12 @@ import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
+import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.own.PrivateStore;
+import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
 import hotline.safetynet.flight.ConformanceStatus;
 import hotline.safetynet.flight.PlanAdherence;
@@ -252,6 +254,25 @@ public final class LateFlights {
             airspace.isBroad(),
             conflicts.stream().limit(CONFLICTS_NAMED_MAX).toList(),
             keepOuts,
-            named.size()));
+            named.size(),
+            followersOf(flight)));
+  }
+
+  /** Returns the references of the linked flights from which a shift would tear a flight. */
+  private List<String> followersOf(Notice flight) {
+    Map<NoticeRef, Extents> own =
+        context.read(state ->
+            state.notices().liveNotices().stream()
+                .filter(this::isOwn)
+                .filter(each -> each.startUs() >= flight.startUs() || each.endUs() > flight.endUs())
+                .collect(
+                    Collectors.toMap(Notice::versionRef, each -> new Extents(each.extents()))));
+    return LinkedFlights.among(own, each -> store.label(each.entity())).stream()
+        .filter(group -> group.contains(flight.versionRef()))
+        .flatMap(List::stream)
+        .filter(each -> !each.equals(flight.versionRef()))
+        .map(each -> NoticeText.shortReference(each.entity()))
+        .limit(LISTED_MAX)
+        .toList();
   }
 }

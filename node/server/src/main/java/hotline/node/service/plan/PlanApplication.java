@@ -11,7 +11,7 @@ import hotline.node.base.Threads;
 import hotline.node.details.RateLimitedException;
 import hotline.node.message.StatementText;
 import hotline.node.service.common.SigningContext;
-import hotline.node.service.guidance.LinkedFlights;
+import hotline.node.service.notice.LinkedFlights;
 import hotline.node.service.plan.ProposedPlan.Move;
 import hotline.planner.Displacement;
 import hotline.planner.Planner;

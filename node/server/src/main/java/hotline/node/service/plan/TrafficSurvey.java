@@ -25,8 +25,9 @@ import hotline.node.own.PrivateStore;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.ViewContext;
-import hotline.node.service.guidance.LinkedFlights;
+import hotline.node.service.guidance.EnteredAltitudes;
 import hotline.node.service.guidance.TerrainConstraints;
+import hotline.node.service.notice.LinkedFlights;
 import hotline.node.service.notice.UntimelyFlight;
 import hotline.planner.Displacement;
 import hotline.planner.MoveConstraints;
@@ -253,7 +254,11 @@ final class TrafficSurvey {
               flight,
               flight.locksForProposals(),
               new MoveConstraints(
-                  terrain.descentMaxFeet(), terrain.climbMaxFeet(), true, airborneAtUs(flight)));
+                  terrain.descentMaxFeet(),
+                  terrain.climbMaxFeet(),
+                  true,
+                  airborneAtUs(flight),
+                  EnteredAltitudes.hasWholeThousand(flight.entered(), flight.airspace().flown())));
         },
         ownExtentsByNotice,
         linked,

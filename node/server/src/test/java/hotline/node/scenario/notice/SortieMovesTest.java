@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.query.FlightCheck;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.PlanRequest;
+import hotline.api.view.FlightViews;
+import hotline.api.view.NoticeStatus;
 import hotline.api.view.PlanViews;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
@@ -13,8 +15,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -130,6 +134,64 @@ class SortieMovesTest {
   }
 
   @Test
+  void altitudeInWholeThousandsMovesOnlyByWholeThousands() {
+    List<NoticeRequest.Volume> belowAndAbove =
+        List.of(
+            area("", "3000 ft AMSL", "7000 ft AMSL", -60, 120).volumes().getFirst(),
+            area("", "10000 ft AMSL", "15000 ft AMSL", -60, 120).volumes().getFirst());
+    declare(NoticeRequest.Declare.builder("transit").volumes(belowAndAbove).build());
+    Function<String, List<NoticeRequest.Declare>> flightsAt =
+        level ->
+            List.of(
+                route("HELI", List.of(BASE, STATION), level, 0, 45),
+                sortie("%s [%s, 140 kt] to %s".formatted(BASE, level, STATION)));
+    assertThat(flightsAt.apply("7010 ft AMSL"))
+        .extracting(this::proposedFeet)
+        .containsExactly(1_500L, 1_500L);
+    for (String level : List.of("7000 ft AMSL", "A070")) {
+      assertThat(flightsAt.apply(level)).extracting(this::proposedFeet).containsExactly(0L, 0L);
+    }
+  }
+
+  /** Returns the change of level that Check proposes, or 0 if it finds no alternative. */
+  private long proposedFeet(NoticeRequest.Declare flight) {
+    var alternative = line.north().flightChecks().checkFlight(flight).alternative();
+    return alternative == null ? 0 : alternative.verticalFeet();
+  }
+
+  private NoticeRequest.Declare sortie(String text) {
+    return NoticeRequest.Declare.builder("transit")
+        .label("HAWK2")
+        .route(new NoticeRequest.Route(List.of(text), null, null, null, at(0), null, null))
+        .build();
+  }
+
+  @Test
+  void lateFlightNamesTheFlightsThatFollowIt() {
+    declare(
+        area("BLOCK", "FL300", "FL400", 0, 15),
+        route("HAWK2", List.of(BASE, STATION), "FL170", -7, 13),
+        area("HAWK2", "FL160", "FL180", 13, 53),
+        area("HAWK2", "FL160", "FL180", 120, 150),
+        area("HAWK3", "FL200", "FL220", 13, 53));
+    List<FlightViews.Notice> flights =
+        line.north().notices().notices(false).stream()
+            .filter(each -> "HAWK2".equals(each.label()))
+            .sorted(Comparator.comparing(FlightViews.Notice::start))
+            .toList();
+    line.advanceClockMinutes(120);
+    assertSucceeded(
+        line.north()
+            .submit(
+                new NoticeRequest.ChangeState(
+                    flights.getFirst().entity(), NoticeStatus.ACTIVATED)));
+    line.waitUntil(
+        () -> !line.north().flightAttention().lateFlights().isEmpty(), "the flight is late");
+    assertThat(line.north().flightAttention().lateFlights().getFirst().followers())
+        .containsExactly(flights.get(1).reference());
+  }
+
+  @Test
   void sortieFromTheGroundIsRaisedByCheckAndByThePlanAndKeepsItsLegs() {
     String text =
         BASE
@@ -138,11 +200,7 @@ class SortieMovesTest {
             + " [FL210, stay 40 min, 10 NM] to "
             + BASE
             + " [FL220, land]";
-    var sortie =
-        NoticeRequest.Declare.builder("transit")
-            .label("HAWK2")
-            .route(new NoticeRequest.Route(List.of(text), null, null, null, at(0), null, null))
-            .build();
+    var sortie = sortie(text);
     declare(area("BLOCK", "FL180", "FL220", 35, 45));
     FlightCheck.FreeAlternative alternative =
         Objects.requireNonNull(line.north().flightChecks().checkFlight(sortie).alternative());
@@ -158,6 +216,13 @@ class SortieMovesTest {
                 .getFirst()
                 .choices())
         .anyMatch(each -> each.words().toString().contains("FL230"));
+    var outAndBackAtOneLevel =
+        sortie(
+            "%s [FL220, 300 kt] to %s [stay 60 min, 10 NM] to %s".formatted(BASE, STATION, BASE));
+    assertThat(line.north().flightChecks().checkFlight(outAndBackAtOneLevel).alternative())
+        .extracting(each -> each.words().toString())
+        .asString()
+        .contains("opposite direction");
 
     assertSucceeded(line.north().submit(sortie));
     PlanViews.Plan plan = plan();

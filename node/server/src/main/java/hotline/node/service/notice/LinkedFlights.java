@@ -1,4 +1,4 @@
-package hotline.node.service.guidance;
+package hotline.node.service.notice;
 
 import hotline.airspace.TimeInterval;
 import hotline.line.base.NoticeRef;
