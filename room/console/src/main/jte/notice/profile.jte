@@ -3,6 +3,6 @@
 @param hotline.api.view.EnteredSortie sortie
 !{var label = page.text("sortie.profile");}
 <div class="side-figure sortie-profile">
-  @template.sideview.chart(hotline.console.sideview.SortieProfile.of(sortie), description = label)
+  @template.part.sideChart(hotline.console.sideview.SortieProfile.of(sortie), description = label)
   <p class="note">${label}</p>
 </div>

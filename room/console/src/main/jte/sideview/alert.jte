@@ -10,7 +10,7 @@
 `;}
 <div class="side-figure">
   <h2 id="side-title">${page.text("side.alert", alert.number())}</h2>
-  @template.sideview.chart(SideView.alertChart(page, detail), alert.begins(), closest, description)
+  @template.part.sideChart(SideView.alertChart(page, detail), alert.begins(), closest, description)
 </div>
 <div class="side-moves">
   <header>

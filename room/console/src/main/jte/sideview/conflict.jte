@@ -13,7 +13,7 @@
 !{String other = Format.party(conflict.otherParty());}
 <div class="side-figure">
   <h2 id="side-title">${page.text("side.conflict", Format.isolateValue(new ConflictText(page, conflict).name()))}</h2>
-  @template.sideview.chart(profile.chart(best), conflict.overlapStart(), conflict.overlapEnd(), profile.description())
+  @template.part.sideChart(profile.chart(best), conflict.overlapStart(), conflict.overlapEnd(), profile.description())
   <p class="note">@template.sideview.conflictReason(page, conflict)</p>
   @if(profile.mixesHeightReferences())<p class="note">${page.text("side.mixed")}</p>@endif
 </div>

@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
  * hour for twelve hours. A sortie flies at 250 to 350 kt to a random point of the area at least 40
  * NM from its base, orbits within 10 NM of it for 20 to 120 minutes, and returns. The levels of the
  * two transits and the orbit are drawn independently from FL100 to FL250, and those of the transits
- * suit their direction. 
+ * suit their direction.
  */
 final class DrawnSorties {
   static final long DAY_START_US = Instant.parse("2027-03-04T06:00:00Z").toEpochMilli() * 1_000;
@@ -46,9 +46,7 @@ final class DrawnSorties {
 
   private DrawnSorties() {}
 
-  /**
-   * Returns the sorties of party 0 or 1. The same seed gives the same sorties with any options.
-   */
+  /** Returns the sorties of party 0 or 1. The same seed gives the same sorties with any options. */
   static List<Sortie> draw(long seed, int party, SortieBuilder.Options options) {
     var random = new SplittableRandom(2 * seed + party);
     List<Sortie> sorties = new ArrayList<>();

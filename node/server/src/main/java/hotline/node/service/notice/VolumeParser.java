@@ -1,6 +1,5 @@
 package hotline.node.service.notice;
 
-import hotline.airspace.typed.TypedRoute;
 import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
 import hotline.airspace.Footprint;
@@ -13,6 +12,7 @@ import hotline.airspace.typed.BandReader;
 import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.Typed;
 import hotline.airspace.typed.TypedPathPoint;
+import hotline.airspace.typed.TypedRoute;
 import hotline.api.RefusalCodes;
 import hotline.api.input.SortieText;
 import hotline.api.request.NoticeRequest;
@@ -91,9 +91,11 @@ final class VolumeParser {
   }
 
   /** Returns whether a route has legs. Its brackets may instead belong to the title of a point. */
- private static boolean isSortie(NoticeRequest.Route route, InputReader input) {
-  return SortieText.isSortie(route.points()) && (input.points().stream().noneMatch(point -> point.getKey().contains("[")) || Typed.of(() -> TypedRoute.read(route.points(), input)).asOptional().isEmpty());
- }
+  private static boolean isSortie(NoticeRequest.Route route, InputReader input) {
+    return SortieText.isSortie(route.points())
+        && (input.points().stream().noneMatch(point -> point.getKey().contains("["))
+            || Typed.of(() -> TypedRoute.read(route.points(), input)).asOptional().isEmpty());
+  }
 
   private static Sentence describeEnlargement(
       List<NoticeRequest.Volume> entered, List<ExactVolume> parsed) {
