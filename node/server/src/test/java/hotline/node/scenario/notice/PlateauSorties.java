@@ -16,12 +16,12 @@ final class PlateauSorties {
     return new Level(feet + " ft AGL", feet + groundFeet, false);
   }
 
-  static SortiePilot from(int feetPerMinute) {
+  static SortiePilot takeOff(int feetPerMinute) {
     return new SortiePilot(PLAIN, feetPerMinute, ", rate " + feetPerMinute + " ft/min");
   }
 
   static SortiePilot helicopter() {
-    return from(500)
+    return takeOff(500)
         .to(-20, 0, agl(500, PLAIN), 110)
         .land(PLAIN, false, 10)
         .to(-30, -15, agl(1_000, PLAIN), 110)
@@ -33,7 +33,7 @@ final class PlateauSorties {
   }
 
   static SortiePilot drone() {
-    return from(400)
+    return takeOff(400)
         .to(-15, 0, agl(2_000, PLAIN), 70)
         .to(-50, 0, fl(90), 80)
         .stay(fl(90), 60, 4)
@@ -44,7 +44,7 @@ final class PlateauSorties {
   }
 
   static SortiePilot transport() {
-    return from(1_500)
+    return takeOff(1_500)
         .to(-70, 0, fl(160), 260)
         .to(-95, -10, agl(1_000, PLAIN), 180)
         .land(PLAIN, false, 0)

@@ -6,8 +6,8 @@ import static hotline.node.scenario.notice.PlateauSorties.PLATEAU;
 import static hotline.node.scenario.notice.PlateauSorties.agl;
 import static hotline.node.scenario.notice.PlateauSorties.drone;
 import static hotline.node.scenario.notice.PlateauSorties.fighters;
-import static hotline.node.scenario.notice.PlateauSorties.from;
 import static hotline.node.scenario.notice.PlateauSorties.helicopter;
+import static hotline.node.scenario.notice.PlateauSorties.takeOff;
 import static hotline.node.scenario.notice.PlateauSorties.transport;
 import static hotline.node.scenario.notice.SortiePilot.amsl;
 import static hotline.node.scenario.notice.SortiePilot.fl;
@@ -145,28 +145,28 @@ class SortiesOverTerrainTest {
     return Stream.of(
         named(
             "helicopter descends behind the plateau",
-            from(500)
+            takeOff(500)
                 .to(43, 0, amsl(9_000), 120)
                 .to(90, 0, agl(500, PLAIN), 120)
                 .land(PLAIN, false, 0)),
         named(
             "transport descends behind the plateau",
-            from(1_000)
+            takeOff(1_000)
                 .to(43, 0, fl(120), 200)
                 .to(110, 0, agl(500, PLAIN), 200)
                 .land(PLAIN, false, 0)),
         named(
             "drone climbs to a stay above the plateau",
-            from(500).to(34, 0, amsl(4_000), 90).stay(agl(3_000, PLATEAU), 30, 3)),
+            takeOff(500).to(34, 0, amsl(4_000), 90).stay(agl(3_000, PLATEAU), 30, 3)),
         named(
             "helicopter descends to a stay behind the plateau",
-            from(500).to(66, 0, amsl(11_000), 120).stay(agl(2_000, PLAIN), 20, 2)),
+            takeOff(500).to(66, 0, amsl(11_000), 120).stay(agl(2_000, PLAIN), 20, 2)),
         named(
             "helicopter climbs from low flight to a stay at a flight level",
-            from(1_000).to(43, 0, agl(500, PLAIN), 120).stay(fl(150), 20, 2)),
+            takeOff(1_000).to(43, 0, agl(500, PLAIN), 120).stay(fl(150), 20, 2)),
         named(
             "helicopter stops on the plateau",
-            from(500)
+            takeOff(500)
                 .to(35, 0, amsl(8_500), 100)
                 .land(PLATEAU, false, 15)
                 .to(0, 0, amsl(8_500), 100)
@@ -182,7 +182,7 @@ class SortiesOverTerrainTest {
   @Test
   void climbToAStayBetweenAnAltitudeAndAFlightLevelIsContained() {
     assertSlowPilotContained(
-        from(500)
+        takeOff(500)
             .to(-70, 0, fl(60), 120)
             .stay(new Level("9000 ft AMSL-FL130", 9_000, false), 30, 3));
   }
@@ -190,12 +190,12 @@ class SortiesOverTerrainTest {
   @Test
   void climbToTheMiddleOfTheBandOfAStayIsContained() {
     assertSlowPilotContained(
-        from(500).to(-90, 0, fl(80), 120).stay(new Level("FL100-FL160", 13_000, true), 30, 3));
+        takeOff(500).to(-90, 0, fl(80), 120).stay(new Level("FL100-FL160", 13_000, true), 30, 3));
   }
 
   @Test
   void broadDescentBehindThePlateauIsContained() {
-    SortiePilot pilot = from(500).to(43, 0, amsl(12_000), 120).to(110, 0, agl(500, PLAIN), 120);
+    SortiePilot pilot = takeOff(500).to(43, 0, amsl(12_000), 120).to(110, 0, agl(500, PLAIN), 120);
     FlightViews.Notice flight =
         declare(line.north(), request(pilot.text(), later).toBuilder().broad(true).build());
     assertThat(SortiePilot.outside(pilot.fly(false, 0, 0, 0), later, flight.volumes())).isEmpty();
@@ -210,7 +210,7 @@ class SortiesOverTerrainTest {
   @ParameterizedTest
   @CsvSource({"600, 2000", "1170, 2000", "1170, 1000", "1400, 2000"})
   void sortieThatIsRaisedInFlightIsContainedInItsNextClimb(int seconds, long feet) {
-    SortiePilot pilot = from(500).to(-40, 0, fl(60), 120).to(-115, 0, fl(140), 120);
+    SortiePilot pilot = takeOff(500).to(-40, 0, fl(60), 120).to(-115, 0, fl(140), 120);
     Instant start = line.clock.instant().truncatedTo(ChronoUnit.SECONDS).minusSeconds(seconds);
     FlightViews.Notice flight = activate(declare(line.north(), request(pilot.text(), start)));
     flight = change(flight, new NoticeRequest.Shift(flight.entity(), feet, 0L, null, null, true));
@@ -219,7 +219,7 @@ class SortiesOverTerrainTest {
 
   @Test
   void amendmentKeepsTheWayToALevelThatWasJustGiven() {
-    SortiePilot pilot = from(500).to(-30, 0, fl(80), 120).stay(fl(80), 60, 4);
+    SortiePilot pilot = takeOff(500).to(-30, 0, fl(80), 120).stay(fl(80), 60, 4);
     Instant start = line.clock.instant().truncatedTo(ChronoUnit.SECONDS).minusSeconds(2_400);
     FlightViews.Notice flight = activate(declare(line.north(), request(pilot.text(), start)));
     flight = change(flight, new NoticeRequest.Shift(flight.entity(), 2_000L, 0L, null, null, true));
@@ -245,7 +245,7 @@ class SortiesOverTerrainTest {
         line.south(),
         request(place(-50, 0) + " [FL90, stay 6 min, 3 NM]", later.plusSeconds(4_200)));
     SortiePilot pilot =
-        from(500)
+        takeOff(500)
             .to(-50, 0, fl(90), 100)
             .stay(fl(90), 45, 4)
             .to(0, 0, agl(3_000, PLAIN), 100)
