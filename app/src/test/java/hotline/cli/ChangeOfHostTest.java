@@ -139,7 +139,7 @@ class ChangeOfHostTest {
         "south",
         "notice declare --broad --category transit --label S1 --start " + start + " --route",
         singleArgument(
-            "LSMP [take off, 300 kt] to Chur [FL220, stay 40 min, 10 NM] to LSMP [land]"));
+            "46.84 N 6.91 E [take off, 300 kt] to 46.85 N 9.53 E [FL220, stay 40 min, 10 NM] to 46.84 N 6.91 E [land]"));
     line.await("south", "the sortie", api -> ownFlight(api).isPresent());
     line.run(
         "south",
@@ -161,7 +161,7 @@ class ChangeOfHostTest {
     assertThat(again.volumes()).isEqualTo(flight.volumes());
     assertThat(again.broad()).isEqualTo(flight.broad());
     assertThat(line.api("south").notices().enteredFlight(again.entity(), 1).orElseThrow().where())
-        .contains("Chur [FL230, stay 40 min, radius 10 NM] to LSMP [FL230, land]");
+        .contains("[FL230, stay 40 min, radius 10 NM] to 46.84 N 6.91 E [FL230, land]");
   }
 
   private void awaitKeepOutsAtSouth(String... expected) {

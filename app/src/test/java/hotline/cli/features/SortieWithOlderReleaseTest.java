@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 @LongTest
 class SortieWithOlderReleaseTest {
   private static final String LEGS =
-      "LSMP [take off, 300 kt, rate 3000 ft/min] to Chur [FL220] to Chur [FL180-FL200, stay 40 min, radius 10 NM] to LSMP [FL220, land]";
+      "46.84 N 6.91 E [take off, 300 kt, rate 3000 ft/min] to 46.85 N 9.53 E [FL220] to 46.85 N 9.53 E [FL180-FL200, stay 40 min, radius 10 NM] to 46.84 N 6.91 E [FL220, land]";
 
   @TempDir Path line;
 
@@ -43,7 +43,7 @@ class SortieWithOlderReleaseTest {
       String moved = declare(current, "MOVED", "--start " + day + "T14:00Z");
       older.run(
           "east",
-          "notice declare --category transit --at Chur --radius 2NM --floor FL185 --ceiling FL195 --start %1$sT14:40Z --end %1$sT14:45Z"
+          "notice declare --category transit --at '46.85 N 9.53 E' --radius 2NM --floor FL185 --ceiling FL195 --start %1$sT14:40Z --end %1$sT14:45Z"
               .formatted(day));
       older.await(
           "east",
