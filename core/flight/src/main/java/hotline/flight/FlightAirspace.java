@@ -157,8 +157,9 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
   }
 
   /**
-   * Returns the rate for which a change of level in flight allows. Other parties see how long its
-   * blocks last, so the rate of a broad sortie shows only whether it is slower than usual.
+   * Returns the rate of climb or descent that is assumed when the level changes in flight. Other
+   * parties could infer it from the duration of the added blocks, so every slow broad sortie uses
+   * the same lowest rate.
    */
   long slowestFeetPerMinute() {
     Sortie sortie = flown.sortie();

@@ -44,7 +44,8 @@ public record FlownRoute(List<ExactVolume> volumes, @Nullable Sortie sortie) {
   }
 
   /**
-   * Converted heights are rounded to whole metres, so a moved level can differ from a typed one.
+   * Returns whether two volumes are equal apart from rounding. Converted heights are rounded to
+   * whole metres, so a moved level can differ slightly from a typed one.
    */
   private static boolean isSame(ExactVolume one, ExactVolume other) {
     Heights first = Heights.of(one.volume().heights());

@@ -28,7 +28,7 @@ public record MoveConstraints(
   public static final MoveConstraints NONE =
       new MoveConstraints(UNLIMITED_FEET, UNLIMITED_FEET, false, OptionalLong.empty());
 
-  /** Creates constraints that allow every step of level. */
+  /** Creates constraints that do not restrict a change of level to whole thousands of feet. */
   public MoveConstraints(
       long descentMaxFeet, long climbMaxFeet, boolean usableMovesOnly, OptionalLong airborneAtUs) {
     this(descentMaxFeet, climbMaxFeet, usableMovesOnly, airborneAtUs, false);

@@ -40,9 +40,7 @@ public final class TransferText {
     };
   }
 
-  /**
-   * Returns the first exhibit by which the sender of an incoming file seals it or hands it over.
-   */
+  /** Returns the first exhibit in which the sender has sealed or handed over an incoming file. */
   public static Optional<CaseViews.Exhibit> exhibitOf(
       List<CaseViews.Exhibit> exhibits, EvidenceTransfer transfer) {
     return exhibits.stream()

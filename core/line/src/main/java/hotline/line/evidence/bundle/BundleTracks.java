@@ -55,7 +55,8 @@ final class BundleTracks {
     List<String> current = pointsOf(track);
     List<String> older = pointsBeforeVersion3(file);
     if (current.isEmpty()) {
-      // The older versions need no times and accept any size, so they can still be right.
+      // Bundle versions 1 and 2 need no times and accept a file of any size, so they may correctly
+      // draw a file that the current reader refuses.
       return !older.isEmpty()
           && (track.form() == EvidenceTrack.Form.SEVERAL_TRACKS
               || !hasOlderColumnOrder(file.content()));
