@@ -5,7 +5,6 @@ import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.line.commitment.ExactVolume;
 import hotline.planner.Displacement;
-import hotline.planner.FlightVolume;
 import hotline.planner.LevelChange;
 import hotline.text.BadInput;
 import java.util.List;
@@ -124,10 +123,7 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
         earlier != null
             && earlier.assumptions().equals(sortie.assumptions())
             && flown
-                .moved(
-                    new Displacement(0, sortie.startUs() - earlier.startUs()),
-                    Long.MIN_VALUE,
-                    Long.MIN_VALUE)
+                .shifted(sortie.startUs() - earlier.startUs())
                 .filter(retimed -> retimed.volumes().equals(next.volumes()))
                 .isPresent();
     return isOnlyRetimed
@@ -253,12 +249,19 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
    * @param clearedByUs the time by which the move is applied
    */
   public Optional<FlightAirspace> movedInFlight(Displacement move, long nowUs, long clearedByUs) {
+    return movedInFlight(move, nowUs, clearedByUs, 0);
+  }
+
+  /**
+   * Works like {@link #movedInFlight(Displacement, long, long)} for an aircraft that is late, and
+   * so has yet to fly legs whose declared time has passed.
+   */
+  public Optional<FlightAirspace> movedInFlight(
+      Displacement move, long nowUs, long clearedByUs, long delayUs) {
     UnaryOperator<List<ExactVolume>> way =
         volumes ->
             LevelChange.blocks(
-                    volumes.stream()
-                        .map(each -> new FlightVolume(each.volume(), each.path()))
-                        .toList(),
+                    PlannerFlights.toFlightVolumes(volumes),
                     move,
                     nowUs,
                     clearedByUs,
@@ -266,7 +269,7 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
                 .stream()
                 .map(block -> new ExactVolume(block, null))
                 .toList();
-    return moved(move, nowUs)
+    return moved(move, nowUs - delayUs)
         .map(moved ->
             new FlightAirspace(
                 Stream.concat(moved.declared.stream(), way.apply(declared).stream()).toList(),
@@ -280,8 +283,33 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
    */
   public Optional<FlightAirspace> retimed(long shiftUs) {
     return flown
-        .moved(new Displacement(0, shiftUs), Long.MIN_VALUE, Long.MIN_VALUE)
+        .shifted(shiftUs)
         .filter(route -> !route.volumes().isEmpty())
         .map(route -> isBroad() ? amendedBroadly(route) : exact(route));
+  }
+
+  /**
+   * Returns whether this is a broad flight whose blocks still contain the rest of its route after a
+   * further shift. Such a shift needs no amendment.
+   */
+  public boolean staysInBlocks(long shiftUs, long nowUs) {
+    if (form != Form.BROAD) {
+      return false;
+    }
+    TimeInterval route = GridBlocks.spanOf(flown.volumes());
+    TimeInterval period = GridBlocks.spanOf(declared);
+    return period.startUs() <= Math.max(route.startUs() + shiftUs, nowUs)
+        && route.endUs() + shiftUs <= period.endUs();
+  }
+
+  /**
+   * Returns this broad flight with its route at another time, and the same blocks. Any other flight
+   * is returned unchanged.
+   */
+  public FlightAirspace shiftedLocally(long shiftUs) {
+    return privateRoute()
+        .flatMap(route -> route.shifted(shiftUs))
+        .map(route -> new FlightAirspace(declared, route, form))
+        .orElse(this);
   }
 }

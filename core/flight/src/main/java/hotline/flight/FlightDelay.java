@@ -22,6 +22,7 @@ public final class FlightDelay {
   public static final long DELAY_MAX_US = 3_600_000_000L;
 
   private static final long STEP_US = 60_000_000;
+  private static final long APPLIED_STEP_US = 10_000_000;
 
   /**
    * How far a delay must exceed the buffer before a shift is offered. Without it, a shift that is
@@ -110,6 +111,21 @@ public final class FlightDelay {
   }
 
   /**
+   * Returns the delay that remains after a flight's route has been replaced, as by a shift or a
+   * move. The result is empty if the new route begins at another place.
+   */
+  public static OptionalLong carriedOver(long delayUs, FlownRoute earlier, FlownRoute route) {
+    return !route.volumes().isEmpty() && originOf(earlier).equals(originOf(route))
+        ? OptionalLong.of(delayUs + earlier.startUs() - route.startUs())
+        : OptionalLong.empty();
+  }
+
+  private static Object originOf(FlownRoute route) {
+    Sortie sortie = route.sortie();
+    return sortie == null ? route.volumes().getFirst().volume().footprint() : sortie.origin();
+  }
+
+  /**
    * Returns when an exact flight is to take off, or empty if it does not begin with a path. A broad
    * flight is activated with its blocks, so its activation says nothing about the take-off.
    */
@@ -121,39 +137,41 @@ public final class FlightDelay {
     return first == null ? OptionalLong.empty() : OptionalLong.of(first.times().startUs());
   }
 
+  /** Returns the shift, in whole minutes, that a delay calls for. It is 0 within the buffer. */
+  public static long roundedUs(FlownRoute route, long delayUs, SeparationTerms terms) {
+    return Math.abs(delayUs) <= bufferUs(route, terms) + MARGIN_US
+            || Math.abs(delayUs) > DELAY_MAX_US
+        ? 0
+        : STEP_US * Math.round((double) delayUs / STEP_US);
+  }
+
   /**
-   * Returns the shift, in whole minutes, that a delay calls for. It is 0 while the buffer in time
-   * or the blocks of a broad flight cover the rest of the flight.
+   * Returns the amendment that a delay calls for. It is {@link #roundedUs}, or 0 while the blocks
+   * of a broad flight cover the rest of the flight.
    */
   public static long shiftUs(
       FlightAirspace airspace, long delayUs, long nowUs, SeparationTerms terms) {
-    Sortie sortie = airspace.flown().sortie();
-    long bufferUs =
-        sortie != null
-            ? sortie.assumptions().timeMarginUs()
-            : airspace.flown().volumes().stream()
-                .mapToLong(each -> each.timeBufferUs(terms.bufferTimeUs()))
-                .min()
-                .orElse(DELAY_MAX_US);
-    long shiftUs = STEP_US * Math.round((double) delayUs / STEP_US);
-    if (Math.abs(delayUs) <= bufferUs + MARGIN_US || Math.abs(delayUs) > DELAY_MAX_US) {
-      return 0;
-    }
-    boolean isInBlocks =
-        airspace.isBroad()
-            && shifted(airspace.flown().volumes(), shiftUs)
-                .map(GridBlocks::spanOf)
-                .filter(span -> {
-                  var period = GridBlocks.spanOf(airspace.declared());
-                  return period.startUs() <= Math.max(span.startUs(), nowUs)
-                      && span.endUs() <= period.endUs();
-                })
-                .isPresent();
-    return isInBlocks ? 0 : shiftUs;
+    long shiftUs = roundedUs(airspace.flown(), delayUs, terms);
+    return airspace.staysInBlocks(shiftUs, nowUs) ? 0 : shiftUs;
   }
 
-  private static Optional<List<ExactVolume>> shifted(List<ExactVolume> volumes, long byUs) {
-    return Optional.of(volumes.stream().flatMap(each -> each.shifted(byUs, 0).stream()).toList())
-        .filter(moved -> !moved.isEmpty() && moved.size() == volumes.size());
+  /**
+   * Returns the delay at which a flight is compared with the party's other flights. It is 0 while
+   * the volumes allow for the delay, and is otherwise rounded so that noise rarely changes it.
+   */
+  public static long appliedUs(FlownRoute route, long delayUs, SeparationTerms terms) {
+    return Math.abs(delayUs) <= bufferUs(route, terms) || Math.abs(delayUs) > DELAY_MAX_US
+        ? 0
+        : APPLIED_STEP_US * Math.round((double) delayUs / APPLIED_STEP_US);
+  }
+
+  private static long bufferUs(FlownRoute route, SeparationTerms terms) {
+    Sortie sortie = route.sortie();
+    return sortie != null
+        ? sortie.assumptions().timeMarginUs()
+        : route.volumes().stream()
+            .mapToLong(each -> each.timeBufferUs(terms.bufferTimeUs()))
+            .min()
+            .orElse(DELAY_MAX_US);
   }
 }

@@ -58,6 +58,18 @@ public record FlownRoute(List<ExactVolume> volumes, @Nullable Sortie sortie) {
         && Math.abs(first.ceilingFeet() - second.ceilingFeet()) <= ROUNDING_FEET;
   }
 
+  /** Returns when the route begins, which for a sortie is its take-off. It must not be empty. */
+  public long startUs() {
+    return sortie == null ? GridBlocks.spanOf(volumes).startUs() : sortie.startUs();
+  }
+
+  /** Returns the route at another time, or empty if that is out of range. */
+  public Optional<FlownRoute> shifted(long shiftUs) {
+    return shiftUs == 0
+        ? Optional.of(this)
+        : moved(new Displacement(0, shiftUs), Long.MIN_VALUE, Long.MIN_VALUE);
+  }
+
   /** Returns the route after a move; see {@link Sortie#moved}. */
   Optional<FlownRoute> moved(Displacement move, long fromUs, long toldUs) {
     if (sortie == null) {

@@ -9,6 +9,7 @@ import hotline.planner.Rebuilder;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -18,7 +19,8 @@ import java.util.Set;
 public final class PlannerFlights {
   private PlannerFlights() {}
 
-  private record Rebuilt(FlightAirspace airspace, long fromUs, List<FlightVolume> levelVolumes)
+  private record Rebuilt(
+      FlightAirspace airspace, long fromUs, long delayUs, List<FlightVolume> levelVolumes)
       implements Rebuilder {
     @Override
     public long slowestFeetPerMinute() {
@@ -30,8 +32,7 @@ public final class PlannerFlights {
       return airspace
           .moved(new Displacement(feet, 0), fromUs)
           .map(moved ->
-              new Shape(
-                  toFlightVolumes(moved.flown().volumes()), toFlightVolumes(moved.declared())));
+              new Shape(flownVolumesOf(moved, delayUs), toFlightVolumes(moved.declared())));
     }
   }
 
@@ -46,14 +47,30 @@ public final class PlannerFlights {
       boolean levelLocked,
       boolean timeLocked,
       MoveConstraints constraints) {
-    long fromUs = constraints.airborneAtUs().orElse(Long.MIN_VALUE);
+    return toOwnFlight(id, airspace, 0, offset, levelLocked, timeLocked, constraints);
+  }
+
+  /**
+   * Returns a flight whose aircraft is late. The party's other flights are compared with its route
+   * at that delay, and other parties' flights with what it has declared.
+   */
+  public static <K> OwnFlight<K> toOwnFlight(
+      K id,
+      FlightAirspace airspace,
+      long delayUs,
+      Displacement offset,
+      boolean levelLocked,
+      boolean timeLocked,
+      MoveConstraints constraints) {
+    OptionalLong airborneAtUs = constraints.airborneAtUs();
+    long fromUs = airborneAtUs.isPresent() ? airborneAtUs.getAsLong() - delayUs : Long.MIN_VALUE;
     boolean keepsShape =
         airspace.flown().sortie() == null
             && !(airspace.isBroad()
                 && airspace.declared().stream().anyMatch(PlannerFlights::hasLowestFloor));
     return new OwnFlight<>(
         id,
-        toFlightVolumes(airspace.flown().volumes()),
+        flownVolumesOf(airspace, delayUs),
         toFlightVolumes(airspace.declared()),
         offset,
         levelLocked,
@@ -61,7 +78,17 @@ public final class PlannerFlights {
         constraints,
         keepsShape
             ? null
-            : new Rebuilt(airspace, fromUs, toFlightVolumes(levelVolumesOf(airspace, fromUs))));
+            : new Rebuilt(
+                airspace, fromUs, delayUs, toFlightVolumes(levelVolumesOf(airspace, fromUs))));
+  }
+
+  /** Returns the volumes of a flight's route at the given delay. */
+  public static List<FlightVolume> flownVolumesOf(FlightAirspace airspace, long delayUs) {
+    List<ExactVolume> volumes = airspace.flown().volumes();
+    return toFlightVolumes(
+        delayUs == 0
+            ? volumes
+            : MovedVolumes.of(volumes, new Displacement(0, delayUs)).orElse(volumes));
   }
 
   public static List<FlightVolume> toFlightVolumes(List<ExactVolume> volumes) {

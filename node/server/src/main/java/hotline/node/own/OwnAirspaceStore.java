@@ -45,6 +45,9 @@ final class OwnAirspaceStore {
       "CREATE TABLE IF NOT EXISTS private_route (entity BLOB NOT NULL, version INTEGER NOT NULL,"
           + " declared TEXT NOT NULL, typed TEXT NOT NULL, volumes INTEGER NOT NULL,"
           + " PRIMARY KEY (entity, version)) STRICT";
+  static final String CREATE_SHIFT_TABLE_SQL =
+      "CREATE TABLE IF NOT EXISTS route_shift (entity BLOB NOT NULL, version INTEGER NOT NULL,"
+          + " shift_us INTEGER NOT NULL, PRIMARY KEY (entity, version)) STRICT";
   private static final String ROUTE_TABLE_NAME = "private_volume";
   static final List<String> ROUTE_VOLUMES_SQL = VolumeTable.schemaSql(ROUTE_TABLE_NAME);
 
@@ -56,6 +59,7 @@ final class OwnAirspaceStore {
           "private_volume_checksum",
           "private_row",
           "route_end",
+          "route_shift",
           "sortie");
 
   /**
@@ -112,6 +116,9 @@ final class OwnAirspaceStore {
           int _ =
               database.executeUpdate(
                   "DELETE FROM private_route" + OF_VERSION, entity, notice.version());
+          int _ =
+              database.executeUpdate(
+                  "DELETE FROM route_shift" + OF_VERSION, entity, notice.version());
           sorties.save(notice, legs);
           routes.replace(notice, route);
           if (airspace.isBroad()) {
@@ -162,9 +169,32 @@ final class OwnAirspaceStore {
               .flatMap(SortieStore.Stored::decode)
               .flatMap(airspace::withLegs)
               .orElse(airspace);
+      if (airspace.isBroad()) {
+        airspace = airspace.shiftedLocally(localShiftUs(notice));
+      }
       cache.put(notice, airspace);
     }
     return airspace;
+  }
+
+  long localShiftUs(NoticeRef notice) throws IOException {
+    return database
+        .readFirst(
+            "SELECT shift_us FROM route_shift" + OF_VERSION,
+            row -> row.getLong(1),
+            notice.entity().bytes(),
+            notice.version())
+        .orElse(0L);
+  }
+
+  void setLocalShift(NoticeRef notice, long shiftUs) throws IOException {
+    int _ =
+        database.executeUpdate(
+            "INSERT OR REPLACE INTO route_shift VALUES (?, ?, ?)",
+            notice.entity().bytes(),
+            notice.version(),
+            shiftUs);
+    cache.remove(notice);
   }
 
   /**

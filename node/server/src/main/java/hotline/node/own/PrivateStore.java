@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,8 @@ public final class PrivateStore implements Closeable {
       List.of(
           OwnAirspaceStore.CREATE_NOTICE_TABLE_SQL,
           OwnAirspaceStore.CREATE_ROUTE_TABLE_SQL,
+          OwnAirspaceStore.CREATE_SHIFT_TABLE_SQL,
+          IntendedMeetingStore.CREATE_TABLE_SQL,
           SortieStore.CREATE_TABLE_SQL,
           RouteRetention.CREATE_TABLE_SQL,
           AircraftIdentifierStore.CREATE_TABLE_SQL,
@@ -54,6 +57,8 @@ public final class PrivateStore implements Closeable {
   private final EnteredFlightStore enteredFlights;
   private final HandoverNoteStore handoverNotes;
   private final PilotInstructionStore pilotInstructions;
+  private final IntendedMeetingStore intendedMeetings;
+  private final AtomicLong localShiftCount = new AtomicLong();
 
   private PrivateStore(NodeDatabase database, Commitments commitments) throws IOException {
     this.database = database;
@@ -66,6 +71,7 @@ public final class PrivateStore implements Closeable {
     enteredFlights = new EnteredFlightStore(database);
     handoverNotes = new HandoverNoteStore(database);
     pilotInstructions = new PilotInstructionStore(database);
+    intendedMeetings = new IntendedMeetingStore(database);
     labelsByNotice =
         new FlightRowCache<>(
             database,
@@ -153,6 +159,33 @@ public final class PrivateStore implements Closeable {
     synchronized (this) {
       return declared.isEmpty() ? FlightAirspace.UNKNOWN : ownAirspace.find(notice, declared.get());
     }
+  }
+
+  /**
+   * Sets how much later than in the stored version a broad flight is flown. {@link #ownAirspace}
+   * then returns the shifted route with the same blocks, so nothing that leaves this node changes.
+   * A later version that is derived from that route includes the shift, and has none of its own.
+   *
+   * <p>The caller checks {@link FlightAirspace#staysInBlocks}, to which it passes the difference
+   * from {@link #localShiftUs}. The shift is durable when this method returns.
+   */
+  public synchronized void setLocalShift(NoticeRef notice, long shiftUs) throws IOException {
+    ownAirspace.setLocalShift(notice, shiftUs);
+    localShiftCount.incrementAndGet();
+  }
+
+  /** Returns the value of {@link #setLocalShift}, or 0. This reads the disk. */
+  public synchronized long localShiftUs(NoticeRef notice) throws IOException {
+    return ownAirspace.localShiftUs(notice);
+  }
+
+  /** Returns a number that changes with every local shift, for callers that cache routes. */
+  public long localShiftCount() {
+    return localShiftCount.get();
+  }
+
+  public IntendedMeetingStore intendedMeetings() {
+    return intendedMeetings;
   }
 
   public RouteRetention routeRetention() {

@@ -30,6 +30,7 @@ final class OwnNoticeCache {
   private List<Notice> loadedNotices = List.of();
   private Map<EntityId, KnownFlights.OwnFlight> flightsById = Map.of();
   private long loadedIdentifierUpdateCount = -1;
+  private long loadedShiftCount = -1;
 
   OwnNoticeCache(PrivateStore store, WatchContext watch) {
     this.store = store;
@@ -40,7 +41,9 @@ final class OwnNoticeCache {
   Map<EntityId, KnownFlights.OwnFlight> refresh(List<Notice> notices) {
     long identifierUpdateCount = store.aircraftIdentifiers().updateCount();
     boolean sameIdentifiers = identifierUpdateCount == loadedIdentifierUpdateCount;
-    if (sameIdentifiers && notices.equals(loadedNotices)) {
+    long shiftCount = store.localShiftCount();
+    boolean sameShifts = shiftCount == loadedShiftCount;
+    if (sameIdentifiers && sameShifts && notices.equals(loadedNotices)) {
       return flightsById;
     }
     Map<EntityId, KnownFlights.OwnFlight> next = new TreeMap<>();
@@ -48,12 +51,13 @@ final class OwnNoticeCache {
       KnownFlights.OwnFlight known = flightsById.get(each.entity());
       next.put(
           each.entity(),
-          sameIdentifiers && known != null && known.plan().notice().equals(each)
+          sameIdentifiers && sameShifts && known != null && known.plan().notice().equals(each)
               ? known
               : loadPrivateData(each));
     }
     loadedNotices = notices;
     loadedIdentifierUpdateCount = identifierUpdateCount;
+    loadedShiftCount = shiftCount;
     flightsById = Collections.unmodifiableMap(next);
     return flightsById;
   }
