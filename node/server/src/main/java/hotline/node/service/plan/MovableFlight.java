@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *     planner proposes no move until an officer permits it
  * @param readAtUs when the flight was read. A move is checked and declared as of this time, so that
  *     both agree on the legs that an airborne flight has yet to fly
+ * @param delayUs how much later than its route the aircraft is flying, as far as that is measured
  */
 record MovableFlight(
     NoticeRef ref,
@@ -37,7 +38,21 @@ record MovableFlight(
     FlightLocks locks,
     NoticeRequest.@Nullable Declare entered,
     boolean awaitsPermission,
-    long readAtUs) {
+    long readAtUs,
+    long delayUs) {
+
+  /** Creates a flight without a measured delay. */
+  MovableFlight(
+      NoticeRef ref,
+      @Nullable Notice notice,
+      FlightAirspace airspace,
+      Displacement offset,
+      FlightLocks locks,
+      NoticeRequest.@Nullable Declare entered,
+      boolean awaitsPermission,
+      long readAtUs) {
+    this(ref, notice, airspace, offset, locks, entered, awaitsPermission, readAtUs, 0);
+  }
 
   /**
    * Reads a declared flight from the private database.
@@ -59,7 +74,8 @@ record MovableFlight(
           store.moveRestrictions().locksOf(notice.entity()),
           store.enteredFlights().findRequest(notice.versionRef()).orElse(null),
           store.enteredFlights().awaitsPermission(notice.versionRef()),
-          Micros.fromInstant(node.context().clock().instant()));
+          Micros.fromInstant(node.context().clock().instant()),
+          node.flown().delaysUs().getOrDefault(notice.versionRef(), 0L));
     } catch (IOException e) {
       throw diskFailureException(e);
     }
@@ -105,7 +121,7 @@ record MovableFlight(
 
   /** Returns the time from which a move changes the levels of a sortie's legs. */
   long movesFromUs() {
-    return isActivated() ? readAtUs : Long.MIN_VALUE;
+    return isActivated() ? readAtUs - delayUs : Long.MIN_VALUE;
   }
 
   /** Returns the airspace after a move, or empty if the move is impossible. */
@@ -120,6 +136,8 @@ record MovableFlight(
    * @param clearedByUs the time by which the move is applied
    */
   Optional<FlightAirspace> afterLevelChange(Displacement move, long clearedByUs) {
-    return isActivated() ? airspace.movedInFlight(move, readAtUs, clearedByUs) : after(move);
+    return isActivated()
+        ? airspace.movedInFlight(move, readAtUs, clearedByUs, delayUs)
+        : after(move);
   }
 }

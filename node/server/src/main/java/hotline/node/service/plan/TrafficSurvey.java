@@ -8,7 +8,6 @@ import hotline.flight.PlannerFlights;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.Activity;
 import hotline.line.body.Condition;
-import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Coverage;
 import hotline.line.notice.Notice;
@@ -27,9 +26,11 @@ import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.guidance.EnteredAltitudes;
 import hotline.node.service.guidance.TerrainConstraints;
+import hotline.node.service.notice.FlownFlights;
 import hotline.node.service.notice.LinkedFlights;
 import hotline.node.service.notice.UntimelyFlight;
 import hotline.planner.Displacement;
+import hotline.planner.FlightVolume;
 import hotline.planner.MoveConstraints;
 import hotline.planner.MoveLimits;
 import hotline.planner.MoveRestrictions.Permission;
@@ -48,9 +49,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the planner's input for one search or check: the flights that may be moved, and the
@@ -96,7 +100,11 @@ final class TrafficSurvey {
 
   /** Creates traffic surveys, and holds the components of the node that they need. */
   record Factory(
-      SigningContext context, Threads threads, PrivateStore store, EnquiryClient enquiries) {
+      SigningContext context,
+      Threads threads,
+      PrivateStore store,
+      EnquiryClient enquiries,
+      FlownFlights flown) {
     /**
      * Returns an empty survey under the terms in force.
      *
@@ -321,9 +329,10 @@ final class TrafficSurvey {
     return PlannerFlights.toOwnFlight(
         flight.ref(),
         flight.airspace(),
+        flight.delayUs(),
         flight.offset(),
         locks.level(),
-        locks.time() || flight.isActivated(),
+        locks.time() || flight.isActivated() || flight.delayUs() != 0,
         constraints);
   }
 
@@ -335,11 +344,15 @@ final class TrafficSurvey {
     keepOuts.update(nowUs);
     List<OwnFlight<NoticeRef>> flights =
         new ArrayList<>(movableFlights.values().stream().map(converter).toList());
-    ownExtentsByNotice.forEach((ref, extents) -> {
-      if (!movableFlights.containsKey(ref)) {
-        toFixedObstacle(ref, extents).ifPresent(flights::add);
-      }
-    });
+    Map<NoticeRef, Long> delaysUs = factory.flown().delaysUs();
+    // A late aircraft is still flying after the declared end of its flight.
+    SortedSet<NoticeRef> fixed = new TreeSet<>(delaysUs.keySet());
+    fixed.addAll(ownExtentsByNotice.keySet());
+    fixed.removeAll(movableFlights.keySet());
+    for (NoticeRef ref : fixed) {
+      toFixedObstacle(ref, ownExtentsByNotice.get(ref), delaysUs.getOrDefault(ref, 0L))
+          .ifPresent(flights::add);
+    }
     return new PlanningProblem<>(
         flights,
         otherPartyVolumes().stream()
@@ -358,22 +371,29 @@ final class TrafficSurvey {
    * flight's exact volumes are missing, the result is empty, unless a movable flight could come
    * near it, in which case the request is refused.
    */
-  private Optional<OwnFlight<NoticeRef>> toFixedObstacle(NoticeRef ref, Extents extents) {
+  private Optional<OwnFlight<NoticeRef>> toFixedObstacle(
+      NoticeRef ref, @Nullable Extents extents, long delayUs) {
     try {
       FlightAirspace airspace = store.ownAirspace(ref);
-      Optional<List<ExactVolume>> volumes =
-          Optional.of(ignoresRoutes ? airspace.declared() : airspace.flown().volumes())
+      boolean isOnlyBlocks = ignoresRoutes && airspace.isBroad();
+      if (isOnlyBlocks && extents == null) {
+        return Optional.empty();
+      }
+      Optional<List<FlightVolume>> volumes =
+          Optional.of(
+                  isOnlyBlocks
+                      ? PlannerFlights.toFlightVolumes(airspace.declared())
+                      : PlannerFlights.flownVolumesOf(airspace, delayUs))
               .filter(each -> !each.isEmpty());
       if (volumes.isEmpty()
+          && extents != null
           && movableFlights.keySet().stream()
               .anyMatch(each -> canFlightReachExtents(each, extents))) {
         throw new RefusedException(
             RefusalCodes.VOLUMES_MISSING,
             Sentence.of("plan.own-volumes-missing", NoticeText.shortReference(ref.entity())));
       }
-      return volumes.map(known ->
-          new OwnFlight<>(
-              ref, PlannerFlights.toFlightVolumes(known), Displacement.NONE, true, true));
+      return volumes.map(known -> new OwnFlight<>(ref, known, Displacement.NONE, true, true));
     } catch (IOException e) {
       throw MovableFlight.diskFailureException(e);
     }

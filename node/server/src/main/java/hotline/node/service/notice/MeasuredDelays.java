@@ -1,0 +1,197 @@
+package hotline.node.service.notice;
+
+import hotline.airspace.Position;
+import hotline.flight.FlightDelay;
+import hotline.flight.FlownRoute;
+import hotline.line.LineState;
+import hotline.line.base.EntityId;
+import hotline.line.body.NoticeState;
+import hotline.line.notice.Notice;
+import hotline.line.terms.Terms;
+import hotline.node.base.Micros;
+import hotline.node.own.PrivateStore;
+import hotline.node.service.common.ViewContext;
+import hotline.safetynet.flight.ConformanceStatus;
+import hotline.safetynet.flight.PlanAdherence;
+import hotline.safetynet.flight.Strips;
+import hotline.safetynet.picture.TrafficPicture;
+import hotline.traffic.report.Place;
+import hotline.traffic.track.Track;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Measures how late this party's aircraft are, from their tracks or else from the activation of
+ * their flights. This class is thread-safe.
+ */
+final class MeasuredDelays {
+  /** The delays are measured at most this often, unless the record or a route changes. */
+  private static final long REFRESH_US = 5_000_000;
+
+  /** How long a delay is kept while its aircraft is seen off the path, as it is in a turn. */
+  private static final long KEPT_US = 180_000_000;
+
+  /** The states in which an aircraft is airborne at a trusted position. */
+  private static final Set<PlanAdherence> COMPARED =
+      EnumSet.of(
+          PlanAdherence.NOT_ACTIVE,
+          PlanAdherence.INSIDE,
+          PlanAdherence.LEAVING,
+          PlanAdherence.OUTSIDE);
+
+  /**
+   * The delay of an aircraft on the route of a flight, which includes any local shift.
+   *
+   * @param isSeen whether a track has shown it
+   * @param foundUs when it was last confirmed
+   */
+  record Delay(Notice flight, FlownRoute route, long us, boolean isSeen, long foundUs) {}
+
+  /** The delays at one time. A new instance means that they have been measured again. */
+  record Snapshot(
+      long atUs, long changeCount, Map<String, Delay> byTrack, Map<EntityId, Delay> byFlight) {}
+
+  private final ViewContext context;
+  private final PrivateStore store;
+  private final NoticeService notices;
+  private final Supplier<TrafficPicture> traffic;
+  private volatile Snapshot last = new Snapshot(0, -1, Map.of(), Map.of());
+
+  MeasuredDelays(
+      ViewContext context,
+      PrivateStore store,
+      NoticeService notices,
+      Supplier<TrafficPicture> traffic) {
+    this.context = context;
+    this.store = store;
+    this.notices = notices;
+    this.traffic = traffic;
+  }
+
+  Snapshot current() {
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    long changeCount = context.read(LineState::appliedEntryCount) + store.localShiftCount();
+    Snapshot known = last;
+    if (known.changeCount != changeCount || Math.abs(nowUs - known.atUs) >= REFRESH_US) {
+      known = context.terms().map(terms -> measureAll(terms, nowUs, changeCount)).orElse(known);
+      last = known;
+    }
+    return known;
+  }
+
+  private Snapshot measureAll(Terms terms, long nowUs, long changeCount) {
+    TrafficPicture picture = traffic.get();
+    Map<EntityId, Notice> live =
+        context.read(state ->
+            state.notices().liveNotices().stream()
+                .filter(each ->
+                    each.party().equals(context.party()) && each.mode() == context.config().mode())
+                .collect(Collectors.toMap(Notice::entity, each -> each)));
+    Map<String, Delay> byTrack = findByTrack(picture, live, terms, nowUs);
+    Map<EntityId, Delay> byFlight = new HashMap<>();
+    byTrack.values().forEach(each -> byFlight.merge(each.flight.entity(), each, nearestInTime()));
+    Set<EntityId> seen =
+        picture.flights().strips().all().stream()
+            .map(Strips.Followed::strip)
+            .filter(each -> each.seen() != null)
+            .flatMap(picture.flights().strips()::flightsOf)
+            .map(each -> new EntityId(HexFormat.of().parseHex(each)))
+            .collect(Collectors.toSet());
+    for (Notice each : live.values()) {
+      if (each.state() == NoticeState.ACTIVATED && !seen.contains(each.entity())) {
+        fromActivation(each, nowUs).ifPresent(delay -> byFlight.putIfAbsent(each.entity(), delay));
+      }
+    }
+    return new Snapshot(nowUs, changeCount, byTrack, byFlight);
+  }
+
+  private static BinaryOperator<Delay> nearestInTime() {
+    return BinaryOperator.minBy(Comparator.comparingLong(each -> Math.abs(each.us)));
+  }
+
+  /**
+   * Returns the delay of each aircraft. One that fits several flights is flying the one that is
+   * nearest in time. An aircraft whose track is lost or doubtful keeps its last delay.
+   */
+  private Map<String, Delay> findByTrack(
+      TrafficPicture picture, Map<EntityId, Notice> live, Terms terms, long nowUs) {
+    Map<String, Delay> earlier = new HashMap<>();
+    last.byTrack.forEach((track, delay) ->
+        Optional.ofNullable(live.get(delay.flight.entity()))
+            .flatMap(flight -> carriedOver(delay, flight))
+            .ifPresent(carried -> earlier.put(track, carried)));
+    Map<String, Delay> byTrack = new HashMap<>();
+    Set<String> compared = new HashSet<>();
+    for (ConformanceStatus status : picture.flights().statuses()) {
+      Track track = status.track();
+      Notice flight = live.get(status.notice().entity());
+      if (track != null && flight != null && COMPARED.contains(status.state())) {
+        compared.add(track.mainId());
+        measure(flight, track, picture, terms, nowUs)
+            .ifPresent(delay -> byTrack.merge(track.mainId(), delay, nearestInTime()));
+      }
+    }
+    Set<EntityId> measured =
+        byTrack.values().stream().map(each -> each.flight.entity()).collect(Collectors.toSet());
+    earlier.forEach((track, delay) -> {
+      if ((!compared.contains(track) || Math.abs(nowUs - delay.foundUs) < KEPT_US)
+          && !measured.contains(delay.flight.entity())) {
+        byTrack.putIfAbsent(track, delay);
+      }
+    });
+    return byTrack;
+  }
+
+  /** Returns an earlier delay on the flight's present route, unless that is a different one. */
+  private Optional<Delay> carriedOver(Delay delay, Notice flight) {
+    FlownRoute route = notices.ownAirspace(flight.versionRef()).flown();
+    return FlightDelay.carriedOver(delay.us, delay.route, route).stream()
+        .mapToObj(us -> new Delay(flight, route, us, true, delay.foundUs))
+        .findAny();
+  }
+
+  private Optional<Delay> measure(
+      Notice flight, Track track, TrafficPicture picture, Terms terms, long nowUs) {
+    Place place = track.place();
+    Integer direction = track.trackMillidegrees();
+    if (place == null || direction == null) {
+      return Optional.empty();
+    }
+    FlownRoute route = notices.ownAirspace(flight.versionRef()).flown();
+    return FlightDelay.measure(
+            route.volumes(),
+            new Position(place.latNanodegrees(), place.lngNanodegrees()),
+            direction,
+            track.placeUs() + picture.clockOffsetUs(),
+            terms.separation())
+        .stream()
+        .mapToObj(us -> new Delay(flight, route, us, true, nowUs))
+        .findAny();
+  }
+
+  /**
+   * Takes the activation of an unseen flight for its take-off. That does not hold for a flight that
+   * was declared after its departure, or that has been amended since the activation.
+   */
+  private Optional<Delay> fromActivation(Notice flight, long nowUs) {
+    if (flight.index() > flight.stateIndex() || nowUs > flight.endUs() + FlightDelay.DELAY_MAX_US) {
+      return Optional.empty();
+    }
+    var airspace = notices.ownAirspace(flight.versionRef());
+    return FlightDelay.departureUs(airspace).stream()
+        .filter(departureUs -> flight.saidUs() < departureUs)
+        .map(departureUs -> UntimelyFlight.activatedUs(flight, context) - departureUs)
+        .filter(us -> us > 0)
+        .mapToObj(us -> new Delay(flight, airspace.flown(), us, false, nowUs))
+        .findAny();
+  }
+}
