@@ -61,6 +61,7 @@ import hotline.node.service.message.PostMonitor;
 import hotline.node.service.notice.AsFlownAmendments;
 import hotline.node.service.notice.BulkDeclaration;
 import hotline.node.service.notice.FlightAttentionService;
+import hotline.node.service.notice.FlownFlights;
 import hotline.node.service.notice.KeyedDeclarations;
 import hotline.node.service.notice.LateFlights;
 import hotline.node.service.notice.NoticeFollowUp;
@@ -194,6 +195,7 @@ public final class RequestService implements Closeable {
             messages,
             runningTasks,
             random);
+    var flown = new FlownFlights(context, store, services.notices, traffic::picture);
     asFlown = new AsFlownAmendments(context, services.notices, planning);
     keyedDeclarations =
         new KeyedDeclarations(
@@ -208,7 +210,7 @@ public final class RequestService implements Closeable {
             context.urgent()::roundTripTime,
             noticeFollowUp.conflictTracker(),
             new PlanService.Collaborators(
-                services.notices, planning, services.messageViews, messages, runningTasks),
+                services.notices, planning, services.messageViews, messages, runningTasks, flown),
             random);
     keys = new KeyService(context, context.urgent(), context.statements().signingKeyCheck());
     phraseReviews = new PhraseReviews(context.config().data(), context.clock());
@@ -244,7 +246,7 @@ public final class RequestService implements Closeable {
             store,
             undeclaredFlights,
             new FlightCoverageService(context, store, traffic, watch.positions)::compute,
-            new LateFlights(context, store, services.notices, planning, traffic::picture));
+            new LateFlights(context, store, services.notices, planning, flown));
     keepOutEffects = new KeepOutEffects(context, store, traffic, flightAttention::flightCoverage);
     health = HealthService.withRecord(context, traffic.feeds());
     imports =

@@ -28,6 +28,7 @@ import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.message.MessageService;
 import hotline.node.service.message.MessageViews;
+import hotline.node.service.notice.FlownFlights;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.PlanningService;
 import hotline.node.service.plan.PlanTask.Progress;
@@ -97,7 +98,8 @@ public final class PlanService implements PlanApi, Closeable {
       PlanningService planning,
       MessageViews messageViews,
       MessageService messages,
-      RunningTasks runningTasks) {}
+      RunningTasks runningTasks,
+      FlownFlights flown) {}
 
   public PlanService(
       SigningContext context,
@@ -122,7 +124,8 @@ public final class PlanService implements PlanApi, Closeable {
             context,
             threads,
             store,
-            new EnquiryClient(context, threads, detailExchange, roundTripByParty));
+            new EnquiryClient(context, threads, detailExchange, roundTripByParty),
+            services.flown());
     advisor = new FlightAdvisor(surveyFactory);
     moveSearches = new MoveSearches(advisor, context.clock());
     shiftService = new ShiftService(surveyFactory, services.planning());
