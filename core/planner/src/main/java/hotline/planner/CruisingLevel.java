@@ -15,9 +15,9 @@ import java.util.Optional;
  * instead. These follow the table of cruising levels in ICAO Annex 2, with true tracks in place of
  * magnetic ones.
  *
- * @param feet the level without altimeter jitter, a multiple of 500 ft
+ * @param feet the level without altimeter jitter
  */
-record CruisingLevel(long feet, Direction direction) {
+public record CruisingLevel(long feet, Direction direction) {
   private static final long JITTER_FEET = 100;
   private static final long HALF_LEVEL_FEET = 500;
   private static final long LEVEL_FEET = 1_000;
@@ -29,11 +29,19 @@ record CruisingLevel(long feet, Direction direction) {
   private static final long RVSM_CEILING_FEET = 41_000;
 
   /** The direction from a leg's first point to its last. */
-  enum Direction {
+  public enum Direction {
     EAST,
     WEST,
     /** A stay, or a path that ends where it began. */
-    NONE
+    NONE;
+
+    /** Returns the direction of the initial true track from one position to another. */
+    public static Direction between(Position from, Position to) {
+      if (from.equals(to)) {
+        return NONE;
+      }
+      return from.initialBearingMillidegrees(to) < 180_000 ? EAST : WEST;
+    }
   }
 
   /**
@@ -99,19 +107,15 @@ record CruisingLevel(long feet, Direction direction) {
   }
 
   private static Direction directionOf(FlightPath path) {
-    Position from = path.points().getFirst().position();
-    Position to = path.points().getLast().position();
-    if (from.equals(to)) {
-      return Direction.NONE;
-    }
-    return from.initialBearingMillidegrees(to) < 180_000 ? Direction.EAST : Direction.WEST;
+    return Direction.between(
+        path.points().getFirst().position(), path.points().getLast().position());
   }
 
   /**
    * Returns whether a change of level ends at a cruising level. From an instrument level, that is
    * never a visual one.
    */
-  boolean existsAfter(long changeFeet) {
+  public boolean existsAfter(long changeFeet) {
     long level = feet + changeFeet;
     if (level > RVSM_CEILING_FEET) {
       return (level - RVSM_CEILING_FEET) % (2 * LEVEL_FEET) == 0;
@@ -126,7 +130,7 @@ record CruisingLevel(long feet, Direction direction) {
   }
 
   /** Returns whether a change of level ends at a level for the opposite direction. */
-  boolean isOpposedAfter(long changeFeet) {
+  public boolean isOpposedAfter(long changeFeet) {
     long level = feet + changeFeet;
     boolean isEastbound =
         level > RVSM_CEILING_FEET

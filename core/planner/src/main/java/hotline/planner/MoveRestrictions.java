@@ -22,7 +22,9 @@ public interface MoveRestrictions<K> {
     /**
      * The move enters airspace that is held for a flight whose exact volumes do not describe it.
      */
-    OCCUPIED
+    OCCUPIED,
+    /** The move is otherwise allowed, but takes a leg into the levels of another party. */
+    ALLOCATED
   }
 
   /** Returns whether a flight may be moved by {@code move} from its current level and time. */

@@ -15,5 +15,7 @@ public enum Obstacle {
   /** The flight would come into conflict with a different flight of another party. */
   OTHER_FLIGHTS,
   /** The flight would come into conflict with a flight of its own party. */
-  OWN_FLIGHTS
+  OWN_FLIGHTS,
+  /** The flight would have to move into levels that are allocated to another party. */
+  ALLOCATED
 }

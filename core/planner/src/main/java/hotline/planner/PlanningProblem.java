@@ -55,6 +55,11 @@ public record PlanningProblem<K>(
     this(own, others, minima, limits, nowUs, restrictions, List.of());
   }
 
+  /** Returns this problem with other restrictions. */
+  public PlanningProblem<K> withRestrictions(MoveRestrictions<K> replacement) {
+    return new PlanningProblem<>(own, others, minima, limits, nowUs, replacement, linked);
+  }
+
   /** Returns the own flights that move together with a flight, including that flight. */
   public List<K> groupOf(K flight) {
     return linked.stream()

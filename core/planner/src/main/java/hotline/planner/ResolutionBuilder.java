@@ -19,6 +19,7 @@ final class ResolutionBuilder<K> {
   private static final List<Obstacle> OBSTACLE_PRECEDENCE =
       List.of(
           Obstacle.NOT_KNOWN,
+          Obstacle.ALLOCATED,
           Obstacle.LOCKED,
           Obstacle.UNDER_WAY,
           Obstacle.FORBIDDEN,

@@ -20,7 +20,8 @@ final class PlanText {
 
   static RemainingReason toRemainingReason(Obstacle obstacle, MovableFlight flight) {
     return switch (obstacle) {
-      case LIMITS -> RemainingReason.LIMITS;
+      // Released clients refuse a reason that they do not know, so only the explanation differs.
+      case LIMITS, ALLOCATED -> RemainingReason.LIMITS;
       // The planner also reports LOCKED for an activated flight, whose time cannot change. If the
       // officer has set no lock, that must be the cause.
       case LOCKED ->
