@@ -7,11 +7,12 @@
 @param hotline.console.page.PageContext page
 @param Pages.Request typed
 @param FlightCheck.FreeAlternative alternative
+@param String labelKey = "notice.check.take"
 @if(!typed.formField("where").isBlank())
   @template.part.form(page.form(NoticeRequest.Declare.class), css = "row", id = "alternative", body = @`
     @for(var field : AlternativeForm.fields(alternative, typed).entrySet())
       @for(String value : field.getValue())<input type="hidden" name="${field.getKey()}" value="${value}">@endfor
     @endfor
-    <button class="btn go big">${page.text("notice.check.take")}</button>
+    <button class="btn go big">${page.text(labelKey)}</button>
   `)
 @endif

@@ -63,6 +63,7 @@
           </dd>
         @endfor
       </dl>
+      @template.notice.levels(page, notice, conflicts.stream().anyMatch(each -> NoticePage.isOpen(page, each)))
       @if(flight.sortie().isPresent())
         @template.notice.legs(page, flight.sortie().get())
         @template.notice.profile(page, flight.sortie().get())

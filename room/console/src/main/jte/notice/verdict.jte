@@ -18,6 +18,7 @@
 @param hotline.api.query.FlightCheck result = null
 @param hotline.api.page.Pages.Request typed = null
 @param java.util.List<hotline.api.view.FlightObstacle> obstacles = java.util.List.of()
+@param hotline.api.view.LevelFinding levels = null
 !{var crossed = checked == null ? obstacles : checked.obstacles();}
 !{long keepOuts = crossed.stream().filter(each -> each.keepOut()).count();}
 <section class="pane verdict${checked == null && refused == null ? " unchecked" : ""}" id="check" data-outline="${outline}" data-route="${isRoute ? "true" : null}"
@@ -52,6 +53,7 @@
       @if(!page.hasUrgentProfile())<p class="soft">${page.text("notice.check.enquired")}</p>@endif
     @endif
     @template.notice.obstacles(page, crossed, typed = typed)
+    @if(checked.levels() != null)@template.notice.draftLevels(page, checked.levels(), typed, result)@endif
     @if(possible > 0 && result == null)<p class="soft">${page.text("notice.check.possible-means")}</p>@endif
     @if(checked.route() != null && !isRoute)<p id="corridor">${page.localise(checked.route())}</p>@endif
     @if(seen.late())
@@ -84,6 +86,7 @@
   @elseif(refused != null)
     <h2 id="check-said">${AlarmShapes.renderLabelledShape("p2", page.localise(refused.sentence()))}</h2>
     @template.notice.obstacles(page, crossed, typed = typed)
+    @if(levels != null)@template.notice.draftLevels(page, levels, typed, null)@endif
   @else
     <h2 id="check-said">${page.text("notice.check.none")}</h2>
     @if(sortie != null)@template.notice.profile(page, sortie)@endif

@@ -32,6 +32,21 @@ abstract class GuidanceCommands extends UndeclaredFlightCommands {
   }
 
   @Command(
+      footer = "hotline notice levels --data north N-M3FKK",
+      description = "Shows whether a flight is in levels that the terms give to another party.")
+  int levels(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "NOTICE", description = "The notice's id or reference.") String id) {
+    return node.queryAndPrint(
+        line -> line.guidance().levels(NoticeCommand.findNotice(line, id).entity()),
+        (output, findings) ->
+            Table.of(findings)
+                .column("FINDING", each -> each.words().toString())
+                .print(
+                    output, "Nothing was found. For another party's flight, that proves nothing."));
+  }
+
+  @Command(
       footer = "hotline notice instructions --data north",
       description = "Lists what the pilots have yet to be told.")
   int instructions(@Mixin NodeOptions node) {

@@ -3,6 +3,7 @@ package hotline.cli.notice;
 import hotline.api.query.FlightCheck;
 import hotline.api.view.Certainty;
 import hotline.api.view.FlightViews;
+import hotline.api.view.LevelFinding;
 import hotline.api.view.NoticePreview;
 import hotline.api.view.UrgentProfile;
 import hotline.cli.print.Output;
@@ -25,6 +26,14 @@ final class PreviewPrinter {
       printDisclosure(output, result.preview());
     }
     output.printLine(result.summary().toString());
+    LevelFinding levels = result.preview().levels();
+    if (result.ownLevel() == null) {
+      if (levels != null && levels.withinLimits()) {
+        output.printLine(Sentence.of("own-level.none-free").toString());
+      }
+    } else if (result.alternative() == null) {
+      output.printLine(Sentence.of("own-level.free", result.ownLevel().words()).toString());
+    }
   }
 
   static void printPreview(Output output, NoticePreview draft, @Nullable UrgentProfile profile) {
@@ -56,6 +65,9 @@ final class PreviewPrinter {
                 + each.overlapEnd())
         .forEach(output::printLine);
     draft.obstacles().forEach(each -> output.printLine(each.describe().toString()));
+    if (draft.levels() != null) {
+      output.printLine(draft.levels().words().toString());
+    }
   }
 
   private static void printDisclosure(Output output, NoticePreview draft) {

@@ -14,15 +14,17 @@ import java.util.Optional;
 
 /**
  * Explains the effect of buffers and rounding on the levels of a condition. The record compares a
- * condition with a flight's extents, which are higher and lower than the flight, so a rule for FL300
- * to FL310 admits a flight at neither level. This class never changes that verdict.
+ * condition with a flight's extents, which are higher and lower than the flight, so a rule for
+ * FL300 to FL310 admits a flight at neither level. This class never changes that verdict.
  */
 public final class ConditionMargins {
   private static final long LEVEL_STEP_FEET = 100;
 
   private ConditionMargins() {}
 
-  /** Returns the flight levels at which a route passes a rule's band, or empty if there are none. */
+  /**
+   * Returns the flight levels at which a route passes a rule's band, or empty if there are none.
+   */
   public static Optional<Heights> levelsAdmittedBy(HeightBand band, Terms terms) {
     long step = terms.granularity().heightFt();
     long buffer = terms.separation().bufferVerticalFt();
@@ -59,7 +61,10 @@ public final class ConditionMargins {
       if (band != null && band.datum() == Datum.STANDARD_PRESSURE) {
         var widened =
             new Condition.Rule(
-                rule.category(), rule.zone(), rule.times(), Optional.of(bandAdmitting(band, terms)));
+                rule.category(),
+                rule.zone(),
+                rule.times(),
+                Optional.of(bandAdmitting(band, terms)));
         if (flown.stream().allMatch(each -> keepsWithin(each, band))
             && Coverage.of(activity, new Condition("", List.of(widened)), terms).covered()) {
           return true;

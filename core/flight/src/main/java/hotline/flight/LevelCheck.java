@@ -124,7 +124,9 @@ public final class LevelCheck {
                     each.getKey().heights(),
                     each.getKey().direction(),
                     each.getValue().stream().filter(share -> share.party().equals(party)).toList(),
-                    each.getValue().stream().filter(share -> !share.party().equals(party)).toList()))
+                    each.getValue().stream()
+                        .filter(share -> !share.party().equals(party))
+                        .toList()))
             .toList();
     return new LevelCheck(legs, isKnown);
   }

@@ -16,7 +16,9 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Finds the parts of a flight in which it cruises or stays, as opposed to its climbs and descents. */
+/**
+ * Finds the parts of a flight in which it cruises or stays, as opposed to its climbs and descents.
+ */
 final class LevelParts {
   /** The shortest time for which a path must keep its height, unless it never leaves it. */
   private static final long LEVEL_DURATION_MIN_US = 60_000_000;
@@ -68,7 +70,8 @@ final class LevelParts {
     for (Cruise cruise : cruisesOf(volumes)) {
       List<PathPoint> points = cruise.points();
       // The remaining path begins at the last point that has been passed.
-      int first = (int) Math.max(0, points.stream().filter(at -> at.timeUs() <= fromUs).count() - 1);
+      int first =
+          (int) Math.max(0, points.stream().filter(at -> at.timeUs() <= fromUs).count() - 1);
       if (first < points.size() - 1) {
         List<FlightPath> paths = toPaths(points.subList(first, points.size()));
         parts.add(
@@ -89,7 +92,9 @@ final class LevelParts {
     return parts;
   }
 
-  /** Returns a path for each pair of neighbours, because all points could exceed a path's limits. */
+  /**
+   * Returns a path for each pair of neighbours, because all points could exceed a path's limits.
+   */
   private static List<FlightPath> toPaths(List<PathPoint> points) {
     return IntStream.range(1, points.size())
         .mapToObj(i -> new FlightPath(points.subList(i - 1, i + 1), Datum.STANDARD_PRESSURE))

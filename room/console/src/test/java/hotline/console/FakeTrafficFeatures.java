@@ -23,6 +23,7 @@ import hotline.api.view.CheckState;
 import hotline.api.view.ConformanceViews;
 import hotline.api.view.FlightMoves;
 import hotline.api.view.FlightObstacle;
+import hotline.api.view.LevelFinding;
 import hotline.api.view.PlanViews;
 import hotline.api.view.StripViews;
 import hotline.api.view.TermsViews;
@@ -149,6 +150,11 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
       @Override
       public List<FlightObstacle> obstacles(String id) {
         return List.copyOf(obstacles);
+      }
+
+      @Override
+      public List<LevelFinding> levels(String id) {
+        return List.of();
       }
 
       @Override

@@ -51,7 +51,8 @@ final class SampleDraft {
         Sentence.of("notice.check.alternative", move),
         previewWithConflicts(List.of()),
         new FlightCheck.FreeAlternative(
-            0, 1_200, move, Samples.todayAt("14:27:00"), Samples.todayAt("15:10:00"), notice));
+            0, 1_200, move, Samples.todayAt("14:27:00"), Samples.todayAt("15:10:00"), notice),
+        null);
   }
 
   private static FlightViews.Conflict possibleConflict() {

@@ -220,7 +220,8 @@ public final class LevelAllocation {
     List<LevelBand> remaining = LevelBand.merged(bands);
     while (!remaining.isEmpty()) {
       int count = remaining.size();
-      while (count > 1 && title(party, remaining.subList(0, count)).length() > Codecs.TITLE_LENGTH_MAX) {
+      while (count > 1
+          && title(party, remaining.subList(0, count)).length() > Codecs.TITLE_LENGTH_MAX) {
         count--;
       }
       all.add(new Zone(unusedName(all), title(party, remaining.subList(0, count)), cells, outline));

@@ -13,6 +13,7 @@ import hotline.line.LineState;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.base.Warnings;
+import hotline.node.service.common.ConditionWording;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.keys.KeyService;
 import hotline.node.service.message.MessageViews;
@@ -87,7 +88,12 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
                   fieldsByName.get("address"),
                   fieldsByName.get("squawk"),
                   fieldsByName.get("track"));
-        });
+        },
+        band ->
+            context
+                .terms()
+                .map(terms -> ConditionWording.describeAdmitted(band, terms))
+                .orElse(Sentence.EMPTY));
   }
 
   @Override

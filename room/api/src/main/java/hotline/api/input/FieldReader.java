@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,17 +43,28 @@ public final class FieldReader {
   private final BandReader bands;
 
   private final Consumer<Map<String, String>> aircraftValidator;
+  private final Function<HeightBand, Sentence> admittedLevels;
 
   /**
    * Creates a reader.
    *
    * @param aircraftValidator validates the fields of a {@link TrafficRequest.AircraftIdentifiers},
    *     given by name
+   * @param admittedLevels describes the levels that a condition with the given band admits
    */
-  public FieldReader(BandReader bands, Consumer<Map<String, String>> aircraftValidator) {
+  public FieldReader(
+      BandReader bands,
+      Consumer<Map<String, String>> aircraftValidator,
+      Function<HeightBand, Sentence> admittedLevels) {
+    this.admittedLevels = admittedLevels;
     this.aircraftValidator = aircraftValidator;
     this.bands = bands;
     this.input = bands.input();
+  }
+
+  /** Creates a reader that does not know the terms. */
+  public FieldReader(BandReader bands, Consumer<Map<String, String>> aircraftValidator) {
+    this(bands, aircraftValidator, _ -> Sentence.EMPTY);
   }
 
   /** Creates a reader that knows neither the geoid nor the terrain. */
@@ -143,12 +155,13 @@ public final class FieldReader {
   }
 
   /**
-   * Describes the height band of a party's condition. Heights that would need a safety margin, such
-   * as altitudes above sea level, are rejected.
+   * Describes the height band of a party's condition, by the levels that it admits. Heights that
+   * would need a safety margin, such as altitudes above sea level, are rejected.
    */
   public Sentence describeExactBand(String floor, String ceiling) {
-    var _ = TypedHeight.exactBand(floor, ceiling);
-    return describeBand(floor, ceiling);
+    HeightBand band = TypedHeight.exactBand(floor, ceiling);
+    Sentence admitted = admittedLevels.apply(band);
+    return admitted.isEmpty() ? describeBand(floor, ceiling) : admitted;
   }
 
   /** Describes a height band that applies to no particular place. */

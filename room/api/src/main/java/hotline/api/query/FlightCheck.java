@@ -1,5 +1,6 @@
 package hotline.api.query;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.NoticePreview;
 import hotline.text.Sentence;
@@ -15,9 +16,15 @@ import org.jspecify.annotations.Nullable;
  *     except for those with a flight that is activated outside its time
  * @param alternative a conflict-free level or time; null if the flight has no conflict, or if no
  *     move within the terms' limits resolves it
+ * @param ownLevel for a flight in another party's levels, the nearest conflict-free own level for
+ *     its direction within the terms' limits; otherwise null
  */
 public record FlightCheck(
-    boolean free, Sentence summary, NoticePreview preview, @Nullable FreeAlternative alternative) {
+    boolean free,
+    Sentence summary,
+    NoticePreview preview,
+    @Nullable FreeAlternative alternative,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FreeAlternative ownLevel) {
   /**
    * The checked flight, moved to a level or time at which it conflicts with no known flight,
    * including this party's own. The airspace is not reserved: another party may declare a flight

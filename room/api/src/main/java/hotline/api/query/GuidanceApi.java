@@ -1,6 +1,7 @@
 package hotline.api.query;
 
 import hotline.api.view.FlightObstacle;
+import hotline.api.view.LevelFinding;
 import hotline.text.Sentence;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,17 @@ public interface GuidanceApi {
       value = "/notices/{id}/obstacles",
       summary = "The keep-outs and blocks that a flight crosses, and what clears each")
   List<FlightObstacle> obstacles(String id);
+
+  /**
+   * Returns whether a flight is in levels that the terms allocate to another party than its own.
+   * The list has at most one finding. It is empty for one of this party's flights if it is known
+   * not to be. For another party's flight, it is empty unless the flight is proved to be in this
+   * party's levels.
+   */
+  @Query(
+      value = "/notices/{id}/levels",
+      summary = "Whether a flight cruises or stays in levels that are allocated to another party")
+  List<LevelFinding> levels(String id);
 
   /** Returns the instructions that no officer has confirmed yet, those for keep-outs first. */
   @Query(value = "/pilot-instructions", summary = "What the pilots have yet to be told")

@@ -1,5 +1,6 @@
 package hotline.api.view;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
@@ -13,17 +14,20 @@ import org.jspecify.annotations.Nullable;
  * @param problem why the search could not be completed, or that a keep-out has left no move, in
  *     which case a move may still exist; null otherwise
  * @param caution what the officer must know before applying the moves, or null
+ * @param ownLevel the first move, if it takes the flight from another party's levels to own ones;
+ *     otherwise null
  */
 public record FlightMoves(
     int version,
     Instant searchedAt,
     List<SuggestedMove> moves,
     @Nullable Sentence problem,
-    @Nullable Sentence caution) {
+    @Nullable Sentence caution,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SuggestedMove ownLevel) {
   /** Creates a result without a caution. */
   public FlightMoves(
       int version, Instant searchedAt, List<SuggestedMove> moves, @Nullable Sentence problem) {
-    this(version, searchedAt, moves, problem, null);
+    this(version, searchedAt, moves, problem, null, null);
   }
 
   /**

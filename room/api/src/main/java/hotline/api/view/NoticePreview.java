@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param obstacles the keep-outs and the known blocks that the flight would cross
  * @param broad the blocks and their consequences; null for an exact flight
  * @param disclosure what other parties can obtain; null from a node of an earlier release
+ * @param levels whether the flight is in another party's levels; null if it is known not to be
  */
 public record NoticePreview(
     List<Crossing> crossings,
@@ -35,7 +36,8 @@ public record NoticePreview(
     @Nullable Sentence route,
     List<FlightObstacle> obstacles,
     @JsonInclude(JsonInclude.Include.NON_NULL) BroadViews.@Nullable BroadPreview broad,
-    @Nullable Sentence disclosure) {
+    @Nullable Sentence disclosure,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LevelFinding levels) {
   /** Treats missing obstacles as none, because nodes of earlier releases omit them. */
   public NoticePreview {
     obstacles = Objects.requireNonNullElse(obstacles, List.of());
@@ -59,7 +61,8 @@ public record NoticePreview(
         null,
         List.of(),
         null,
-        Sentence.of("broad.obtains.exact"));
+        Sentence.of("broad.obtains.exact"),
+        null);
   }
 
   /**
@@ -77,13 +80,40 @@ public record NoticePreview(
         readBack.isEmpty() ? null : readBack,
         obstacles,
         broad,
-        disclosure);
+        disclosure,
+        levels);
   }
 
   /** Returns a copy of this preview with the given obstacles. */
   public NoticePreview withObstacles(List<FlightObstacle> found) {
     return new NoticePreview(
-        crossings, conflicts, more, seen, opens, leadSeconds, route, found, broad, disclosure);
+        crossings,
+        conflicts,
+        more,
+        seen,
+        opens,
+        leadSeconds,
+        route,
+        found,
+        broad,
+        disclosure,
+        levels);
+  }
+
+  /** Returns a copy of this preview with the given finding about the allocated levels. */
+  public NoticePreview withLevels(@Nullable LevelFinding finding) {
+    return new NoticePreview(
+        crossings,
+        conflicts,
+        more,
+        seen,
+        opens,
+        leadSeconds,
+        route,
+        obstacles,
+        broad,
+        disclosure,
+        finding);
   }
 
   /** Returns a copy of this preview for a broad flight. */
@@ -98,7 +128,8 @@ public record NoticePreview(
         route,
         obstacles,
         blocks,
-        Sentence.of("broad.obtains.broad"));
+        Sentence.of("broad.obtains.broad"),
+        levels);
   }
 
   /**

@@ -46,6 +46,10 @@ public record FlightShift(long feet, long seconds) {
         Sentence reason = problem.followedBy(describeObstacles(api, entity));
         return new FormResponse(FormResult.refused(RefusalCodes.NOT_KNOWN, reason), page);
       }
+      if (form.formField("do").equals("level") && found.ownLevel() == null) {
+        return new FormResponse(
+            FormResult.refused(RefusalCodes.NO_SHIFT, Sentence.of("own-level.none-free")), page);
+      }
       String selection = form.formField("select");
       boolean namesConflict = selection.matches("conflict:[0-9a-f.]{1,200}");
       Sentence outcome =

@@ -13,6 +13,7 @@ import hotline.api.request.Right;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightObstacle;
 import hotline.api.view.FlightViews;
+import hotline.api.view.NoticePreview;
 import hotline.console.map.Outlines;
 import hotline.console.page.Assets;
 import hotline.console.page.FieldFeedback;
@@ -131,7 +132,9 @@ public final class NoticeForm {
     List<FlightObstacle> obstacles =
         amended == null ? List.of() : ObstacleForm.obstaclesOf(context, amended.entity());
     Optional<FlightObstacle.Choice> choice =
-        ObstacleForm.requestedChoice(submitted, obstacles).filter(_ -> !redisplayed);
+        ObstacleForm.requestedChoice(submitted, obstacles)
+            .or(() -> LevelOffer.requestedChoice(context, submitted, amended))
+            .filter(_ -> !redisplayed);
     if (amended != null) {
       mergeNewestVersion(fields, amended, new BaseFlight(context.api(), amended));
       choice
@@ -449,9 +452,10 @@ public final class NoticeForm {
       } catch (RefusedException refused) {
         parameters.put("refused", refused.reply());
         if (refused.reply().code().equals(RefusalCodes.NOT_KNOWN)) {
-          // The check needs the other parties, but the obstacles are known without them.
-          parameters.put(
-              "obstacles", api.noticePreviews().preview(readDeclareRequest()).obstacles());
+          // The check needs the other parties, but the obstacles and levels are known without them.
+          NoticePreview known = api.noticePreviews().preview(readDeclareRequest());
+          parameters.put("obstacles", known.obstacles());
+          Optional.ofNullable(known.levels()).ifPresent(each -> parameters.put("levels", each));
         }
       }
     }

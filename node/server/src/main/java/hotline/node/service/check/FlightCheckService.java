@@ -19,7 +19,7 @@ import hotline.line.terms.Terms;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningKeyCheck;
 import hotline.node.service.common.ViewContext;
-import hotline.node.service.guidance.ObstacleFinder;
+import hotline.node.service.guidance.GuidanceService;
 import hotline.node.service.notice.DraftedFlight;
 import hotline.node.service.notice.PlanningService;
 import hotline.node.service.plan.FlightAdvisor;
@@ -28,6 +28,7 @@ import hotline.text.Sentence;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Checks a flight for conflicts before it is declared. This class is thread-safe. */
@@ -38,19 +39,19 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
   private final NodeQueries.LineSummaryQueries lineSummary;
   private final PlanningService planning;
   private final FlightAdvisor advisor;
-  private final ObstacleFinder obstacles;
+  private final GuidanceService guidance;
 
   public FlightCheckService(
       ViewContext context,
       NodeQueries.LineSummaryQueries lineSummary,
       PlanningService planning,
       FlightAdvisor advisor,
-      ObstacleFinder obstacles) {
+      GuidanceService guidance) {
     this.context = context;
     this.lineSummary = lineSummary;
     this.planning = planning;
     this.advisor = advisor;
-    this.obstacles = obstacles;
+    this.guidance = guidance;
   }
 
   @Override
@@ -77,20 +78,19 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
     if (!unreachable.isEmpty() && conflicts.isEmpty()) {
       throw incompleteCheckException(Sentence.of("notice.check.silent", unreachable));
     }
-    Optional<FlightCheck.FreeAlternative> alternative =
-        advice
-            .alternative()
-            .map(move ->
-                AlternativeRequests.toFreeAlternative(
-                    request.withoutBlocks(), move, flight.terms(), context.inputReader()));
+    Function<FlightAdvisor.Alternative, FlightCheck.FreeAlternative> describer =
+        move ->
+            AlternativeRequests.toFreeAlternative(
+                request.withoutBlocks(), move, flight.terms(), context.inputReader());
+    Optional<FlightCheck.FreeAlternative> alternative = advice.alternative().map(describer);
     Sentence summary =
         conflicts.isEmpty()
             ? Sentence.of("notice.check.free")
             : alternative
                 .map(each -> Sentence.of("notice.check.alternative", each.words()))
+                .or(advice::lastResort)
                 .orElseGet(() -> Sentence.of("notice.check.no-alternative"));
-    NoticePreview preview =
-        planning.preview(flight, conflicts).withObstacles(obstacles.obstaclesOf(flight, request));
+    NoticePreview preview = guidance.complete(planning.preview(flight, conflicts), flight, request);
     for (FlightObstacle each : preview.obstacles()) {
       if (each.keepOut() || alternative.isEmpty()) {
         summary = withCaution(summary, each.describe());
@@ -119,7 +119,8 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
         profile.isEmpty() && preview.conflicts().isEmpty() && preview.obstacles().isEmpty(),
         summary,
         preview,
-        alternative.orElse(null));
+        alternative.orElse(null),
+        advice.ownLevel().map(describer).orElse(null));
   }
 
   /** Adds a caution to a summary, and drops the statement that the flight is clear. */

@@ -9,6 +9,7 @@ import hotline.api.query.NodeQueries;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.BroadViews;
 import hotline.api.view.FlightObstacle;
+import hotline.api.view.LevelFinding;
 import hotline.api.view.NoticePreview;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
@@ -62,6 +63,7 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
   private final NoticeService notices;
   private final PlanningService planning;
   private final ObstacleFinder finder;
+  private final LevelFinder levels;
 
   /** The to-do list asks for the instructions several times a second. */
   private final Map<Amendments, AmendmentWording.Instruction> wordsByAmendments =
@@ -82,16 +84,21 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
     this.notices = notices;
     this.planning = planning;
     finder = new ObstacleFinder(context, store);
+    levels = new LevelFinder(context, store, finder);
   }
 
-  public ObstacleFinder obstacleFinder() {
-    return finder;
+  /** Adds to the preview of a flight its obstacles, and whether it is in another party's levels. */
+  public NoticePreview complete(
+      NoticePreview preview, DraftedFlight flight, NoticeRequest.Declare request) {
+    return preview
+        .withObstacles(finder.obstaclesOf(flight, request))
+        .withLevels(levels.findingOf(flight, request).orElse(null));
   }
 
   @Override
   public NoticePreview preview(NoticeRequest.Declare request) {
     DraftedFlight flight = planning.parseDraftFlight(request);
-    return planning.preview(flight).withObstacles(finder.obstaclesOf(flight, request));
+    return complete(planning.preview(flight), flight, request);
   }
 
   @Override
@@ -107,7 +114,10 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
   /** Previews one of many flights. It omits the blocks, which its conflicts name anyway. */
   public NoticePreview previewWithKeepOuts(NoticeRequest.Declare request) {
     DraftedFlight flight = planning.parseDraftFlight(request);
-    return planning.preview(flight).withObstacles(finder.keepOutsOf(flight, request));
+    return planning
+        .preview(flight)
+        .withObstacles(finder.keepOutsOf(flight, request))
+        .withLevels(levels.findingOf(flight, request).orElse(null));
   }
 
   @Override
@@ -116,6 +126,19 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
     Terms terms = context.terms().orElse(null);
     try {
       return flight == null || terms == null ? List.of() : finder.obstaclesOf(flight, terms);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the volumes of a flight", e);
+    }
+  }
+
+  @Override
+  public List<LevelFinding> levels(String id) {
+    Notice flight = notices.findLiveNotice(id).orElse(null);
+    Terms terms = context.terms().orElse(null);
+    try {
+      return flight == null || terms == null
+          ? List.of()
+          : levels.findingOf(flight, terms).stream().toList();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the volumes of a flight", e);
     }

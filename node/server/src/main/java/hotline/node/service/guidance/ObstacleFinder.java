@@ -51,7 +51,7 @@ public final class ObstacleFinder {
    *
    * @param entered the flight as an officer entered it; null if that is unknown
    */
-  private record Flight(
+  record Flight(
       Notice notice,
       FlightAirspace airspace,
       NoticeRequest.@Nullable Declare entered,
@@ -76,13 +76,15 @@ public final class ObstacleFinder {
 
   /** Returns the obstacles of one of this party's declared flights. */
   List<FlightObstacle> obstaclesOf(Notice notice, Terms terms) throws IOException {
-    return find(
-        new Flight(
-            notice,
-            store.ownAirspace(notice.versionRef()),
-            store.enteredFlights().findRequest(notice.versionRef()).orElse(null),
-            terms),
-        true);
+    return find(load(notice, terms), true);
+  }
+
+  Flight load(Notice notice, Terms terms) throws IOException {
+    return new Flight(
+        notice,
+        store.ownAirspace(notice.versionRef()),
+        store.enteredFlights().findRequest(notice.versionRef()).orElse(null),
+        terms);
   }
 
   private List<FlightObstacle> find(Flight flight, boolean withBlocks) {
@@ -161,7 +163,7 @@ public final class ObstacleFinder {
         .toList();
   }
 
-  private List<ExactVolume> disclosedVolumes(Notice other) {
+  List<ExactVolume> disclosedVolumes(Notice other) {
     try {
       return List.copyOf(store.exchanges().disclosedVolumes(other.versionRef()).values());
     } catch (IOException e) {
@@ -175,12 +177,7 @@ public final class ObstacleFinder {
       return List.of();
     }
     Terms terms = flight.terms();
-    TerrainConstraints terrain =
-        TerrainConstraints.of(
-            flight.entered(),
-            flight.airspace().flown(),
-            context.bandReader().surface(),
-            terms.separation().datumMarginFt());
+    TerrainConstraints terrain = terrainOf(flight);
     return Stream.of(
             search.above(terrain),
             search.below(terrain),
@@ -198,8 +195,16 @@ public final class ObstacleFinder {
         .toList();
   }
 
+  TerrainConstraints terrainOf(Flight flight) {
+    return TerrainConstraints.of(
+        flight.entered(),
+        flight.airspace().flown(),
+        context.bandReader().surface(),
+        flight.terms().separation().datumMarginFt());
+  }
+
   /** Returns whether a change of this flight alone would tear it from others of its call sign. */
-  private boolean isLinked(Flight flight) {
+  boolean isLinked(Flight flight) {
     Notice own = flight.notice();
     Map<NoticeRef, Extents> flights = new HashMap<>();
     context
@@ -222,7 +227,7 @@ public final class ObstacleFinder {
         .anyMatch(group -> group.contains(own.versionRef()));
   }
 
-  private boolean isAirborne(Flight flight) {
+  boolean isAirborne(Flight flight) {
     return context
         .read(state -> state.notices().findLive(flight.notice().entity()))
         .filter(current -> current.state() != NoticeState.ACCEPTED)

@@ -75,7 +75,7 @@ final class DraftService {
                 draftNotice.versionRef(), flight.airspace().flown().volumes(), terms),
             found,
             nearbyNotices.size() - compared.size(),
-            noticeService.viewForOtherParties(draftNotice, found.size(), terms),
+            noticeService.viewForOtherParties(flight, found.size()),
             expectedDisclosuresByParty(nearbyNotices, volumes, terms),
             terms.times().noticeLeadUs() / MICROS_PER_SECOND)
         .withRoute(flight.readBack());
@@ -133,7 +133,7 @@ final class DraftService {
             known.crossings(),
             found,
             0,
-            noticeService.viewForOtherParties(own, found.size(), flight.terms()),
+            noticeService.viewForOtherParties(flight, found.size()),
             known.opens(),
             known.leadSeconds())
         .withRoute(flight.readBack());

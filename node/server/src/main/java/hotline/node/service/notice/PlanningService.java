@@ -31,6 +31,7 @@ import hotline.node.own.AircraftIdentifierStore;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.FlightTimes;
 import hotline.node.service.common.KeepOutCrossing;
+import hotline.node.service.common.LevelWarnings;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.StatementService;
@@ -425,6 +426,8 @@ public final class PlanningService {
     for (Sentence warning : keepOutWarnings(airspace.flown().volumes(), terms)) {
       reply = withNoteIfSuccessful(reply, warning);
     }
+    Sentence levels = LevelWarnings.of(airspace.flown(), context.party(), terms);
+    reply = levels.isEmpty() ? reply : withNoteIfSuccessful(reply, levels);
     return reply.done() && answeredMessageId != null
         ? answerWilco(reply, answeredMessageId, ref)
         : reply;

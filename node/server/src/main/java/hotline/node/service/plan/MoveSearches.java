@@ -5,6 +5,7 @@ import hotline.api.view.FlightMoves;
 import hotline.line.base.NoticeRef;
 import hotline.line.notice.Notice;
 import hotline.node.base.BoundedMap;
+import hotline.planner.Displacement;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -41,27 +42,33 @@ final class MoveSearches {
     List<FlightMoves.SuggestedMove> moves = List.of();
     Sentence problem = null;
     Sentence caution = null;
+    FlightMoves.SuggestedMove ownLevel = null;
     try {
       FlightAdvisor.FoundMoves found = advisor.findConflictFreeMoves(notice, MOVES_MAX);
+      moves = found.moves().stream().map(MoveSearches::toView).toList();
+      ownLevel = found.ownLevel().map(MoveSearches::toView).orElse(null);
       if (found.isLinked()) {
         problem = Sentence.of("plan.linked.alone");
+      } else if (found.lastResort().isPresent()) {
+        moves = List.of(toView(found.lastResort().get().move()));
+        caution = found.lastResort().get().caution();
       } else if (found.moves().isEmpty() && found.restrictedByKeepOut()) {
         problem = Sentence.of("plan.keep-out");
       } else if (found.endAtOpposedLevel()) {
         caution = Sentence.of("plan.opposite-level.one");
       }
-      moves =
-          found.moves().stream()
-              .map(each ->
-                  new FlightMoves.SuggestedMove(each.feet(), FlightAdvisor.timeShiftSeconds(each)))
-              .toList();
     } catch (RefusedException refused) {
       problem = refused.reply().sentence();
     }
     int version = Math.toIntExact(notice.versionRef().version());
-    FlightMoves result = new FlightMoves(version, clock.instant(), moves, problem, caution);
+    FlightMoves result =
+        new FlightMoves(version, clock.instant(), moves, problem, caution, ownLevel);
     results.put(notice.versionRef(), result);
     return result;
+  }
+
+  private static FlightMoves.SuggestedMove toView(Displacement move) {
+    return new FlightMoves.SuggestedMove(move.feet(), FlightAdvisor.timeShiftSeconds(move));
   }
 
   Optional<FlightMoves> recentResult(Notice notice) {

@@ -201,11 +201,15 @@ final class PlanSearch implements PlanTask {
         : proposal.summary().followedBy(Sentence.of("plan.opposite-level", opposed));
   }
 
-  /** Returns this party's flights that may be blocking a move of another of its flights. */
+  /**
+   * Returns this party's flights that may be blocking a move of another of its flights. A flight
+   * that could move only into another party's levels may be blocked at its own.
+   */
   private List<Notice> findBlockingFlights(Resolution<NoticeRef> resolution) {
     Set<NoticeRef> blocked =
         resolution.remaining().stream()
-            .filter(each -> each.reason() == Obstacle.OWN_FLIGHTS)
+            .filter(each ->
+                each.reason() == Obstacle.OWN_FLIGHTS || each.reason() == Obstacle.ALLOCATED)
             .map(Resolution.RemainingConflict::flight)
             .collect(Collectors.toSet());
     return ownNotices.stream()

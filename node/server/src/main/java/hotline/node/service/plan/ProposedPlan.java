@@ -97,7 +97,9 @@ record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int co
                     toConflictPair(flight, other),
                     conflictReference(flight, other),
                     reason,
-                    PlanText.explain(reason, flight, survey)));
+                    each.reason() == Obstacle.ALLOCATED
+                        ? Sentence.of("plan.allocated")
+                        : PlanText.explain(reason, flight, survey)));
           });
     }
     List<Move> moves =

@@ -1,0 +1,27 @@
+package hotline.api.view;
+
+import hotline.text.Sentence;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is known about a flight and the levels that the terms allocate to other parties than its
+ * own. It refuses nothing. A flight of another party that has no finding may still be in our
+ * levels.
+ *
+ * @param words the finding, with the nearest own level for each direction
+ * @param choice the nearest change of the whole flight that leads to own levels, which is not
+ *     checked against other flights; null if there is none, and for another party's flight
+ * @param withinLimits whether the terms allow {@code choice} as a move
+ */
+public record LevelFinding(
+    Result result, Sentence words, FlightObstacle.@Nullable Choice choice, boolean withinLimits) {
+  /** How the flight relates to the levels of the other parties. */
+  public enum Result {
+    /** It cruises or stays in them. */
+    INSIDE,
+    /** It has a band that includes some of them, through which it may only climb or descend. */
+    OVERLAPS,
+    /** It has heights that are not flight levels. */
+    NOT_KNOWN
+  }
+}
