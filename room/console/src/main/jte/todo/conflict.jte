@@ -33,6 +33,7 @@
     @template.sideview.search(page, conflict, "card", callLeads ? "btn" : "btn go", page.text("todo.conflict.search"))
   @else
     !{var move = found.moves().getFirst();}
+    @if(found.caution() != null)<p><b>${page.localise(found.caution())}</b></p>@endif
     <div data-key="${"move:" + move.feet() + ":" + move.seconds()}">@template.sideview.apply(page, profile, move, "btn", profile.describe(move))</div>
   @endif
 @endif

@@ -234,8 +234,7 @@ public final class RequestService implements Closeable {
             services.watches);
     guidance = new GuidanceService(context, context.changes(), store, services.notices, planning);
     flightChecks =
-        new FlightCheckService(
-            context, lineSummary, planning, planner.advisor(), guidance.obstacleFinder());
+        new FlightCheckService(context, lineSummary, planning, planner.advisor(), guidance);
     termsSheets = new TermsSheetService(context);
     this.undeclaredFlights = undeclaredFlights;
     flightAttention =

@@ -164,7 +164,9 @@ public record ImportPage(
                           "import.meets",
                           TitleNames.flightOf(each.otherParty(), each.otherReference()))),
               Stream.concat(
-                  preview.crossings().stream().map(each -> each.words()),
+                  Stream.concat(
+                      preview.crossings().stream().map(each -> each.words()),
+                      Stream.ofNullable(preview.levels()).map(each -> each.words())),
                   Stream.ofNullable(preview.broad()).flatMap(each -> each.brokenRules().stream())))
           .toList();
     } catch (RefusedException refused) {

@@ -71,6 +71,10 @@ public final class NoticePage {
     if (!flight.covered().stream().allMatch(FlightViews.Covered::covered)) {
       return "flights.remark.uncovered";
     }
+    String levels = LevelOffer.remarkKey(page, flight);
+    if (levels != null) {
+      return levels;
+    }
     if (flight.own() && flight.delivery().confirmed() == null && !page.hasUrgentProfile()) {
       return "flights.remark.unconfirmed";
     }

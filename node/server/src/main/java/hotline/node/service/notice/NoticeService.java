@@ -36,12 +36,14 @@ import hotline.node.details.DetailExchange;
 import hotline.node.message.PlaceText;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.AircraftText;
+import hotline.node.service.common.ConditionWording;
 import hotline.node.service.common.FlightHistory;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.StatementService;
 import hotline.node.service.terms.TermsService;
 import hotline.record.cbor.Decoded;
+import hotline.text.Sentence;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -271,6 +273,7 @@ public final class NoticeService implements LineQueries.NoticeQueries {
     return toView(
         notice,
         notice.party().equals(context.party()),
+        List.of(),
         (int)
             conflictTracker.pairStatesOf(notice.entity()).stream()
                 .filter(ConflictTracker::mayStillConflict)
@@ -285,23 +288,32 @@ public final class NoticeService implements LineQueries.NoticeQueries {
    *
    * @param conflictCount the number of other parties' notices that conflict with it
    */
-  FlightViews.Notice viewForOtherParties(Notice notice, int conflictCount, Terms terms) {
+  FlightViews.Notice viewForOtherParties(DraftedFlight draft, int conflictCount) {
+    Notice notice = draft.notice();
     MessagingViews.Delivery delivery =
         new MessagingViews.Delivery(
             Micros.toInstant(notice.saidUs()), null, null, null, null, null, null, null, null);
     return toView(
-        notice, false, conflictCount, delivery, Optional.of(terms), context.view().instant());
+        notice,
+        false,
+        draft.airspace().flown().volumes(),
+        conflictCount,
+        delivery,
+        Optional.of(draft.terms()),
+        context.view().instant());
   }
 
   private FlightViews.Notice toView(
       Notice notice,
       boolean own,
+      List<ExactVolume> draftedRoute,
       int conflictCount,
       MessagingViews.Delivery delivery,
       Optional<Terms> terms,
       Instant now) {
     FlightAirspace airspace = own ? ownAirspace(notice.versionRef()) : FlightAirspace.UNKNOWN;
     Map<Integer, ExactVolume> disclosed = own ? Map.of() : disclosedVolumes(notice.versionRef());
+    List<ExactVolume> flown = own ? airspace.flown().volumes() : draftedRoute;
     Instant start = Micros.toInstant(notice.startUs());
 
     return new FlightViews.Notice(
@@ -318,7 +330,7 @@ public final class NoticeService implements LineQueries.NoticeQueries {
         Micros.toInstant(notice.endUs()),
         start.getEpochSecond() - now.getEpochSecond(),
         terms.filter(known -> shortNotice.isLate(notice, known)).isPresent(),
-        terms.map(known -> coverageByPartyConditions(notice, known, now)).orElse(List.of()),
+        terms.map(known -> coverageByPartyConditions(notice, flown, known, now)).orElse(List.of()),
         own
             ? toVolumeViews(airspace.declared())
             : disclosed.entrySet().stream()
@@ -434,7 +446,7 @@ public final class NoticeService implements LineQueries.NoticeQueries {
    * Returns, for each party whose status has a condition, whether that condition allows the notice.
    */
   private List<FlightViews.Covered> coverageByPartyConditions(
-      Notice notice, Terms terms, Instant now) {
+      Notice notice, List<ExactVolume> flown, Terms terms, Instant now) {
     List<FlightViews.Covered> coverages = new ArrayList<>();
     for (String party : terms.partyNames()) {
       context
@@ -446,8 +458,8 @@ public final class NoticeService implements LineQueries.NoticeQueries {
             var condition = status.condition();
             if (condition != null) {
               Coverage coverage = Coverage.of(notice, condition, terms);
-              coverages.add(
-                  new FlightViews.Covered(party, coverage.covered(), coverage.explanation()));
+              Sentence why = ConditionWording.explain(coverage, notice, flown, condition, terms);
+              coverages.add(new FlightViews.Covered(party, coverage.covered(), why));
             }
           });
     }

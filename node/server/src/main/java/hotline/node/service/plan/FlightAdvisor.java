@@ -48,8 +48,15 @@ public final class FlightAdvisor {
    *
    * @param alternative the lowest-cost change of level or time that avoids all conflicts; empty if
    *     there is no conflict, or if no change within the terms' limits avoids them
+   * @param ownLevel the nearest free own level of a flight that is in another party's levels
+   * @param lastResort describes a move into another party's levels, if no other avoids the
+   *     conflicts
    */
-  public record Advice(List<FoundConflict> conflicts, Optional<Alternative> alternative) {}
+  public record Advice(
+      List<FoundConflict> conflicts,
+      Optional<Alternative> alternative,
+      Optional<Alternative> ownLevel,
+      Optional<Sentence> lastResort) {}
 
   /** A conflict with another party's notice. */
   public record FoundConflict(Notice other, Conflict conflict) {}
@@ -67,12 +74,16 @@ public final class FlightAdvisor {
    * @param restrictedByKeepOut whether a keep-out has ruled out other moves
    * @param isLinked whether the flight can move only together with others, and so has no move
    * @param endAtOpposedLevel whether the only move leads to a level for the opposite direction
+   * @param ownLevel the first move, if it leads from another party's levels to own ones
+   * @param lastResort a move into another party's levels, if there is no other
    */
   record FoundMoves(
       List<Displacement> moves,
       boolean restrictedByKeepOut,
       boolean isLinked,
-      boolean endAtOpposedLevel) {}
+      boolean endAtOpposedLevel,
+      Optional<Displacement> ownLevel,
+      Optional<AllocatedMoves.LastResort> lastResort) {}
 
   private final TrafficSurvey.Factory surveyFactory;
 
@@ -120,8 +131,8 @@ public final class FlightAdvisor {
             .stream()
             .map(each -> new FoundConflict(survey.otherPartyNotice(each.other()), each))
             .toList();
-    if (conflicts.isEmpty()) {
-      return new Advice(conflicts, Optional.empty());
+    if (conflicts.isEmpty() && !survey.levels().checkOf(DRAFT_NOTICE_REF).intrudes()) {
+      return new Advice(conflicts, Optional.empty(), Optional.empty(), Optional.empty());
     }
     Map<NoticeRef, Extents> ownExtentsByNotice =
         OwnTraffic.extentsByNotice(surveyFactory.context());
@@ -132,18 +143,41 @@ public final class FlightAdvisor {
         forbidding(
             survey.toPlanningProblemForSearch(ownExtentsByNotice),
             move -> !canBeEntered(flight, move));
+    Optional<Alternative> ownLevel =
+        survey
+            .levels()
+            .findOwnLevel(problem, flight)
+            .flatMap(move -> toAlternative(flight, move, false));
+    if (conflicts.isEmpty()) {
+      return new Advice(conflicts, Optional.empty(), ownLevel, Optional.empty());
+    }
+    Optional<Alternative> alternative =
+        ownLevel.or(() ->
+            moveThatResolvesAllConflicts(Planner.resolveOne(problem, DRAFT_NOTICE_REF))
+                .flatMap(move ->
+                    toAlternative(
+                        flight,
+                        move,
+                        Planner.endsAtOpposedLevel(problem, DRAFT_NOTICE_REF, move))));
     return new Advice(
         conflicts,
-        moveThatResolvesAllConflicts(Planner.resolveOne(problem, DRAFT_NOTICE_REF))
-            .flatMap(displacement ->
-                flight
-                    .after(displacement)
-                    .map(moved ->
-                        new Alternative(
-                            displacement.feet(),
-                            timeShiftSeconds(displacement),
-                            moved.flown(),
-                            Planner.endsAtOpposedLevel(problem, DRAFT_NOTICE_REF, displacement)))));
+        alternative,
+        ownLevel,
+        alternative.isPresent()
+            ? Optional.empty()
+            : survey
+                .levels()
+                .findLastResort(problem, DRAFT_NOTICE_REF)
+                .map(AllocatedMoves.LastResort::describeForDraft));
+  }
+
+  private static Optional<Alternative> toAlternative(
+      MovableFlight flight, Displacement move, boolean endsAtOpposedLevel) {
+    return flight
+        .after(move)
+        .map(moved ->
+            new Alternative(
+                move.feet(), timeShiftSeconds(move), moved.flown(), endsAtOpposedLevel));
   }
 
   /**
@@ -194,8 +228,20 @@ public final class FlightAdvisor {
     survey.addFlightRetryingOnRateLimit(flight);
     PlanningProblem<NoticeRef> problem =
         survey.toPlanningProblemForSearch(OwnTraffic.extentsByNotice(surveyFactory.context()));
-    List<Displacement> moves = searchEachDirection(problem, flight.ref(), movesMax);
-    if (moves.isEmpty() && !flight.locks().equals(FlightLocks.NONE)) {
+    Optional<Displacement> ownLevel = survey.levels().findOwnLevel(problem, flight);
+    List<Displacement> moves =
+        Stream.concat(
+                ownLevel.stream(), searchEachDirection(problem, flight.ref(), movesMax).stream())
+            .filter(move ->
+                ownLevel.isEmpty()
+                    || ownLevel.get().equals(move)
+                    || !Planner.endsAtOpposedLevel(problem, flight.ref(), move))
+            .distinct()
+            .limit(movesMax)
+            .toList();
+    Optional<AllocatedMoves.LastResort> lastResort =
+        moves.isEmpty() ? survey.levels().findLastResort(problem, flight.ref()) : Optional.empty();
+    if (moves.isEmpty() && lastResort.isEmpty() && !flight.locks().equals(FlightLocks.NONE)) {
       throw new RefusedException(
           RefusalCodes.LOCKED,
           Sentence.of(
@@ -209,7 +255,11 @@ public final class FlightAdvisor {
         moves,
         survey.isRestrictedByKeepOut(flight.ref()),
         !survey.flightsLinkedWith(flight.ref()).isEmpty(),
-        moves.stream().anyMatch(each -> Planner.endsAtOpposedLevel(problem, flight.ref(), each)));
+        ownLevel.isEmpty()
+            && moves.stream()
+                .anyMatch(each -> Planner.endsAtOpposedLevel(problem, flight.ref(), each)),
+        ownLevel,
+        lastResort);
   }
 
   /**
@@ -252,17 +302,10 @@ public final class FlightAdvisor {
 
   private static PlanningProblem<NoticeRef> forbidding(
       PlanningProblem<NoticeRef> problem, Predicate<Displacement> isForbidden) {
-    return new PlanningProblem<>(
-        problem.own(),
-        problem.others(),
-        problem.minima(),
-        problem.limits(),
-        problem.nowUs(),
-        (flight, move) ->
-            isForbidden.test(move)
-                ? MoveRestrictions.Permission.FORBIDDEN
-                : problem.restrictions().permissionToMove(flight, move),
-        problem.linked());
+    return problem.withRestrictions((flight, move) ->
+        isForbidden.test(move)
+            ? MoveRestrictions.Permission.FORBIDDEN
+            : problem.restrictions().permissionToMove(flight, move));
   }
 
   private static boolean hasSameDirection(Displacement one, Displacement other) {

@@ -81,6 +81,7 @@ final class TrafficSurvey {
   private final Terms terms;
   private final MoveLimits moveLimits;
   private final KeepOutRestrictions keepOuts;
+  private final AllocatedMoves levels;
 
   private final SortedMap<NoticeRef, MovableFlight> movableFlights = new TreeMap<>();
   private final Map<NoticeRef, List<Extents>> reachableExtentsByFlight = new HashMap<>();
@@ -124,6 +125,11 @@ final class TrafficSurvey {
             agreed.timeStepUs(),
             agreed.timeLimitUs());
     moveLimits = useDoubledLimits ? usual.withDoubledLimits() : usual;
+    levels = new AllocatedMoves(this, context.party());
+  }
+
+  AllocatedMoves levels() {
+    return levels;
   }
 
   Terms terms() {
@@ -247,22 +253,24 @@ final class TrafficSurvey {
       Map<NoticeRef, Extents> ownExtentsByNotice) {
     Instant now = context.clock().instant();
     linked = LinkedFlights.among(ownExtentsByNotice, this::callSignOf);
-    return buildProblem(
-        flight -> {
-          TerrainConstraints terrain = terrainConstraintsOf(flight);
-          return toOwnFlight(
-              flight,
-              flight.locksForProposals(),
-              new MoveConstraints(
-                  terrain.descentMaxFeet(),
-                  terrain.climbMaxFeet(),
-                  true,
-                  airborneAtUs(flight),
-                  EnteredAltitudes.hasWholeThousand(flight.entered(), flight.airspace().flown())));
-        },
-        ownExtentsByNotice,
-        linked,
-        Micros.fromInstant(now.plus(MOVE_LEAD_TIME_MIN)));
+    return levels.restrict(
+        buildProblem(
+            flight -> {
+              TerrainConstraints terrain = terrainConstraintsOf(flight);
+              return toOwnFlight(
+                  flight,
+                  flight.locksForProposals(),
+                  new MoveConstraints(
+                      terrain.descentMaxFeet(),
+                      terrain.climbMaxFeet(),
+                      true,
+                      airborneAtUs(flight),
+                      EnteredAltitudes.hasWholeThousand(
+                          flight.entered(), flight.airspace().flown())));
+            },
+            ownExtentsByNotice,
+            linked,
+            Micros.fromInstant(now.plus(MOVE_LEAD_TIME_MIN))));
   }
 
   /** Returns the call sign of a declared flight or of a draft. */

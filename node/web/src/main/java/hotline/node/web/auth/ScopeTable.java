@@ -28,7 +28,7 @@ final class ScopeTable {
       /terms /terms/ended /terms/sheet /terms/* /terms/*/diff
       /notices /notices/* /notices/*/moves /notices/*/flown-by /conflicts /disclosures /plan /locks
       /out-of-time-flights /late-flights /flight-coverage /own-conflicts /progress /notices/*/obstacles
-      /pilot-instructions /disclosures/totals /notices/*/disclosures /notices/*/exact
+      /pilot-instructions /disclosures/totals /notices/*/disclosures /notices/*/exact /notices/*/levels
       /off-plan-flights /undeclared-flights /spreadsheet/template /spreadsheet/days/*
       /messages /messages/* /messages/*/incident /messages/*/acknowledgements
       /keep-outs /todo /alarms /open-messages /open-items /floods/*
