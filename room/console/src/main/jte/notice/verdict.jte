@@ -47,13 +47,13 @@
         @if(conflict.place() != null)· ${PlaceName.of(page, conflict.place())}@endif
       </p>
     @endfor
+    @if(checked.levels() != null)@template.notice.draftLevels(page, checked.levels(), typed, result)@endif
     @if(result != null)
       <p id="advice">${page.localise(hotline.console.notice.ObstacleForm.summaryWithoutObstacles(result))}</p>
       @if(result.alternative() != null)@template.notice.alternative(page, typed, result.alternative())@endif
       @if(!page.hasUrgentProfile())<p class="soft">${page.text("notice.check.enquired")}</p>@endif
     @endif
     @template.notice.obstacles(page, crossed, typed = typed)
-    @if(checked.levels() != null)@template.notice.draftLevels(page, checked.levels(), typed, result)@endif
     @if(possible > 0 && result == null)<p class="soft">${page.text("notice.check.possible-means")}</p>@endif
     @if(checked.route() != null && !isRoute)<p id="corridor">${page.localise(checked.route())}</p>@endif
     @if(seen.late())

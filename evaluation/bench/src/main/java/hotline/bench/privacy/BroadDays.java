@@ -1,5 +1,8 @@
 package hotline.bench.privacy;
 
+import hotline.line.terms.Terms;
+import java.util.function.UnaryOperator;
+import java.util.function.BiFunction;
 import hotline.airspace.TimeInterval;
 import hotline.api.query.ItemKind;
 import hotline.api.request.NoticeRequest;
@@ -52,21 +55,21 @@ final class BroadDays {
   private final Map<String, NavigableMap<Integer, List<FlightViews.Volume>>> obtained =
       new HashMap<>();
 
-  private BroadDays(World world) {
+  private BroadDays(World world, UnaryOperator<Terms> termsModifier) {
     this.world = world;
     north = new SimulatedParty(world, world.machine("north"));
     south = new SimulatedParty(world, world.machine("south"));
     parties = List.of(north, south);
-    new LineSetup(world).createLine();
+    new LineSetup(world).createLine(termsModifier);
   }
 
   /** Prints the figures for one tempo, with the tracks dealt to the parties at random. */
   static void measure(List<RecordedTrack> tracks, int flightsPerHour, boolean areBroad) {
     try (var world = new World(new Seed(1), 2)) {
-      var day = new BroadDays(world);
+      var day = new BroadDays(world, UnaryOperator.identity());
       System.out.printf(
           "%n%d %s flights an hour for each party%n", flightsPerHour, areBroad ? "broad" : "exact");
-      day.declare(tracks, flightsPerHour, areBroad);
+      day.declare(tracks, flightsPerHour, areBroad, (track, _) -> track);
       day.printConflicts("as declared");
       day.enquireAboutEverything();
       day.parties.forEach(SimulatedParty::moveFlights);
@@ -87,7 +90,23 @@ final class BroadDays {
     }
   }
 
-  private void declare(List<RecordedTrack> recorded, int flightsPerHour, boolean areBroad) {
+  /** Prints the conflicts of the same broad flights if each keeps a level of its own party. */
+  static void measureAtOwnLevels(List<RecordedTrack> tracks, int flightsPerHour) {
+    try (var world = new World(new Seed(1), 2)) {
+      var day = new BroadDays(world, OwnLevels::allocate);
+      System.out.printf("%n%d broad flights an hour for each party, at its levels%n", flightsPerHour);
+      day.declare(tracks, flightsPerHour, true, OwnLevels::levelled);
+      day.printConflicts("as declared");
+      day.printSounds("declaring");
+    }
+  }
+
+  /**
+   * Deals the tracks to the parties, and declares them at random times.
+   *
+   * @param adapter returns a track as the named party flies it
+   */
+  private void declare(List<RecordedTrack> recorded, int flightsPerHour, boolean areBroad, BiFunction<RecordedTrack, String, RecordedTrack> adapter) {
     var random = new Random(1);
     List<RecordedTrack> tracks = new ArrayList<>(recorded);
     Collections.shuffle(tracks, random);
@@ -101,6 +120,7 @@ final class BroadDays {
                   "F" + (100 + i),
                   tracks.get(i).points())
               .moved(startUs - tracks.get(i).startUs(), 0);
+      track = adapter.apply(track, i % 2 == 0 ? "north" : "south");
       parties.get(i % 2).declare(track, Privacy.volumesOf(track).orElseThrow(), areBroad);
     }
     parties.forEach(SimulatedParty::finishDeclaring);

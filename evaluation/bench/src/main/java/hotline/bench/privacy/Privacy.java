@@ -50,17 +50,22 @@ public final class Privacy {
   private Privacy() {}
 
   /**
-   * Runs the benchmark. Usage: {@code Privacy FILE [TEMPO]...}, where FILE is a traffic recording
+   * Runs the benchmark. Usage: {@code Privacy FILE [levels] [TEMPO]...}, where FILE is a traffic recording
    * in the demo's csv.gz format. With tempos, in flights an hour for each party, it measures
-   * {@linkplain BroadDays broad flights} instead.
+   * {@linkplain BroadDays broad flights} instead. With {@code levels}, these keep their party's levels.
    */
   public static void main(String[] args) throws IOException {
     List<DeclaredFlight> flights = readFlights(Path.of(args[0]));
     if (args.length > 1) {
       List<RecordedTrack> tracks = flights.stream().map(DeclaredFlight::track).toList();
-      for (String tempo : List.of(args).subList(1, args.length)) {
-        BroadDays.measure(tracks, Integer.parseInt(tempo), true);
-        BroadDays.measure(tracks, Integer.parseInt(tempo), false);
+      boolean keepOwnLevels = args[1].equals("levels");
+      for (String tempo : List.of(args).subList(keepOwnLevels ? 2 : 1, args.length)) {
+        if (keepOwnLevels) {
+          BroadDays.measureAtOwnLevels(tracks, Integer.parseInt(tempo));
+        } else {
+          BroadDays.measure(tracks, Integer.parseInt(tempo), true);
+          BroadDays.measure(tracks, Integer.parseInt(tempo), false);
+        }
       }
       return;
     }
