@@ -18,6 +18,7 @@
 @param hotline.api.query.FlightCheck result = null
 @param hotline.api.page.Pages.Request typed = null
 @param java.util.List<hotline.api.view.FlightObstacle> obstacles = java.util.List.of()
+@param hotline.api.view.LevelFinding levels = null
 !{var crossed = checked == null ? obstacles : checked.obstacles();}
 !{long keepOuts = crossed.stream().filter(each -> each.keepOut()).count();}
 <section class="pane verdict${checked == null && refused == null ? " unchecked" : ""}" id="check" data-outline="${outline}" data-route="${isRoute ? "true" : null}"
@@ -46,6 +47,7 @@
         @if(conflict.place() != null)· ${PlaceName.of(page, conflict.place())}@endif
       </p>
     @endfor
+    @if(checked.levels() != null)@template.notice.draftLevels(page, checked.levels(), typed, result)@endif
     @if(result != null)
       <p id="advice">${page.localise(hotline.console.notice.ObstacleForm.summaryWithoutObstacles(result))}</p>
       @if(result.alternative() != null)@template.notice.alternative(page, typed, result.alternative())@endif
@@ -84,6 +86,7 @@
   @elseif(refused != null)
     <h2 id="check-said">${AlarmShapes.renderLabelledShape("p2", page.localise(refused.sentence()))}</h2>
     @template.notice.obstacles(page, crossed, typed = typed)
+    @if(levels != null)@template.notice.draftLevels(page, levels, typed, null)@endif
   @else
     <h2 id="check-said">${page.text("notice.check.none")}</h2>
     @if(sortie != null)@template.notice.profile(page, sortie)@endif
