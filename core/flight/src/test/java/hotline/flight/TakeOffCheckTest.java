@@ -1,0 +1,298 @@
+package hotline.flight;
+
+import static hotline.line.terms.TermsDefaults.SEPARATION;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.airspace.Datum;
+import hotline.airspace.FlightPath;
+import hotline.airspace.PathPoint;
+import hotline.airspace.Position;
+import hotline.flight.Departure.Option;
+import hotline.flight.TakeOffCheck.Answer;
+import hotline.flight.TakeOffCheck.Outcome;
+import hotline.flight.TakeOffCheck.Surroundings;
+import hotline.line.planning.FlightPathConverter;
+import hotline.line.terms.TermsDefaults;
+import hotline.planner.Displacement;
+import hotline.planner.MoveConstraints;
+import hotline.planner.MoveLimits;
+import hotline.planner.MoveRestrictions;
+import hotline.planner.OtherFlight;
+import hotline.planner.OwnFlight;
+import hotline.planner.PlanningProblem;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests the answers of a take-off check. Places are in NM from where the equator meets 8.5° E. */
+class TakeOffCheckTest {
+  private static final long SECOND_US = 1_000_000;
+  private static final long ZERO_US = 1_000 * GridBlocks.PERIOD_STEP_US;
+  private static final MoveLimits LIMITS = new MoveLimits(500, 4_000, 60_000_000, 900_000_000);
+  private static final int FLIGHT_S = 600;
+
+  /** The flight that is checked. It passes the origin five minutes after its take-off. */
+  private static final Leg READY = new Leg(0, 0, 90, 15_000, 360);
+
+  private final List<OwnFlight<String>> own = new ArrayList<>();
+  private final List<OtherFlight<String>> others = new ArrayList<>();
+  private Surroundings surroundings = Surroundings.OPEN;
+  private Displacement offset = Displacement.NONE;
+  private boolean isLevelLocked;
+  private boolean isTimeLocked;
+
+  /** A flight of ten minutes at 300 kt, which is at a place halfway through. */
+  private record Leg(double x, double y, double degrees, long feet, long halfwayS) {
+    double xAt(long second) {
+      return x + Math.sin(Math.toRadians(degrees)) * (double) (second - halfwayS) / 12;
+    }
+
+    double yAt(long second) {
+      return y + Math.cos(Math.toRadians(degrees)) * (double) (second - halfwayS) / 12;
+    }
+
+    long startS() {
+      return halfwayS - FLIGHT_S / 2;
+    }
+
+    Leg moved(long seconds, long byFeet) {
+      return new Leg(x, y, degrees, feet + byFeet, halfwayS + seconds);
+    }
+
+    /** Compares two aircraft second by second on a plane, without any code of the product. */
+    boolean comesWithinMinimaOf(Leg other) {
+      double minimumNm = (double) SEPARATION.horizontalMm() / 1_852_000;
+      return Math.abs(feet - other.feet) < SEPARATION.verticalFt()
+          && LongStream.rangeClosed(
+                  Math.max(startS(), other.startS()), Math.min(startS(), other.startS()) + FLIGHT_S)
+              .anyMatch(s -> Math.hypot(xAt(s) - other.xAt(s), yAt(s) - other.yAt(s)) < minimumNm);
+    }
+
+    FlightAirspace exact() {
+      List<PathPoint> points =
+          Stream.of(startS(), startS() + FLIGHT_S)
+              .map(s ->
+                  new PathPoint(us(s), Position.ofDegrees(yAt(s) / 60, 8.5 + xAt(s) / 60), feet))
+              .toList();
+      var result =
+          FlightPathConverter.toVolumes(
+              new FlightPath(points, Datum.STANDARD_PRESSURE),
+              SEPARATION,
+              TermsDefaults.PLANNING,
+              TermsDefaults.LIMITS);
+      return FlightAirspace.exact(((FlightPathConverter.Result.Volumes) result).volumes());
+    }
+  }
+
+  @Test
+  void flightKeepsItsTimeOnlyWhileHalfOfItsBufferRemains() {
+    assertThat(now(READY.exact(), 70).amends()).isFalse();
+    assertThat(now(READY.exact(), 80).takeOffUs()).isEqualTo(us(80));
+    assertThat(now(READY.exact(), 80).airspace()).isEqualTo(READY.moved(20, 0).exact());
+  }
+
+  @Test
+  void takeOffIsRetimedByUpToAnHourInEitherDirection() {
+    for (int sign : new int[] {1, -1}) {
+      assertThat(Departure.of(READY.exact(), us(60 + sign * 3_600)).now(SEPARATION)).isPresent();
+      assertThat(Departure.of(READY.exact(), us(60 + sign * 3_601)).now(SEPARATION)).isEmpty();
+    }
+  }
+
+  @Test
+  void flightThatIsClearAsDeclaredWaitsIfItIsLateIntoAConflict() {
+    southFlies(new Leg(0, 0, 0, 15_000, 2_160));
+
+    assertThat(check(READY.exact(), 60).outcome()).isEqualTo(Outcome.NO_KNOWN_CONFLICT);
+    Answer<String> answer = check(READY.exact(), 1_860);
+
+    assertThat(answer.outcome()).isEqualTo(Outcome.WAIT);
+    assertThat(answer.inTheWay()).containsExactly("south0");
+    assertThat(answer.later().orElseThrow().takeOffUs() % (60 * SECOND_US)).isZero();
+    assertThat(answer.otherLevel().orElseThrow().feet()).as("eastbound").isEqualTo(2_000);
+  }
+
+  @Test
+  void waitCountsFromTheRetimedFlightWhateverItsEarlierMoves() {
+    offset = new Displacement(0, LIMITS.limitUs());
+    southFlies(new Leg(0, 0, 0, 15_000, 2_160));
+
+    assertThat(check(READY.exact(), 1_860).outcome()).isEqualTo(Outcome.WAIT);
+  }
+
+  @Test
+  void levelIsPreferredToALongWait() {
+    LongStream.of(360, 500, 640).forEach(s -> southFlies(new Leg(0, 0, 0, 15_000, s)));
+
+    Answer<String> answer = check(READY.exact(), 60);
+
+    assertThat(answer.outcome()).isEqualTo(Outcome.OTHER_LEVEL);
+    assertThat(answer.later().orElseThrow().takeOffUs()).isGreaterThan(us(360));
+  }
+
+  @Test
+  void locksAreRespected() {
+    southFlies(new Leg(0, 0, 0, 15_000, 360));
+
+    isTimeLocked = true;
+    assertThat(check(READY.exact(), 60).outcome()).isEqualTo(Outcome.OTHER_LEVEL);
+    assertThat(check(READY.exact(), 60).later()).isEmpty();
+    isLevelLocked = true;
+    assertThat(check(READY.exact(), 60).outcome()).isEqualTo(Outcome.NO_MOVE);
+  }
+
+  @Test
+  void unknownAirspaceIsNeitherClearNorProposed() {
+    surroundings = surroundings(_ -> false, _ -> false);
+    assertThat(check(READY.exact(), 60).outcome()).isEqualTo(Outcome.NOT_KNOWN);
+
+    southFlies(new Leg(0, 0, 0, 15_000, 360));
+    Answer<String> answer = check(READY.exact(), 60);
+
+    assertThat(answer.outcome()).isEqualTo(Outcome.NOT_KNOWN);
+    assertThat(answer.inTheWay()).containsExactly("south0");
+  }
+
+  @Test
+  void keepOutAloneCallsForAWait() {
+    surroundings = surroundings(route -> route.startUs() < us(200), _ -> true);
+
+    assertThat(check(READY.exact(), 60).later().orElseThrow().takeOffUs()).isEqualTo(us(240));
+  }
+
+  @Test
+  void broadFlightIsAmendedOnlyIfItLeavesItsBlocks() {
+    FlightAirspace broad = FlightAirspace.broad(READY.exact().flown());
+
+    assertThat(now(broad, 200).amends()).isFalse();
+    assertThat(now(broad, 200).airspace().flown()).isEqualTo(READY.moved(140, 0).exact().flown());
+    assertThat(now(broad, 400).amends()).isTrue();
+  }
+
+  @Test
+  void broadFlightIsCheckedAlongItsRoute() {
+    southFlies(new Leg(0, 12, 90, 15_000, 360));
+
+    assertThat(check(FlightAirspace.broad(READY.exact().flown()), 60).outcome())
+        .isEqualTo(Outcome.NO_KNOWN_CONFLICT);
+  }
+
+  @Test
+  void noOptionBringsTwoOwnAircraftWithinTheMinimaAtTheirDelays() {
+    Map<Outcome, Integer> counts = new EnumMap<>(Outcome.class);
+    int hiddenByDelay = 0;
+    for (int seed = 0; seed < 200; seed++) {
+      var random = new Random(seed);
+      own.clear();
+      others.clear();
+      long nowS = 60L + random.nextInt(-600, 1_800);
+      Leg planned = new Leg(0, 0, random.nextInt(360), 15_000, 360);
+      Leg leavingNow = planned.moved(nowS - 60, 0);
+      List<Leg> reallyFlown = new ArrayList<>();
+      for (int i = 0; i <= seed % 4; i++) {
+        Leg flown = randomLeg(random, nowS);
+        long delayS = random.nextInt(-200, 900);
+        Leg declared = flown.moved(-delayS, 0);
+        reallyFlown.add(flown);
+        own.add(
+            new OwnFlight<>(
+                "own" + i, PlannerFlights.flownVolumesOf(declared.exact(), delayS * SECOND_US)));
+        if (flown.comesWithinMinimaOf(leavingNow) && !declared.comesWithinMinimaOf(leavingNow)) {
+          hiddenByDelay++;
+        }
+      }
+      if (random.nextInt(4) == 0) {
+        southFlies(randomLeg(random, nowS));
+      }
+      FlightAirspace airspace =
+          seed % 3 == 0 ? FlightAirspace.broad(planned.exact().flown()) : planned.exact();
+
+      Answer<String> answer = check(airspace, nowS);
+
+      counts.merge(answer.outcome(), 1, Integer::sum);
+      List<Option> offered = new ArrayList<>();
+      answer.later().ifPresent(offered::add);
+      answer.otherLevel().ifPresent(offered::add);
+      if (answer.outcome() == Outcome.NO_KNOWN_CONFLICT) {
+        offered.add(now(airspace, nowS));
+      }
+      for (Option each : offered) {
+        Leg accepted = planned.moved((each.takeOffUs() - us(60)) / SECOND_US, each.feet());
+        assertThat(reallyFlown).as("seed %d", seed).noneMatch(accepted::comesWithinMinimaOf);
+        assertThat(each.airspace().flown()).as("seed %d", seed).isEqualTo(accepted.exact().flown());
+      }
+    }
+    assertThat(hiddenByDelay).isGreaterThan(10);
+    Stream.of(Outcome.NO_KNOWN_CONFLICT, Outcome.WAIT, Outcome.OTHER_LEVEL)
+        .forEach(each -> assertThat(counts.get(each)).as("%s", counts).isGreaterThan(10));
+  }
+
+  private static Leg randomLeg(Random random, long nowS) {
+    return new Leg(
+        random.nextInt(-10, 10),
+        random.nextInt(-10, 10),
+        random.nextInt(360),
+        15_000 + (random.nextBoolean() ? 0 : 1_000L * random.nextInt(-2, 3)),
+        nowS + random.nextInt(0, 600));
+  }
+
+  private static Surroundings surroundings(
+      Predicate<FlownRoute> isObstructed, Predicate<FlownRoute> isKnown) {
+    return new Surroundings() {
+      @Override
+      public boolean obstruct(FlownRoute route) {
+        return isObstructed.test(route);
+      }
+
+      @Override
+      public boolean areKnownAlong(FlownRoute route) {
+        return isKnown.test(route);
+      }
+    };
+  }
+
+  private void southFlies(Leg leg) {
+    others.add(
+        new OtherFlight<>(
+            "south" + others.size(), PlannerFlights.toFlightVolumes(leg.exact().declared())));
+  }
+
+  private static Option now(FlightAirspace airspace, long nowS) {
+    return Departure.of(airspace, us(nowS)).now(SEPARATION).orElseThrow();
+  }
+
+  private Answer<String> check(FlightAirspace airspace, long nowS) {
+    long any = MoveConstraints.UNLIMITED_FEET;
+    List<OwnFlight<String>> flights = new ArrayList<>(own);
+    flights.add(
+        PlannerFlights.toOwnFlight(
+            "ready",
+            airspace,
+            offset,
+            isLevelLocked,
+            isTimeLocked,
+            new MoveConstraints(any, any, true, OptionalLong.empty())));
+    var traffic =
+        new PlanningProblem<>(
+            flights,
+            others,
+            SEPARATION.minimaWith(List.of()),
+            LIMITS,
+            us(nowS),
+            MoveRestrictions.<String>none());
+    return new TakeOffCheck<>(
+            "ready", Departure.of(airspace, us(nowS)), now(airspace, nowS), traffic, surroundings)
+        .answer();
+  }
+
+  private static long us(long second) {
+    return ZERO_US + second * SECOND_US;
+  }
+}
