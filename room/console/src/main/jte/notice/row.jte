@@ -45,6 +45,7 @@
   <td class="actions">
     @if(notice.own() && page.offers(Right.SPEAK))
       <div class="row">
+        @if(!over && NoticePage.mayBeOnGround(notice))@template.takeoff.ready(page, notice.entity(), "btn")@endif
         @if(notice.state() == NoticeStatus.ACCEPTED && !over)
           @template.notice.state(page, notice, NoticeStatus.ACTIVATED, page.text("flight.report.activated"), "btn")
         @endif

@@ -46,6 +46,10 @@
           @endif
         </span>
         <div class="actions">
+          @if(row.notice() != null && hotline.console.notice.NoticePage.mayBeOnGround(row.notice())
+              && (strip.state() == StripState.EXPECTED || (strip.state() == StripState.LANDED && strip.offer() == null)))
+            @template.takeoff.ready(page, row.notice().entity(), "btn")
+          @endif
           @template.traffic.stripOffer(page, strip, "btn")
           @if(strip.state() == StripState.NOT_SEEN && strip.canBeReleased())@template.traffic.release(page, strip, "btn")@endif
         </div>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.query.ItemKind;
 import hotline.api.query.LineApi;
+import hotline.api.query.TakeOffApi;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.PlanRequest;
@@ -13,6 +14,7 @@ import hotline.node.peer.PeerEndpoints;
 import hotline.simulator.world.Machine;
 import hotline.simulator.world.SimClock;
 import hotline.testkit.GateTest;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HexFormat;
@@ -72,6 +74,8 @@ class TwoDaysTest {
    * @param amended the route to which that flight is amended
    * @param neighbour the route of another of North's flights in the same blocks
    * @param patrol a sortie with legs, which is moved
+   * @param delayed the route of a flight that is not seen, and for which Ready is pressed
+   * @param readyS the seconds at which that happens, before and after its blocks are activated
    */
   private record Secrets(
       Route flown,
@@ -79,7 +83,9 @@ class TwoDaysTest {
       Route planned,
       Route amended,
       Route neighbour,
-      Patrol patrol) {}
+      Patrol patrol,
+      Route delayed,
+      List<Integer> readyS) {}
 
   /**
    * The aircraft leaves its route, and the later routes meet each other and all of South's areas.
@@ -100,7 +106,9 @@ class TwoDaysTest {
           new Route(7_320, 7_900, List.of(7, 8, 7, 52)),
           new Route(7_400, 7_950, List.of(7, 8, 14, 30, 7, 52)),
           new Route(7_320, 7_900, List.of(7, 52, 7, 8)),
-          new Patrol(7_300, List.of(9, 10, 9, 104), 240, 20, 5));
+          new Patrol(7_300, List.of(9, 10, 9, 104), 240, 20, 5),
+          new Route(120, 300, List.of(8, 20, 8, 35)),
+          List.of(70, 200, 430));
 
   /** The aircraft keeps to its route, and the later routes meet nothing. */
   private static final Secrets SOUTHBOUND =
@@ -110,7 +118,9 @@ class TwoDaysTest {
           new Route(7_700, 7_980, List.of(22, 40, 21, 36, 22, 30, 21, 26, 22, 20)),
           new Route(7_330, 7_500, List.of(22, 24, 22, 36)),
           new Route(7_320, 7_480, List.of(22, 35, 22, 25)),
-          new Patrol(7_400, List.of(19, 11, 18, 106), 250, 23, 8));
+          new Patrol(7_400, List.of(19, 11, 18, 106), 250, 23, 8),
+          new Route(400, 560, List.of(21, 35, 21, 22)),
+          List.of(310, 660));
 
   @Test
   void southReceivesTheSameBytesOnBothDays() {
@@ -125,7 +135,14 @@ class TwoDaysTest {
     assertThat(first.patrolBlocks.stream().map(each -> each.band()).distinct())
         .as("the squares of the sortie have levels of their own")
         .hasSizeGreaterThan(1);
-    assertThat(first.reportedStates).containsExactly(NoticeStatus.ACTIVATED, NoticeStatus.ENDED);
+    assertThat(first.reportedStates)
+        .containsExactly(
+            NoticeStatus.ACTIVATED, NoticeStatus.ACTIVATED, NoticeStatus.ENDED, NoticeStatus.ENDED);
+    assertThat(first.takeOffs)
+        .hasSize(3)
+        .doesNotHaveDuplicates()
+        .doesNotContainAnyElementsOf(second.takeOffs);
+    assertThat(first.takeOffResults).doesNotContainAnyElementsOf(second.takeOffResults);
     assertThat(first.listed)
         .as("North itself knows the difference")
         .contains(ItemKind.OWN_AIRCRAFT_OFF_PLAN);
@@ -143,6 +160,8 @@ class TwoDaysTest {
     private final List<NoticeStatus> reportedStates = new ArrayList<>();
     private final List<FlightViews.Volume> patrolRoute = new ArrayList<>();
     private final List<FlightViews.Volume> patrolBlocks = new ArrayList<>();
+    private final List<TakeOffApi.TakeOffResult> takeOffResults = new ArrayList<>();
+    private final List<Instant> takeOffs = new ArrayList<>();
     private final Set<ItemKind> listed = EnumSet.noneOf(ItemKind.class);
 
     private Day(Scene scene) {
@@ -156,7 +175,7 @@ class TwoDaysTest {
         var day = new Day(scene);
         scene.sky().observe(day::record);
         day.planAgainstSouth(secrets);
-        day.fly();
+        day.fly(secrets.readyS());
         return day;
       }
     }
@@ -182,6 +201,8 @@ class TwoDaysTest {
     private void planAgainstSouth(Secrets secrets) {
       LineApi north = scene.north.api();
       scene.north.submits(secrets.flown().declare("HAWK1", "FL150"));
+      scene.north.submits(secrets.delayed().declare("HAWK5", "FL100"));
+      scene.south.submits(forSouth(SceneArea.circle(2).around(7, 30).between(9_900, 10_100), 0));
       declareForSouth(SceneArea.circle(2).around(7, 30).between(25_000, 25_100));
       NoticeRequest.Declare planned = secrets.planned().declare("HAWK2", "FL250");
       assertThat(north.flightChecks().checkFlight(planned).free()).isFalse();
@@ -233,6 +254,32 @@ class TwoDaysTest {
       scene.south.submits(forSouth(area, 7_200));
     }
 
+    /** Checks the delayed flight, and accepts the first option that stays inside its blocks. */
+    private void pressReady() {
+      String flight = flightId("HAWK5");
+      var _ = scene.sky().submit("north", new NoticeRequest.Ready(flight));
+      TakeOffApi.TakeOffAnswer answer =
+          Objects.requireNonNull(
+              scene.north.api().departures().takeOff(flight).orElseThrow().answer());
+      TakeOffApi.TakeOffOption option =
+          answer.options().stream().filter(each -> !each.amends()).findFirst().orElseThrow();
+      var _ =
+          scene
+              .sky()
+              .submit("north", new NoticeRequest.AcceptTakeOff(flight, option.choice(), null));
+      takeOffResults.add(answer.result());
+      takeOffs.add(
+          scene
+              .north
+              .api()
+              .notices()
+              .notice(flight)
+              .orElseThrow()
+              .flownVolumes()
+              .getFirst()
+              .start());
+    }
+
     private String flightId(String label) {
       return scene.north.api().notices().notices(false).stream()
           .filter(each -> label.equals(each.label()))
@@ -244,9 +291,12 @@ class TwoDaysTest {
     /**
      * Plays the first quarter of an hour, with an officer who reports every state that is proposed.
      */
-    private void fly() {
+    private void fly(List<Integer> readyS) {
       for (int second = 70; second <= 930; second += 10) {
         scene.playUntil(second);
+        if (readyS.contains(second)) {
+          pressReady();
+        }
         listed.addAll(scene.listedKinds());
         LineApi north = scene.north.api();
         Map<String, NoticeStatus> proposed = new TreeMap<>();

@@ -91,6 +91,10 @@ public final class FlightAdvisor {
     this.surveyFactory = surveyFactory;
   }
 
+  TrafficSurvey.Factory surveyFactory() {
+    return surveyFactory;
+  }
+
   /**
    * Checks an undeclared flight for conflicts and, if there are any, searches for a conflict-free
    * alternative.

@@ -1,0 +1,102 @@
+package hotline.cli.notice;
+
+import hotline.api.RefusalCodes;
+import hotline.api.RefusedException;
+import hotline.api.Reply;
+import hotline.api.query.TakeOffApi.TakeOff;
+import hotline.api.query.TakeOffApi.TakeOffAnswer;
+import hotline.api.query.TakeOffApi.TakeOffChoice;
+import hotline.api.query.TakeOffApi.TakeOffResult;
+import hotline.api.request.NoticeRequest;
+import hotline.api.request.RequestEnumParser;
+import hotline.cli.command.ExitCode;
+import hotline.cli.command.NodeOptions;
+import hotline.cli.print.Output;
+import hotline.cli.print.QuantityText;
+import hotline.cli.print.Table;
+import hotline.text.Sentence;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The {@code hotline notice} commands for a flight that is about to take off. */
+abstract class TakeOffCommands extends GuidanceCommands {
+  @Command(
+      footer = "hotline notice ready --data north N-GR7SJ",
+      description = {
+        "Checks a flight that is still on the ground for a take-off now.",
+        "It changes nothing. The exit code is 1 unless no conflict is known."
+      })
+  int ready(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
+          String reference) {
+    return node.withClientPrintingRefusal(line -> {
+      String entity = NoticeCommand.findNotice(line, reference).entity();
+      Reply reply = line.submit(new NoticeRequest.Ready(entity));
+      if (!reply.done()) {
+        throw new RefusedException(reply);
+      }
+      TakeOff flight =
+          line.departures()
+              .takeOff(entity)
+              .filter(each -> each.answer() != null)
+              .orElseThrow(() ->
+                  new RefusedException(RefusalCodes.NOT_KNOWN, Sentence.of("take-off.no-answer")));
+      TakeOffAnswer answer = Objects.requireNonNull(flight.answer());
+      node.print(flight, (output, _) -> printAnswer(output, answer, reference));
+      return answer.result() == TakeOffResult.NO_KNOWN_CONFLICT
+          ? ExitCode.SUCCESS
+          : ExitCode.REFUSED;
+    });
+  }
+
+  private static void printAnswer(Output output, TakeOffAnswer answer, String reference) {
+    output.printLine(answer.headline().toString());
+    answer.reasons().forEach(each -> output.printLine(each.toString()));
+    answer.cautions().forEach(each -> output.printLine(each.toString()));
+    for (var each : answer.options()) {
+      String choice = each.choice().name().toLowerCase(Locale.ROOT);
+      output.printLine(
+          "%s: hotline notice take-off %s %s".formatted(each.words(), reference, choice));
+    }
+  }
+
+  @Command(
+      name = "take-off",
+      footer = "hotline notice take-off --data north N-GR7SJ wait",
+      description = "Accepts an option that \"notice ready\" has just offered.")
+  int takeOff(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
+          String reference,
+      @Parameters(paramLabel = "CHOICE", description = "One of: now, wait, level.") String choice) {
+    return node.submit(line ->
+        new NoticeRequest.AcceptTakeOff(
+            NoticeCommand.findNotice(line, reference).entity(),
+            RequestEnumParser.parse(TakeOffChoice.class, choice),
+            null));
+  }
+
+  @Command(
+      name = "take-offs",
+      footer = "hotline notice take-offs --data north",
+      description = "Lists the flights that have been checked, are waiting, or should have left.")
+  int takeOffs(@Mixin NodeOptions node) {
+    Instant now = Instant.now();
+    return node.queryAndPrint(
+        line -> line.departures().takeOffs(),
+        (output, flights) ->
+            Table.of(flights)
+                .column("FLIGHT", TakeOff::name)
+                .column("TAKE-OFF", each -> QuantityText.formatTime(each.planned(), now))
+                .column("STAGE", each -> QuantityText.toLowerCaseWords(each.stage()))
+                .column(
+                    "ANSWER",
+                    each -> each.answer() == null ? "" : each.answer().headline().toString())
+                .print(output, "No flight is about to take off."));
+  }
+}

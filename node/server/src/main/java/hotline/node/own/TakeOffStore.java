@@ -1,0 +1,77 @@
+package hotline.node.own;
+
+import hotline.line.base.EntityId;
+import hotline.node.store.NodeDatabase;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/**
+ * Stores the latest answer of a take-off check that an officer has accepted for each flight.
+ * Releases up to 0.8.0 ignore the table.
+ *
+ * <p>This class is thread-safe. Reading never waits for the disk.
+ */
+public final class TakeOffStore {
+  static final String CREATE_TABLE_SQL =
+      "CREATE TABLE IF NOT EXISTS take_off (entity BLOB NOT NULL PRIMARY KEY,"
+          + " version INTEGER NOT NULL, at_us INTEGER NOT NULL, waits INTEGER NOT NULL) STRICT";
+
+  /**
+   * An accepted answer. It is stored before it is applied, so it counts only while the flight has
+   * this take-off time.
+   *
+   * @param version the version of the notice once the answer has been applied
+   * @param waits true for a wait, and false for a take-off at once
+   */
+  public record AcceptedTakeOff(long version, long takeOffUs, boolean waits) {}
+
+  private final NodeDatabase database;
+  private final Map<EntityId, AcceptedTakeOff> acceptedByFlight = new ConcurrentHashMap<>();
+
+  TakeOffStore(NodeDatabase database) throws IOException {
+    this.database = database;
+    database
+        .read(
+            "SELECT entity, version, at_us, waits FROM take_off",
+            row ->
+                Map.entry(
+                    new EntityId(row.getBytes(1)),
+                    new AcceptedTakeOff(row.getLong(2), row.getLong(3), row.getBoolean(4))))
+        .forEach(each -> acceptedByFlight.put(each.getKey(), each.getValue()));
+  }
+
+  public Optional<AcceptedTakeOff> find(EntityId flight) {
+    return Optional.ofNullable(acceptedByFlight.get(flight));
+  }
+
+  /** Replaces a flight's entry. The change is durable when this method returns. */
+  public synchronized void put(EntityId flight, AcceptedTakeOff accepted) throws IOException {
+    int _ =
+        database.executeUpdate(
+            "INSERT OR REPLACE INTO take_off VALUES (?, ?, ?, ?)",
+            flight.bytes(),
+            accepted.version(),
+            accepted.takeOffUs(),
+            accepted.waits() ? 1L : 0L);
+    acceptedByFlight.put(flight, accepted);
+  }
+
+  public synchronized void remove(EntityId flight) throws IOException {
+    int _ =
+        database.executeUpdate("DELETE FROM take_off WHERE entity = ?", (Object) flight.bytes());
+    acceptedByFlight.remove(flight);
+  }
+
+  /** Removes the entries of all flights that can no longer be flown. */
+  public void retain(Predicate<EntityId> isInUse) throws IOException {
+    for (EntityId each : List.copyOf(acceptedByFlight.keySet())) {
+      if (!isInUse.test(each)) {
+        remove(each);
+      }
+    }
+  }
+}

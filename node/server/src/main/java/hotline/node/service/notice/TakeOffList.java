@@ -1,0 +1,263 @@
+package hotline.node.service.notice;
+
+import hotline.api.query.TakeOffApi;
+import hotline.api.view.EnteredFlight;
+import hotline.flight.Departure;
+import hotline.flight.FlightAirspace;
+import hotline.flight.FlightDelay;
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.line.body.Body;
+import hotline.line.body.Kind;
+import hotline.line.body.NoticeBody;
+import hotline.line.body.NoticeState;
+import hotline.line.notice.Notice;
+import hotline.line.terms.Terms;
+import hotline.node.base.BoundedMap;
+import hotline.node.base.ChangeCounter;
+import hotline.node.base.Micros;
+import hotline.node.own.PrivateStore;
+import hotline.node.own.TakeOffStore.AcceptedTakeOff;
+import hotline.node.service.common.SigningContext;
+import hotline.record.cbor.Decoded;
+import hotline.safetynet.flight.Strips;
+import hotline.safetynet.picture.TrafficPicture;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists this party's flights that are about to take off, and holds the latest answer of each one's
+ * check. It sends nothing. This class is thread-safe.
+ */
+public final class TakeOffList implements TakeOffApi {
+  private static final int LISTED_MAX = 100;
+  private static final int CACHED_FLIGHTS_MAX = 2_000;
+
+  /** How long an answer is shown, and can be accepted. */
+  private static final Duration ANSWER_LIFETIME = Duration.ofMinutes(3);
+
+  private final SigningContext context;
+  private final ChangeCounter changes;
+  private final PrivateStore store;
+  private final NoticeService notices;
+  private final Supplier<TrafficPicture> traffic;
+  private final Map<NoticeRef, TakeOffAnswer> answers = new ConcurrentHashMap<>();
+  private final Map<NoticeRef, Boolean> isReservationByFlight =
+      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_FLIGHTS_MAX));
+
+  /** The flights that are being amended, and whose activation has yet to be signed. */
+  final Set<EntityId> beingActivated = ConcurrentHashMap.newKeySet();
+
+  public TakeOffList(
+      SigningContext context,
+      ChangeCounter changes,
+      PrivateStore store,
+      NoticeService notices,
+      Supplier<TrafficPicture> traffic) {
+    this.context = context;
+    this.changes = changes;
+    this.store = store;
+    this.notices = notices;
+    this.traffic = traffic;
+  }
+
+  /** Shows an answer on every screen, in place of any earlier one for the flight. */
+  public void show(NoticeRef flight, TakeOffAnswer answer) {
+    answers.values().removeIf(each -> !isRecent(each));
+    answers.put(flight, answer);
+    changes.increment();
+  }
+
+  public void removeAnswer(NoticeRef flight) {
+    answers.remove(flight);
+    changes.increment();
+  }
+
+  public Optional<TakeOffAnswer> recentAnswer(NoticeRef flight) {
+    return Optional.ofNullable(answers.get(flight)).filter(this::isRecent);
+  }
+
+  private boolean isRecent(TakeOffAnswer answer) {
+    Duration age = Duration.between(answer.checked(), context.clock().instant());
+    return age.abs().compareTo(ANSWER_LIFETIME) < 0;
+  }
+
+  /** Returns the label of one of this party's flights, or else its reference. */
+  public String nameOf(EntityId flight) {
+    return UndeclaredFlights.displayName(store, flight);
+  }
+
+  /**
+   * Returns a flight as a departure. The result is empty if its route is lost, or if it has been
+   * reported as flying. A broad flight is activated with its blocks, so that does not count.
+   */
+  public Optional<Departure> departureOf(Notice flight, Terms terms) {
+    FlightAirspace airspace = notices.ownAirspace(flight.versionRef());
+    boolean mayBeOnGround =
+        flight.state() == NoticeState.ACCEPTED
+            || (flight.state() == NoticeState.ACTIVATED && airspace.isBroad());
+    if (!mayBeOnGround || airspace.declared().isEmpty() || airspace.hasLostRoute()) {
+      return Optional.empty();
+    }
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    Departure departure = Departure.of(airspace, nowUs);
+    // A route with a band of levels has no path, and its first volume begins with the buffer.
+    boolean isBand =
+        airspace.flown().sortie() == null
+            && airspace.flown().volumes().getFirst().path() == null
+            && notices
+                .enteredFlight(flight.entity().hex(), Math.toIntExact(flight.version()))
+                .filter(EnteredFlight::isRoute)
+                .isPresent();
+    long bufferUs = isBand ? terms.separation().bufferTimeUs() : 0;
+    return Optional.of(new Departure(airspace, departure.plannedUs() + bufferUs, nowUs));
+  }
+
+  @Override
+  public List<TakeOff> takeOffs() {
+    // The outbox is read before the record, so that an activation cannot be missed in between.
+    Set<EntityId> activating = findActivating();
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    List<Notice> candidates =
+        context.read(state ->
+            state.notices().liveNotices().stream()
+                .filter(each -> isOwn(each) && mayBeListed(each, nowUs))
+                .toList());
+    return describe(candidates, activating).stream()
+        .sorted(
+            Comparator.comparing((TakeOff each) -> each.stage() == TakeOffStage.MISSED)
+                .thenComparing(TakeOff::planned))
+        .limit(LISTED_MAX)
+        .toList();
+  }
+
+  @Override
+  public Optional<TakeOff> takeOff(String id) {
+    Set<EntityId> activating = findActivating();
+    return describe(notices.findLiveNotice(id).filter(this::isOwn).stream().toList(), activating)
+        .stream()
+        .findFirst();
+  }
+
+  private boolean isOwn(Notice notice) {
+    return notice.party().equals(context.party()) && notice.mode() == context.config().mode();
+  }
+
+  /** Excludes most flights without reading their volumes. */
+  private boolean mayBeListed(Notice flight, long nowUs) {
+    return answers.containsKey(flight.versionRef())
+        || (nowUs < flight.endUs() + FlightDelay.DELAY_MAX_US
+            && ((flight.state() == NoticeState.ACCEPTED && flight.startUs() <= nowUs)
+                || store.takeOffs().find(flight.entity()).isPresent()));
+  }
+
+  private Set<EntityId> findActivating() {
+    Set<EntityId> flights = new HashSet<>(beingActivated);
+    for (var each : context.outbox().waitingStatements()) {
+      if (each.header().kind() == Kind.NOTICE_STATE.code()
+          && Body.decode(Kind.NOTICE_STATE, each.content())
+              instanceof Decoded.Value<Body>(NoticeBody.ChangeState change)) {
+        flights.add(change.entity());
+      }
+    }
+    return flights;
+  }
+
+  private List<TakeOff> describe(List<Notice> flights, Set<EntityId> activating) {
+    Terms terms = context.terms().orElse(null);
+    if (terms == null || flights.isEmpty()) {
+      return List.of();
+    }
+    Set<String> flown = findFlown();
+    return flights.stream()
+        .filter(each -> !activating.contains(each.entity()))
+        .flatMap(flight ->
+            departureOf(flight, terms)
+                .map(each -> toView(flight, each, flown.contains(flight.entity().hex()), terms))
+                .stream())
+        .toList();
+  }
+
+  /** Returns the ids of the flights whose aircraft a track has shown in the air. */
+  private Set<String> findFlown() {
+    return traffic.get().flights().strips().all().stream()
+        .map(Strips.Followed::strip)
+        .flatMap(each ->
+            Stream.concat(
+                each.flown().stream(),
+                Stream.ofNullable(each.state().mayBeFlying() ? each.flight() : null)))
+        .collect(Collectors.toSet());
+  }
+
+  private @Nullable TakeOff toView(
+      Notice flight, Departure departure, boolean hasFlown, Terms terms) {
+    TakeOffStage stage = stageOf(flight, departure, hasFlown, terms);
+    // A reminder replaces an answer that was given while the flight was still waiting.
+    TakeOffAnswer answer =
+        stage == TakeOffStage.DUE ? null : recentAnswer(flight.versionRef()).orElse(null);
+    stage = answer == null ? stage : TakeOffStage.CHECKED;
+    return stage == null
+        ? null
+        : new TakeOff(
+            flight.entity().hex(),
+            nameOf(flight.entity()),
+            Math.toIntExact(flight.version()),
+            departure.airspace().isBroad(),
+            Micros.toInstant(departure.plannedUs()),
+            stage,
+            answer);
+  }
+
+  private @Nullable TakeOffStage stageOf(
+      Notice flight, Departure departure, boolean hasFlown, Terms terms) {
+    long delayUs = departure.nowUs() - departure.plannedUs();
+    if (delayUs > FlightDelay.DELAY_MAX_US && departure.nowUs() >= flight.endUs()) {
+      return null;
+    }
+    AcceptedTakeOff accepted =
+        store
+            .takeOffs()
+            .find(flight.entity())
+            .filter(each -> each.takeOffUs() == departure.plannedUs())
+            .orElse(null);
+    boolean isBroad = departure.airspace().isBroad();
+    if (accepted != null && !accepted.waits() && accepted.version() == flight.version()) {
+      return isBroad ? null : TakeOffStage.NOT_ACTIVATED;
+    }
+    if (hasFlown) {
+      return null;
+    }
+    if (accepted != null && accepted.waits()) {
+      return delayUs < 0 ? TakeOffStage.WAITING : TakeOffStage.DUE;
+    }
+    // A broad flight that is not activated is listed when its blocks begin, and not at the time of
+    // its route, because an activation at that time would reveal it.
+    boolean isMissed =
+        !isBroad
+            && delayUs > terms.separation().bufferTimeUs()
+            && flight.saidUs() < flight.endUs()
+            && !isReservationByFlight.computeIfAbsent(flight.versionRef(), this::isReservation);
+    return isMissed ? TakeOffStage.MISSED : null;
+  }
+
+  /** Returns whether a notice is imported airspace, in which nothing takes off. */
+  private boolean isReservation(NoticeRef notice) {
+    try {
+      return store.enteredFlights().awaitsPermission(notice);
+    } catch (IOException _) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,199 @@
+package hotline.node.service.plan;
+
+import hotline.alarms.TitleNames;
+import hotline.api.query.PermissionApi;
+import hotline.api.query.TakeOffApi.TakeOffAnswer;
+import hotline.api.query.TakeOffApi.TakeOffChoice;
+import hotline.api.query.TakeOffApi.TakeOffOption;
+import hotline.api.query.TakeOffApi.TakeOffResult;
+import hotline.api.view.LineAction;
+import hotline.api.view.Permissions;
+import hotline.api.view.PlanViews;
+import hotline.flight.Departure.Option;
+import hotline.flight.TakeOffCheck;
+import hotline.flight.TakeOffCheck.Outcome;
+import hotline.line.base.NoticeRef;
+import hotline.line.notice.Notice;
+import hotline.node.base.Micros;
+import hotline.node.service.common.LevelWarnings;
+import hotline.node.service.common.ViewContext;
+import hotline.node.service.notice.DeclaredExtents;
+import hotline.node.service.notice.NoticeService;
+import hotline.node.service.notice.TakeOffAmendments;
+import hotline.text.Sentence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Words the result of a take-off check, and offers those of its options that the record would
+ * accept. This class is thread-safe.
+ */
+final class TakeOffAnswers {
+  private static final int OBSTACLES_NAMED_MAX = 3;
+
+  private final ViewContext context;
+  private final NoticeService notices;
+  private final PermissionApi permissions;
+  private final TakeOffAmendments amendments;
+
+  /** Begins at the time of the start, so that a page from before a restart names no answer. */
+  private final AtomicLong lastId;
+
+  private record Candidate(TakeOffChoice choice, Option option, Sentence words) {}
+
+  TakeOffAnswers(
+      ViewContext context,
+      NoticeService notices,
+      PermissionApi permissions,
+      TakeOffAmendments amendments) {
+    this.context = context;
+    this.notices = notices;
+    this.permissions = permissions;
+    this.amendments = amendments;
+    lastId = new AtomicLong(context.clock().millis());
+  }
+
+  /** Returns what is known to be in the way while the other parties are being asked. */
+  TakeOffAnswer preliminary(TakeOffSurvey survey) {
+    return new TakeOffAnswer(
+        lastId.incrementAndGet(),
+        context.clock().instant(),
+        TakeOffResult.CHECKING,
+        Sentence.of("take-off.result.checking"),
+        firstFew(survey.describeObstacles(survey.newCheck().flightsInTheWay())),
+        List.of(),
+        List.of());
+  }
+
+  TakeOffAnswer complete(TakeOffSurvey survey, TakeOffCheck<NoticeRef> check) {
+    TakeOffCheck.Answer<NoticeRef> answer = check.answer();
+    List<Sentence> reasons = firstFew(survey.describeObstacles(answer.inTheWay()));
+    switch (answer.outcome()) {
+      case NO_KNOWN_CONFLICT -> reasons.add(Sentence.of("take-off.why.clear"));
+      case NOT_KNOWN -> reasons.addAll(survey.describeGaps());
+      case NO_MOVE -> reasons.add(Sentence.of("take-off.why.no-move"));
+      case WAIT, OTHER_LEVEL -> {}
+    }
+    List<Sentence> cautions = new ArrayList<>();
+    cautions.add(LevelWarnings.of(survey.now.airspace().flown(), context.party(), survey.terms));
+    if (!survey.followers.isEmpty()
+        && (survey.now.amends() || answer.outcome() == Outcome.NO_MOVE)) {
+      List<String> references = survey.followers.stream().map(PlanText::shortReference).toList();
+      cautions.add(Sentence.of("take-off.why.linked", references));
+    }
+    List<TakeOffOption> options = new ArrayList<>();
+    for (Candidate each : candidatesOf(survey, answer)) {
+      Option option = each.option();
+      if (!isAcceptedByRecord(survey, each)) {
+        cautions.add(Sentence.of("take-off.caution.refused", each.words()));
+      } else if (survey.followers.isEmpty() || !option.amends()) {
+        cautions.addAll(cautionsFor(survey, check, each));
+        options.add(
+            new TakeOffOption(
+                each.choice(),
+                Micros.toInstant(option.takeOffUs()),
+                option.feet(),
+                option.amends(),
+                each.words()));
+      }
+    }
+    return new TakeOffAnswer(
+        lastId.incrementAndGet(),
+        context.clock().instant(),
+        TakeOffResult.valueOf(answer.outcome().name()),
+        headlineOf(survey.flight, answer),
+        List.copyOf(reasons),
+        cautions.stream().filter(each -> !each.isEmpty()).distinct().toList(),
+        List.copyOf(options));
+  }
+
+  private static List<Sentence> firstFew(List<Sentence> obstacles) {
+    List<Sentence> named = new ArrayList<>(obstacles.stream().limit(OBSTACLES_NAMED_MAX).toList());
+    if (obstacles.size() > named.size()) {
+      named.add(Sentence.of("take-off.why.more", obstacles.size() - named.size()));
+    }
+    return named;
+  }
+
+  private Sentence headlineOf(Notice flight, TakeOffCheck.Answer<NoticeRef> answer) {
+    return switch (answer.outcome()) {
+      case NO_KNOWN_CONFLICT -> Sentence.of("take-off.result.clear");
+      case WAIT ->
+          Sentence.of(
+              "take-off.result.wait", Micros.toInstant(answer.later().orElseThrow().takeOffUs()));
+      case OTHER_LEVEL ->
+          Sentence.of("take-off.result.level", levelOf(flight, answer.otherLevel().orElseThrow()));
+      case NOT_KNOWN -> Sentence.of("take-off.result.not-known");
+      case NO_MOVE -> Sentence.of("take-off.result.no-move");
+    };
+  }
+
+  /** Returns the level as it would be entered, or for a sortie the change of all its levels. */
+  private Object levelOf(Notice flight, Option option) {
+    return notices
+        .enteredFlight(flight.entity().hex(), Math.toIntExact(flight.version()))
+        .filter(each -> each.sortie() == null && !each.levels().isEmpty())
+        .<Object>map(
+            each -> new TitleNames.Identifier(MovedLevels.of(each.levels(), option.feet())))
+        .orElseGet(
+            () -> Sentence.of("take-off.other-level", PlanViews.describeMove(option.feet(), 0)));
+  }
+
+  private List<Candidate> candidatesOf(
+      TakeOffSurvey survey, TakeOffCheck.Answer<NoticeRef> answer) {
+    if (answer.outcome() == Outcome.NO_KNOWN_CONFLICT) {
+      return List.of(new Candidate(TakeOffChoice.NOW, survey.now, Sentence.of("take-off.do.now")));
+    }
+    List<Candidate> all = new ArrayList<>();
+    answer
+        .later()
+        .ifPresent(each -> {
+          Sentence words = Sentence.of("take-off.do.wait", Micros.toInstant(each.takeOffUs()));
+          all.add(new Candidate(TakeOffChoice.WAIT, each, words));
+        });
+    answer
+        .otherLevel()
+        .ifPresent(each -> {
+          Sentence words = Sentence.of("take-off.do.level", levelOf(survey.flight, each));
+          int place = answer.outcome() == Outcome.OTHER_LEVEL ? 0 : all.size();
+          all.add(place, new Candidate(TakeOffChoice.LEVEL, each, words));
+        });
+    // An exact flight that leaves regardless is activated. A broad one must not be, but this node
+    // still needs its real time.
+    if (survey.now.airspace().isBroad() && !survey.now.amends()) {
+      all.add(new Candidate(TakeOffChoice.NOW, survey.now, Sentence.of("take-off.do.anyway")));
+    }
+    return all;
+  }
+
+  private boolean isAcceptedByRecord(TakeOffSurvey survey, Candidate candidate) {
+    Option option = candidate.option();
+    Permissions granted = permissions.forFlight(survey.flight.entity().hex());
+    boolean activates = candidate.choice() != TakeOffChoice.WAIT && !option.airspace().isBroad();
+    return (!activates || granted.allows(LineAction.ACTIVATE))
+        && !(option.amends()
+            && DeclaredExtents.isRefusedBySuspension(
+                context, survey.flight, option.airspace().declared(), survey.terms));
+  }
+
+  private List<Sentence> cautionsFor(
+      TakeOffSurvey survey, TakeOffCheck<NoticeRef> check, Candidate candidate) {
+    Option option = candidate.option();
+    List<Sentence> cautions = new ArrayList<>();
+    if (!option.amends()) {
+      return cautions;
+    }
+    if (option.airspace().isBroad()) {
+      cautions.add(Sentence.of("take-off.caution.reveals", candidate.words()));
+    }
+    if (check.addsConflictOfBlocks(option)) {
+      cautions.add(Sentence.of("take-off.caution.blocks"));
+    }
+    if (check.endsAtOpposedLevel(option.feet())) {
+      cautions.add(Sentence.of("take-off.caution.opposed", levelOf(survey.flight, option)));
+    }
+    cautions.addAll(amendments.cautionsFor(survey.flight, survey.departure, option, survey.terms));
+    return cautions;
+  }
+}

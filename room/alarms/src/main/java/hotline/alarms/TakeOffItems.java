@@ -1,0 +1,41 @@
+package hotline.alarms;
+
+import hotline.api.alarm.TodoSection;
+import hotline.api.query.ItemKind;
+import hotline.api.query.TakeOffApi.TakeOff;
+import hotline.api.query.TodoItem;
+import hotline.text.Sentence;
+import java.util.List;
+
+/** Creates one item for each of this party's flights that is about to take off. */
+final class TakeOffItems {
+  private TakeOffItems() {}
+
+  static List<TodoItem> of(RuleContext context) {
+    return context.api().departures().takeOffs().stream().map(TakeOffItems::toItem).toList();
+  }
+
+  private static TodoItem toItem(TakeOff flight) {
+    var name = new TitleNames.Identifier(flight.name());
+    return switch (flight.stage()) {
+      case CHECKED ->
+          item(ItemKind.TAKE_OFF_CHECK, "check", flight, Sentence.of("take-off.checked", name));
+      case WAITING ->
+          item(ItemKind.TAKE_OFF_WAIT, "wait", flight, Sentence.of("take-off.waiting", name))
+              .withTime(flight.planned())
+              .inSection(TodoSection.NEXT);
+      case DUE -> item(ItemKind.TAKE_OFF_DUE, "due", flight, Sentence.of("take-off.due", name));
+      case MISSED ->
+          item(ItemKind.MISSED_START, "missed", flight, Sentence.of("take-off.missed", name))
+              .inSection(TodoSection.NEXT);
+      case NOT_ACTIVATED ->
+          item(ItemKind.NOT_ACTIVATED, "inactive", flight, Sentence.of("take-off.inactive", name));
+    };
+  }
+
+  private static TodoItem item(ItemKind kind, String group, TakeOff flight, Sentence title) {
+    String key =
+        "take-off-%s:%s-%d".formatted(group, flight.entity(), flight.planned().getEpochSecond());
+    return TodoItem.of(kind, key, flight, title);
+  }
+}

@@ -1,0 +1,11 @@
+<%-- The button that starts the take-off check of a flight. Its answer appears in the to-do list. --%>
+@import hotline.api.request.NoticeRequest
+@import hotline.api.request.Right
+@param hotline.console.page.PageContext page
+@param String entity
+@param String css
+@if(page.offers(Right.SPEAK) && page.api().urgentOnly().isEmpty())
+  @template.part.form(page.form(NoticeRequest.Ready.class, entity), css = "row", explain = false, body = @`
+    <button class="${css}" data-key="ready">${page.text("take-off.ready")}</button>
+  `)
+@endif
