@@ -23,6 +23,7 @@
     @if(exact != null)<div class="stack tight offer" data-key="exact">@template.notice.exactOffer(page, notice.entity(), exact)</div>@endif
     @if(notice.broad() != null)<p class="note" data-key="broad">${page.text("broad.due.why")}</p>@endif
     <div class="row" data-key="state">
+      @if(NoticePage.mayBeOnGround(notice))@template.takeoff.ready(page, notice.entity(), "btn big")@endif
       @if(notice.state() == NoticeStatus.ACCEPTED || notice.state() == NoticeStatus.NONCONFORMING)
         @template.notice.state(page, notice, NoticeStatus.ACTIVATED, page.text("flight.report.activated"), inConflict ? "btn big" : "btn go big")
       @endif

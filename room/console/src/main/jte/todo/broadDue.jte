@@ -11,4 +11,8 @@
     @template.part.button(form, "state", flight.next(), page.text(ends ? "strip.end" : "strip.activate", hotline.console.page.Format.isolateValue(flight.name())))
   `)
 @endif
+@if(!ends)
+  @template.takeoff.ready(page, flight.entity(), "btn")
+  @template.takeoff.cancel(page, flight.entity(), flight.name(), flight.version())
+@endif
 <a href="${page.noticeUrl(flight.entity())}">${page.text("todo.details")}</a>

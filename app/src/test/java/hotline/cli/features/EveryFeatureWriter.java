@@ -219,10 +219,12 @@ final class EveryFeatureWriter {
     addReading("", "proof verify FOLDER/incident.zip --genesis FOLDER/south/genesis.cbor");
     addReading(
         "",
-        "proof verify FOLDER/first.proof --genesis FOLDER/first.genesis --terms FOLDER/first.terms");
+        "proof verify FOLDER/first.proof --genesis FOLDER/first.genesis --terms"
+            + " FOLDER/first.terms");
     addReading(
         "",
-        "proof verify FOLDER/second.proof --genesis FOLDER/south/genesis.cbor --terms FOLDER/second.terms");
+        "proof verify FOLDER/second.proof --genesis FOLDER/south/genesis.cbor --terms"
+            + " FOLDER/second.terms");
   }
 
   /** Sends a file in each direction, and declines a finding. Earlier releases can do neither. */
@@ -276,6 +278,28 @@ final class EveryFeatureWriter {
     site.run("south", "notice shift --feet 1000 " + instruction.get("entity").asString());
     site.await("south", "notice instructions", all -> all.size() == 1);
     site.run("south", "keep-out stop-checking --officer Ann " + keepOut);
+    takeOffEarly();
+  }
+
+  /** Accepts the answer of a take-off check. Releases up to 0.8.0 have no such check. */
+  private void takeOffEarly() throws Exception {
+    if (site.attempt("south", "notice take-offs").code() != 0) {
+      return;
+    }
+    site.run(
+        "south",
+        "notice declare --category transit --label READY --at '44 N 4 E' --radius 5NM"
+            + " --floor FL100 --ceiling FL120 --start +10 --end +99");
+    String flight =
+        site.await("south", "notice list", all -> all.toString().contains("READY"))
+            .valueStream()
+            .filter(each -> each.path("label").asString("").equals("READY"))
+            .toList()
+            .getFirst()
+            .get("reference")
+            .asString();
+    site.run("south", "notice ready " + flight);
+    site.run("south", "notice take-off " + flight + " now");
   }
 
   /** Leaves one aircraft released, and another one airborne. Earlier releases have no strips. */

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
     name = "notice",
     addMethodSubcommands = false,
     description = "Manages notices, which declare what will fly, where, how high and when.")
-public final class NoticeCommand extends GuidanceCommands {
+public final class NoticeCommand extends TakeOffCommands {
   @Command(
       footer = "hotline notice list --data north",
       description = "Lists the notices of all parties, soonest first.")

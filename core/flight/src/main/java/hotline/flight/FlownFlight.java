@@ -83,7 +83,8 @@ public final class FlownFlight {
     return meetings;
   }
 
-  private boolean isExemptFrom(FlownFlight other) {
+  /** Returns whether the two flights may meet, or are the same flight. */
+  public boolean isExemptFrom(FlownFlight other) {
     return id.equals(other.id)
         || company.intended.contains(other.id)
         || !Collections.disjoint(company.callSigns, other.company.callSigns);

@@ -3,11 +3,6 @@ package hotline.flight;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import hotline.record.signature.SigningKey;
-import hotline.record.signature.PublicKey;
-import hotline.line.party.PartyTerms;
 import hotline.airspace.Cells;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
@@ -27,6 +22,7 @@ import hotline.line.body.Condition;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Coverage;
+import hotline.line.party.PartyTerms;
 import hotline.line.planning.FlightPathConverter;
 import hotline.line.terms.LevelAllocation;
 import hotline.line.terms.LevelBand;
@@ -42,7 +38,11 @@ import hotline.planner.OtherFlight;
 import hotline.planner.Planner;
 import hotline.planner.PlanningProblem;
 import hotline.planner.Resolution;
+import hotline.record.signature.PublicKey;
+import hotline.record.signature.SigningKey;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +66,8 @@ class LevelCheckTest {
   }
 
   private static PublicKey key(String name) {
-    return SigningKey.fromSeed(Arrays.copyOf(name.getBytes(StandardCharsets.UTF_8), 32)).publicKey();
+    return SigningKey.fromSeed(Arrays.copyOf(name.getBytes(StandardCharsets.UTF_8), 32))
+        .publicKey();
   }
 
   private static PartyTerms party(String name) {
@@ -210,7 +211,9 @@ class LevelCheckTest {
   @Test
   void bandIsInsideOnlyIfAllOfItIs() {
     assertThat(check(band(29_000, 32_000)).intrudes()).isFalse();
-    assertThat(check(band(33_000, 34_000)).intrusions()).singleElement().matches(Intrusion::isWhole);
+    assertThat(check(band(33_000, 34_000)).intrusions())
+        .singleElement()
+        .matches(Intrusion::isWhole);
     assertThat(check(band(33_000, 34_000)).changesToOwnLevels()).containsExactly(3_000L, -3_000L);
     LevelCheck tall = check(band(10_000, 37_000));
     assertThat(tall.intrusions()).singleElement().matches(each -> !each.isWhole());
@@ -319,7 +322,8 @@ class LevelCheckTest {
             new Activity("transit", Extents.enclosing(volumes, TERMS.granularity()).list());
         boolean isWithin = 30_000 <= level && level <= ceiling;
         assertThat(Coverage.of(activity, condition(band), TERMS).covered())
-            .isEqualTo(admitted.filter(a -> a.floor() <= level && level <= a.ceiling()).isPresent());
+            .isEqualTo(
+                admitted.filter(a -> a.floor() <= level && level <= a.ceiling()).isPresent());
         assertThat(ConditionMargins.canExplainFailure(activity, volumes, condition(band), TERMS))
             .isEqualTo(isWithin);
         if (isWithin) {

@@ -19,6 +19,7 @@ enum Rule {
 
   OUT_OF_TIME(PagingTopic.OFF_PLAN),
   LATE_FLIGHTS(PagingTopic.OFF_PLAN),
+  TAKE_OFFS(PagingTopic.OTHER),
   OWN_CONFLICTS(PagingTopic.CONFLICT),
   PILOTS(PagingTopic.OTHER),
   UNDECLARED(PagingTopic.OTHER),
@@ -62,6 +63,7 @@ enum Rule {
 
       case OUT_OF_TIME -> UncheckedFlightItems.outOfTimeItems(context);
       case LATE_FLIGHTS -> UncheckedFlightItems.lateItems(context);
+      case TAKE_OFFS -> TakeOffItems.of(context);
       case OWN_CONFLICTS -> UncheckedFlightItems.ownConflictItems(context);
       case PILOTS -> PilotItems.of(context);
       case UNDECLARED -> UncheckedFlightItems.undeclaredItems(context);

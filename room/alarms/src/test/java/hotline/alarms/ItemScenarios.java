@@ -12,6 +12,7 @@ import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
 import hotline.api.query.FlightAttentionApi;
 import hotline.api.query.ItemKind;
+import hotline.api.query.TakeOffApi;
 import hotline.api.query.UnrecordedStatementApi;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.BoundaryViews;
@@ -169,6 +170,16 @@ final class ItemScenarios {
           listing(
               "lateFlights",
               sample(FlightAttentionApi.LateFlight.class, "conflicts", List.of("N-8ZHAX")));
+      case TAKE_OFF_DUE, NOT_ACTIVATED ->
+          listing(
+              "takeOffs",
+              sample(
+                  TakeOffApi.TakeOff.class,
+                  "stage",
+                  kind == ItemKind.TAKE_OFF_DUE
+                      ? TakeOffApi.TakeOffStage.DUE
+                      : TakeOffApi.TakeOffStage.NOT_ACTIVATED));
+      case TAKE_OFF_CHECK, TAKE_OFF_WAIT, MISSED_START -> ALWAYS_QUIET;
       case OWN_CONFLICT -> listing("ownConflicts", sample(PlanViews.OwnConflict.class));
       case UNDECLARED_FLIGHT ->
           listing("undeclaredFlights", sample(FlightAttentionApi.UndeclaredFlight.class))

@@ -205,6 +205,8 @@ final class FormActionHandler {
     return switch (request) {
       case MessageRequest.Accept accept -> "/messages/" + accept.message();
       case TodoRequest.AcknowledgeItems _ -> "/traffic";
+      case NoticeRequest.Ready ready when reply.code().equals(RefusalCodes.SHIFT_NOT_ALLOWED) ->
+          "/notices/" + ready.entity() + "/amend";
       case Request _ when !reply.done() -> page;
       case MessageRequest.Send _, MessageRequest.AddDetails _ ->
           reply.id() == null ? "/" : "/messages/" + reply.id();

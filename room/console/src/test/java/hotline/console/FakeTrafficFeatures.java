@@ -18,6 +18,7 @@ import hotline.api.query.LayerApi;
 import hotline.api.query.PermissionApi;
 import hotline.api.query.PositionApi;
 import hotline.api.query.ProgressApi;
+import hotline.api.query.TakeOffApi;
 import hotline.api.view.BroadViews;
 import hotline.api.view.CheckState;
 import hotline.api.view.ConformanceViews;
@@ -160,6 +161,23 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
       @Override
       public List<PilotInstruction> pilotInstructions() {
         return List.copyOf(pilotInstructions);
+      }
+    };
+  }
+
+  public final List<TakeOffApi.TakeOff> takeOffs = new CopyOnWriteArrayList<>();
+
+  @Override
+  public TakeOffApi departures() {
+    return new TakeOffApi() {
+      @Override
+      public List<TakeOff> takeOffs() {
+        return List.copyOf(takeOffs);
+      }
+
+      @Override
+      public Optional<TakeOff> takeOff(String id) {
+        return takeOffs.stream().filter(each -> each.entity().equals(id)).findFirst();
       }
     };
   }

@@ -1,13 +1,11 @@
 package hotline.bench.privacy;
 
-import hotline.line.terms.Terms;
-import java.util.function.UnaryOperator;
-import java.util.function.BiFunction;
 import hotline.airspace.TimeInterval;
 import hotline.api.query.ItemKind;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;
 import hotline.bench.privacy.PlaneProjection.PlanePoint;
+import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.simulator.world.LineSetup;
 import hotline.simulator.world.Seed;
@@ -30,6 +28,8 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 
 /**
  * Measures what broad flights hide and cost, on two real nodes in the simulator. Each party
@@ -94,7 +94,8 @@ final class BroadDays {
   static void measureAtOwnLevels(List<RecordedTrack> tracks, int flightsPerHour) {
     try (var world = new World(new Seed(1), 2)) {
       var day = new BroadDays(world, OwnLevels::allocate);
-      System.out.printf("%n%d broad flights an hour for each party, at its levels%n", flightsPerHour);
+      System.out.printf(
+          "%n%d broad flights an hour for each party, at its levels%n", flightsPerHour);
       day.declare(tracks, flightsPerHour, true, OwnLevels::levelled);
       day.printConflicts("as declared");
       day.printSounds("declaring");
@@ -106,7 +107,11 @@ final class BroadDays {
    *
    * @param adapter returns a track as the named party flies it
    */
-  private void declare(List<RecordedTrack> recorded, int flightsPerHour, boolean areBroad, BiFunction<RecordedTrack, String, RecordedTrack> adapter) {
+  private void declare(
+      List<RecordedTrack> recorded,
+      int flightsPerHour,
+      boolean areBroad,
+      BiFunction<RecordedTrack, String, RecordedTrack> adapter) {
     var random = new Random(1);
     List<RecordedTrack> tracks = new ArrayList<>(recorded);
     Collections.shuffle(tracks, random);
@@ -206,7 +211,8 @@ final class BroadDays {
     if (!broad.isEmpty()) {
       System.out.printf(
           Locale.ROOT,
-          "  South has the routes of %d of %d broad flights; its error is %.0f km (p10 %.0f), or %.0f km (p10 %.0f) if told the direction%n",
+          "  South has the routes of %d of %d broad flights; its error is %.0f km (p10 %.0f), or"
+              + " %.0f km (p10 %.0f) if told the direction%n",
           routes,
           broad.size(),
           Privacy.quantile(errors, 0.5),

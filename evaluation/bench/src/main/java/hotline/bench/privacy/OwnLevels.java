@@ -46,7 +46,8 @@ final class OwnLevels {
     List<TrackPoint> points = track.points();
     double meanFt = points.stream().mapToInt(TrackPoint::heightFt).average().orElseThrow();
     var direction =
-        CruisingLevel.Direction.between(positionOf(points.getFirst()), positionOf(points.getLast()));
+        CruisingLevel.Direction.between(
+            positionOf(points.getFirst()), positionOf(points.getLast()));
     int feet =
         bandsOf(party).stream()
             .flatMap(band -> List.of(100 * band.lowest(), 100 * band.highest()).stream())

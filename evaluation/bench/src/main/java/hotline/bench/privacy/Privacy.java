@@ -50,9 +50,10 @@ public final class Privacy {
   private Privacy() {}
 
   /**
-   * Runs the benchmark. Usage: {@code Privacy FILE [levels] [TEMPO]...}, where FILE is a traffic recording
-   * in the demo's csv.gz format. With tempos, in flights an hour for each party, it measures
-   * {@linkplain BroadDays broad flights} instead. With {@code levels}, these keep their party's levels.
+   * Runs the benchmark. Usage: {@code Privacy FILE [levels] [TEMPO]...}, where FILE is a traffic
+   * recording in the demo's csv.gz format. With tempos, in flights an hour for each party, it
+   * measures {@linkplain BroadDays broad flights} instead. With {@code levels}, these keep their
+   * party's levels.
    */
   public static void main(String[] args) throws IOException {
     List<DeclaredFlight> flights = readFlights(Path.of(args[0]));

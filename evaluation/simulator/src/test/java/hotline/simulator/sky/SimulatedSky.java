@@ -244,6 +244,10 @@ final class SimulatedSky implements AutoCloseable {
     world.network().addObserver(observer);
   }
 
+  void cutLink(String caller, String receiver) {
+    world.network().cutLink(caller, receiver);
+  }
+
   Machine machine(String party) {
     return world.machine(party);
   }

@@ -34,6 +34,7 @@ public final class PrivateStore implements Closeable {
           AircraftIdentifierStore.CREATE_TABLE_SQL,
           AircraftIdentifierStore.CREATE_MEMBERS_TABLE_SQL,
           MoveRestrictionStore.CREATE_TABLE_SQL,
+          TakeOffStore.CREATE_TABLE_SQL,
           EnteredFlightStore.CREATE_TABLE_SQL,
           AppliedPlanStore.CREATE_PLAN_TABLE_SQL,
           AppliedPlanStore.CREATE_PAIR_TABLE_SQL,
@@ -57,6 +58,7 @@ public final class PrivateStore implements Closeable {
   private final EnteredFlightStore enteredFlights;
   private final HandoverNoteStore handoverNotes;
   private final PilotInstructionStore pilotInstructions;
+  private final TakeOffStore takeOffs;
   private final IntendedMeetingStore intendedMeetings;
   private final AtomicLong localShiftCount = new AtomicLong();
 
@@ -71,6 +73,7 @@ public final class PrivateStore implements Closeable {
     enteredFlights = new EnteredFlightStore(database);
     handoverNotes = new HandoverNoteStore(database);
     pilotInstructions = new PilotInstructionStore(database);
+    takeOffs = new TakeOffStore(database);
     intendedMeetings = new IntendedMeetingStore(database);
     labelsByNotice =
         new FlightRowCache<>(
@@ -133,6 +136,10 @@ public final class PrivateStore implements Closeable {
 
   public PilotInstructionStore pilotInstructions() {
     return pilotInstructions;
+  }
+
+  public TakeOffStore takeOffs() {
+    return takeOffs;
   }
 
   public HandoverNoteStore handoverNotes() {

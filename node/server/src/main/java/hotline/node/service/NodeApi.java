@@ -30,6 +30,7 @@ import hotline.api.query.PlanApi;
 import hotline.api.query.PositionApi;
 import hotline.api.query.ProgressApi;
 import hotline.api.query.ProximityApi;
+import hotline.api.query.TakeOffApi;
 import hotline.api.query.TermsSheetApi;
 import hotline.api.query.TodoApi;
 import hotline.api.query.TrafficApi;
@@ -416,6 +417,11 @@ public final class NodeApi implements LineApi {
   @Override
   public FlightAttentionApi flightAttention() {
     return requireRequestService().flightAttention;
+  }
+
+  @Override
+  public TakeOffApi departures() {
+    return requireRequestService().takeOffList;
   }
 
   @Override

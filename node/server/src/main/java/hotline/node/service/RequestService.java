@@ -66,8 +66,10 @@ import hotline.node.service.notice.KeyedDeclarations;
 import hotline.node.service.notice.LateFlights;
 import hotline.node.service.notice.NoticeFollowUp;
 import hotline.node.service.notice.PlanningService;
+import hotline.node.service.notice.TakeOffList;
 import hotline.node.service.notice.UndeclaredFlights;
 import hotline.node.service.plan.PlanService;
+import hotline.node.service.plan.TakeOffService;
 import hotline.node.service.record.OfflineTransferService;
 import hotline.node.service.status.UnrecordedStatementService;
 import hotline.node.service.terms.TermsSheetService;
@@ -120,6 +122,8 @@ public final class RequestService implements Closeable {
   final PlanService planner;
   final RunningTasks runningTasks;
   final FlightCheckService flightChecks;
+  final TakeOffList takeOffList;
+  private final TakeOffService takeOffs;
   final GuidanceService guidance;
   final TermsSheetService termsSheets;
   final HealthService health;
@@ -237,6 +241,16 @@ public final class RequestService implements Closeable {
     guidance = new GuidanceService(context, context.changes(), store, services.notices, planning);
     flightChecks =
         new FlightCheckService(context, lineSummary, planning, planner.advisor(), guidance);
+    takeOffList =
+        new TakeOffList(context, context.changes(), store, services.notices, traffic::picture);
+    takeOffs =
+        new TakeOffService(
+            planner.advisor(),
+            services.notices,
+            planning,
+            services.permissions,
+            lineSummary,
+            takeOffList);
     termsSheets = new TermsSheetService(context);
     this.undeclaredFlights = undeclaredFlights;
     flightAttention =
@@ -390,6 +404,8 @@ public final class RequestService implements Closeable {
       case NoticeRequest.Shift shift -> planner.shift(shift);
       case NoticeRequest.MakeExact exact -> asFlown.makeExact(exact);
       case NoticeRequest.Retime late -> asFlown.retime(late);
+      case NoticeRequest.Ready ready -> takeOffs.check(ready);
+      case NoticeRequest.AcceptTakeOff option -> takeOffs.accept(option);
       case NoticeRequest.ChangeState change -> services.notices.changeState(change);
       case NoticeRequest.ConfirmInstructions told -> guidance.confirm(told);
       case NoticeRequest.Dispute dispute -> services.notices.dispute(dispute);

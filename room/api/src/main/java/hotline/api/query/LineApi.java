@@ -57,6 +57,8 @@ public interface LineApi
 
   FlightAttentionApi flightAttention();
 
+  TakeOffApi departures();
+
   GuidanceApi guidance();
 
   PermissionApi permissions();

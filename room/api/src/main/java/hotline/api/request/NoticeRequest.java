@@ -2,6 +2,7 @@ package hotline.api.request;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.api.query.FlightAttentionApi;
+import hotline.api.query.TakeOffApi;
 import hotline.api.view.DisputeGround;
 import hotline.api.view.NoticeStatus;
 import java.util.List;
@@ -192,6 +193,29 @@ public sealed interface NoticeRequest extends Request {
       summary = "Amend a notice to the time at which its aircraft is flying",
       right = Right.SPEAK)
   record Retime(String entity, long seconds, @Nullable Integer version) implements NoticeRequest {}
+
+  /**
+   * States that a flight is still on the ground, and checks it for a take-off now. The flight does
+   * not change, and {@link TakeOffApi} lists the answer. Nothing is sent for a broad flight.
+   */
+  @Operation(
+      path = "/notices/{entity}/ready",
+      summary = "Check a flight that is still on the ground for a take-off now",
+      right = Right.SPEAK)
+  record Ready(String entity) implements NoticeRequest {}
+
+  /**
+   * Accepts an option of the answer to {@link Ready}. The option is checked again, and is refused
+   * if it no longer holds.
+   *
+   * @param answer the id of the answer that offered the option, or null for the latest
+   */
+  @Operation(
+      path = "/notices/{entity}/take-off",
+      summary = "Accept an option of a take-off check",
+      right = Right.SPEAK)
+  record AcceptTakeOff(String entity, TakeOffApi.TakeOffChoice choice, @Nullable Long answer)
+      implements NoticeRequest {}
 
   /**
    * Changes the state of a notice to {@code ACTIVATED}, {@code NONCONFORMING}, {@code CONTINGENT}

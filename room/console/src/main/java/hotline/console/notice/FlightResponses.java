@@ -37,6 +37,11 @@ public final class FlightResponses {
       }
       case NoticeRequest.Retime late ->
           new FormResponse(named(page, page.findNotice(late.entity()), reply), origin);
+      // The answer is on its card, and must not be repeated in the colour of a success.
+      case NoticeRequest.Ready _ ->
+          new FormResponse(FormResult.searched(Sentence.of("take-off.answered")), origin);
+      case NoticeRequest.AcceptTakeOff accept ->
+          new FormResponse(named(page, page.findNotice(accept.entity()), reply), origin);
       case NoticeRequest.MakeExact exact ->
           new FormResponse(
               named(page, page.findNotice(exact.entity()), reply), "/notices/" + exact.entity());

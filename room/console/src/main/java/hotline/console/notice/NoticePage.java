@@ -48,6 +48,15 @@ public final class NoticePage {
         || (notice.state() == NoticeStatus.ACCEPTED && !notice.end().isAfter(page.now()));
   }
 
+  /**
+   * Returns whether one of this party's flights may still be on the ground. A broad flight is
+   * activated with its blocks, and so possibly before its take-off.
+   */
+  public static boolean mayBeOnGround(FlightViews.Notice notice) {
+    return notice.state() == NoticeStatus.ACCEPTED
+        || (notice.state() == NoticeStatus.ACTIVATED && notice.broad() != null);
+  }
+
   public static boolean isOffPlan(FlightViews.Notice notice) {
     return notice.state() == NoticeStatus.NONCONFORMING
         || notice.state() == NoticeStatus.CONTINGENT;

@@ -9,14 +9,13 @@ import hotline.api.view.Certainty;
 import hotline.api.view.FlightObstacle;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
-import hotline.api.view.SequencerState;
 import hotline.api.view.UrgentProfile;
-import hotline.api.view.Views;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Conflict;
 import hotline.line.terms.Terms;
 import hotline.node.service.common.NoticeText;
+import hotline.node.service.common.RecordGaps;
 import hotline.node.service.common.SigningKeyCheck;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.guidance.GuidanceService;
@@ -61,8 +60,7 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
           SigningKeyCheck.notAPartyRefusal(context.keyring(), context.party()));
     }
     DraftedFlight flight = planning.parseDraftFlight(request);
-    SequencerState sequencer = lineSummary.line().record().sequencer();
-    if (sequencer == SequencerState.WAITING || sequencer == SequencerState.STOPPED) {
+    if (RecordGaps.isNotRecording(lineSummary.line())) {
       throw incompleteCheckException(Sentence.of("notice.check.not-recording"));
     }
     FlightAdvisor.Advice advice = findConflictsAndAlternative(flight, request);
@@ -74,7 +72,7 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
 
     // The check sends no enquiry to a party that has no notice nearby, and so would not notice that
     // the party is unreachable. Test reachability separately.
-    List<String> unreachable = unreachableParties();
+    List<String> unreachable = RecordGaps.unreachableParties(lineSummary.line(), context.parties());
     if (!unreachable.isEmpty() && conflicts.isEmpty()) {
       throw incompleteCheckException(Sentence.of("notice.check.silent", unreachable));
     }
@@ -164,20 +162,5 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
   private static RefusedException incompleteCheckException(Sentence reason) {
     return new RefusedException(
         RefusalCodes.NOT_KNOWN, Sentence.of("notice.check.incomplete", reason));
-  }
-
-  /**
-   * Returns the parties that this node currently cannot reach. The host's party is among them if
-   * its sequencer cannot be reached.
-   */
-  private List<String> unreachableParties() {
-    Views.Line currentSummary = lineSummary.line();
-    boolean hostUnreachable = currentSummary.record().sequencer() == SequencerState.UNREACHED;
-    return context.parties().stream()
-        .filter(party ->
-            (hostUnreachable && party.equals(currentSummary.host()))
-                || currentSummary.troubles().stream()
-                    .anyMatch(each -> each.code().equals("not-reachable-" + party)))
-        .toList();
   }
 }

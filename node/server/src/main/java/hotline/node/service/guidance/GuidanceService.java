@@ -166,7 +166,7 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
                           new Amendments(
                               flight.versionRef(),
                               untold.knownVersion(),
-                              flight.state() != NoticeState.ACCEPTED),
+                              wasAmendedInFlight(flight)),
                           this::describe);
                   if (!words.written().isEmpty()) {
                     instructions.add(toInstruction(flight, words, null, untold.planned()));
@@ -177,6 +177,16 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
             .thenComparing(PilotInstruction::name)
             .thenComparing(PilotInstruction::id));
     return instructions;
+  }
+
+  /** A level that was changed at the take-off is neither a climb nor a descent. */
+  private boolean wasAmendedInFlight(Notice flight) {
+    return flight.state() != NoticeState.ACCEPTED
+        && store
+            .takeOffs()
+            .find(flight.entity())
+            .filter(each -> each.version() == flight.version())
+            .isEmpty();
   }
 
   private void addKeepOutInstructions(

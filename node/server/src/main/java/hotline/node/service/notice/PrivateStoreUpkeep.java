@@ -80,6 +80,7 @@ public final class PrivateStoreUpkeep implements Closeable {
     boolean isDone =
         store.routeRetention().deleteSome(Micros.fromInstant(now), retentionUs, this::isInUse);
     if (isDone) {
+      store.takeOffs().retain(this::isInUse);
       lastExpiry = now;
     }
     return isDone;

@@ -173,7 +173,16 @@ final class EnquiryClient {
     }
   }
 
-  private List<Notice> findNearbyNotices(Extents extents, Terms terms) {
+  /** Returns the notices within the extents for which no stored answer covers those extents. */
+  List<Notice> findUnanswered(Extents extents, Terms terms) {
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    return findNearbyNotices(extents, terms).stream()
+        .filter(each ->
+            !hasStoredAnswerFor(extents, DetailExchange.toRecordedNotice(each, nowUs), terms))
+        .toList();
+  }
+
+  List<Notice> findNearbyNotices(Extents extents, Terms terms) {
     long marginFt = terms.separation().datumMarginFt();
     long nowUs = Micros.fromInstant(context.clock().instant());
     return context

@@ -171,6 +171,19 @@ final class TrafficSurvey {
     movableFlights.put(flight.ref(), flight);
   }
 
+  /**
+   * Makes a flight movable without asking anybody. The caller must allow for the volumes that are
+   * not known.
+   */
+  void addFlightWithoutEnquiry(MovableFlight flight) {
+    for (Extents extents : reachOf(flight)) {
+      enquiryClient
+          .findNearbyNotices(extents, terms)
+          .forEach(each -> otherPartyNotices.put(each.versionRef(), each));
+    }
+    movableFlights.put(flight.ref(), flight);
+  }
+
   private List<Extents> reachOf(MovableFlight flight) {
     return reachableExtentsByFlight.computeIfAbsent(
         flight.ref(), _ -> enquiryClient.extentsReachableByMoves(flight, moveLimits, terms));

@@ -135,7 +135,9 @@ class AllocatedLevelsTest {
     assertThat(far.preview().levels().withinLimits()).isFalse();
 
     declare(line.north(), eastbound("A2", "FL310", 0));
-    assertThat(check(eastbound("A1", "FL330", 0)).ownLevel()).as("our own flight is there").isNull();
+    assertThat(check(eastbound("A1", "FL330", 0)).ownLevel())
+        .as("our own flight is there")
+        .isNull();
     assertThat(check(block("A3", "9000 m W84", "9500 m W84", 0)).preview().levels().result())
         .isEqualTo(LevelFinding.Result.NOT_KNOWN);
   }
@@ -146,7 +148,9 @@ class AllocatedLevelsTest {
     assertThat(assertSucceeded(reply).sentence().toString()).contains("in the levels of South");
     String id = awaitFlight(line.north(), "B1");
     FlightViews.Volume before = line.findNotice(line.north(), id).volumes().getFirst();
-    assertThat(line.north().guidance().levels(id)).singleElement().matches(LevelFinding::withinLimits);
+    assertThat(line.north().guidance().levels(id))
+        .singleElement()
+        .matches(LevelFinding::withinLimits);
 
     assertSucceeded(line.north().submit(line.north().planner().findShift(id).orElseThrow()));
     line.waitUntil(() -> line.findNotice(line.north(), id).version() == 2, "the flight has moved");
@@ -195,7 +199,8 @@ class AllocatedLevelsTest {
     awaitExactConflict(line.north(), id);
     assertSucceeded(line.north().submit(new PlanRequest.Resolve(false)));
     line.waitUntil(
-        () -> !line.north().planner().plan().orElseThrow().state().inProgress(), "the plan is ready");
+        () -> !line.north().planner().plan().orElseThrow().state().inProgress(),
+        "the plan is ready");
     PlanViews.Plan plan = line.north().planner().plan().orElseThrow();
     assertThat(plan.moves()).noneMatch(each -> each.entity().equals(id));
     assertThat(plan.remaining())
@@ -223,7 +228,8 @@ class AllocatedLevelsTest {
     String id = declare(line.north(), flight);
     for (FlightViews.Notice own :
         List.of(
-            line.findNotice(line.north(), id), line.north().noticePreviews().preview(flight).seen())) {
+            line.findNotice(line.north(), id),
+            line.north().noticePreviews().preview(flight).seen())) {
       assertThat(own.covered().getFirst().covered()).isFalse();
       assertThat(own.covered().getFirst().why().key()).isEqualTo("condition.margins");
     }

@@ -28,6 +28,7 @@ final class ScopeTable {
       /terms /terms/ended /terms/sheet /terms/* /terms/*/diff
       /notices /notices/* /notices/*/moves /notices/*/flown-by /conflicts /disclosures /plan /locks
       /out-of-time-flights /late-flights /flight-coverage /own-conflicts /progress /notices/*/obstacles
+      /take-offs /notices/*/take-off
       /pilot-instructions /disclosures/totals /notices/*/disclosures /notices/*/exact /notices/*/levels
       /off-plan-flights /undeclared-flights /spreadsheet/template /spreadsheet/days/*
       /messages /messages/* /messages/*/incident /messages/*/acknowledgements
@@ -51,7 +52,7 @@ final class ScopeTable {
       """
       /notices /notices/draft /notices/check /notices/*/shift /notices/*/state /notices/*/lock
       /notices/batch /notices/*/flown-by /notices/*/find-shift /notices/*/find-moves /notices/*/exact
-      /notices/*/retime
+      /notices/*/retime /notices/*/ready /notices/*/take-off
       /import /import/review /import/declare
       """;
 
