@@ -23,8 +23,11 @@ import java.util.stream.Stream;
  *
  * @param declared the volumes that are committed to and disclosed
  * @param flown where the aircraft flies, as closely as this node knows it
+ * @param localShiftUs by how much this node alone has shifted the route of a broad flight within
+ *     its blocks. It is included in {@code flown}.
  */
-public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form form) {
+public record FlightAirspace(
+    List<ExactVolume> declared, FlownRoute flown, Form form, long localShiftUs) {
   /** How the declared volumes relate to the route. */
   public enum Form {
     /** The route is declared. */
@@ -40,6 +43,10 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
 
   public FlightAirspace {
     declared = List.copyOf(declared);
+  }
+
+  private FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form form) {
+    this(declared, flown, form, 0);
   }
 
   public static FlightAirspace exact(List<ExactVolume> volumes) {
@@ -126,13 +133,15 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
                 .shifted(sortie.startUs() - earlier.startUs())
                 .filter(retimed -> retimed.volumes().equals(next.volumes()))
                 .isPresent();
-    return isOnlyRetimed
-        ? declared.stream()
-            .map(each ->
-                new ExactVolume(
-                    new Volume(each.volume().footprint(), each.volume().heights(), period), null))
-            .toList()
-        : SortieBlocks.around(sortie, period);
+    return isOnlyRetimed ? blocksDuring(period) : SortieBlocks.around(sortie, period);
+  }
+
+  private List<ExactVolume> blocksDuring(TimeInterval period) {
+    return declared.stream()
+        .map(each ->
+            new ExactVolume(
+                new Volume(each.volume().footprint(), each.volume().heights(), period), null))
+        .toList();
   }
 
   private static List<Footprint> footprintsOf(List<ExactVolume> volumes) {
@@ -192,28 +201,36 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
     if (way.isEmpty() || flown.sortie() == null || !flown.appended().isEmpty()) {
       return this;
     }
-    TimeInterval period = earlier.declared.getFirst().volume().times();
-    List<ExactVolume> further =
-        !isBroad()
-            ? way
-            : earlier.isBroad()
-                ? earlier.declared.stream()
-                    .filter(remains)
-                    .filter(each -> !each.volume().times().equals(period))
-                    .toList()
-                : GridBlocks.around(way, List.of());
+    List<ExactVolume> further = isBroad() ? earlier.blocksAroundWay(way, remains) : way;
     return new FlightAirspace(
-        Stream.concat(declared.stream(), further.stream()).toList(), flown.followedBy(way), form);
+        Stream.concat(declared.stream(), further.stream()).toList(),
+        flown.followedBy(way),
+        form,
+        localShiftUs);
+  }
+
+  /** Returns the blocks that protect this flight's way to a new level, or that would do so. */
+  private List<ExactVolume> blocksAroundWay(List<ExactVolume> way, Predicate<ExactVolume> remains) {
+    if (!isBroad()) {
+      return GridBlocks.around(way, List.of());
+    }
+    TimeInterval period = declared.getFirst().volume().times();
+    return declared.stream()
+        .filter(remains)
+        .filter(each -> !each.volume().times().equals(period))
+        .toList();
   }
 
   /** Returns this flight with the legs of its sortie, or empty if it was not computed from them. */
   public Optional<FlightAirspace> withLegs(Sortie legs) {
-    return flown.withLegs(legs).map(route -> new FlightAirspace(declared, route, form));
+    return flown
+        .withLegs(legs)
+        .map(route -> new FlightAirspace(declared, route, form, localShiftUs));
   }
 
   /** Returns a flight that has not started after a move; see {@link #moved(Displacement, long)}. */
   public Optional<FlightAirspace> moved(Displacement move) {
-    return moved(move, Long.MIN_VALUE);
+    return moved(move, Sortie.BEFORE_FLIGHT_US);
   }
 
   /**
@@ -235,12 +252,12 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
             hasLostRoute()
                 ? Optional.of(ofBlocks(blocks, List.of()))
                 : flown
-                    .moved(move, Long.MIN_VALUE, fromUs)
-                    .filter(route ->
+                    .moved(move, Sortie.BEFORE_FLIGHT_US, fromUs)
+                    .map(route -> new FlightAirspace(blocks, route, form, localShiftUs))
+                    .filter(next ->
                         move.feet() == 0
-                            || route.sortie() == null
-                            || GridBlocks.contain(blocks, route))
-                    .map(route -> new FlightAirspace(blocks, route, form)));
+                            || next.flown.sortie() == null
+                            || GridBlocks.contain(blocks, next.planned().flown)));
   }
 
   /**
@@ -274,7 +291,8 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
             new FlightAirspace(
                 Stream.concat(moved.declared.stream(), way.apply(declared).stream()).toList(),
                 moved.flown.followedBy(way.apply(flown.volumes())),
-                form));
+                form,
+                localShiftUs));
   }
 
   /**
@@ -307,9 +325,38 @@ public record FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form 
    * is returned unchanged.
    */
   public FlightAirspace shiftedLocally(long shiftUs) {
-    return privateRoute()
-        .flatMap(route -> route.shifted(shiftUs))
-        .map(route -> new FlightAirspace(declared, route, form))
+    if (form != Form.BROAD || shiftUs == 0) {
+      return this;
+    }
+    var move = new Displacement(0, shiftUs);
+    return (flown.sortie() == null
+            ? flown.shifted(shiftUs)
+            : flown.withChangedLegs(legs -> legs.moved(move, Sortie.BEFORE_FLIGHT_US)))
+        .map(route -> new FlightAirspace(declared, route, form, localShiftUs + shiftUs))
         .orElse(this);
+  }
+
+  /** Returns this flight without its local shift, as an officer has entered and moved it. */
+  public FlightAirspace planned() {
+    return shiftedLocally(-localShiftUs);
+  }
+
+  /**
+   * Returns this sortie with a longer stay, or empty if it has no such stay. The blocks of a broad
+   * sortie change only in their period.
+   *
+   * @param number the number of the stay among those in the air, from 1
+   */
+  public Optional<FlightAirspace> withLongerStay(int number, long byUs) {
+    return flown
+        .withChangedLegs(legs ->
+            number < 1 || number > legs.airborneStays().size() || byUs <= 0
+                ? Optional.empty()
+                : legs.withLongerStay(legs.airborneStays().get(number - 1), byUs))
+        .map(route ->
+            isBroad()
+                ? new FlightAirspace(
+                    blocksDuring(GridBlocks.periodAround(route.volumes(), declared)), route, form)
+                : exact(route));
   }
 }

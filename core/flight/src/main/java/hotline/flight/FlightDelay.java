@@ -1,21 +1,17 @@
 package hotline.flight;
 
-import hotline.airspace.Circle;
-import hotline.airspace.FlightPath;
-import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
-import hotline.airspace.Volume;
+import hotline.flight.Itinerary.Progress;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.SeparationTerms;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Finds out how late an aircraft is on its declared path, and gives its flight the times that it
- * flies. Times are in microseconds, and an early aircraft has a negative delay.
+ * Decides what follows from the delay of an aircraft, which an {@link Itinerary} measures: a shift
+ * of its flight, a longer stay, or nothing. Times are in microseconds, and an early aircraft has a
+ * negative delay.
  */
 public final class FlightDelay {
   /** An aircraft that is later or earlier than this is taken to be on another flight. */
@@ -30,111 +26,65 @@ public final class FlightDelay {
    */
   private static final long MARGIN_US = 15_000_000;
 
-  /** Two legs whose delays differ by less than this meet at a corner, and are not two laps. */
-  private static final long LAP_MIN_US = 120_000_000;
-
-  private static final double BEYOND_LEG_MAX_MM = 500_000;
-  private static final long OFF_PATH_MIN_MM = 1_852_000;
-  private static final int OFF_TRACK_MAX_MILLIDEGREES = 45_000;
+  /** A stay is lengthened in steps of this size, so that one amendment lasts for a while. */
+  private static final long STAY_STEP_US = 5 * STEP_US;
 
   private FlightDelay() {}
 
-  /** A leg beside which an aircraft is flying, and its delay if it is flying that leg. */
-  private record Passage(double offPathMm, long delayUs) {}
-
-  /**
-   * Returns the delay of an aircraft, or empty if it is not flying along the route. If the route
-   * passes its position more than once, the result is empty too, unless it is on time for one of
-   * the laps. The same holds within an orbit, where the aircraft may have any direction.
-   */
+  /** Returns the delay of an aircraft that is seen once; see {@link Itinerary#measure}. */
   public static OptionalLong measure(
       List<ExactVolume> route,
       Position position,
       int trackMillidegrees,
       long atUs,
       SeparationTerms terms) {
-    List<Passage> passages = new ArrayList<>();
-    boolean mayBeOrbiting = false;
-    for (ExactVolume each : route) {
-      FlightPath path = each.path();
-      Volume volume = each.volume();
-      if (path != null) {
-        for (int i = 1; i < path.points().size(); i++) {
-          passageOf(
-                  path.points().get(i - 1), path.points().get(i), position, trackMillidegrees, atUs)
-              .filter(found ->
-                  found.offPathMm <= (double) Math.max(OFF_PATH_MIN_MM, terms.bufferHorizontalMm()))
-              .ifPresent(passages::add);
-        }
-      } else if (volume.times().startUs() <= atUs
-          && atUs < volume.times().endUs()
-          && volume.footprint().contains(position)) {
-        return OptionalLong.of(0);
-      } else if (volume.footprint() instanceof Circle orbit) {
-        mayBeOrbiting |= orbit.centre().distanceMm(position) <= orbit.radiusMm() + OFF_PATH_MIN_MM;
-      }
-    }
-    Passage best =
-        passages.stream()
-            .min(Comparator.comparingLong(each -> Math.abs(each.delayUs)))
-            .orElse(null);
-    return best != null
-            && (Math.abs(best.delayUs) <= terms.bufferTimeUs()
-                || (!mayBeOrbiting
-                    && passages.stream()
-                        .allMatch(each -> Math.abs(each.delayUs - best.delayUs) < LAP_MIN_US)))
-        ? OptionalLong.of(best.delayUs)
-        : OptionalLong.empty();
-  }
-
-  private static Optional<Passage> passageOf(
-      PathPoint from, PathPoint to, Position position, int trackMillidegrees, long atUs) {
-    double legMm = (double) from.position().distanceMm(to.position());
-    double bearing =
-        legMm == 0 ? 0 : (double) from.position().initialBearingMillidegrees(to.position());
-    if (legMm == 0
-        || Math.abs(Math.IEEEremainder(trackMillidegrees - bearing, 360_000))
-            > OFF_TRACK_MAX_MILLIDEGREES) {
-      return Optional.empty();
-    }
-    double distanceMm = (double) from.position().distanceMm(position);
-    double angle =
-        distanceMm == 0
-            ? 0
-            : Math.toRadians(
-                ((double) from.position().initialBearingMillidegrees(position) - bearing) / 1e3);
-    double alongMm = distanceMm * Math.cos(angle);
-    long dueUs =
-        from.timeUs() + Math.round(alongMm / legMm * (double) (to.timeUs() - from.timeUs()));
-    return Optional.of(new Passage(Math.abs(distanceMm * Math.sin(angle)), atUs - dueUs))
-        .filter(_ -> alongMm >= -BEYOND_LEG_MAX_MM && alongMm <= legMm + BEYOND_LEG_MAX_MM);
+    return Itinerary.of(FlownRoute.of(route))
+        .measure(new Itinerary.Fix(position, trackMillidegrees, atUs), null, terms)
+        .stream()
+        .mapToLong(Progress::delayUs)
+        .findAny();
   }
 
   /**
-   * Returns the delay that remains after a flight's route has been replaced, as by a shift or a
-   * move. The result is empty if the new route begins at another place.
+   * Returns the progress that remains after a flight's route has been replaced, as by a shift or a
+   * move. The result is empty if the new route begins at another place, or has other legs.
    */
-  public static OptionalLong carriedOver(long delayUs, FlownRoute earlier, FlownRoute route) {
-    return !route.volumes().isEmpty() && originOf(earlier).equals(originOf(route))
-        ? OptionalLong.of(delayUs + earlier.startUs() - route.startUs())
-        : OptionalLong.empty();
+  public static Optional<Progress> carriedOver(
+      Progress progress, FlownRoute earlier, FlownRoute route) {
+    return !route.volumes().isEmpty() && outlineOf(earlier).equals(outlineOf(route))
+        ? Optional.of(
+            new Progress(
+                progress.measuredUs() + earlier.startUs() - route.startUs(),
+                progress.leg(),
+                progress.overstayUs()))
+        : Optional.empty();
   }
 
-  private static Object originOf(FlownRoute route) {
+  /** Returns a value that neither a shift nor a move changes. */
+  private static Object outlineOf(FlownRoute route) {
     Sortie sortie = route.sortie();
-    return sortie == null ? route.volumes().getFirst().volume().footprint() : sortie.origin();
+    return sortie == null
+        ? route.volumes().getFirst().volume().footprint()
+        : List.of(sortie.origin(), sortie.legs().size(), sortie.endUs() - sortie.startUs());
   }
 
   /**
-   * Returns when an exact flight is to take off, or empty if it does not begin with a path. A broad
-   * flight is activated with its blocks, so its activation says nothing about the take-off.
+   * Returns the further shift by which a broad flight follows its aircraft within its blocks, or 0.
+   * The flight follows before the aircraft has left its volumes, because nobody has to act on it.
    */
-  public static OptionalLong departureUs(FlightAirspace airspace) {
-    FlightPath first =
-        airspace.isBroad() || airspace.declared().isEmpty()
-            ? null
-            : airspace.declared().getFirst().path();
-    return first == null ? OptionalLong.empty() : OptionalLong.of(first.times().startUs());
+  public static long localShiftUs(
+      FlightAirspace airspace, Progress progress, long nowUs, SeparationTerms terms) {
+    long delayUs = progress.delayUs();
+    long shiftUs =
+        progress.overstayUs() > 0 && delayUs > bufferUs(airspace.flown(), terms) / 2
+            ? STEP_US * Math.ceilDiv(delayUs, STEP_US)
+            : roundedUs(airspace.flown(), delayUs, terms);
+    return airspace.staysInBlocks(shiftUs, nowUs) ? shiftUs : 0;
+  }
+
+  /** Returns by how much to lengthen a stay that has made its aircraft late by the given shift. */
+  public static long longerStayUs(long shiftUs) {
+    return Math.min(DELAY_MAX_US, STAY_STEP_US * Math.ceilDiv(shiftUs + STEP_US, STAY_STEP_US));
   }
 
   /** Returns the shift, in whole minutes, that a delay calls for. It is 0 within the buffer. */

@@ -10,7 +10,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -35,7 +34,7 @@ public final class FlownFlight {
     }
   }
 
-  /** A conflict with another flight of this party, from its first to its last possible instant. */
+  /** A conflict with another flight of this party, and the next period in which it is possible. */
   public record Meeting(EntityId other, TimeInterval times) {}
 
   private final EntityId id;
@@ -73,33 +72,46 @@ public final class FlownFlight {
   public List<Meeting> meetingsWith(Collection<FlownFlight> others, long nowUs) {
     List<Meeting> meetings = new ArrayList<>();
     for (FlownFlight other : others) {
-      if (times.overlaps(other.times) && !isExemptFrom(other)) {
-        findConflict(other)
-            .filter(conflict -> conflict.endUs() > nowUs)
-            .ifPresent(conflict -> meetings.add(new Meeting(other.id, conflict)));
+      if (!isMeantToMeet(other)) {
+        conflictsWith(other).stream()
+            .filter(each -> each.endUs() > nowUs)
+            .findFirst()
+            .ifPresent(next -> meetings.add(new Meeting(other.id, next)));
       }
     }
     meetings.sort(Comparator.comparingLong(each -> each.times.startUs()));
     return meetings;
   }
 
-  private boolean isExemptFrom(FlownFlight other) {
-    return id.equals(other.id)
-        || company.intended.contains(other.id)
-        || !Collections.disjoint(company.callSigns, other.company.callSigns);
+  boolean isMeantToMeet(FlownFlight other) {
+    return company.intended.contains(other.id);
   }
 
-  private Optional<TimeInterval> findConflict(FlownFlight other) {
-    long startUs = Long.MAX_VALUE;
-    long endUs = Long.MIN_VALUE;
+  /** Returns the separate periods of conflict with another flight, unless they fly together. */
+  List<TimeInterval> conflictsWith(FlownFlight other) {
+    if (!times.overlaps(other.times)
+        || id.equals(other.id)
+        || !Collections.disjoint(company.callSigns, other.company.callSigns)) {
+      return List.of();
+    }
+    List<TimeInterval> found = new ArrayList<>();
     for (DeclaredVolume own : volumes) {
       for (DeclaredVolume each : other.volumes) {
         if (own.conflictsWith(each)) {
-          startUs = Math.min(startUs, Math.max(own.times().startUs(), each.times().startUs()));
-          endUs = Math.max(endUs, Math.min(own.times().endUs(), each.times().endUs()));
+          own.times().common(each.times()).ifPresent(found::add);
         }
       }
     }
-    return startUs < endUs ? Optional.of(new TimeInterval(startUs, endUs)) : Optional.empty();
+    found.sort(Comparator.comparingLong(TimeInterval::startUs));
+    List<TimeInterval> periods = new ArrayList<>();
+    for (TimeInterval each : found) {
+      if (!periods.isEmpty() && each.startUs() <= periods.getLast().endUs()) {
+        TimeInterval last = periods.removeLast();
+        periods.add(new TimeInterval(last.startUs(), Math.max(last.endUs(), each.endUs())));
+      } else {
+        periods.add(each);
+      }
+    }
+    return periods;
   }
 }

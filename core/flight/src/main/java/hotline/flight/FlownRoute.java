@@ -5,6 +5,7 @@ import hotline.planner.Displacement;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +16,11 @@ import org.jspecify.annotations.Nullable;
  * <p>The route of a broad flight is secret. It therefore has a type of its own, which nothing that
  * is sent to another party accepts, and which does not print its volumes.
  *
- * @param sortie the legs from which the volumes were computed, or null. A move of an airborne
- *     flight appends further volumes, which protect its way to the new level.
+ * @param sortie the legs from which the volumes were computed, or null
+ * @param appendedCount how many of a sortie's volumes do not follow from its legs. A move of an
+ *     airborne flight appends them to protect its way to the new level.
  */
-public record FlownRoute(List<ExactVolume> volumes, @Nullable Sortie sortie) {
+public record FlownRoute(List<ExactVolume> volumes, @Nullable Sortie sortie, int appendedCount) {
   private static final long ROUNDING_FEET = 7;
 
   public FlownRoute {
@@ -26,11 +28,11 @@ public record FlownRoute(List<ExactVolume> volumes, @Nullable Sortie sortie) {
   }
 
   public static FlownRoute of(List<ExactVolume> volumes) {
-    return new FlownRoute(volumes, null);
+    return new FlownRoute(volumes, null, 0);
   }
 
   public static FlownRoute of(Sortie sortie) {
-    return new FlownRoute(sortie.volumes(), sortie);
+    return new FlownRoute(sortie.volumes(), sortie, 0);
   }
 
   /** Returns this route with its legs, or empty if its volumes were not computed from them. */
@@ -39,7 +41,7 @@ public record FlownRoute(List<ExactVolume> volumes, @Nullable Sortie sortie) {
     return volumes.size() >= computed.size()
             && IntStream.range(0, computed.size())
                 .allMatch(i -> isSame(volumes.get(i), computed.get(i)))
-        ? Optional.of(new FlownRoute(volumes, legs))
+        ? Optional.of(new FlownRoute(volumes, legs, volumes.size() - computed.size()))
         : Optional.empty();
   }
 
@@ -67,7 +69,15 @@ public record FlownRoute(List<ExactVolume> volumes, @Nullable Sortie sortie) {
   public Optional<FlownRoute> shifted(long shiftUs) {
     return shiftUs == 0
         ? Optional.of(this)
-        : moved(new Displacement(0, shiftUs), Long.MIN_VALUE, Long.MIN_VALUE);
+        : moved(new Displacement(0, shiftUs), Sortie.BEFORE_FLIGHT_US, Sortie.BEFORE_FLIGHT_US);
+  }
+
+  /**
+   * Returns the route with its legs changed, or empty if it has none or the change is impossible.
+   * The appended volumes stay as they are, because they protect the real time of a move.
+   */
+  Optional<FlownRoute> withChangedLegs(Function<Sortie, Optional<Sortie>> change) {
+    return Optional.ofNullable(sortie).flatMap(change).map(legs -> of(legs).followedBy(appended()));
   }
 
   /** Returns the route after a move; see {@link Sortie#moved}. */
@@ -83,11 +93,14 @@ public record FlownRoute(List<ExactVolume> volumes, @Nullable Sortie sortie) {
 
   /** Returns the volumes that moves in flight have appended to a sortie. */
   List<ExactVolume> appended() {
-    return sortie == null ? List.of() : volumes.subList(sortie.volumes().size(), volumes.size());
+    return volumes.subList(volumes.size() - appendedCount, volumes.size());
   }
 
   FlownRoute followedBy(List<ExactVolume> further) {
-    return new FlownRoute(Stream.concat(volumes.stream(), further.stream()).toList(), sortie);
+    return new FlownRoute(
+        Stream.concat(volumes.stream(), further.stream()).toList(),
+        sortie,
+        sortie == null ? 0 : appendedCount + further.size());
   }
 
   @Override

@@ -63,7 +63,8 @@ public final class PlannerFlights {
       boolean timeLocked,
       MoveConstraints constraints) {
     OptionalLong airborneAtUs = constraints.airborneAtUs();
-    long fromUs = airborneAtUs.isPresent() ? airborneAtUs.getAsLong() - delayUs : Long.MIN_VALUE;
+    long fromUs =
+        airborneAtUs.isPresent() ? airborneAtUs.getAsLong() - delayUs : Sortie.BEFORE_FLIGHT_US;
     boolean keepsShape =
         airspace.flown().sortie() == null
             && !(airspace.isBroad()
@@ -103,7 +104,8 @@ public final class PlannerFlights {
     return sortie.pieces().stream()
         .filter(each ->
             sortie.isMovable(
-                sortie.legs().get(each.leg()), airspace.isBroad() ? Long.MIN_VALUE : fromUs))
+                sortie.legs().get(each.leg()),
+                airspace.isBroad() ? Sortie.BEFORE_FLIGHT_US : fromUs))
         .map(Sortie.Piece::level)
         .toList();
   }

@@ -1,11 +1,14 @@
 package hotline.flight;
 
 import hotline.airspace.Position;
+import hotline.airspace.TimeInterval;
+import hotline.airspace.Volume;
 import hotline.line.commitment.ExactVolume;
 import hotline.planner.Displacement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * A flight that consists of legs, each with a level of its own, from which its volumes are
@@ -28,6 +31,9 @@ public record Sortie(
     List<Leg> legs,
     List<Piece> pieces,
     List<Change> changes) {
+  /** The time of a move that is made before the flight has begun. It precedes every leg. */
+  public static final long BEFORE_FLIGHT_US = Long.MIN_VALUE;
+
   /**
    * What applies to the whole sortie.
    *
@@ -144,7 +150,7 @@ public record Sortie(
    * Works like {@link #moved(Displacement, long)}. A climb or descent that the aircraft may begin
    * before it has reached its new level can also begin at the old one.
    *
-   * @param toldUs when the pilot is told, or {@link Long#MIN_VALUE} if that is before the flight
+   * @param toldUs when the pilot is told, or {@link #BEFORE_FLIGHT_US}
    */
   Optional<Sortie> moved(Displacement move, long fromUs, long toldUs) {
     var present = new LevelChanges(this);
@@ -184,7 +190,7 @@ public record Sortie(
       if (i > 0) {
         Change change = changes.get(i - 1);
         Heights from = change.from().raised(feet[i - 1]);
-        boolean lags = toldUs != Long.MIN_VALUE && present.isUnderWay(i - 1, toldUs, reachedUs);
+        boolean lags = toldUs != BEFORE_FLIGHT_US && present.isUnderWay(i - 1, toldUs, reachedUs);
         movedChanges.add(
             new Change(
                 lags ? from.including(change.from(), 0) : from,
@@ -195,6 +201,57 @@ public record Sortie(
       }
     }
     return Optional.of(new Sortie(text, origin, assumptions, movedLegs, movedPieces, movedChanges));
+  }
+
+  /** Returns the indexes of the legs that are stays in the air. */
+  public List<Integer> airborneStays() {
+    return IntStream.range(0, legs.size())
+        .filter(i -> legs.get(i).isStay() && !legs.get(i).isOnGround())
+        .boxed()
+        .toList();
+  }
+
+  /**
+   * Returns the sortie with a longer stay, and with the later legs delayed by as much. The result
+   * is empty if a time would be out of range.
+   *
+   * @param stay one of {@link #airborneStays}
+   */
+  Optional<Sortie> withLongerStay(int stay, long byUs) {
+    return moved(new Displacement(0, byUs), BEFORE_FLIGHT_US)
+        .map(later -> {
+          List<Leg> nextLegs = new ArrayList<>(later.legs);
+          IntStream.range(0, stay).forEach(i -> nextLegs.set(i, legs.get(i)));
+          Leg leg = legs.get(stay);
+          nextLegs.set(
+              stay,
+              new Leg(
+                  leg.row,
+                  true,
+                  leg.place,
+                  leg.reference,
+                  leg.startUs,
+                  leg.endUs + byUs,
+                  leg.raisedFeet));
+          List<Piece> nextPieces = new ArrayList<>(later.pieces);
+          for (int i = 0; i < pieces.size(); i++) {
+            Piece piece = pieces.get(i);
+            if (piece.leg <= stay) {
+              nextPieces.set(i, piece.leg < stay ? piece : lengthened(piece, byUs));
+            }
+          }
+          return new Sortie(text, origin, assumptions, nextLegs, nextPieces, changes);
+        });
+  }
+
+  private static Piece lengthened(Piece stay, long byUs) {
+    Volume volume = stay.level.volume();
+    var times = new TimeInterval(volume.times().startUs(), volume.times().endUs() + byUs);
+    return new Piece(
+        stay.leg,
+        stay.startUs,
+        stay.endUs + byUs,
+        new ExactVolume(new Volume(volume.footprint(), volume.heights(), times), null));
   }
 
   /** Returns whether a leg is in the air, and may still be flown at the given time or later. */

@@ -50,7 +50,6 @@ class FlightDelayTest {
     assertThat(FlightDelay.shiftUs(exact, 61 * MINUTE_US, 0, SEPARATION)).isZero();
 
     var broad = FlightAirspace.broad(route(47, 47.5));
-    assertThat(FlightDelay.departureUs(broad)).isEmpty();
     assertThat(FlightDelay.shiftUs(broad, 7 * MINUTE_US, 0, SEPARATION)).isZero();
     assertThat(FlightDelay.shiftUs(broad, 8 * MINUTE_US, 0, SEPARATION)).isEqualTo(8 * MINUTE_US);
   }

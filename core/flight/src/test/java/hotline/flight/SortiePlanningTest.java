@@ -60,17 +60,21 @@ class SortiePlanningTest {
         }
       };
 
+  static SortieBuilder builder(Position base, long minute) {
+    return new SortieBuilder(
+        new BandReader(new InputReader(START_US, List.of(), 3_000), FLAT_LAND, 200),
+        new SortieBuilder.Clauses(
+            TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS),
+        new SortieBuilder.Options(1_000, 0, 0, false),
+        base,
+        START_US + minute * MINUTE_US);
+  }
+
   /** Returns a flight of 30 minutes to a stay of 30 minutes, and back. Levels are flight levels. */
   private static FlownRoute sortie(
       Position base, long track, long minute, long out, long stay, long back) {
     return FlownRoute.of(
-        new SortieBuilder(
-                new BandReader(new InputReader(START_US, List.of(), 3_000), FLAT_LAND, 200),
-                new SortieBuilder.Clauses(
-                    TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS),
-                new SortieBuilder.Options(1_000, 0, 0, false),
-                base,
-                START_US + minute * MINUTE_US)
+        builder(base, minute)
             .ground(0, 0, null)
             .flyTo(1, base.toward(track * 1_000, 120 * NM), Level.of("FL" + out), 240)
             .stay(2, 30 * MINUTE_US, 10 * NM, Level.of("FL" + stay))

@@ -1,0 +1,70 @@
+package hotline.flight;
+
+import hotline.airspace.TimeInterval;
+import hotline.line.base.EntityId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The meetings among all of a party's flights. An update compares only the flights that have
+ * changed, so it costs little however many there are. This class is immutable.
+ */
+public final class MeetingTable {
+  public static final MeetingTable EMPTY = new MeetingTable(Set.of(), List.of());
+
+  /** The next period in which two flights can meet. */
+  public record Entry(EntityId first, EntityId second, TimeInterval times, boolean isIntended) {}
+
+  private record Pair(FlownFlight first, FlownFlight second, List<TimeInterval> periods) {}
+
+  private final Set<FlownFlight> flights;
+  private final List<Pair> pairs;
+
+  private MeetingTable(Set<FlownFlight> flights, List<Pair> pairs) {
+    this.flights = flights;
+    this.pairs = pairs;
+  }
+
+  /** Returns the table of the given flights. A flight that has changed must be a new instance. */
+  public MeetingTable updatedTo(List<FlownFlight> next) {
+    Set<FlownFlight> present = Set.copyOf(next);
+    List<Pair> found = new ArrayList<>(pairs);
+    found.removeIf(each -> !present.contains(each.first) || !present.contains(each.second));
+    List<FlownFlight> compared = new ArrayList<>(next.stream().filter(flights::contains).toList());
+    for (FlownFlight each : next) {
+      if (!flights.contains(each)) {
+        for (FlownFlight other : compared) {
+          List<TimeInterval> periods = each.conflictsWith(other);
+          if (!periods.isEmpty()) {
+            boolean isFirst = each.id().compareTo(other.id()) < 0;
+            found.add(isFirst ? new Pair(each, other, periods) : new Pair(other, each, periods));
+          }
+        }
+        compared.add(each);
+      }
+    }
+    return new MeetingTable(present, found);
+  }
+
+  /** Returns the meetings that have not ended, the earliest first. */
+  public List<Entry> entriesAt(long nowUs) {
+    return pairs.stream()
+        .flatMap(pair ->
+            pair.periods.stream()
+                .filter(each -> each.endUs() > nowUs)
+                .limit(1)
+                .map(each ->
+                    new Entry(
+                        pair.first.id(),
+                        pair.second.id(),
+                        each,
+                        pair.first.isMeantToMeet(pair.second))))
+        .sorted(
+            Comparator.comparingLong((Entry each) -> each.times.startUs())
+                .thenComparing(Entry::first)
+                .thenComparing(Entry::second))
+        .toList();
+  }
+}
