@@ -5,6 +5,7 @@ import static hotline.airspace.typed.TypedDistance.NAUTICAL_MILE_MM;
 
 import hotline.airspace.Datum;
 import hotline.airspace.Position;
+import hotline.airspace.Volume;
 import hotline.airspace.conformance.Conformance;
 import hotline.airspace.conformance.Fit;
 import hotline.airspace.conformance.Sighting;
@@ -12,6 +13,7 @@ import hotline.line.body.NoticeState;
 import hotline.safetynet.flight.FlightAircraft.Match;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class WatchedNotice {
   private static final long MICROS_PER_SECOND = 1_000_000;
+
+  /**
+   * How long an aircraft that was off its time must be inside before that deviation has ended. A
+   * late aircraft enters each volume of its route just before that volume ends, and then leaves it.
+   */
+  private static final long OFF_TIME_HOLD_US = 150 * MICROS_PER_SECOND;
 
   private Conformance conformanceChecker = new Conformance();
   private long noticeVersion;
@@ -51,6 +59,10 @@ final class WatchedNotice {
   private boolean hasFlownRoute;
 
   private @Nullable Deviation deviation;
+
+  // The volumes whose time the aircraft has last missed, and when it did so.
+  private List<Volume> missedVolumes = List.of();
+  private long missedAtUs;
 
   /** Compares the aircraft of a broad flight with its blocks. It is created on first use. */
   private @Nullable WatchedNotice inBlocks;
@@ -229,7 +241,17 @@ final class WatchedNotice {
       forgetDoubtfulPositions();
     }
     if (observation.state == PlanAdherence.OUTSIDE && isReportDue) {
+      if (observation.fit != null && observation.fit.timeUs() != 0) {
+        missedVolumes = notice.volumes();
+        missedAtUs = check.nowUs();
+      }
       return Deviation.Verdict.OUTSIDE;
+    }
+    if (isInside(observation.state)
+        && !notice.notice().state().isDeviating()
+        && check.nowUs() - missedAtUs < OFF_TIME_HOLD_US
+        && missedVolumes.equals(notice.volumes())) {
+      return Deviation.Verdict.UNDECIDED;
     }
     if (isInside(observation.state)
         || observation.state == PlanAdherence.ON_GROUND
