@@ -14,13 +14,20 @@
 @else
 <p><b>${page.text("todo.late.conflicts", page.localise(flight.conflicts().stream().map(each -> FlightText.link(page, each, each)).toList()))}</b></p>
 @endif
+@if(!flight.ownFlights().isEmpty())
+<p><b>${page.text("todo.late.own", page.localise(flight.ownFlights().stream().map(each -> FlightText.link(page, each, each)).toList()))}</b></p>
+@endif
 @if(!flight.followers().isEmpty())
-<p><b>${page.text("todo.late.followers", page.localise(flight.followers().stream().map(each -> FlightText.link(page, each, each)).toList()), PlanViews.describeMove(0, flight.seconds()))}</b></p>
-@elseif(page.offers(Right.SPEAK) && page.permissionsFor(flight.entity()).allows(LineAction.MOVE))
+<p>${page.text("todo.late.with-followers", page.localise(flight.followers().stream().map(each -> FlightText.link(page, each, each)).toList()))}</p>
+@endif
+@if(page.offers(Right.SPEAK) && page.permissionsFor(flight.entity()).allows(LineAction.MOVE))
 !{var form = page.form(NoticeRequest.Retime.class, flight.entity());}
+!{var label = flight.stay() == null ? page.text("notice.move.do", PlanViews.describeMove(0, flight.seconds())) : page.text("todo.overstay.do", java.time.Duration.ofSeconds(flight.seconds()));}
 @template.part.form(form, css = "row", explain = false, body = @`
   @template.part.hidden(form, "version", flight.version())
-  @template.part.button(form, "seconds", flight.seconds(), page.text("notice.move.do", PlanViews.describeMove(0, flight.seconds())), css = "btn go big")
+  @if(flight.stay() != null)@template.part.hidden(form, "stay", flight.stay())@endif
+  @if(!flight.followers().isEmpty())@template.part.hidden(form, "followers", "yes")@endif
+  @template.part.button(form, "seconds", flight.seconds(), label, css = "btn go big")
 `)
 @endif
 <a href="${page.noticeUrl(flight.entity())}">${page.text("todo.details")}</a>

@@ -5,6 +5,7 @@ import hotline.api.alarm.TodoSection;
 import hotline.api.query.IfRecordOpen;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
+import hotline.api.query.TodoItem.State;
 import hotline.api.view.Certainty;
 import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews;
@@ -12,9 +13,14 @@ import hotline.api.view.FlightViews.Conflict;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Creates the to-do items for conflicts between declared flights. There can be hundreds, so only
@@ -93,19 +99,58 @@ final class ConflictItems {
   }
 
   /**
+   * Lets only one of each flight's conflicts sound. Its key lists the keys of all that need an
+   * acknowledgement, so acknowledging it covers exactly those, and a later conflict sounds again.
+   * The others remain in the list under their own ids, in silence.
+   */
+  static List<TodoItem> soundOnceForEachFlight(List<TodoItem> items) {
+    List<TodoItem> result = new ArrayList<>();
+    Map<String, List<TodoItem>> soundingByFlight = new LinkedHashMap<>();
+    for (TodoItem item : items) {
+      if (item.sounds() && item.subject() instanceof Conflict conflict) {
+        soundingByFlight.computeIfAbsent(conflict.ownEntity(), _ -> new ArrayList<>()).add(item);
+      } else {
+        result.add(item);
+      }
+    }
+    for (List<TodoItem> sounding : soundingByFlight.values()) {
+      // The oldest leads, so that a pager is not called again when a further conflict joins it.
+      sounding.sort(
+          Comparator.comparing(TodoItem::raised)
+              .thenComparing(UrgencyOrder.MOST_URGENT_FIRST)
+              .thenComparing(TodoItem::key));
+      List<TodoItem> covered =
+          sounding.subList(0, Math.min(sounding.size(), FormationCards.KEYS_MAX));
+      TodoItem lead = sounding.getFirst();
+      result.add(
+          covered.size() == 1
+              ? lead
+              : lead.withKey(FormationCards.keyOf(covered)).withParts(covered));
+      sounding.stream().skip(1).map(each -> each.withState(State.UNSEEN)).forEach(result::add);
+    }
+    return result;
+  }
+
+  /**
    * Moves the first conflicts of a sorted list that sound, or that this party must resolve soon, to
-   * the section of the cards.
+   * the section of the cards. A flight has at most one card, which is the conflict that sounds.
    */
   static List<TodoItem> withMostPressingAsCards(List<TodoItem> items, Instant now) {
+    Set<String> soundingFlights =
+        items.stream()
+            .filter(item -> item.isConflict() && item.sounds())
+            .map(item -> item.subjectAs(Conflict.class).ownEntity())
+            .collect(Collectors.toSet());
     List<TodoItem> result = new ArrayList<>();
-    int cards = 0;
+    Set<String> flightsWithCards = new HashSet<>();
     for (TodoItem item : items) {
       boolean card =
-          cards < CARDS_MAX
+          flightsWithCards.size() < CARDS_MAX
               && item.subject() instanceof Conflict conflict
-              && (item.sounds()
-                  || (item.section(now) == TodoSection.NEXT && isForThisParty(conflict)));
-      cards += card ? 1 : 0;
+              && (soundingFlights.contains(conflict.ownEntity())
+                  ? item.sounds()
+                  : item.section(now) == TodoSection.NEXT && isForThisParty(conflict))
+              && flightsWithCards.add(conflict.ownEntity());
       result.add(card ? item.inSection(TodoSection.ACT_NOW) : item);
     }
     return result;

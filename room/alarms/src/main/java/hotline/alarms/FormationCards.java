@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class FormationCards {
   private static final String KEY_SEPARATOR = "+";
-  private static final int ALERTS_PER_CARD_MAX = 64;
+
+  /** The number of items that one card can stand for. */
+  static final int KEYS_MAX = 64;
+
   private static final int NAMES_MAX = 4;
 
   /** An aircraft of an alert, with the ID of its formation, or its own ID if it flies alone. */
@@ -66,7 +69,7 @@ final class FormationCards {
       Pair pair = toPair(item);
       List<Pair> card =
           pair == null ? null : pairsByCard.computeIfAbsent(pair.cardId(), _ -> new ArrayList<>());
-      if (pair == null || card == null || card.size() == ALERTS_PER_CARD_MAX) {
+      if (pair == null || card == null || card.size() == KEYS_MAX) {
         result.add(item);
       } else {
         card.add(pair);
@@ -78,13 +81,19 @@ final class FormationCards {
     return result;
   }
 
+  /** Returns the key of a card that stands for several items. */
+  static String keyOf(List<TodoItem> items) {
+    return items.stream().map(TodoItem::key).sorted().collect(Collectors.joining(KEY_SEPARATOR));
+  }
+
   /**
-   * Splits the key of a card into the keys of its alerts. The key of any other item is returned as
+   * Splits the key of a card into the keys of its items. The key of any other item is returned as
    * the only element.
    */
   static List<String> keysIn(String name) {
-    return Stream.of("traffic:", "contact-lost:", "reported-").anyMatch(name::startsWith)
-        ? List.of(name.split("\\" + KEY_SEPARATOR, ALERTS_PER_CARD_MAX))
+    return Stream.of("traffic:", "contact-lost:", "reported-", "conflict:")
+            .anyMatch(name::startsWith)
+        ? List.of(name.split("\\" + KEY_SEPARATOR, KEYS_MAX))
         : List.of(name);
   }
 
@@ -133,8 +142,6 @@ final class FormationCards {
             .orElseThrow();
     TodoItem lead = items.getFirst();
     Sentence title = titleOf(pairs, worst);
-    String key =
-        items.stream().map(TodoItem::key).sorted().collect(Collectors.joining(KEY_SEPARATOR));
     Instant time =
         items.stream()
             .flatMap(each -> Stream.ofNullable(each.time()))
@@ -142,7 +149,7 @@ final class FormationCards {
             .orElse(null);
     return new TodoItem(
             worst.item().kind(),
-            key,
+            keyOf(items),
             lead.subject(),
             title,
             lead.rank(),

@@ -117,7 +117,9 @@ public final class TodoService implements TodoApi {
     synchronized (occurrences) {
       evaluation = new Evaluation(runners, faults, now);
       latest = evaluation;
-      open = FormationCards.merge(occurrences.update(evaluation, nanoTime.getAsLong()));
+      open =
+          ConflictItems.soundOnceForEachFlight(
+              FormationCards.merge(occurrences.update(evaluation, nanoTime.getAsLong())));
       alarmCounter.update(observer ? List.of() : open, now);
       latestCards = open.stream().filter(item -> item.parts().size() > 1).toList();
     }

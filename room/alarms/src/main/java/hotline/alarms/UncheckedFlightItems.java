@@ -12,7 +12,6 @@ import hotline.api.view.BroadViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PlanViews.OwnConflict;
 import hotline.text.Sentence;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -46,12 +45,6 @@ final class UncheckedFlightItems {
                 .filter(each -> each.urgent() || !dueFlights.contains(each.entity()))
                 .map(UncheckedFlightItems::toItem),
             due.stream().map(UncheckedFlightItems::toItem))
-        .toList();
-  }
-
-  static List<TodoItem> lateItems(RuleContext context) {
-    return context.api().flightAttention().lateFlights().stream()
-        .map(UncheckedFlightItems::toItem)
         .toList();
   }
 
@@ -99,23 +92,6 @@ final class UncheckedFlightItems {
     TodoItem item =
         TodoItem.of(ItemKind.OUT_OF_TIME_FLIGHT, key, flight, title).withParty(flight.party());
     return flight.urgent() ? item : item.withState(State.QUIET);
-  }
-
-  private static TodoItem toItem(FlightAttentionApi.LateFlight flight) {
-    Sentence title =
-        Sentence.of(
-            flight.seconds() > 0 ? "todo.late" : "todo.early",
-            new TitleNames.Identifier(flight.name()),
-            Duration.ofSeconds(Math.abs(flight.seconds())));
-    TodoItem item =
-        TodoItem.of(
-            ItemKind.LATE_FLIGHT,
-            "late:%s-%d-%d".formatted(flight.entity(), flight.version(), flight.warningCount()),
-            flight,
-            title);
-    return flight.conflicts().isEmpty() && flight.keepOuts().isEmpty()
-        ? item.withState(State.UNSEEN)
-        : item;
   }
 
   private static TodoItem toItem(BroadViews.StateDue flight) {

@@ -37,6 +37,8 @@ public final class UrgencyOrder {
           .thenComparing(UrgencyOrder::closestApproachOf, EARLIEST_FIRST)
           .thenComparing(item -> isImmediate(item) ? item.severity() : Severity.CRITICAL)
           .thenComparing(TodoItem::isKeepOut)
+          // The aircraft of a late flight is unprotected now, which precedes every deadline.
+          .thenComparing(item -> item.kind() != ItemKind.LATE_FLIGHT)
           .thenComparing(TodoItem::time, EARLIEST_FIRST);
 
   private UrgencyOrder() {}

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.RecordUnavailableException;
 import hotline.api.Reply;
 import hotline.api.alarm.Severity;
+import hotline.api.alarm.TodoSection;
 import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;
 import hotline.api.query.FlightAttentionApi;
@@ -17,6 +18,7 @@ import hotline.api.query.TodoItem;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.TodoRequest;
 import hotline.api.view.Certainty;
+import hotline.api.view.FlightViews;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.DangerOccurrence;
@@ -188,6 +190,49 @@ class OccurrenceTest {
     node.failure = failure;
     var _ = readAfter(120);
     node.failure = null;
+  }
+
+  @Test
+  void flightSoundsOnceForItsConflictsAndAgainForOneThatTheOfficerHasNotSeen() {
+    show(ItemScenarios.listing("conflicts", conflict("A", 1), conflict("A", 2), conflict("A", 3)));
+    assertThat(todo.todoItems()).filteredOn(each -> each.kind() == ItemKind.CONFLICT).hasSize(3);
+    assertThat(read())
+        .filteredOn(each -> each.isConflict() && each.section(NOW) == TodoSection.ACT_NOW)
+        .isEqualTo(sounding())
+        .hasSize(1);
+    String seen = sounding().getFirst().key();
+
+    show(
+        ItemScenarios.listing(
+            "conflicts",
+            conflict("A", 1),
+            conflict("A", 2),
+            conflict("A", 3),
+            conflict("A", 4),
+            conflict("B", 5),
+            conflict("B", 6)));
+    assertThat(sounding()).hasSize(2);
+    var _ = acknowledge(seen);
+    assertThat(sounding().stream().flatMap(each -> each.parts().stream()))
+        .extracting(each -> each.subjectAs(FlightViews.Conflict.class).reference())
+        .containsExactlyInAnyOrder("C-4", "C-5", "C-6");
+
+    sounding().forEach(each -> assertThat(acknowledge(each.id()).done()).isTrue());
+    assertThat(sounding()).isEmpty();
+  }
+
+  @Test
+  void offerForALateAircraftPrecedesAConflictThatSounds() {
+    show(ItemScenarios.of(ItemKind.LATE_FLIGHT));
+    node.answers.put("conflicts", List.of(conflict("A", 1)));
+    assertThat(sounding())
+        .extracting(TodoItem::kind)
+        .containsExactly(ItemKind.LATE_FLIGHT, ItemKind.CONFLICT);
+  }
+
+  private static FlightViews.Conflict conflict(String flight, int number) {
+    var own = with(ItemScenarios.conflict(), "ownEntity", flight);
+    return with(with(own, "otherEntity", "0" + number), "reference", "C-" + number);
   }
 
   @Test

@@ -57,31 +57,52 @@ class AircraftCardTest extends EncounterFixture {
     String flight = "ab".repeat(16);
     line.lateFlights.add(
         new FlightAttentionApi.LateFlight(
-            flight, "NOR1", 3, 420, true, false, List.of("N-8ZHAX"), List.of(), 1, List.of()));
-    assertThat(onlyItemWith("is 7 min late"))
-        .contains("may conflict with", "/act/notices/" + flight + "/retime", "7 min later");
-
-    var _ = screen.postForm("/act/notices/" + flight + "/retime", "version=3&seconds=420");
-    assertThat(line.receivedRequests).contains(new NoticeRequest.Retime(flight, 420, 3).toString());
-  }
-
-  @Test
-  void lateFlightWithFollowersIsNotShiftedAlone() {
-    line.lateFlights.add(
-        new FlightAttentionApi.LateFlight(
-            "ab".repeat(16),
+            flight,
             "NOR1",
             3,
             420,
             true,
             false,
+            List.of("N-8ZHAX"),
+            List.of(),
+            1,
+            List.of(),
+            List.of(),
+            null));
+    assertThat(onlyItemWith("is 7 min late"))
+        .contains("may conflict with", "/act/notices/" + flight + "/retime", "7 min later");
+
+    var _ = screen.postForm("/act/notices/" + flight + "/retime", "version=3&seconds=420");
+    assertThat(line.receivedRequests)
+        .contains(new NoticeRequest.Retime(flight, 420, 3, null, false).toString());
+  }
+
+  @Test
+  void overrunStayIsLengthenedWithItsFollowersByOnePress() {
+    String flight = "ab".repeat(16);
+    line.lateFlights.add(
+        new FlightAttentionApi.LateFlight(
+            flight,
+            "NOR1",
+            3,
+            300,
+            true,
+            false,
             List.of(),
             List.of(),
             0,
-            List.of("N-8ZHAX")));
-    assertThat(onlyItemWith("is 7 min late"))
-        .contains("same call sign", "N-8ZHAX", "7 min later")
-        .doesNotContain("/retime");
+            List.of("N-8ZHAX"),
+            List.of("N-M3FKK"),
+            2));
+    assertThat(onlyItemWith("is staying longer than declared"))
+        .contains("same call sign", "N-8ZHAX", "conflicts with your own", "N-M3FKK")
+        .contains("Lengthen the stay by", "name=\"stay\" value=\"2\"", "name=\"followers\"");
+
+    var _ =
+        screen.postForm(
+            "/act/notices/" + flight + "/retime", "version=3&seconds=300&stay=2&followers=yes");
+    assertThat(line.receivedRequests)
+        .contains(new NoticeRequest.Retime(flight, 300, 3, 2, true).toString());
   }
 
   private List<String> soundingDangers() {

@@ -100,6 +100,7 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   public final List<OffPlanFlight> offPlanFlights = new CopyOnWriteArrayList<>();
   public final List<OutOfTimeFlight> outOfTimeFlights = new CopyOnWriteArrayList<>();
   public final List<FlightAttentionApi.LateFlight> lateFlights = new CopyOnWriteArrayList<>();
+  public final List<FlightAttentionApi.OwnMeeting> ownMeetings = new CopyOnWriteArrayList<>();
   public final List<PlanViews.OwnConflict> ownConflicts = new CopyOnWriteArrayList<>();
   public final List<UndeclaredFlight> undeclaredFlights = new CopyOnWriteArrayList<>();
 
@@ -174,6 +175,11 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
       @Override
       public List<LateFlight> lateFlights() {
         return List.copyOf(lateFlights);
+      }
+
+      @Override
+      public List<OwnMeeting> ownMeetings() {
+        return List.copyOf(ownMeetings);
       }
 
       @Override

@@ -126,22 +126,6 @@ class LateOfferScenesTest extends LateRouteScenes {
     scene.assertSounds().isNotEmpty();
   }
 
-  /** An amendment would tell South when the aircraft took off, so only the deviation sounds. */
-  @Test
-  void broadFlightThatIsLateWithinItsBlocksGetsNoOffer() {
-    int sinceQuarterS = (int) (scene.zero().getEpochSecond() % 900);
-    int startS = 60 - sinceQuarterS - (sinceQuarterS < 300 ? 900 : 0);
-    scene.aircraft("HAWK1", 0, (-startS - 180) / 12.0).flies(0, 300, 15_000);
-    String flight = declare(startS, 110, true);
-    activate(flight);
-    scene.playUntil(60);
-    assertThat(lateFlights()).isEmpty();
-    scene
-        .assertSounds()
-        .singleElement()
-        .matches(each -> each.text().contains("not flying as declared"));
-  }
-
   /** The aircraft flies 3 NM beside its path, and the officer has not activated its flight. */
   @Test
   void lateAircraftBesideAFlightThatIsNotActivatedIsListed() {

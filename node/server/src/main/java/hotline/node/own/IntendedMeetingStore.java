@@ -48,6 +48,11 @@ public final class IntendedMeetingStore {
     return partnersByFlight.getOrDefault(flight, Set.of());
   }
 
+  /** Returns a value that changes whenever the pairs do. */
+  public Object version() {
+    return partnersByFlight;
+  }
+
   /** Marks a meeting as intended, or removes the mark. The change is durable on return. */
   public synchronized void set(EntityId one, EntityId other, boolean isIntended)
       throws IOException {

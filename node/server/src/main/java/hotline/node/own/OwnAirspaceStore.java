@@ -96,11 +96,12 @@ final class OwnAirspaceStore {
 
   void save(NoticeRef notice, @Nullable String label, String entered, FlightAirspace airspace)
       throws IOException {
-    SortieStore.Prepared legs = SortieStore.prepare(entered, airspace.flown());
+    FlightAirspace planned = airspace.planned();
+    SortieStore.Prepared legs = SortieStore.prepare(entered, planned.flown());
     String request = legs.request();
     byte[] entity = notice.entity().bytes();
     String declared = airspace.isBroad() ? withoutRoute(request, airspace) : request;
-    List<ExactVolume> route = airspace.privateRoute().map(FlownRoute::volumes).orElse(List.of());
+    List<ExactVolume> route = planned.privateRoute().map(FlownRoute::volumes).orElse(List.of());
     declaredVolumes.save(
         notice,
         airspace.declared(),
@@ -116,9 +117,7 @@ final class OwnAirspaceStore {
           int _ =
               database.executeUpdate(
                   "DELETE FROM private_route" + OF_VERSION, entity, notice.version());
-          int _ =
-              database.executeUpdate(
-                  "DELETE FROM route_shift" + OF_VERSION, entity, notice.version());
+          writeLocalShift(notice, airspace.localShiftUs());
           sorties.save(notice, legs);
           routes.replace(notice, route);
           if (airspace.isBroad()) {
@@ -177,7 +176,7 @@ final class OwnAirspaceStore {
     return airspace;
   }
 
-  long localShiftUs(NoticeRef notice) throws IOException {
+  private long localShiftUs(NoticeRef notice) throws IOException {
     return database
         .readFirst(
             "SELECT shift_us FROM route_shift" + OF_VERSION,
@@ -188,13 +187,21 @@ final class OwnAirspaceStore {
   }
 
   void setLocalShift(NoticeRef notice, long shiftUs) throws IOException {
-    int _ =
-        database.executeUpdate(
-            "INSERT OR REPLACE INTO route_shift VALUES (?, ?, ?)",
-            notice.entity().bytes(),
-            notice.version(),
-            shiftUs);
+    writeLocalShift(notice, shiftUs);
     cache.remove(notice);
+  }
+
+  private void writeLocalShift(NoticeRef notice, long shiftUs) throws IOException {
+    byte[] entity = notice.entity().bytes();
+    int _ =
+        shiftUs == 0
+            ? database.executeUpdate(
+                "DELETE FROM route_shift" + OF_VERSION, entity, notice.version())
+            : database.executeUpdate(
+                "INSERT OR REPLACE INTO route_shift VALUES (?, ?, ?)",
+                entity,
+                notice.version(),
+                shiftUs);
   }
 
   /**

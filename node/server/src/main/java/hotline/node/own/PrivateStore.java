@@ -164,7 +164,7 @@ public final class PrivateStore implements Closeable {
   /**
    * Sets how much later than in the stored version a broad flight is flown. {@link #ownAirspace}
    * then returns the shifted route with the same blocks, so nothing that leaves this node changes.
-   * A later version that is derived from that route includes the shift, and has none of its own.
+   * A move keeps the shift, whereas a retiming or any other amendment replaces it.
    *
    * <p>The caller checks {@link FlightAirspace#staysInBlocks}, to which it passes the difference
    * from {@link #localShiftUs}. The shift is durable when this method returns.
@@ -174,9 +174,9 @@ public final class PrivateStore implements Closeable {
     localShiftCount.incrementAndGet();
   }
 
-  /** Returns the value of {@link #setLocalShift}, or 0. This reads the disk. */
-  public synchronized long localShiftUs(NoticeRef notice) throws IOException {
-    return ownAirspace.localShiftUs(notice);
+  /** Returns the value of {@link #setLocalShift}, or 0. */
+  public long localShiftUs(NoticeRef notice) throws IOException {
+    return ownAirspace(notice).localShiftUs();
   }
 
   /** Returns a number that changes with every local shift, for callers that cache routes. */

@@ -95,9 +95,15 @@ public record CarryOver(
               .volumes(toRequests(notice.volumes()))
               .release(notice.release())
               .build();
-      return notice.broad() == null
-          ? request
-          : request.asBlocksAround(toRequests(notice.broad().privateVolumes()));
+      if (notice.broad() == null) {
+        return request;
+      }
+      // A route that follows an early aircraft can begin before its blocks. That part is past.
+      return request.asBlocksAround(
+          toRequests(
+              notice.broad().privateVolumes().stream()
+                  .filter(each -> !each.start().isBefore(notice.volumes().getFirst().start()))
+                  .toList()));
     }
 
     /**

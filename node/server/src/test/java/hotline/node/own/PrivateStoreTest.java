@@ -181,6 +181,42 @@ class PrivateStoreTest {
   }
 
   @Test
+  void localShiftSurvivesARestartAndAMoveAndChangesNothingThatIsDeclared() throws IOException {
+    store.saveOwnNotice(FIRST, null, REQUEST, BROAD);
+    store.setLocalShift(FIRST, 120_000_000);
+    store.setLocalShift(FIRST, 180_000_000);
+    reopenAfter();
+    FlightAirspace shifted = store.ownAirspace(FIRST);
+    assertThat(shifted.flown().startUs()).isEqualTo(BROAD.flown().startUs() + 180_000_000);
+    assertThat(shifted.declared()).isEqualTo(BROAD.declared());
+
+    var up = new Displacement(1_000, 0);
+    store.saveOwnNotice(SECOND, null, REQUEST, shifted.moved(up).orElseThrow());
+    reopenAfter();
+    assertThat(store.localShiftUs(SECOND)).isEqualTo(180_000_000);
+    assertThat(store.ownAirspace(SECOND).planned()).isEqualTo(BROAD.moved(up).orElseThrow());
+
+    expireAt(START_US + 5 * DAY_US, false);
+    store.saveOwnNotice(FIRST, null, REQUEST, BROAD);
+    reopenAfter();
+    assertThat(store.ownAirspace(FIRST)).isEqualTo(BROAD);
+  }
+
+  @Test
+  void intendedMeetingIsDeletedWithEitherFlight() throws IOException {
+    EntityId tanker = version(1, 1).entity();
+    EntityId first = version(2, 1).entity();
+    EntityId second = version(3, 1).entity();
+    store.intendedMeetings().set(tanker, first, true);
+    store.intendedMeetings().set(second, tanker, true);
+    store.intendedMeetings().deleteUnless(each -> !each.equals(first));
+    reopenAfter();
+    assertThat(store.intendedMeetings().partnersOf(tanker)).containsExactly(second);
+    store.intendedMeetings().set(tanker, second, false);
+    assertThat(store.intendedMeetings().partnersOf(second)).isEmpty();
+  }
+
+  @Test
   void expiredRoutesLeaveNoTraceInTheFiles() throws IOException {
     var random = new Random(1);
     List<String> traces = new ArrayList<>(List.of("EXPIRED"));

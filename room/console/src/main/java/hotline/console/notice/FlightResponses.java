@@ -36,7 +36,12 @@ public final class FlightResponses {
                 .orElse(origin));
       }
       case NoticeRequest.Retime late ->
-          new FormResponse(named(page, page.findNotice(late.entity()), reply), origin);
+          // The flight's page offers a move that parts it from another flight of this party.
+          new FormResponse(
+              named(page, page.findNotice(late.entity()), reply),
+              FlightMeetings.unintendedOf(page, late.entity()).isEmpty()
+                  ? origin
+                  : "/notices/" + late.entity());
       case NoticeRequest.MakeExact exact ->
           new FormResponse(
               named(page, page.findNotice(exact.entity()), reply), "/notices/" + exact.entity());

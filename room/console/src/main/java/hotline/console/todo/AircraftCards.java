@@ -3,9 +3,11 @@ package hotline.console.todo;
 import hotline.alarms.EndangeredAircraft;
 import hotline.alarms.Gravity;
 import hotline.alarms.PilotItems;
+import hotline.api.alarm.TodoSection;
 import hotline.api.query.GuidanceApi.InstructionGroup;
 import hotline.api.query.GuidanceApi.PilotInstruction;
 import hotline.api.query.TodoItem;
+import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.StripViews.AircraftStrip;
 import hotline.console.page.PageContext;
@@ -67,6 +69,7 @@ final class AircraftCards {
         .sorted(Comparator.comparing(each -> !Gravity.isOpenDanger(each)))
         .forEachOrdered(this::addDanger);
     joinWarnings(items);
+    joinConflicts(items);
     Map<String, Card> others = new HashMap<>();
     for (TodoItem item : items) {
       if (!draftsByKey.containsKey(item.key()) && !joinedKeys.contains(item.key())) {
@@ -165,6 +168,24 @@ final class AircraftCards {
       strips = ItemCard.orElse(page, () -> page.api().ownAircraft().strips(), List.of());
     }
     return strips;
+  }
+
+  /** Puts all conflicts of a flight on the card that one of them has. */
+  private void joinConflicts(List<TodoItem> items) {
+    Map<String, Draft> cardsByFlight = new HashMap<>();
+    for (TodoItem item : items) {
+      if (item.subject() instanceof Conflict conflict
+          && item.section(page.now()) == TodoSection.ACT_NOW) {
+        draftsByKey.put(
+            item.key(), cardsByFlight.computeIfAbsent(conflict.ownEntity(), _ -> new Draft(item)));
+      }
+    }
+    for (TodoItem item : items) {
+      if (item.subject() instanceof Conflict conflict && !draftsByKey.containsKey(item.key())) {
+        Optional.ofNullable(cardsByFlight.get(conflict.ownEntity()))
+            .ifPresent(card -> join(card, item));
+      }
+    }
   }
 
   private void joinWarnings(List<TodoItem> items) {

@@ -169,6 +169,11 @@ public record Card(
     return joined.stream().filter(TodoItem::isDanger).count() - lines().size();
   }
 
+  /** Returns the further conflicts of the flight whose conflict gives the title. */
+  public List<TodoItem> furtherConflicts() {
+    return joined.stream().filter(TodoItem::isConflict).toList();
+  }
+
   public List<TodoItem> receivedWarnings() {
     return joined.stream().filter(TodoItem::isIncoming).toList();
   }
@@ -231,7 +236,8 @@ public record Card(
    */
   public String joinedKeys() {
     return Stream.concat(
-            lines().stream().map(Card::item), joined.stream().filter(each -> !each.isDanger()))
+            lines().stream().map(Card::item),
+            joined.stream().filter(each -> !each.isDanger() && !each.isConflict()))
         .filter(TodoItem::canBeAcknowledged)
         .map(TodoItem::key)
         .collect(Collectors.joining("\n"));
@@ -258,6 +264,10 @@ public record Card(
 
   /** Renders what the joined items add to the card. */
   public Html renderJoined(PageContext page, TodoList list) {
+    if (!furtherConflicts().isEmpty()) {
+      return ItemCard.withErrorFallback(
+          page, Template.of("todo/furtherConflicts", page, "card", this));
+    }
     return item.isDanger()
         ? ItemCard.withErrorFallback(
             page, new Template("todo/joined", Map.of("page", page, "list", list, "card", this)))

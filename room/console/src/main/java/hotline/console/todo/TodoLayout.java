@@ -179,7 +179,9 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
       return Optional.empty();
     }
     String key = page.screenState().registerBatch(sounding.stream().map(TodoItem::key).toList());
-    Sentence title = Sentence.of("todo.conflicts.new", sounding.size());
+    Sentence title =
+        Sentence.of(
+            "todo.conflicts.new", sounding.stream().mapToInt(item -> item.parts().size()).sum());
     return Optional.of(TodoItem.of(ItemKind.CONFLICT_BATCH, key, null, title));
   }
 

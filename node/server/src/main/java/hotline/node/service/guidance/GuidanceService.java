@@ -54,7 +54,8 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
 
   private record Amendments(NoticeRef current, long knownVersion, boolean isAirborne) {}
 
-  private record FlightAndKeepOut(NoticeRef flight, KeepOutObstacle keepOut, AgreedMinima minima) {}
+  private record FlightAndKeepOut(
+      NoticeRef flight, KeepOutObstacle keepOut, AgreedMinima minima, long localShiftCount) {}
 
   private final ViewContext context;
   private final ChangeCounter changes;
@@ -172,7 +173,10 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
       for (KeepOutObstacle keepOut : keepOuts) {
         if (!store.pilotInstructions().knowsKeepOut(flight.entity(), keepOut.id())
             && nowUs
-                < passedAtUs(new FlightAndKeepOut(flight.versionRef(), keepOut, minima), terms)) {
+                < passedAtUs(
+                    new FlightAndKeepOut(
+                        flight.versionRef(), keepOut, minima, store.localShiftCount()),
+                    terms)) {
           instructions.add(toInstruction(flight, toWords(keepOut, nowUs), keepOut.id(), false));
         }
       }
@@ -233,7 +237,7 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
     List<AmendmentWording.Version> versions = new ArrayList<>();
     for (long version = current.version(); version >= oldest; version--) {
       List<ExactVolume> volumes =
-          notices.ownAirspace(new NoticeRef(current.entity(), version)).flown().volumes();
+          notices.ownAirspace(new NoticeRef(current.entity(), version)).planned().flown().volumes();
       if (volumes.isEmpty()) {
         return AmendmentWording.Instruction.UNSPECIFIC;
       }

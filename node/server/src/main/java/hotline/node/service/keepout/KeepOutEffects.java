@@ -54,7 +54,7 @@ public final class KeepOutEffects {
   /** One version of a flight, which is recorded or still waits for the host. */
   private record OwnFlight(NoticeRef notice, NoticeStatus state, List<Extent> extents) {}
 
-  private record CacheKey(List<Volume> volumes, Object termsHash) {}
+  private record CacheKey(List<Volume> volumes, Object termsHash, long localShiftCount) {}
 
   private final SigningContext context;
   private final PrivateStore store;
@@ -141,7 +141,7 @@ public final class KeepOutEffects {
     }
     AgreedMinima minima = terms.minima();
     List<DeclaredVolume> blocks = keepOut.blocksUnder(minima);
-    CacheKey key = new CacheKey(keepOut.volumes(), terms.hash());
+    CacheKey key = new CacheKey(keepOut.volumes(), terms.hash(), store.localShiftCount());
     Map<NoticeRef, List<TimeInterval>> known = cachedCrossings.getOrDefault(key, Map.of());
     Map<NoticeRef, List<TimeInterval>> examined = new HashMap<>();
     Map<EntityId, AffectedFlight> affected = new LinkedHashMap<>();

@@ -5,25 +5,36 @@ import hotline.api.Reply;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlightDelay;
+import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
+import hotline.node.base.Micros;
+import hotline.node.own.PrivateStore;
+import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.StatementService;
 import hotline.node.service.common.ViewContext;
 import hotline.text.Sentence;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Makes the amendments that change what is declared for a flight, but nothing for its pilot. */
 public final class AsFlownAmendments {
   private final ViewContext context;
+  private final PrivateStore store;
   private final NoticeService notices;
   private final PlanningService planning;
 
-  public AsFlownAmendments(ViewContext context, NoticeService notices, PlanningService planning) {
+  public AsFlownAmendments(
+      ViewContext context, PrivateStore store, NoticeService notices, PlanningService planning) {
     this.context = context;
+    this.store = store;
     this.notices = notices;
     this.planning = planning;
   }
@@ -42,8 +53,60 @@ public final class AsFlownAmendments {
     if (shiftUs == 0 || shiftUs > FlightDelay.DELAY_MAX_US || shiftUs < -FlightDelay.DELAY_MAX_US) {
       return Reply.refused(RefusalCodes.SHIFT_NOT_ALLOWED, Sentence.of("notice.retime-limits"));
     }
+    List<Notice> followers =
+        notices.findLiveNotice(request.entity()).stream()
+            .filter(_ -> Boolean.TRUE.equals(request.followers()))
+            .flatMap(flight -> LinkedFlights.followersOf(flight, context, store).stream())
+            .toList();
+    Integer stay = request.stay();
+    // The airborne flight comes first, and its version keeps a second press from shifting any.
+    Reply reply =
+        stay == null
+            ? shift(request.entity(), request.version(), shiftUs)
+            : amend(
+                new NoticeRequest.Shift(request.entity(), 0L, 0L, null, request.version()),
+                airspace -> airspace.withLongerStay(stay, shiftUs),
+                Reply.refused(RefusalCodes.SHIFT_NOT_ALLOWED, Sentence.of("notice.retime-stay")));
+    return reply.done() ? shiftFollowers(followers, shiftUs, reply) : reply;
+  }
+
+  /** Shifts every follower that can be shifted. If one cannot, the result names it. */
+  private Reply shiftFollowers(List<Notice> followers, long shiftUs, Reply ofLeader) {
+    List<String> failed = new ArrayList<>();
+    Reply refusal = null;
+    for (Notice each : followers) {
+      Reply reply = shiftFollower(each, shiftUs);
+      if (!reply.done()) {
+        failed.add(NoticeText.shortReference(each.entity()));
+        refusal = reply;
+      }
+    }
+    return refusal == null
+        ? ofLeader
+        : Reply.refused(
+            refusal.code(),
+            Sentence.of("notice.retime-followers", String.join(", ", failed))
+                .followedBy(refusal.sentence()));
+  }
+
+  /** A broad follower whose blocks cover the delay is shifted on this node alone. */
+  private Reply shiftFollower(Notice flight, long shiftUs) {
+    FlightAirspace airspace = notices.ownAirspace(flight.versionRef());
+    if (!airspace.staysInBlocks(shiftUs, Micros.fromInstant(context.clock().instant()))) {
+      return shift(flight.entity().hex(), Math.toIntExact(flight.version()), shiftUs);
+    }
+    try {
+      store.setLocalShift(flight.versionRef(), airspace.localShiftUs() + shiftUs);
+      return Reply.ok(Sentence.EMPTY);
+    } catch (IOException e) {
+      return Reply.refused(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
+    }
+  }
+
+  private Reply shift(String entity, @Nullable Integer version, long shiftUs) {
     return amend(
-        new NoticeRequest.Shift(request.entity(), 0L, request.seconds(), null, request.version()),
+        new NoticeRequest.Shift(
+            entity, 0L, TimeUnit.MICROSECONDS.toSeconds(shiftUs), null, version),
         airspace -> airspace.retimed(shiftUs),
         Reply.refused(RefusalCodes.VOLUMES_MISSING, Sentence.of("notice.volumes-missing")));
   }

@@ -101,7 +101,7 @@ final class EnteredFlightViews {
     if (store.ownAirspace(notice).hasLostRoute()) {
       return Optional.empty();
     }
-    Sortie sortie = store.ownAirspace(notice).flown().sortie();
+    Sortie sortie = store.ownAirspace(notice).planned().flown().sortie();
     if (sortie != null) {
       return Optional.of(
           SortieViews.describe(
@@ -147,7 +147,7 @@ final class EnteredFlightViews {
   }
 
   private List<ExactVolume> volumesOf(NoticeRef notice) throws IOException {
-    return store.ownAirspace(notice).flown().volumes();
+    return store.ownAirspace(notice).planned().flown().volumes();
   }
 
   private Optional<EnteredFlight> describe(

@@ -33,6 +33,7 @@ public final class FlightAttentionService implements FlightAttentionApi {
   private final UndeclaredFlights undeclaredFlights;
   private final UntimelyFlightViews untimelyFlights;
   private final LateFlights lateFlights;
+  private final OwnMeetings ownMeetings;
   private final Supplier<FlightCoverage> coverage;
 
   public FlightAttentionService(
@@ -40,7 +41,9 @@ public final class FlightAttentionService implements FlightAttentionApi {
       PrivateStore privateStore,
       UndeclaredFlights undeclaredFlights,
       Supplier<FlightCoverage> coverage,
-      LateFlights lateFlights) {
+      LateFlights lateFlights,
+      OwnMeetings ownMeetings) {
+    this.ownMeetings = ownMeetings;
     this.lateFlights = lateFlights;
     this.coverage = coverage;
     this.context = context;
@@ -71,6 +74,11 @@ public final class FlightAttentionService implements FlightAttentionApi {
   @Override
   public List<LateFlight> lateFlights() {
     return lateFlights.list();
+  }
+
+  @Override
+  public List<OwnMeeting> ownMeetings() {
+    return ownMeetings.list();
   }
 
   @Override

@@ -75,6 +75,14 @@ public final class FlownFlights {
     return delaysUs;
   }
 
+  /** Returns the delay that a flight would have if it were amended to another route. */
+  public long delayUsOn(EntityId flight, FlownRoute route, Terms terms) {
+    return Optional.ofNullable(delays.current().byFlight().get(flight))
+        .flatMap(delay -> FlightDelay.carriedOver(delay.progress(), delay.route(), route))
+        .map(progress -> FlightDelay.appliedUs(route, progress.delayUs(), terms.separation()))
+        .orElse(0L);
+  }
+
   /**
    * Returns the recorded flights that have not ended at their delays, apart from those whose
    * volumes are lost. A flight that has not changed is returned as the same instance.

@@ -4,9 +4,10 @@ import hotline.api.query.FlightAttentionApi.LateFlight;
 import hotline.api.view.FlightViews;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlightDelay;
+import hotline.flight.FlownFlight;
+import hotline.flight.Sortie;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
-import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.own.PrivateStore;
@@ -16,13 +17,13 @@ import hotline.text.Sentence;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,44 +85,40 @@ public final class LateFlights {
     return new Result(delays, warnings, offers);
   }
 
-  private boolean isOwn(Notice notice) {
-    return notice.party().equals(context.party()) && notice.mode() == context.config().mode();
-  }
-
-  /** Checks the part of a shifted flight that has yet to be flown, and notes its warnings. */
+  /** Returns the offer that a delay calls for, and notes its warnings. */
   private Optional<LateFlight> toOffer(
       MeasuredDelays.Delay delay, Terms terms, long nowUs, Map<NoticeRef, Set<Object>> warnings) {
     Notice flight = delay.flight();
     FlightAirspace airspace = notices.ownAirspace(flight.versionRef());
-    long shiftUs = FlightDelay.shiftUs(airspace, delay.us(), nowUs, terms.separation());
-    FlightAirspace retimed = shiftUs == 0 ? null : airspace.retimed(shiftUs).orElse(null);
-    if (retimed == null) {
+    long lateUs = FlightDelay.shiftUs(airspace, delay.us(), nowUs, terms.separation());
+    if (lateUs == 0) {
       return Optional.empty();
     }
-    List<ExactVolume> ahead =
-        retimed.flown().volumes().stream()
-            .filter(each -> each.volume().times().endUs() > nowUs)
-            .toList();
-    if (ahead.isEmpty()) {
+    Sortie sortie = delay.route().sortie();
+    Integer stay =
+        sortie != null && lateUs > 0 && delay.progress().overstayUs() > 0
+            ? sortie.airborneStays().indexOf(delay.progress().leg()) + 1
+            : null;
+    long shiftUs = stay == null ? lateUs : FlightDelay.longerStayUs(lateUs);
+    var found = new Findings(terms, nowUs, flown.all(terms));
+    if (!found.check(
+        flight,
+        stay == null ? airspace.retimed(shiftUs) : airspace.withLongerStay(stay, shiftUs))) {
       return Optional.empty();
     }
-    List<String> conflicts =
-        planning
-            .previewAmendment(
-                flight, retimed.isBroad() ? retimed : FlightAirspace.exact(ahead), terms)
-            .conflicts()
-            .stream()
-            .map(FlightViews.Conflict::otherReference)
-            .toList();
-    List<Sentence> keepOuts =
-        planning.keepOutWarnings(ahead, terms).stream()
-            .filter(
-                Predicate.not(
-                    planning.keepOutWarnings(airspace.flown().volumes(), terms)::contains))
-            .toList();
+    List<Notice> followers = LinkedFlights.followersOf(flight, context, store);
+    for (Notice each : followers) {
+      FlightAirspace next = notices.ownAirspace(each.versionRef());
+      var _ =
+          found.check(
+              each,
+              next.staysInBlocks(shiftUs, nowUs)
+                  ? Optional.of(next.shiftedLocally(shiftUs))
+                  : next.retimed(shiftUs));
+    }
     Set<Object> named = new HashSet<>(last.warnings.getOrDefault(flight.versionRef(), Set.of()));
-    named.addAll(conflicts);
-    named.addAll(keepOuts);
+    named.addAll(found.conflicts);
+    named.addAll(found.keepOuts);
     warnings.put(flight.versionRef(), named);
     return Optional.of(
         new LateFlight(
@@ -131,27 +128,56 @@ public final class LateFlights {
             TimeUnit.MICROSECONDS.toSeconds(shiftUs),
             delay.isSeen(),
             airspace.isBroad(),
-            conflicts.stream().limit(CONFLICTS_NAMED_MAX).toList(),
-            keepOuts,
+            found.conflicts.stream().limit(CONFLICTS_NAMED_MAX).toList(),
+            List.copyOf(found.keepOuts),
             named.size(),
-            followersOf(flight)));
+            followers.stream().map(each -> NoticeText.shortReference(each.entity())).toList(),
+            found.ownFlights.stream().limit(CONFLICTS_NAMED_MAX).toList(),
+            stay));
   }
 
-  /** Returns the references of the linked flights from which a shift would tear a flight. */
-  private List<String> followersOf(Notice flight) {
-    Map<NoticeRef, Extents> own =
-        context.read(state ->
-            state.notices().liveNotices().stream()
-                .filter(this::isOwn)
-                .filter(each -> each.startUs() >= flight.startUs() || each.endUs() > flight.endUs())
-                .collect(
-                    Collectors.toMap(Notice::versionRef, each -> new Extents(each.extents()))));
-    return LinkedFlights.among(own, each -> store.label(each.entity())).stream()
-        .filter(group -> group.contains(flight.versionRef()))
-        .flatMap(List::stream)
-        .filter(each -> !each.equals(flight.versionRef()))
-        .map(each -> NoticeText.shortReference(each.entity()))
-        .limit(LISTED_MAX)
-        .toList();
+  /** What the flights of one offer would meet after it has been accepted. */
+  private final class Findings {
+    final Set<String> conflicts = new LinkedHashSet<>();
+    final Set<Sentence> keepOuts = new LinkedHashSet<>();
+    final Set<String> ownFlights = new LinkedHashSet<>();
+    private final Terms terms;
+    private final long nowUs;
+    private final List<FlownFlight> others;
+
+    Findings(Terms terms, long nowUs, List<FlownFlight> others) {
+      this.others = others;
+      this.terms = terms;
+      this.nowUs = nowUs;
+    }
+
+    /** Checks the part of an amended flight that has yet to be flown; returns false if none has. */
+    boolean check(Notice flight, Optional<FlightAirspace> amended) {
+      List<ExactVolume> ahead =
+          amended.stream()
+              .flatMap(each -> each.flown().volumes().stream())
+              .filter(each -> each.volume().times().endUs() > nowUs)
+              .toList();
+      if (ahead.isEmpty()) {
+        return false;
+      }
+      FlightAirspace present = notices.ownAirspace(flight.versionRef());
+      FlightAirspace next =
+          amended.filter(FlightAirspace::isBroad).orElse(FlightAirspace.exact(ahead));
+      if (!next.declared().equals(present.declared())) {
+        planning.previewAmendment(flight, next, terms).conflicts().stream()
+            .map(FlightViews.Conflict::otherReference)
+            .forEach(conflicts::add);
+      }
+      planning.keepOutWarnings(ahead, terms).stream()
+          .filter(
+              Predicate.not(planning.keepOutWarnings(present.flown().volumes(), terms)::contains))
+          .forEach(keepOuts::add);
+      flown
+          .along(flight.entity(), ahead, terms)
+          .meetingsWith(others, nowUs)
+          .forEach(each -> ownFlights.add(NoticeText.shortReference(each.other())));
+      return true;
+    }
   }
 }

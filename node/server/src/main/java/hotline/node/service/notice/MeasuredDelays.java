@@ -1,8 +1,13 @@
 package hotline.node.service.notice;
 
 import hotline.airspace.Position;
+import hotline.airspace.TimeInterval;
+import hotline.api.view.EnteredFlight;
+import hotline.flight.FlightAirspace;
 import hotline.flight.FlightDelay;
 import hotline.flight.FlownRoute;
+import hotline.flight.Itinerary;
+import hotline.flight.Itinerary.Progress;
 import hotline.line.LineState;
 import hotline.line.base.EntityId;
 import hotline.line.body.NoticeState;
@@ -22,12 +27,15 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how late this party's aircraft are, from their tracks or else from the activation of
@@ -54,7 +62,11 @@ final class MeasuredDelays {
    * @param isSeen whether a track has shown it
    * @param foundUs when it was last confirmed
    */
-  record Delay(Notice flight, FlownRoute route, long us, boolean isSeen, long foundUs) {}
+  record Delay(Notice flight, FlownRoute route, Progress progress, boolean isSeen, long foundUs) {
+    long us() {
+      return progress.delayUs();
+    }
+  }
 
   /** The delays at one time. A new instance means that they have been measured again. */
   record Snapshot(
@@ -115,7 +127,7 @@ final class MeasuredDelays {
   }
 
   private static BinaryOperator<Delay> nearestInTime() {
-    return BinaryOperator.minBy(Comparator.comparingLong(each -> Math.abs(each.us)));
+    return BinaryOperator.minBy(Comparator.comparingLong(each -> Math.abs(each.us())));
   }
 
   /**
@@ -136,7 +148,7 @@ final class MeasuredDelays {
       Notice flight = live.get(status.notice().entity());
       if (track != null && flight != null && COMPARED.contains(status.state())) {
         compared.add(track.mainId());
-        measure(flight, track, picture, terms, nowUs)
+        measure(flight, track, earlier.get(track.mainId()), picture, terms, nowUs)
             .ifPresent(delay -> byTrack.merge(track.mainId(), delay, nearestInTime()));
       }
     }
@@ -154,44 +166,74 @@ final class MeasuredDelays {
   /** Returns an earlier delay on the flight's present route, unless that is a different one. */
   private Optional<Delay> carriedOver(Delay delay, Notice flight) {
     FlownRoute route = notices.ownAirspace(flight.versionRef()).flown();
-    return FlightDelay.carriedOver(delay.us, delay.route, route).stream()
-        .mapToObj(us -> new Delay(flight, route, us, true, delay.foundUs))
-        .findAny();
+    return FlightDelay.carriedOver(delay.progress, delay.route, route)
+        .map(progress -> new Delay(flight, route, progress, true, delay.foundUs));
   }
 
   private Optional<Delay> measure(
-      Notice flight, Track track, TrafficPicture picture, Terms terms, long nowUs) {
+      Notice flight,
+      Track track,
+      @Nullable Delay earlier,
+      TrafficPicture picture,
+      Terms terms,
+      long nowUs) {
     Place place = track.place();
     Integer direction = track.trackMillidegrees();
     if (place == null || direction == null) {
       return Optional.empty();
     }
-    FlownRoute route = notices.ownAirspace(flight.versionRef()).flown();
-    return FlightDelay.measure(
-            route.volumes(),
+    FlightAirspace airspace = notices.ownAirspace(flight.versionRef());
+    var fix =
+        new Itinerary.Fix(
             new Position(place.latNanodegrees(), place.lngNanodegrees()),
             direction,
-            track.placeUs() + picture.clockOffsetUs(),
-            terms.separation())
-        .stream()
-        .mapToObj(us -> new Delay(flight, route, us, true, nowUs))
-        .findAny();
+            track.placeUs() + picture.clockOffsetUs());
+    Progress known =
+        earlier != null && earlier.flight.entity().equals(flight.entity())
+            ? earlier.progress
+            : null;
+    return itineraryOf(flight, airspace)
+        .measure(fix, known, terms.separation())
+        .map(progress -> new Delay(flight, airspace.flown(), progress, true, nowUs));
+  }
+
+  /** A route with a band of levels has only blocks, so its centre line comes from its entry. */
+  private Itinerary itineraryOf(Notice flight, FlightAirspace airspace) {
+    FlownRoute route = airspace.flown();
+    EnteredFlight entered =
+        route.sortie() != null || route.volumes().stream().anyMatch(each -> each.path() != null)
+            ? null
+            : notices
+                .enteredFlight(flight.entity().hex(), Math.toIntExact(flight.version()))
+                .orElse(null);
+    if (entered == null || !entered.isRoute()) {
+      return Itinerary.of(route);
+    }
+    List<Long> latLng = entered.routeLatLng();
+    return Itinerary.along(
+        IntStream.range(0, latLng.size() / 2)
+            .mapToObj(i -> new Position(latLng.get(2 * i), latLng.get(2 * i + 1)))
+            .toList(),
+        new TimeInterval(
+            Micros.fromInstant(entered.start()) + airspace.localShiftUs(),
+            Micros.fromInstant(entered.end()) + airspace.localShiftUs()));
   }
 
   /**
    * Takes the activation of an unseen flight for its take-off. That does not hold for a flight that
-   * was declared after its departure, or that has been amended since the activation.
+   * was declared after its departure, or that has been amended since the activation. Nor does it
+   * hold for a broad flight, which is activated with its blocks.
    */
   private Optional<Delay> fromActivation(Notice flight, long nowUs) {
     if (flight.index() > flight.stateIndex() || nowUs > flight.endUs() + FlightDelay.DELAY_MAX_US) {
       return Optional.empty();
     }
-    var airspace = notices.ownAirspace(flight.versionRef());
-    return FlightDelay.departureUs(airspace).stream()
-        .filter(departureUs -> flight.saidUs() < departureUs)
+    FlightAirspace airspace = notices.ownAirspace(flight.versionRef());
+    return itineraryOf(flight, airspace)
+        .departureUs()
+        .filter(departureUs -> !airspace.isBroad() && flight.saidUs() < departureUs)
         .map(departureUs -> UntimelyFlight.activatedUs(flight, context) - departureUs)
         .filter(us -> us > 0)
-        .mapToObj(us -> new Delay(flight, airspace.flown(), us, false, nowUs))
-        .findAny();
+        .map(us -> new Delay(flight, airspace.flown(), Progress.lateBy(us), false, nowUs));
   }
 }

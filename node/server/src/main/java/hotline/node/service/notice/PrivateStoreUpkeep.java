@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Does the work on {@code private.db} for which nothing should wait. It indexes the log of
  * disclosures, adds checksums to the volumes that an older release has stored, and deletes the
- * routes that are older than {@code keep-private}. It works in small batches, with pauses in which
- * other threads can use the database.
+ * routes that are older than {@code keep-private} and the intended meetings of ended flights. It
+ * works in small batches, with pauses in which other threads can use the database.
  */
 public final class PrivateStoreUpkeep implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(PrivateStoreUpkeep.class);
@@ -53,6 +53,7 @@ public final class PrivateStoreUpkeep implements Closeable {
   private Duration runBatch() {
     try {
       store.writeAdoptedChecksums();
+      store.intendedMeetings().deleteUnless(this::isInUse);
       boolean isIndexed = indexSomeDisclosures();
       return deleteSomeRoutes() && isIndexed ? IDLE_DELAY : BATCH_DELAY;
     } catch (IOException e) {

@@ -340,7 +340,8 @@ public final class SortieReader {
       rows.set(0, new Row(TypedPosition.write(sortie.origin()), rows.getFirst().items()));
     }
     for (Sortie.Leg leg : sortie.legs()) {
-      Row row = entered.rows().get(leg.row());
+      Row row = withPresentStay(entered.rows().get(leg.row()), leg);
+      rows.set(leg.row(), withPresentStay(rows.get(leg.row()), leg));
       boolean isNamed = !named.isEmpty() && named.get(leg.row()).equals(leg.place());
       Row placed =
           new Row(
@@ -353,5 +354,16 @@ public final class SortieReader {
               : new Row(placed.place(), row.raised(leg.raisedFeet()).items()));
     }
     return new SortieText(rows, entered.options());
+  }
+
+  /** Returns a row with the duration of its stay, if that has been lengthened in flight. */
+  private static Row withPresentStay(Row row, Sortie.Leg leg) {
+    long us = leg.endUs() - leg.startUs();
+    return leg.isStay()
+            && !leg.isOnGround()
+            && row.find(Item.STAY).filter(typed -> TypedDuration.us(typed) != us).isPresent()
+        ? row.with(
+            Item.STAY, us % 60_000_000 == 0 ? us / 60_000_000 + " min" : us / 1_000_000 + " s")
+        : row;
   }
 }

@@ -52,7 +52,9 @@ final class KeepOutRestrictions {
             flight.ref(),
             _ ->
                 keepOuts.stream()
-                    .filter(each -> !each.isCrossedBy(flight.airspace().flown().volumes(), nowUs))
+                    .filter(each ->
+                        !each.isCrossedBy(
+                            flight.atItsDelay(flight.airspace().flown().volumes()), nowUs))
                     .toList());
     if (avoided.isEmpty()) {
       return false;
@@ -60,7 +62,7 @@ final class KeepOutRestrictions {
     List<ExactVolume> moved =
         flight
             .afterLevelChange(move, clearedByUs)
-            .map(after -> after.flown().volumes())
+            .map(after -> flight.atItsDelay(after.flown().volumes()))
             .orElse(List.of());
     boolean enters = avoided.stream().anyMatch(each -> each.isCrossedBy(moved, nowUs));
     if (enters) {

@@ -4,8 +4,12 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
+import hotline.flight.FlownFlight;
+import hotline.flight.MovedVolumes;
+import hotline.flight.Sortie;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
+import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
 import hotline.node.own.MoveRestrictionStore.FlightLocks;
@@ -14,6 +18,7 @@ import hotline.node.own.VolumeRequests;
 import hotline.planner.Displacement;
 import hotline.text.Sentence;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -121,12 +126,28 @@ record MovableFlight(
 
   /** Returns the time from which a move changes the levels of a sortie's legs. */
   long movesFromUs() {
-    return isActivated() ? readAtUs - delayUs : Long.MIN_VALUE;
+    return isActivated() ? readAtUs - delayUs : Sortie.BEFORE_FLIGHT_US;
   }
 
   /** Returns the airspace after a move, or empty if the move is impossible. */
   Optional<FlightAirspace> after(Displacement move) {
     return airspace.moved(move, movesFromUs());
+  }
+
+  /** Returns some volumes of this flight at the time at which its aircraft flies them. */
+  List<ExactVolume> atItsDelay(List<ExactVolume> volumes) {
+    return delayUs == 0
+        ? volumes
+        : MovedVolumes.of(volumes, new Displacement(0, delayUs)).orElse(volumes);
+  }
+
+  /** Returns whether this flight, if it is among the given ones, meets another after a move. */
+  boolean meetsAnyAfter(Displacement move, List<FlownFlight> flights) {
+    return flights.stream()
+        .filter(each -> each.id().equals(ref.entity()))
+        .flatMap(own ->
+            after(move).map(moved -> own.along(atItsDelay(moved.flown().volumes()))).stream())
+        .anyMatch(moved -> !moved.meetingsWith(flights, readAtUs).isEmpty());
   }
 
   /**

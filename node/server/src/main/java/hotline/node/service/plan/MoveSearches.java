@@ -1,10 +1,13 @@
 package hotline.node.service.plan;
 
+import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.view.FlightMoves;
+import hotline.flight.FlownFlight;
 import hotline.line.base.NoticeRef;
 import hotline.line.notice.Notice;
 import hotline.node.base.BoundedMap;
+import hotline.node.base.Micros;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -27,14 +30,16 @@ final class MoveSearches {
   /** How long a result is offered. It is short, because other flights may change. */
   private static final Duration RESULT_LIFETIME = Duration.ofMinutes(2);
 
+  private final TrafficSurvey.Factory surveys;
   private final FlightAdvisor advisor;
   private final InstantSource clock;
   private final Map<NoticeRef, FlightMoves> results =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(RESULTS_MAX));
 
-  MoveSearches(FlightAdvisor advisor, InstantSource clock) {
-    this.advisor = advisor;
-    this.clock = clock;
+  MoveSearches(TrafficSurvey.Factory surveys) {
+    this.surveys = surveys;
+    advisor = new FlightAdvisor(surveys);
+    clock = surveys.context().clock();
   }
 
   FlightMoves search(Notice notice) {
@@ -42,13 +47,21 @@ final class MoveSearches {
     Sentence problem = null;
     Sentence caution = null;
     try {
-      FlightAdvisor.FoundMoves found = advisor.findConflictFreeMoves(notice, MOVES_MAX);
+      boolean meetsOwnFlight = meetsOwnFlight(notice);
+      Optional<FlightAdvisor.FoundMoves> parting =
+          meetsOwnFlight ? findPartingMoves(notice) : Optional.empty();
+      FlightAdvisor.FoundMoves found =
+          parting.orElseGet(() -> advisor.findConflictFreeMoves(notice, MOVES_MAX));
       if (found.isLinked()) {
         problem = Sentence.of("plan.linked.alone");
       } else if (found.moves().isEmpty() && found.restrictedByKeepOut()) {
         problem = Sentence.of("plan.keep-out");
       } else if (found.endAtOpposedLevel()) {
         caution = Sentence.of("plan.opposite-level.one");
+      }
+      if (meetsOwnFlight && parting.isEmpty() && !found.moves().isEmpty()) {
+        Sentence remains = Sentence.of("meeting.remains");
+        caution = caution == null ? remains : caution.followedBy(remains);
       }
       moves =
           found.moves().stream()
@@ -62,6 +75,30 @@ final class MoveSearches {
     FlightMoves result = new FlightMoves(version, clock.instant(), moves, problem, caution);
     results.put(notice.versionRef(), result);
     return result;
+  }
+
+  private boolean meetsOwnFlight(Notice notice) {
+    long nowUs = Micros.fromInstant(clock.instant());
+    List<FlownFlight> flights =
+        surveys.context().terms().map(surveys.flown()::all).orElse(List.of());
+    return flights.stream()
+        .filter(each -> each.id().equals(notice.entity()))
+        .anyMatch(each -> !each.meetingsWith(flights, nowUs).isEmpty());
+  }
+
+  /** Returns the moves that also end a flight's meetings with this party's other flights. */
+  private Optional<FlightAdvisor.FoundMoves> findPartingMoves(Notice notice) {
+    try {
+      return Optional.of(
+              new FlightAdvisor(surveys.endingOwnMeetings())
+                  .findConflictFreeMoves(notice, MOVES_MAX))
+          .filter(found -> !found.moves().isEmpty());
+    } catch (RefusedException refused) {
+      if (refused.reply().code().equals(RefusalCodes.LOCKED)) {
+        return Optional.empty();
+      }
+      throw refused;
+    }
   }
 
   Optional<FlightMoves> recentResult(Notice notice) {

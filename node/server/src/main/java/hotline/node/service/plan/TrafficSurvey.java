@@ -4,6 +4,7 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
+import hotline.flight.FlownFlight;
 import hotline.flight.PlannerFlights;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.Activity;
@@ -95,16 +96,38 @@ final class TrafficSurvey {
 
   private List<List<NoticeRef>> linked = List.of();
 
+  /** The flights of which a move must end clear, even if the moved flight already meets them. */
+  private List<FlownFlight> flownFlights = List.of();
+
   /** The surroundings of a flight that is airborne outside its time. */
   private record Held(Extents surroundings, boolean isOwn) {}
 
-  /** Creates traffic surveys, and holds the components of the node that they need. */
+  /**
+   * Creates traffic surveys, and holds the components of the node that they need.
+   *
+   * @param endsOwnMeetings whether a move must also end the flight's meetings with other flights of
+   *     this party
+   */
   record Factory(
       SigningContext context,
       Threads threads,
       PrivateStore store,
       EnquiryClient enquiries,
-      FlownFlights flown) {
+      FlownFlights flown,
+      boolean endsOwnMeetings) {
+    Factory(
+        SigningContext context,
+        Threads threads,
+        PrivateStore store,
+        EnquiryClient enquiries,
+        FlownFlights flown) {
+      this(context, threads, store, enquiries, flown, false);
+    }
+
+    Factory endingOwnMeetings() {
+      return new Factory(context, threads, store, enquiries, flown, true);
+    }
+
     /**
      * Returns an empty survey under the terms in force.
      *
@@ -324,12 +347,17 @@ final class TrafficSurvey {
     return flight.isActivated() ? OptionalLong.of(flight.readAtUs()) : OptionalLong.empty();
   }
 
-  private static OwnFlight<NoticeRef> toOwnFlight(
+  private OwnFlight<NoticeRef> toOwnFlight(
       MovableFlight flight, FlightLocks locks, MoveConstraints constraints) {
+    Notice amended = flight.notice();
+    long delayUs =
+        amended == null || amended.versionRef().equals(flight.ref()) || ignoresRoutes
+            ? flight.delayUs()
+            : factory.flown().delayUsOn(amended.entity(), flight.airspace().flown(), terms);
     return PlannerFlights.toOwnFlight(
         flight.ref(),
         flight.airspace(),
-        flight.delayUs(),
+        delayUs,
         flight.offset(),
         locks.level(),
         locks.time() || flight.isActivated() || flight.delayUs() != 0,
@@ -342,11 +370,15 @@ final class TrafficSurvey {
       List<List<NoticeRef>> groups,
       long nowUs) {
     keepOuts.update(nowUs);
+    flownFlights = factory.endsOwnMeetings() ? factory.flown().all(terms) : List.of();
     List<OwnFlight<NoticeRef>> flights =
         new ArrayList<>(movableFlights.values().stream().map(converter).toList());
     Map<NoticeRef, Long> delaysUs = factory.flown().delaysUs();
     // A late aircraft is still flying after the declared end of its flight.
     SortedSet<NoticeRef> fixed = new TreeSet<>(delaysUs.keySet());
+    movableFlights.values().stream()
+        .flatMap(each -> Stream.ofNullable(each.notice()))
+        .forEach(each -> fixed.remove(each.versionRef()));
     fixed.addAll(ownExtentsByNotice.keySet());
     fixed.removeAll(movableFlights.keySet());
     for (NoticeRef ref : fixed) {
@@ -416,7 +448,7 @@ final class TrafficSurvey {
         return Permission.OCCUPIED;
       }
     }
-    if (keepOuts.forbids(flight, move)) {
+    if (keepOuts.forbids(flight, move) || flight.meetsAnyAfter(move, flownFlights)) {
       return Permission.OCCUPIED;
     }
     Notice notice = flight.notice();

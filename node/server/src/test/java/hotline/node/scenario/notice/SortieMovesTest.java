@@ -13,6 +13,7 @@ import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -167,7 +168,7 @@ class SortieMovesTest {
   }
 
   @Test
-  void lateFlightNamesTheFlightsThatFollowIt() {
+  void lateFlightIsShiftedWithTheFlightsThatFollowIt() {
     declare(
         area("BLOCK", "FL300", "FL400", 0, 15),
         route("HAWK2", List.of(BASE, STATION), "FL170", -7, 13),
@@ -189,6 +190,24 @@ class SortieMovesTest {
         () -> !line.north().flightAttention().lateFlights().isEmpty(), "the flight is late");
     assertThat(line.north().flightAttention().lateFlights().getFirst().followers())
         .containsExactly(flights.get(1).reference());
+
+    var offer = line.north().flightAttention().lateFlights().getFirst();
+    var press = new NoticeRequest.Retime(offer.entity(), 600, offer.version(), null, true);
+    assertSucceeded(line.north().submit(press));
+    assertThat(line.north().submit(press).done()).as("a second press").isFalse();
+    assertThat(flights)
+        .extracting(each ->
+            Duration.between(
+                    each.volumes().getFirst().start(),
+                    line.north()
+                        .notices()
+                        .notice(each.entity())
+                        .orElseThrow()
+                        .volumes()
+                        .getFirst()
+                        .start())
+                .toMinutes())
+        .containsExactly(10L, 10L, 0L);
   }
 
   @Test

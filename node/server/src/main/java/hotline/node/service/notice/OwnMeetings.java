@@ -1,0 +1,128 @@
+package hotline.node.service.notice;
+
+import hotline.api.RefusalCodes;
+import hotline.api.Reply;
+import hotline.api.query.FlightAttentionApi.OwnMeeting;
+import hotline.api.request.NoticeRequest;
+import hotline.flight.MeetingTable;
+import hotline.line.base.EntityId;
+import hotline.line.body.NoticeState;
+import hotline.line.notice.Notice;
+import hotline.line.rule.Refusals;
+import hotline.line.terms.Terms;
+import hotline.node.base.Micros;
+import hotline.node.own.IntendedMeetingStore;
+import hotline.node.own.PrivateStore;
+import hotline.node.service.common.ServiceContext;
+import hotline.node.service.common.StatementService;
+import hotline.text.Sentence;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Lists the conflicts between this party's own flights, at their measured delays, and lets an
+ * officer mark one as intended. It sends nothing. This class is thread-safe.
+ */
+public final class OwnMeetings {
+  private static final int LISTED_MAX = 2_000;
+
+  /** A list, with values that change whenever it may have to be computed again. */
+  private record Result(List<Object> inputs, MeetingTable table, List<OwnMeeting> meetings) {}
+
+  private final ServiceContext context;
+  private final PrivateStore store;
+  private final NoticeService notices;
+  private final FlownFlights flown;
+  private volatile Result last = new Result(List.of(), MeetingTable.EMPTY, List.of());
+
+  public OwnMeetings(
+      ServiceContext context, PrivateStore store, NoticeService notices, FlownFlights flown) {
+    this.context = context;
+    this.store = store;
+    this.notices = notices;
+    this.flown = flown;
+  }
+
+  List<OwnMeeting> list() {
+    MeasuredDelays.Snapshot delays = flown.measurements();
+    List<Object> inputs =
+        List.of(
+            delays.atUs(),
+            delays.changeCount(),
+            store.aircraftIdentifiers().updateCount(),
+            store.intendedMeetings().version());
+    Result known = last;
+    Terms terms = context.terms().orElse(null);
+    if (terms != null && !inputs.equals(known.inputs)) {
+      MeetingTable table = known.table.updatedTo(flown.all(terms));
+      known =
+          new Result(
+              inputs,
+              table,
+              table.entriesAt(delays.atUs()).stream()
+                  .limit(LISTED_MAX)
+                  .map(each -> toView(each, delays))
+                  .toList());
+      last = known;
+    }
+    return known.meetings;
+  }
+
+  private OwnMeeting toView(MeetingTable.Entry meeting, MeasuredDelays.Snapshot delays) {
+    Predicate<EntityId> isFlying =
+        flight ->
+            delays.byFlight().containsKey(flight)
+                || context
+                    .read(state -> state.notices().findLive(flight))
+                    .filter(each -> each.state() != NoticeState.ACCEPTED)
+                    .isPresent();
+    return new OwnMeeting(
+        meeting.first().hex(),
+        UndeclaredFlights.displayName(store, meeting.first()),
+        meeting.second().hex(),
+        UndeclaredFlights.displayName(store, meeting.second()),
+        Micros.toInstant(meeting.times().startUs()),
+        Micros.toInstant(meeting.times().endUs()),
+        isFlying.test(meeting.first()) || isFlying.test(meeting.second()),
+        meeting.isIntended());
+  }
+
+  /** Marks the meeting of two flights as intended, or removes that mark. */
+  public Reply mark(NoticeRequest.MarkMeeting request) {
+    List<EntityId> flights = new ArrayList<>();
+    for (String each : List.of(request.entity(), request.other())) {
+      Notice flight = notices.findLiveNotice(each).orElse(null);
+      if (flight == null) {
+        return StatementService.refused(Refusals.NOTICE_UNKNOWN, each);
+      }
+      if (!flight.party().equals(context.party())) {
+        return StatementService.refused(Refusals.NOT_OWNER, flight.party());
+      }
+      flights.add(flight.entity());
+    }
+    EntityId one = flights.getFirst();
+    EntityId other = flights.getLast();
+    IntendedMeetingStore stored = store.intendedMeetings();
+    int partnersMax = IntendedMeetingStore.PARTNERS_MAX;
+    if (one.equals(other)
+        || (request.intended()
+            && flights.stream().anyMatch(each -> stored.partnersOf(each).size() >= partnersMax))) {
+      return Reply.refused(
+          RefusalCodes.NOT_UNDERSTOOD, Sentence.of("meeting.refused", partnersMax));
+    }
+    try {
+      stored.set(one, other, request.intended());
+    } catch (IOException e) {
+      return Reply.refused(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
+    }
+    context.changes().increment();
+    String first = UndeclaredFlights.displayName(store, one);
+    String second = UndeclaredFlights.displayName(store, other);
+    return Reply.ok(
+        request.intended()
+            ? Sentence.of("meeting.marked", first, second)
+            : Sentence.of("meeting.unmarked", first, second));
+  }
+}
