@@ -18,7 +18,7 @@
     <p class="soft" id="flight-ended">${page.text("flight.has-ended")}</p>
   @else
     @if(notice.state() == NoticeStatus.ACCEPTED)@template.part.refused(page, LineAction.ACTIVATE, permissions)@endif
-    @if(inConflict && permissions.allows(LineAction.MOVE))<div data-key="find">@template.notice.find(page, notice, answers)</div>@endif
+    @if((inConflict || !hotline.console.notice.FlightMeetings.unintendedOf(page, notice.entity()).isEmpty()) && permissions.allows(LineAction.MOVE))<div data-key="find">@template.notice.find(page, notice, answers)</div>@endif
     !{var exact = inConflict ? hotline.console.notice.BroadText.exactPreview(page, notice) : null;}
     @if(exact != null)<div class="stack tight offer" data-key="exact">@template.notice.exactOffer(page, notice.entity(), exact)</div>@endif
     @if(notice.broad() != null)<p class="note" data-key="broad">${page.text("broad.due.why")}</p>@endif

@@ -92,10 +92,11 @@
       @if(conflicts.isEmpty() && page.hasUrgentProfile())
         @template.profile.note(page)
       @elseif(conflicts.isEmpty())
-        <p class="soft">${page.text("notice.no-conflict")}</p>
+        @if(hotline.console.notice.FlightMeetings.unintendedOf(page, notice.entity()).isEmpty())<p class="soft">${page.text("notice.no-conflict")}</p>@endif
       @else
         <div class="scroll">@template.notice.conflicts(page, notice, conflicts.stream().limit(60).toList())</div>
       @endif
+      @template.notice.meetings(page, notice.entity())
       @for(var dispute : notice.disputes())
         <p>
           ${AlarmShapes.renderLabelledShape("p2", page.text("notice.disputed-by", Format.party(dispute.party())))}

@@ -35,10 +35,12 @@
     @endif
   </td>
   <td>
+    !{var meetings = hotline.console.notice.FlightMeetings.unintendedOf(page, notice.entity());}
+    @template.notice.meetingMark(page, notice.entity(), meetings)
     @for(var conflict : row.conflicts().stream().limit(3).map(each -> new ConflictText(page, each)).toList())
       <a class="conflict-link" href="${conflict.mapUrl()}">${AlarmShapes.renderLabelledShape("p2", Format.isolateValue(conflict.name()))}</a>
     @else
-      <span class="soft">${page.text(page.hasUrgentProfile() ? "flights.not-checked" : "page.none")}</span>
+      @if(meetings.isEmpty())<span class="soft">${page.text(page.hasUrgentProfile() ? "flights.not-checked" : "page.none")}</span>@endif
     @endfor
     @if(row.conflicts().size() > 3)${Format.isolateValue("+" + (row.conflicts().size() - 3))}@endif
   </td>

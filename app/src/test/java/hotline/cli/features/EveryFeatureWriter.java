@@ -186,6 +186,16 @@ final class EveryFeatureWriter {
     JsonNode own =
         flights.valueStream().filter(each -> each.get("own").asBoolean()).toList().getFirst();
     site.run("south", "conflict lock --level " + own.get("reference").asString());
+    // Earlier releases have no intended meetings.
+    if (site.attempt("south", "notice meetings").code() == 0) {
+      List<String> references =
+          flights
+              .valueStream()
+              .filter(each -> each.get("own").asBoolean())
+              .map(each -> each.get("reference").asString())
+              .toList();
+      site.run("south", "notice intend " + references.getFirst() + " " + references.getLast());
+    }
     site.run("south", "proximity off --category patrol");
     site.run("south", "positions stop east");
     site.run("south", "positions ignore east");
@@ -219,10 +229,12 @@ final class EveryFeatureWriter {
     addReading("", "proof verify FOLDER/incident.zip --genesis FOLDER/south/genesis.cbor");
     addReading(
         "",
-        "proof verify FOLDER/first.proof --genesis FOLDER/first.genesis --terms FOLDER/first.terms");
+        "proof verify FOLDER/first.proof --genesis FOLDER/first.genesis --terms"
+            + " FOLDER/first.terms");
     addReading(
         "",
-        "proof verify FOLDER/second.proof --genesis FOLDER/south/genesis.cbor --terms FOLDER/second.terms");
+        "proof verify FOLDER/second.proof --genesis FOLDER/south/genesis.cbor --terms"
+            + " FOLDER/second.terms");
   }
 
   /** Sends a file in each direction, and declines a finding. Earlier releases can do neither. */

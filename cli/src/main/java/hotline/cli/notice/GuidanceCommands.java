@@ -7,6 +7,7 @@ import hotline.cli.command.IdLookup;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Table;
 import hotline.text.Sentence;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -111,11 +112,54 @@ abstract class GuidanceCommands extends UndeclaredFlightCommands {
       @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
           String reference,
       @Parameters(paramLabel = "MINUTES", description = "How late it is; negative if it is early.")
-          int minutes) {
+          int minutes,
+      @Option(
+              names = "--stay",
+              paramLabel = "NUMBER",
+              description = "Lengthens this stay of a sortie instead; the first in the air is 1.")
+          @Nullable Integer stay,
+      @Option(
+              names = "--with-followers",
+              description = "Also shifts the flights that follow under the same call sign.")
+          boolean followers) {
     return node.submit(line ->
         new NoticeRequest.Retime(
             NoticeCommand.findNotice(line, reference).entity(),
             60L * minutes,
-            version.expectedVersion));
+            version.expectedVersion,
+            stay,
+            followers ? true : null));
+  }
+
+  @Command(
+      footer = "hotline notice meetings --data north",
+      description = "Lists the conflicts between your own flights, at their measured delays.")
+  int meetings(@Mixin NodeOptions node) {
+    return node.queryAndPrint(
+        line -> line.flightAttention().ownMeetings(),
+        (output, meetings) ->
+            Table.of(meetings)
+                .column("FLIGHT", each -> each.firstName())
+                .column("MEETS", each -> each.secondName())
+                .column("FROM", each -> each.start().truncatedTo(ChronoUnit.SECONDS).toString())
+                .column("INTENDED", each -> each.intended() ? "yes" : "no")
+                .print(output, "No two flights of this party conflict."));
+  }
+
+  @Command(
+      footer = "hotline notice intend --data north N-GR7SJ N-M3FKK",
+      description = "Marks the meeting of two of your flights as intended. Nothing is sent.")
+  int intend(
+      @Mixin NodeOptions node,
+      @Parameters(index = "0", paramLabel = "NOTICE", description = "The notice's reference or id.")
+          String reference,
+      @Parameters(index = "1", paramLabel = "OTHER", description = "The flight that it meets.")
+          String other,
+      @Option(names = "--undo", description = "Removes the mark.") boolean undo) {
+    return node.submit(line ->
+        new NoticeRequest.MarkMeeting(
+            NoticeCommand.findNotice(line, reference).entity(),
+            NoticeCommand.findNotice(line, other).entity(),
+            !undo));
   }
 }

@@ -19,6 +19,7 @@ enum Rule {
 
   OUT_OF_TIME(PagingTopic.OFF_PLAN),
   LATE_FLIGHTS(PagingTopic.OFF_PLAN),
+  OWN_MEETINGS(PagingTopic.OTHER),
   OWN_CONFLICTS(PagingTopic.CONFLICT),
   PILOTS(PagingTopic.OTHER),
   UNDECLARED(PagingTopic.OTHER),
@@ -61,7 +62,8 @@ enum Rule {
       case OWN_AIRCRAFT -> OwnAircraftItems.of(context);
 
       case OUT_OF_TIME -> UncheckedFlightItems.outOfTimeItems(context);
-      case LATE_FLIGHTS -> UncheckedFlightItems.lateItems(context);
+      case LATE_FLIGHTS -> LateFlightItems.offers(context);
+      case OWN_MEETINGS -> LateFlightItems.meetings(context);
       case OWN_CONFLICTS -> UncheckedFlightItems.ownConflictItems(context);
       case PILOTS -> PilotItems.of(context);
       case UNDECLARED -> UncheckedFlightItems.undeclaredItems(context);

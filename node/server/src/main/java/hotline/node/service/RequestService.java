@@ -64,7 +64,9 @@ import hotline.node.service.notice.FlightAttentionService;
 import hotline.node.service.notice.FlownFlights;
 import hotline.node.service.notice.KeyedDeclarations;
 import hotline.node.service.notice.LateFlights;
+import hotline.node.service.notice.LocalShifts;
 import hotline.node.service.notice.NoticeFollowUp;
+import hotline.node.service.notice.OwnMeetings;
 import hotline.node.service.notice.PlanningService;
 import hotline.node.service.notice.UndeclaredFlights;
 import hotline.node.service.plan.PlanService;
@@ -117,6 +119,8 @@ public final class RequestService implements Closeable {
   final PlanningService planning;
   private final KeyedDeclarations keyedDeclarations;
   private final AsFlownAmendments asFlown;
+  private final LocalShifts localShifts;
+  private final OwnMeetings ownMeetings;
   final PlanService planner;
   final RunningTasks runningTasks;
   final FlightCheckService flightChecks;
@@ -196,7 +200,9 @@ public final class RequestService implements Closeable {
             runningTasks,
             random);
     var flown = new FlownFlights(context, store, services.notices, traffic::picture);
-    asFlown = new AsFlownAmendments(context, services.notices, planning);
+    localShifts = new LocalShifts(context, store, flown);
+    ownMeetings = new OwnMeetings(context, store, services.notices, flown);
+    asFlown = new AsFlownAmendments(context, store, services.notices, planning);
     keyedDeclarations =
         new KeyedDeclarations(
             store.declarationKeys(), context.statements(), planning, services.notices);
@@ -246,7 +252,8 @@ public final class RequestService implements Closeable {
             store,
             undeclaredFlights,
             new FlightCoverageService(context, store, traffic, watch.positions)::compute,
-            new LateFlights(context, store, services.notices, planning, flown));
+            new LateFlights(context, store, services.notices, planning, flown),
+            ownMeetings);
     keepOutEffects = new KeepOutEffects(context, store, traffic, flightAttention::flightCoverage);
     health = HealthService.withRecord(context, traffic.feeds());
     imports =
@@ -304,6 +311,7 @@ public final class RequestService implements Closeable {
     trafficRecorder.start(watch.traffic, watch.alerts);
     if (!watch.live.feeds().isEmpty() && !isAlertLoopStarted.getAndSet(true)) {
       alertLoop.start();
+      localShifts.start();
     }
   }
 
@@ -391,6 +399,7 @@ public final class RequestService implements Closeable {
       case NoticeRequest.Shift shift -> planner.shift(shift);
       case NoticeRequest.MakeExact exact -> asFlown.makeExact(exact);
       case NoticeRequest.Retime late -> asFlown.retime(late);
+      case NoticeRequest.MarkMeeting meeting -> ownMeetings.mark(meeting);
       case NoticeRequest.ChangeState change -> services.notices.changeState(change);
       case NoticeRequest.ConfirmInstructions told -> guidance.confirm(told);
       case NoticeRequest.Dispute dispute -> services.notices.dispute(dispute);
@@ -438,6 +447,7 @@ public final class RequestService implements Closeable {
   @Override
   public void close() {
     alertLoop.close();
+    localShifts.close();
     planner.close();
     postMonitor.close();
   }

@@ -30,6 +30,7 @@ final class SampleRequestBodies {
           Map.entry("post-notices-shift", "{\"verticalFeet\": 500}"),
           Map.entry("post-notices-exact", "{}"),
           Map.entry("post-notices-retime", "{\"seconds\": 420}"),
+          Map.entry("post-notices-meeting", "{\"other\": \"N-23456\", \"intended\": true}"),
           Map.entry("post-notices-find-shift", ""),
           Map.entry("post-notices-find-moves", ""),
           Map.entry("post-notices-lock", "{\"level\": true}"),
@@ -119,7 +120,8 @@ final class SampleRequestBodies {
               "post-incidents-from-event", "{\"event\": \"crossing:1\", \"version\": \"1-0\"}"),
           Map.entry(
               "post-boundary-switches",
-              "{\"watch\": \"CROSSING_SOUND\", \"subject\": \"river\", \"on\": true, \"post\": \"p\", \"officer\": \"o\"}"),
+              "{\"watch\": \"CROSSING_SOUND\", \"subject\": \"river\", \"on\": true, \"post\":"
+                  + " \"p\", \"officer\": \"o\"}"),
           Map.entry("post-waiting-items-seen", ""),
           Map.entry("post-warnings-close", ""),
           Map.entry(

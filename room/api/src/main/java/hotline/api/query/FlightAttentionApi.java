@@ -30,6 +30,12 @@ public interface FlightAttentionApi {
       summary = "This party's flights that are flown at another time than declared")
   List<LateFlight> lateFlights();
 
+  /** Returns the conflicts between this party's own flights, the earliest first. */
+  @Query(
+      value = "/own-meetings",
+      summary = "Conflicts between this party's own flights, at their measured delays")
+  List<OwnMeeting> ownMeetings();
+
   /**
    * Returns this party's broad flights that should be activated or ended. This depends only on the
    * times of the blocks, because reporting the take-off or the landing would reveal the times of
@@ -114,7 +120,10 @@ public interface FlightAttentionApi {
    * @param keepOuts a warning for each keep-out that only the shifted flight crosses
    * @param warningCount how many different conflicts and keep-outs the offer has named so far
    * @param followers the references of the flights that follow it under the same call sign. If
-   *     there are any, it should not be shifted without them.
+   *     there are any, it should not be shifted without them. They are checked with it.
+   * @param ownFlights the references of the first few flights of this party that it would meet
+   * @param stay the number of the stay that its aircraft has overrun, and that should be lengthened
+   *     by {@code seconds}; null if the whole flight should be shifted
    */
   record LateFlight(
       String entity,
@@ -126,5 +135,24 @@ public interface FlightAttentionApi {
       List<String> conflicts,
       List<Sentence> keepOuts,
       int warningCount,
-      List<String> followers) {}
+      List<String> followers,
+      List<String> ownFlights,
+      @Nullable Integer stay) {}
+
+  /**
+   * Two of this party's flights that conflict, at the delays that the node has measured.
+   *
+   * @param start when the next period of the conflict begins
+   * @param flying whether either flight is activated, or its aircraft has been seen on its route
+   * @param intended whether an officer has marked the meeting as intended
+   */
+  record OwnMeeting(
+      String firstEntity,
+      String firstName,
+      String secondEntity,
+      String secondName,
+      Instant start,
+      Instant end,
+      boolean flying,
+      boolean intended) {}
 }

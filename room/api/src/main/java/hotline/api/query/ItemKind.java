@@ -183,6 +183,10 @@ public enum ItemKind {
       UNACCEPTED,
       CAUSE_GONE),
 
+  /** Two of this party's flights that will meet, of which at least one is flying. */
+  OWN_MEETING(
+      FlightAttentionApi.OwnMeeting.class, PagingTopic.OTHER, DUE, MINOR, QUIET, CAUSE_GONE),
+
   /** This party's aircraft that reports an emergency. */
   OWN_AIRCRAFT_EMERGENCY(
       StripViews.AircraftDanger.class,

@@ -186,12 +186,36 @@ public sealed interface NoticeRequest extends Request {
    *
    * @param seconds how late the aircraft is, up to an hour; negative if it is early
    * @param version the version of the notice to amend, or null for the newest
+   * @param stay the number of a sortie's stay in the air, from 1, that is lengthened instead of
+   *     shifting the whole flight; or null
+   * @param followers whether the flights that follow under the same call sign are shifted too
    */
   @Operation(
       path = "/notices/{entity}/retime",
       summary = "Amend a notice to the time at which its aircraft is flying",
       right = Right.SPEAK)
-  record Retime(String entity, long seconds, @Nullable Integer version) implements NoticeRequest {}
+  record Retime(
+      String entity,
+      long seconds,
+      @Nullable Integer version,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer stay,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean followers)
+      implements NoticeRequest {
+    /** Creates a request that shifts the whole of one flight. */
+    public Retime(String entity, long seconds, @Nullable Integer version) {
+      this(entity, seconds, version, null, null);
+    }
+  }
+
+  /**
+   * Marks the meeting of two of this party's flights as intended, or removes that mark. Nothing is
+   * sent to other parties.
+   */
+  @Operation(
+      path = "/notices/{entity}/meeting",
+      summary = "Mark the meeting of two own flights as intended; nothing is sent",
+      right = Right.SPEAK)
+  record MarkMeeting(String entity, String other, boolean intended) implements NoticeRequest {}
 
   /**
    * Changes the state of a notice to {@code ACTIVATED}, {@code NONCONFORMING}, {@code CONTINGENT}

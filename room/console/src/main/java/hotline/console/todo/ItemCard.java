@@ -197,6 +197,7 @@ public final class ItemCard {
             page, page.localise(formation.words()), page.noticeUrl(formation.entity()) + "#nc");
       }
       case LATE_FLIGHT -> ofSubject(page, item, "todo/late", "flight");
+      case OWN_MEETING -> ofSubject(page, item, "todo/ownMeeting", "meeting");
       case OUT_OF_TIME_FLIGHT -> ofSubject(page, item, "todo/outOfTime", "flight");
       case PILOT_INSTRUCTION -> ofSubject(page, item, "todo/pilots", "group");
       case OWN_CONFLICT -> ofSubject(page, item, "todo/ownConflict", "conflict");

@@ -127,7 +127,7 @@ public final class PlanService implements PlanApi, Closeable {
             new EnquiryClient(context, threads, detailExchange, roundTripByParty),
             services.flown());
     advisor = new FlightAdvisor(surveyFactory);
-    moveSearches = new MoveSearches(advisor, context.clock());
+    moveSearches = new MoveSearches(surveyFactory);
     shiftService = new ShiftService(surveyFactory, services.planning());
     conflictAnswers =
         new ConflictAnswers(

@@ -29,7 +29,7 @@ final class ScopeTable {
       /notices /notices/* /notices/*/moves /notices/*/flown-by /conflicts /disclosures /plan /locks
       /out-of-time-flights /late-flights /flight-coverage /own-conflicts /progress /notices/*/obstacles
       /pilot-instructions /disclosures/totals /notices/*/disclosures /notices/*/exact
-      /off-plan-flights /undeclared-flights /spreadsheet/template /spreadsheet/days/*
+      /off-plan-flights /own-meetings /undeclared-flights /spreadsheet/template /spreadsheet/days/*
       /messages /messages/* /messages/*/incident /messages/*/acknowledgements
       /keep-outs /todo /alarms /open-messages /open-items /floods/*
       /record/entries /record/entries/* /record/prove/* /unrecorded /unrecorded/*/statement
@@ -51,7 +51,7 @@ final class ScopeTable {
       """
       /notices /notices/draft /notices/check /notices/*/shift /notices/*/state /notices/*/lock
       /notices/batch /notices/*/flown-by /notices/*/find-shift /notices/*/find-moves /notices/*/exact
-      /notices/*/retime
+      /notices/*/retime /notices/*/meeting
       /import /import/review /import/declare
       """;
 

@@ -46,7 +46,7 @@ class ScopedTokenWebTest {
           TokenScope.READ,
           "",
           TokenScope.DECLARE,
-          "/notices(/batch|/draft|/check|/./(shift|exact|retime|state|lock|flown-by|find-shift|find-moves))?"
+          "/notices(/batch|/draft|/check|/./(shift|exact|retime|meeting|state|lock|flown-by|find-shift|find-moves))?"
               + "|/import(/review|/declare)?",
           TokenScope.URGENT,
           "/stop|/keep-out|/messages/./details",
