@@ -35,7 +35,7 @@ class ListSectionsTest {
 
   @Test
   void listStaysShortWithThreeHundredConflicts() {
-    SampleConflicts.add(line, 0, 300);
+    SampleConflicts.addOnSeparateFlights(line, 0, 300);
     line.addMessage(SampleMessages.incomingStop());
 
     String list = screen.fetchAlarmFragment();
@@ -47,7 +47,7 @@ class ListSectionsTest {
             "Act now",
             "STOP from South",
             "166 conflicts to acknowledge",
-            "DLH4YK",
+            "data-key=\"conflict:C-100",
             "Next 15 minutes",
             "24 more conflicts",
             "Waiting for South",
@@ -58,9 +58,9 @@ class ListSectionsTest {
 
   @Test
   void acknowledgingAllCoversOnlyTheConflictsThatWereCounted() {
-    SampleConflicts.add(line, 0, 10);
+    SampleConflicts.addOnSeparateFlights(line, 0, 10);
     String displayed = batchKey();
-    SampleConflicts.add(line, 10, 1);
+    SampleConflicts.addOnSeparateFlights(line, 10, 1);
 
     var _ = screen.postForm("/act/todo/accept", "item=" + displayed);
 
@@ -68,6 +68,14 @@ class ListSectionsTest {
     var _ = screen.postForm("/act/todo/accept", "item=" + batchKey());
     assertThat(screen.fetchAlarmFragment())
         .doesNotContainPattern("\"unaccepted\"\\s+data-key=\"conflict");
+  }
+
+  @Test
+  void flightWithManyConflictsHasOneCard() {
+    SampleConflicts.add(line, 0, 10);
+    String list = screen.fetchAlarmFragment();
+    assertThat(ConsoleClient.countOccurrences(list, "class=\"shape conflict\"")).isOne();
+    assertThat(list).contains("7 more conflicts").doesNotContain("to acknowledge");
   }
 
   @Test

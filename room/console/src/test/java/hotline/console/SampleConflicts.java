@@ -19,6 +19,13 @@ final class SampleConflicts {
     }
   }
 
+  /** Works like {@link #add}, but each conflict concerns another flight of North. */
+  static void addOnSeparateFlights(FakeLine line, int from, int count) {
+    for (int i = from; i < from + count; i++) {
+      line.conflicts.add(create(i, "a%031x".formatted(i), "S-" + i, null, null));
+    }
+  }
+
   /** Returns the conflict with this index, against a flight of South with the given reference. */
   static Conflict create(int i, String otherReference) {
     return create(i, otherReference, null, null);
@@ -29,12 +36,22 @@ final class SampleConflicts {
    */
   static Conflict create(
       int i, String otherReference, @Nullable Long horizontalMm, @Nullable Long verticalFeet) {
+    String ownEntity = Samples.conflict(ConflictState.OPEN).ownEntity();
+    return create(i, ownEntity, otherReference, horizontalMm, verticalFeet);
+  }
+
+  private static Conflict create(
+      int i,
+      String ownEntity,
+      String otherReference,
+      @Nullable Long horizontalMm,
+      @Nullable Long verticalFeet) {
     Conflict sample = Samples.conflict(ConflictState.OPEN);
     Instant start = Samples.NOW.plusSeconds(300 + 20L * i);
     boolean ours = i % 2 == 0;
     return new Conflict(
         "C-" + (100 + i),
-        sample.ownEntity(),
+        ownEntity,
         sample.ownReference(),
         "%032x".formatted(i),
         otherReference,
