@@ -5,6 +5,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlightDelay;
 import hotline.flight.GridBlocks;
+import hotline.flight.Itinerary;
 import hotline.flight.MovedVolumes;
 import hotline.flight.PlannerFlights;
 import hotline.line.base.NoticeRef;
@@ -128,8 +129,9 @@ final class DayPlanning {
                   (int) (1_000 * path.trackDegreesAt(atS)),
                   nowUs,
                   TermsDefaults.SEPARATION)
-              : FlightDelay.departureUs(sortie.airspace()).stream()
-                  .map(each -> nowUs - each)
+              : Itinerary.of(sortie.airspace().flown()).departureUs().stream()
+                  .filter(_ -> !sortie.airspace().isBroad())
+                  .mapToLong(each -> nowUs - each)
                   .findAny();
       if (delayUs.isPresent()) {
         long shiftUs =
