@@ -186,6 +186,16 @@ final class EveryFeatureWriter {
     JsonNode own =
         flights.valueStream().filter(each -> each.get("own").asBoolean()).toList().getFirst();
     site.run("south", "conflict lock --level " + own.get("reference").asString());
+    // Earlier releases have no intended meetings.
+    if (site.attempt("south", "notice meetings").code() == 0) {
+      List<String> references =
+          flights
+              .valueStream()
+              .filter(each -> each.get("own").asBoolean())
+              .map(each -> each.get("reference").asString())
+              .toList();
+      site.run("south", "notice intend " + references.getFirst() + " " + references.getLast());
+    }
     site.run("south", "proximity off --category patrol");
     site.run("south", "positions stop east");
     site.run("south", "positions ignore east");

@@ -102,6 +102,7 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   public final List<OffPlanFlight> offPlanFlights = new CopyOnWriteArrayList<>();
   public final List<OutOfTimeFlight> outOfTimeFlights = new CopyOnWriteArrayList<>();
   public final List<FlightAttentionApi.LateFlight> lateFlights = new CopyOnWriteArrayList<>();
+  public final List<FlightAttentionApi.OwnMeeting> ownMeetings = new CopyOnWriteArrayList<>();
   public final List<PlanViews.OwnConflict> ownConflicts = new CopyOnWriteArrayList<>();
   public final List<UndeclaredFlight> undeclaredFlights = new CopyOnWriteArrayList<>();
 
@@ -198,6 +199,11 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
       @Override
       public List<LateFlight> lateFlights() {
         return List.copyOf(lateFlights);
+      }
+
+      @Override
+      public List<OwnMeeting> ownMeetings() {
+        return List.copyOf(ownMeetings);
       }
 
       @Override

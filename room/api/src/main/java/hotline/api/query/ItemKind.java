@@ -183,6 +183,10 @@ public enum ItemKind {
       UNACCEPTED,
       CAUSE_GONE),
 
+  /** Two of this party's flights that will meet, of which at least one is flying. */
+  OWN_MEETING(
+      FlightAttentionApi.OwnMeeting.class, PagingTopic.OTHER, DUE, MINOR, QUIET, CAUSE_GONE),
+
   /** The answer of a take-off check. It is silent, because an officer has just asked for it. */
   TAKE_OFF_CHECK(TakeOffApi.TakeOff.class, PagingTopic.OTHER, DUE, MAJOR, QUIET, CAUSE_GONE),
   /** This party's flight that waits on the ground for a later take-off. */

@@ -36,7 +36,12 @@ public final class FlightResponses {
                 .orElse(origin));
       }
       case NoticeRequest.Retime late ->
-          new FormResponse(named(page, page.findNotice(late.entity()), reply), origin);
+          // The flight's page offers a move that parts it from another flight of this party.
+          new FormResponse(
+              named(page, page.findNotice(late.entity()), reply),
+              FlightMeetings.unintendedOf(page, late.entity()).isEmpty()
+                  ? origin
+                  : "/notices/" + late.entity());
       // The answer is on its card, and must not be repeated in the colour of a success.
       case NoticeRequest.Ready _ ->
           new FormResponse(FormResult.searched(Sentence.of("take-off.answered")), origin);

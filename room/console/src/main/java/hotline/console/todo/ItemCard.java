@@ -197,6 +197,7 @@ public final class ItemCard {
             page, page.localise(formation.words()), page.noticeUrl(formation.entity()) + "#nc");
       }
       case LATE_FLIGHT -> ofSubject(page, item, "todo/late", "flight");
+      case OWN_MEETING -> ofSubject(page, item, "todo/ownMeeting", "meeting");
       case TAKE_OFF_CHECK, TAKE_OFF_WAIT, TAKE_OFF_DUE, MISSED_START, NOT_ACTIVATED ->
           ofSubject(page, item, "takeoff/card", "flight");
       case OUT_OF_TIME_FLIGHT -> ofSubject(page, item, "todo/outOfTime", "flight");

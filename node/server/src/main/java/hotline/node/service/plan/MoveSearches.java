@@ -1,10 +1,13 @@
 package hotline.node.service.plan;
 
+import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.view.FlightMoves;
+import hotline.flight.FlownFlight;
 import hotline.line.base.NoticeRef;
 import hotline.line.notice.Notice;
 import hotline.node.base.BoundedMap;
+import hotline.node.base.Micros;
 import hotline.planner.Displacement;
 import hotline.text.Sentence;
 import java.time.Duration;
@@ -28,14 +31,16 @@ final class MoveSearches {
   /** How long a result is offered. It is short, because other flights may change. */
   private static final Duration RESULT_LIFETIME = Duration.ofMinutes(2);
 
+  private final TrafficSurvey.Factory surveys;
   private final FlightAdvisor advisor;
   private final InstantSource clock;
   private final Map<NoticeRef, FlightMoves> results =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(RESULTS_MAX));
 
-  MoveSearches(FlightAdvisor advisor, InstantSource clock) {
-    this.advisor = advisor;
-    this.clock = clock;
+  MoveSearches(TrafficSurvey.Factory surveys) {
+    this.surveys = surveys;
+    advisor = new FlightAdvisor(surveys);
+    clock = surveys.context().clock();
   }
 
   FlightMoves search(Notice notice) {
@@ -44,7 +49,11 @@ final class MoveSearches {
     Sentence caution = null;
     FlightMoves.SuggestedMove ownLevel = null;
     try {
-      FlightAdvisor.FoundMoves found = advisor.findConflictFreeMoves(notice, MOVES_MAX);
+      boolean meetsOwnFlight = meetsOwnFlight(notice);
+      Optional<FlightAdvisor.FoundMoves> parting =
+          meetsOwnFlight ? findPartingMoves(notice) : Optional.empty();
+      FlightAdvisor.FoundMoves found =
+          parting.orElseGet(() -> advisor.findConflictFreeMoves(notice, MOVES_MAX));
       moves = found.moves().stream().map(MoveSearches::toView).toList();
       ownLevel = found.ownLevel().map(MoveSearches::toView).orElse(null);
       if (found.isLinked()) {
@@ -56,6 +65,10 @@ final class MoveSearches {
         problem = Sentence.of("plan.keep-out");
       } else if (found.endAtOpposedLevel()) {
         caution = Sentence.of("plan.opposite-level.one");
+      }
+      if (meetsOwnFlight && parting.isEmpty() && !found.moves().isEmpty()) {
+        Sentence remains = Sentence.of("meeting.remains");
+        caution = caution == null ? remains : caution.followedBy(remains);
       }
     } catch (RefusedException refused) {
       problem = refused.reply().sentence();
@@ -69,6 +82,30 @@ final class MoveSearches {
 
   private static FlightMoves.SuggestedMove toView(Displacement move) {
     return new FlightMoves.SuggestedMove(move.feet(), FlightAdvisor.timeShiftSeconds(move));
+  }
+
+  private boolean meetsOwnFlight(Notice notice) {
+    long nowUs = Micros.fromInstant(clock.instant());
+    List<FlownFlight> flights =
+        surveys.context().terms().map(surveys.flown()::all).orElse(List.of());
+    return flights.stream()
+        .filter(each -> each.id().equals(notice.entity()))
+        .anyMatch(each -> !each.meetingsWith(flights, nowUs).isEmpty());
+  }
+
+  /** Returns the moves that also end a flight's meetings with this party's other flights. */
+  private Optional<FlightAdvisor.FoundMoves> findPartingMoves(Notice notice) {
+    try {
+      return Optional.of(
+              new FlightAdvisor(surveys.endingOwnMeetings())
+                  .findConflictFreeMoves(notice, MOVES_MAX))
+          .filter(found -> !found.moves().isEmpty());
+    } catch (RefusedException refused) {
+      if (refused.reply().code().equals(RefusalCodes.LOCKED)) {
+        return Optional.empty();
+      }
+      throw refused;
+    }
   }
 
   Optional<FlightMoves> recentResult(Notice notice) {

@@ -30,7 +30,7 @@ final class ScopeTable {
       /out-of-time-flights /late-flights /flight-coverage /own-conflicts /progress /notices/*/obstacles
       /take-offs /notices/*/take-off
       /pilot-instructions /disclosures/totals /notices/*/disclosures /notices/*/exact /notices/*/levels
-      /off-plan-flights /undeclared-flights /spreadsheet/template /spreadsheet/days/*
+      /off-plan-flights /own-meetings /undeclared-flights /spreadsheet/template /spreadsheet/days/*
       /messages /messages/* /messages/*/incident /messages/*/acknowledgements
       /keep-outs /todo /alarms /open-messages /open-items /floods/*
       /record/entries /record/entries/* /record/prove/* /unrecorded /unrecorded/*/statement
@@ -52,7 +52,7 @@ final class ScopeTable {
       """
       /notices /notices/draft /notices/check /notices/*/shift /notices/*/state /notices/*/lock
       /notices/batch /notices/*/flown-by /notices/*/find-shift /notices/*/find-moves /notices/*/exact
-      /notices/*/retime /notices/*/ready /notices/*/take-off
+      /notices/*/retime /notices/*/meeting /notices/*/ready /notices/*/take-off
       /import /import/review /import/declare
       """;
 
