@@ -22,7 +22,7 @@
       <div data-key="${answer.id() + ":" + option.choice()}">
         @template.part.form(form, css = "row", explain = false, body = @`
           @template.part.hidden(form, "answer", answer.id())
-          @template.part.button(form, "choice", option.choice(), page.localise(option.words()), leads ? "btn go" : "btn")
+          @template.part.button(form, "choice", option.choice(), label = @`<span>${page.localise(option.words())}</span>`, css = leads ? "btn go" : "btn")
         `)
       </div>
     @endfor
