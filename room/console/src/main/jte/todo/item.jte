@@ -21,7 +21,7 @@
 !{boolean several = item.kind() == ItemKind.CONFLICT_BATCH || (item.flood() != null && !item.flood().own());}
 !{boolean brief = !card && ItemCard.fitsOneLine(item);}
 <li class="item ${priority}${brief ? " brief" : ""}" data-state="${entry.state().name().toLowerCase(java.util.Locale.ROOT)}"
-    data-key="${item.key()}" data-late="${overdue}" data-select="${selection}" data-aircraft="${item.sounds() && !ItemCard.tracksOf(item).isEmpty() ? ItemCard.tracksOf(item) : null}"
+    data-key="${item.key()}" data-late="${overdue}" data-select="${selection}" data-danger="${entry.isOpenDanger()}" data-aircraft="${(item.sounds() || entry.isOpenDanger()) && !ItemCard.tracksOf(item).isEmpty() ? ItemCard.tracksOf(item) : null}"
     data-id="${item.id()}" data-pin="${pin.isEmpty() ? null : pin}" data-collision="${entry.isCollisionCourse()}" data-encounter="${entry.advised().isPresent()}" data-advises="${!entry.aircraft().isEmpty() || item.kind() == ItemKind.PILOT_INSTRUCTION}">
   @if(item.isConflict())
     <span class="shape conflict">${AlarmShapes.renderShape("p2")}</span>

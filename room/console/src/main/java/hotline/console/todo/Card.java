@@ -195,7 +195,7 @@ public record Card(
     return Optional.ofNullable(TrafficText.warningTime(alertsOf(item).toList()));
   }
 
-  boolean isOpenDanger() {
+  public boolean isOpenDanger() {
     return Gravity.isOpenDanger(item);
   }
 
