@@ -62,6 +62,8 @@ interface MapFlight {
   period?: string;
   offPlan?: string;
   unseen?: string;
+  /** Whether it is a keep-out that awaits our answer. */
+  unanswered?: boolean;
   address?: string;
 }
 
@@ -106,9 +108,10 @@ interface MapAircraft {
   /** Names the flights of other parties that it is inside. */
   inside?: string;
   askable?: boolean;
-  /** The feed that supplied its position. Only a selected aircraft has this and a trail. */
+  /** The feed that supplied its position. */
   feed?: string;
-  trail?: MapPoint[];
+  /** Its earlier positions in the order of time, if it is selected or in an encounter. */
+  trail?: TrailPoint[];
   /** How much older than ageMs the position may be. */
   delayMs?: number;
   /** Replaces the level that would be derived from feet. */
@@ -118,6 +121,8 @@ interface MapAircraft {
   /** Whether it gets a full data block. */
   prominent: boolean;
   alert?: string;
+  /** The colour of its danger. */
+  tone?: Tone;
   /** The name of what lies ahead, if that is a close pass or worse. */
   threat?: string;
   hasPassed?: boolean;
@@ -139,7 +144,9 @@ interface MapScene {
   shapes: MapShape[];
   aircraft: MapAircraft[];
   markers: MapMarker[];
-  links: MapAircraft[][];
+  encounters: MapEncounter[];
+  /** The points that must be in view for the selection to be understood. */
+  focus: MapPoint[];
   passes?: MapPass[];
   dimmed: boolean;
   isUnseen(flight: MapFlight): boolean;
@@ -152,7 +159,40 @@ interface MapPass {
   ends: MapPoint[];
   inMs: number;
   distances: string;
-  collision: boolean;
+  tone: Tone;
+}
+
+/** The priority of a card, which decides its colour: red, amber or grey. */
+type Tone = "p1" | "p2" | "p3";
+
+/** What the map knows of a card in the list (todo/item.jte). */
+interface MapCard {
+  key: string;
+  select?: string;
+  /** The ids of its tracks, unless its selection key names them. */
+  aircraft: string[];
+  sounds: boolean;
+  danger: boolean;
+  tone: Tone;
+}
+
+/** Two aircraft whose alert is open, and then has a tone, or has just ended. */
+interface MapEncounter {
+  key: string;
+  pair: MapAircraft[];
+  selected: boolean;
+  tone?: Tone;
+  card?: MapCard;
+  /** When the alert last applied, and how close the aircraft had come by then. */
+  ended?: { at: number; distances: string };
+  /** Where each aircraft was when they passed. */
+  closest?: { ends: MapPoint[]; distances: string };
+}
+
+interface TrailPoint {
+  at: number;
+  point: MapPoint;
+  feet: number | null;
 }
 
 interface TextLine {
@@ -169,6 +209,8 @@ interface RoomRequest {
   heading?: number | null;
   /** The positions of other symbols, to which the box should not be nearer than to its own. */
   rivals?: Pixel[];
+  /** Further symbols, to which the box is never nearer, even if it must then be omitted. */
+  strangers?: Pixel[];
   /**
    * What the box may cover if there is no free room. An optional one covers nothing, and an
    * important one may cover scenery. A required one may also move far away, and cover symbols. A

@@ -23,5 +23,8 @@
     <a id="map-omitted" href="${page.urlFor("/flights")}" hidden></a>
     <button id="map-outside" type="button" hidden></button>
   </div>
-  @template.map.legend(page)
+  <details class="map-key">
+    <summary>${page.text("map.legend")}</summary>
+    @template.map.legend(page)
+  </details>
 </section>

@@ -1,4 +1,4 @@
-<%-- An alert from the side, and its advice. --%>
+<%-- An alert from the side. Its advice is on its card. --%>
 @import hotline.console.sideview.SideView
 @param hotline.console.page.PageContext page
 @param hotline.api.view.traffic.AlertViews.Detail detail
@@ -9,14 +9,6 @@
   ${page.text("traffic.begins")} ${page.time(alert.begins())}
 `;}
 <div class="side-figure">
-  <h2 id="side-title">${page.text("side.alert", alert.number())}</h2>
+  <h2 id="side-title"><a href="/alerts/${alert.number()}">${page.text("side.alert", alert.number())}</a></h2>
   @template.part.sideChart(SideView.alertChart(page, detail), alert.begins(), closest, description)
-</div>
-<div class="side-moves">
-  <header>
-    <h2>${page.text("traffic.advice.title")}</h2>
-    <a href="/alerts/${alert.number()}">${page.text("todo.details")}</a>
-  </header>
-  <div>@template.traffic.coordinated(page, detail)</div>
-  <p class="note">${page.text("traffic.advice.note")}</p>
 </div>

@@ -144,7 +144,9 @@ class ListSectionsTest {
         .containsSubsequence(
             "Move it 1000 ft up", "onlyIfClear", "Move it 2000 ft down", "Move it 5 min later");
     assertThat(screen.fetchHtml("/side-view?select=alert:7"))
-        .contains("descend immediately to flight level 370");
+        .as("the advice is on the alert's card")
+        .contains("<svg", "href=\"/alerts/7\"")
+        .doesNotContain("descend immediately");
     assertThat(screen.fetchHtml("/side-view?select=conflict:0.0"))
         .contains(" hidden")
         .doesNotContain("<svg");

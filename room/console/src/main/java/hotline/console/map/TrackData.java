@@ -12,6 +12,7 @@ import hotline.api.view.traffic.TrafficViews;
 import hotline.console.page.Format;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
+import hotline.console.traffic.AfterThePass;
 import hotline.console.traffic.PredictedPass;
 import hotline.console.traffic.TrafficText;
 import hotline.text.Sentence;
@@ -28,12 +29,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The traffic on the map, as JSON: the airborne tracks that have a position, and the open alerts.
- * The browser polls this every second, so it contains nothing else, and the script does the
- * wording.
+ * The traffic on the map, as JSON: the airborne tracks that have a position, the open alerts, and
+ * those that have just ended. The browser polls this every second, so it contains nothing else, and
+ * the script does the wording.
  *
  * @param taken the time of this picture in milliseconds since 1970; null in a replay of an instant
  *     for which no traffic is stored
+ * @param ended the alerts that have just been seen to end, the latest first; empty in a replay
  * @param own the ids of this party's tracks; empty in a replay
  * @param inside the flights of other parties that a track is inside, in words, by the track's id
  */
@@ -41,6 +43,7 @@ public record TrackData(
     @Nullable Long taken,
     List<AircraftMarker> tracks,
     List<AlertMarker> alerts,
+    List<EndedAlertMarker> ended,
     Set<String> own,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> inside) {
   /** The path that the page's script polls. */
@@ -130,6 +133,23 @@ public record TrackData(
     }
   }
 
+  /**
+   * An alert that has just ended.
+   *
+   * @param at when it last applied, in milliseconds since 1970 by the clock of {@code taken}
+   * @param distances how close the aircraft had come by then
+   */
+  record EndedAlertMarker(String key, long at, List<String> aircraft, String distances) {
+    static EndedAlertMarker of(TrafficViews.Alert alert, PageContext page) {
+      Duration age = Duration.between(alert.last(), trafficTime(page, page.now()));
+      return new EndedAlertMarker(
+          "alert:" + alert.number(),
+          page.now().minus(age).toEpochMilli(),
+          List.of(alert.first().id(), alert.second().id()),
+          TrafficText.separationOf(alert, alert.closestMm(), alert.closestFt()));
+    }
+  }
+
   public static TrackData of(PageContext page) {
     TrackData seen =
         page.traffic()
@@ -142,9 +162,10 @@ public record TrackData(
                         data.taken,
                         data.tracks,
                         Stream.concat(data.alerts.stream(), findingsOf(page)).toList(),
+                        AfterThePass.justEnded(page).stream().map(each -> EndedAlertMarker.of(each, page)).toList(),
                         page.api().boundaries().ownTrackIds(),
                         surroundingFlights(page)))
-            .orElse(new TrackData(null, List.of(), List.of(), Set.of(), Map.of()));
+            .orElse(new TrackData(null, List.of(), List.of(), List.of(), Set.of(), Map.of()));
     return page.sharedTraffic().map(shared -> seen.with(shared, page)).orElse(seen);
   }
 
@@ -236,6 +257,7 @@ public record TrackData(
         Objects.requireNonNullElse(taken, shared.at().toEpochMilli()),
         allTracks,
         allAlerts,
+        ended,
         own,
         inside);
   }
@@ -254,6 +276,7 @@ public record TrackData(
                     null))
             .toList(),
         traffic.alerts().stream().map(alert -> toAlertMarker(alert, now)).toList(),
+        List.of(),
         Set.of(),
         Map.of());
   }

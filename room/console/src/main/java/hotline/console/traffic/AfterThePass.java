@@ -13,6 +13,7 @@ import hotline.console.page.PageContext;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -105,6 +106,23 @@ public final class AfterThePass {
         && !track.tooOldToPredict()
         && track.doubt() == null
         && track.delayMs() == null;
+  }
+
+  /**
+   * Returns the alerts that sounded and have just been seen to end, the latest first. The map shows
+   * their outcome for as long as the list says "clear of traffic".
+   */
+  public static List<Alert> justEnded(PageContext page) {
+    Instant now = page.api().traffic().trafficSummary().at();
+    if (now == null) {
+      return List.of();
+    }
+    return page.api().alerts().alerts(true).stream()
+        .filter(each -> hasEnded(each) && each.last().isAfter(now.minus(CLEAR_SHOWN)))
+        .filter(each -> !TrafficText.isSilent(each))
+        .sorted(Comparator.comparing(Alert::last).reversed())
+        .limit(CLEAR_CALLS_MAX)
+        .toList();
   }
 
   /**

@@ -163,11 +163,12 @@ public final class TrafficText {
    * Formats the distances between the aircraft of an alert, of which the vertical may be unknown.
    */
   public static Html formatSeparation(TrafficViews.Alert alert, long horizontalMm, int verticalFt) {
-    return Format.isolateValue(
-        Distances.formatSeparation(horizontalMm)
-            + " / "
-            + feetOrUnknown(alert, verticalFt)
-            + " ft");
+    return Format.isolateValue(separationOf(alert, horizontalMm, verticalFt));
+  }
+
+  /** Returns the text of {@link #formatSeparation} without markup. */
+  public static String separationOf(TrafficViews.Alert alert, long horizontalMm, int verticalFt) {
+    return Distances.formatSeparation(horizontalMm) + " / " + feetOrUnknown(alert, verticalFt) + " ft";
   }
 
   private static Object feetOrUnknown(TrafficViews.Alert alert, int verticalFt) {

@@ -2,7 +2,8 @@
 //
 // map-clock.js holds the instant that is shown, and map-feed.js loads the data for it. Whenever
 // either changes, or the selection, a menu or the theme does, map-scene.js decides what is visible.
-// map-airspace.js and map-traffic.js then paint it, and time-bar.js draws the bar below the map.
+// map-airspace.js and map-traffic.js then paint it, map-framing.js moves the view, and time-bar.js
+// draws the bar below the map.
 // The flight form uses the same picture without traffic, menus and time bar.
 (() => {
   "use strict";
@@ -12,9 +13,6 @@
   const { project, nearestCopy, timeOfDay } = hotline.mapUnits;
   const { map } = base;
   const TICK_MS = 1000;
-  const REVEAL_MARGIN_PX = 48;
-  const REVEAL_ZOOM_MIN = 7;
-  const ALERT_SPACING_MIN_PX = 40;
   const page = hotline.page;
   const watch = chart.closest(".air-picture");
   const banner = document.getElementById("map-banner");
@@ -23,7 +21,6 @@
   const selection = () => hotline.selection.get();
   let scene = null;
   let builtAt = 0;
-  let hasBuilt = false;
   let pinned = null; // The id of a track that was clicked, but belongs to nothing that is selectable.
 
   const clock = hotline.mapClock({
@@ -39,6 +36,7 @@
   });
   const timeBar = watch && hotline.timeBar(document.getElementById("time-bar"), clock);
   const airspace = hotline.mapAirspace(base);
+  const framing = hotline.mapFraming(base);
   const addTrails = hotline.mapTrails(invalidate);
   const traffic = hotline.mapTraffic(base, { airspace, elapsedMs, showsLabels: () => menus.isOn("labels") });
 
@@ -61,14 +59,13 @@
     if (page.aborted) return;
     const shown = feed.shown();
     builtAt = Date.now();
-    const cards = watch ? [...document.querySelectorAll("#alarm-banner li, #todo .todo-cards > li")] : [];
     const inputs = {
       ...shown, instant: clock.instant(), mode: clock.mode(), stale: feed.isTrafficStale(), hasFeed: feed.hasFeed(),
       selection: selection(), pinned, levels: menus.levels(), allCells: menus.isOn("cells"),
-      urgent: new Set(cards.map((card) => card.dataset.select)),
+      cards: watch ? framing.readCards() : [],
     };
     scene = hotline.mapScene(inputs);
-    if (shown.traffic && inputs.mode === "live") addTrails(scene.aircraft.filter((each) => each.feed !== undefined && (each.selected || each.id === pinned)), shown.traffic);
+    if (shown.traffic && inputs.mode === "live") addTrails(scene, pinned, shown.traffic);
     if (banner) showBanner(shown);
     offerAreas(shown);
     airspace.show(scene);
@@ -77,9 +74,13 @@
     timeBarChanged = false;
     if (shown.data) chart.dataset.drawn = scene.flightCount;
     if (shown.traffic || chart.dataset.tracked) chart.dataset.tracked = scene.trackCount;
-    if (revealPending) reveal();
-    if (watch && shown.data) revealNewKeepOuts(shown.data.keepOuts ?? []);
-    if (watch && shown.data) revealNewAlarms(cards, inputs);
+    if (watch && shown.data && !feed.isLoading()) {
+      framing.update(scene, {
+        cards: inputs.cards, isLive: inputs.mode === "live", keepOuts: shown.data.keepOuts ?? [],
+        hasSelection: shown.data.query.get("select") === selection(),
+        focusOf: (key) => hotline.mapScene({ ...inputs, selection: key }).focus,
+      });
+    }
     if (omittedNote) showMissingFlights();
     animate();
   }
@@ -137,8 +138,8 @@
     }
   }
   outsideNote?.addEventListener("click", () => {
-    revealPending = followsResize = false;
-    bringIntoView(upcomingParts().flatMap(({ points }) => points));
+    framing.bringIntoView(upcomingParts().flatMap(({ points }) => points));
+    base.markMoved();
     chart.focus(); // The button disappears.
     invalidate();
   });
@@ -166,80 +167,9 @@
   chart.airPicture = { clock, scene: () => scene, shapes: airspace.painted, painted: traffic.painted };
 
   // ---- The selection
-  // The view moves only if a part of the selection is outside it, or too small to be understood.
-  let revealPending = selection() !== null;
-  let followsResize = revealPending;
-  function reveal() {
-    if (!map.getSize()?.[1] || !scene.focus.length) return;
-    // The outlines of a selection arrive with the next answer of the node.
-    revealPending = feed.shown().data?.query.get("select") !== selection();
-    bringIntoView(scene.focus);
-  }
-
-  // An unanswered keep-out is brought into view once, but never at the expense of a selected alert,
-  // or of the selection with which the page was opened.
-  /** @type {Set<string> | null} */
-  let knownKeepOuts = hotline.revealedOnMap?.keepOuts ?? null;
-  /** @param {{key: string, unanswered: boolean}[]} keepOuts */
-  function revealNewKeepOuts(keepOuts) {
-    if (!hasBuilt && selection()) knownKeepOuts = new Set(keepOuts.map(({ key }) => key));
-    knownKeepOuts ??= new Set();
-    if (!map.getSize()?.[1] || clock.mode() !== "live" || selection()?.startsWith("alert:")) return;
-    const added = scene.shapes.filter(({ flight }) => flight?.unanswered && !knownKeepOuts.has(flight.key));
-    knownKeepOuts = new Set(keepOuts.map(({ key }) => key));
-    if (!added.length) return;
-    revealPending = followsResize = false;
-    bringIntoView([...added.flatMap(({ ring }) => ring), ...scene.links.flat().map(({ point }) => point)]);
-  }
-
-  // A card that begins to sound is brought into view once, when the map has its place. The aircraft
-  // of open alerts and the selection stay in view, so that no message can draw the map away from them.
-  /** @type {Set<string>} */
-  let revealedAlarms = hotline.revealedOnMap?.alarms ?? new Set();
-  // What has been brought into view does not move the map again when the officer returns to this tab.
-  if (watch) page.addEventListener("abort", () => { hotline.revealedOnMap = { keepOuts: knownKeepOuts, alarms: revealedAlarms }; });
-  /** @type {(cards: HTMLElement[], inputs: object) => void} */
-  function revealNewAlarms(cards, inputs) {
-    if (!map.getSize()?.[1] || clock.mode() !== "live") return;
-    const sounding = cards.map((card) => card.dataset).filter(({ state }) => state === "unaccepted");
-    revealedAlarms = new Set(sounding.map(({ key }) => key).filter((key) => revealedAlarms.has(key)));
-    const [centreX] = map.getView().getCenter();
-    const view = map.getView().calculateExtent(map.getSize());
-    const points = sounding.filter(({ key }) => !revealedAlarms.has(key)).flatMap(({ key, select, aircraft }) => {
-      const ids = aircraft?.split("\n") ?? [];
-      const found = select ? hotline.mapScene({ ...inputs, selection: select }).focus
-        : (inputs.traffic?.tracks ?? []).filter(({ id }) => ids.includes(id)).map(({ lat, lng }) => project(lat, lng));
-      // A page that was opened with a selection shows that selection.
-      if (found.length || !hasBuilt && selection()) revealedAlarms.add(key);
-      return !hasBuilt && selection() ? [] : found;
-    });
-    hasBuilt = true;
-    if (selection()?.startsWith("alert:") || points.every(([x, y]) => ol.extent.containsXY(view, nearestCopy(x, centreX), y))) return;
-    bringIntoView([...points, ...scene.focus, ...scene.links.flat().map(({ point }) => point)]);
-  }
-
-  /** @param {number[][]} focus */
-  function bringIntoView(focus) {
-    const size = map.getSize();
-    const view = map.getView();
-    const [centreX, centreY] = view.getCenter();
-    const points = focus.map(([x, y]) => [nearestCopy(x, centreX), y]);
-    const [reachX, reachY] = size.map((length) => Math.max(length / 2 - REVEAL_MARGIN_PX, length / 4) * view.getResolution());
-    const inView = points.every(([x, y]) => Math.abs(x - centreX) <= reachX && Math.abs(y - centreY) <= reachY);
-    const extent = ol.extent.boundingExtent(points);
-    const spanPx = Math.hypot(...ol.extent.getSize(extent)) / view.getResolution();
-    const tooSmall = spanPx < ALERT_SPACING_MIN_PX && (view.getZoom() < REVEAL_ZOOM_MIN || (points.length > 1 && spanPx > 0));
-    if (inView && !tooSmall) return;
-    base.fit(points, tooSmall ? {} : { maxZoom: view.getZoom(), padding: Array(4).fill(REVEAL_MARGIN_PX + 16) });
-    base.markMoved();
-  }
-  // The side view opens a moment after the selection, and takes room from the map.
-  map.on("change:size", () => { revealPending ||= followsResize; invalidate(); });
-  map.on("pointerdrag", () => { revealPending = followsResize = false; });
-
+  map.on("change:size", invalidate);
   let picking = false;
   hotline.on("hotline:selected", () => {
-    revealPending = followsResize = selection() !== null;
     timeBarChanged = true;
     if (!picking) { pinned = null; base.say(); }
     reload();

@@ -4,21 +4,21 @@
 //   shapes    outlines of volumes and cells, for map-airspace.js
 //   aircraft  tracks, and declared or reported positions, for map-traffic.js
 //   markers   conflicts and messages
-//   links     the pairs of aircraft in an active alert
-//   passes    the predicted closest points of those pairs
+//   encounters  the pairs of aircraft whose alert is open or has just ended
+//   passes    the predicted closest points of the open ones
 //   focus     the points that must be in view for the selection to be understood
 //   soon      the flights of the next 15 minutes that the level filter admits
 // Its number omitted counts those for which there is no room.
 // Its function isUnseen tells whether a flight is active although no feed shows its aircraft.
 "use strict";
-hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, pinned, levels, allCells, urgent }) => {
+hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, pinned, levels, allCells, cards }) => {
   const { NM, SOON_MS, radians, project, nearestCopy, path, scaleAt, circle, timeOfDay } = hotline.mapUnits;
   const CIRCLE_CORNERS = 48;
   const LABELLED_KEEP_OUTS_MAX = 3;
   const LOST_TRACK_SHOWN_MS = 30_000; // How long a lost track stays on the map. The Traffic page lists it for longer.
-  const scene = { shapes: [], aircraft: [], markers: [], links: [], focus: [], soon: [], trackCount: 0, flightCount: 0, omitted: data?.leftSoon ?? 0 };
+  const scene = { shapes: [], aircraft: [], markers: [], focus: [], soon: [], trackCount: 0, flightCount: 0, omitted: data?.leftSoon ?? 0 };
   const { notices: flights = [], conflicts = [], messages = [], keepOuts = [] } = data ?? {};
-  const { tracks = [], alerts = [] } = traffic ?? {};
+  const { tracks = [], alerts = [], ended = [] } = traffic ?? {};
 
   const isActive = ({ start, end }) => start <= instant && instant < end;
   const isSoon = ({ start, end }) => start <= instant + SOON_MS && instant < end;
@@ -28,7 +28,7 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
 
   const selectedConflict = conflicts.find(({ key }) => key === selection);
   const selectedMessage = messages.find(({ key }) => key === selection);
-  const selectedAlert = alerts.find(({ key }) => key === selection);
+  const selectedAlert = [...alerts, ...ended].find(({ key }) => key === selection);
   const selectedKeepOut = keepOuts.find(({ key }) => key === selection);
   const selectedFlights = new Set((selectedConflict ?? selectedKeepOut ?? selectedMessage)?.flights ?? [selection]);
   // An area that the selected flight crosses must not be dimmed with the rest.
@@ -49,16 +49,23 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
     for (const id of alert.aircraft) alertsByTrack.set(id, alert);
   }
 
+  // A danger takes its colour from its card. An alert that is only a line on another card has none.
+  const cardOfTrack = (id) => cards.find(({ danger, aircraft }) => danger && aircraft.includes(id));
+  const cardOf = (alert) => cards.find(({ select }) => select === alert.key) ?? alert.aircraft.map(cardOfTrack).find(Boolean);
+  const toneOf = (alert) => cardOf(alert)?.tone ?? (alert.pass?.collision && !alert.silent ? "p1" : "p2");
+  const parted = new Set(ended.flatMap((alert) => alert.aircraft));
+
   const trackedFlights = new Set();
-  const alerted = new Map();
+  const shownTracks = new Map();
   for (const track of tracks) {
     const flight = track.report ? flights.find(({ key }) => key === track.report.flight)
       : flightsByTrack.get(mode === "past" ? track.name.toUpperCase() : track.id);
     const inSelectedAlert = selectedAlert?.aircraft.includes(track.id) ?? false;
-    const alert = inSelectedAlert ? selectedAlert : alertsByTrack.get(track.id);
+    const alert = inSelectedAlert && activeAlerts.includes(selectedAlert) ? selectedAlert : alertsByTrack.get(track.id);
+    const tone = alert ? toneOf(alert) : cardOfTrack(track.id)?.tone;
     const selected = inSelectedAlert || track.id === selectedTrack || selectedFlights.has(flight?.key);
     trackedFlights.add(flight);
-    if (!selected && !alert && !heightInLevels(track.feet)) continue;
+    if (!selected && !tone && !heightInLevels(track.feet)) continue;
     const isMissed = selected || alert || (flight && (flight.start <= instant || flight.offPlan));
     if ((track.lostForMs ?? 0) > LOST_TRACK_SHOWN_MS && !isMissed) continue;
     const state = stale ? "STALE" : track.tooOld ? "TOO_OLD" : track.state;
@@ -74,22 +81,24 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
       inside: mode === "live" ? traffic.inside?.[track.id] : undefined,
       askable: mode === "live" && !track.report && !flight && !ownTracks.has(track.id),
       doubtful: track.doubtful, delayMs: track.delayMs,
-      alert: alert?.state, hasPassed: alert?.passed,
+      alert: alert?.state, tone, hasPassed: alert?.passed,
       threat: alert?.pass?.threat,
-      prominent: selected || Boolean(alert && (!alert.silent || alert.own.length)) || track.id === pinned,
+      prominent: selected || Boolean(alert ? !alert.silent || alert.own.length : tone) || parted.has(track.id) || track.id === pinned,
     };
     scene.aircraft.push(aircraft);
-    if (alert) alerted.set(track.id, aircraft);
+    shownTracks.set(track.id, aircraft);
     if (selected) scene.focus.push(point);
   }
   scene.trackCount = scene.aircraft.length;
-  scene.links = activeAlerts.map((alert) => alert.aircraft.map((id) => alerted.get(id))).filter((pair) => pair.every(Boolean));
-  scene.passes = activeAlerts.filter((alert) => alert.pass?.inMs > 0 && (!alert.silent || alert === selectedAlert)).flatMap((alert) => {
-    const pair = alert.aircraft.map((id) => alerted.get(id));
+  scene.encounters = [...activeAlerts, ...ended].map((alert) => ({
+    key: alert.key, alert, pair: alert.aircraft.map((id) => shownTracks.get(id)), selected: alert === selectedAlert,
+    ...ended.includes(alert) ? { ended: alert } : { tone: toneOf(alert), card: cardOf(alert) },
+  })).filter(({ pair }) => pair.every(Boolean));
+  scene.passes = scene.encounters.filter(({ alert, selected }) => alert.pass?.inMs > 0 && (!alert.silent || selected)).flatMap(({ alert, pair, tone }) => {
     if (!pair.every((each) => each?.state === "LIVE")) return [];
     const ends = pair.map(({ point, velocity, ageMs }) => point.map((value, i) => value + (velocity?.[i] ?? 0) * (ageMs + alert.pass.inMs) / 1000));
     if (alert === selectedAlert) scene.focus.push(...ends);
-    return [{ ...alert.pass, pair, ends }];
+    return [{ ...alert.pass, pair, ends, tone }];
   });
 
   // ---- Flights
@@ -230,7 +239,7 @@ hotline.mapScene = ({ data, traffic, instant, mode, stale, hasFeed, selection, p
       addReportedAircraft(message, `${message.key} ${i}`, position, message.at, message === selectedMessage, { heading: track, levelText: level }));
   }
   for (const conflict of conflicts) {
-    const shown = conflict === selectedConflict || urgent.has(conflict.key) || conflict.flights.includes(selection) || (isSoon(conflict) && bandInLevels(conflict));
+    const shown = conflict === selectedConflict || cards.some(({ select }) => select === conflict.key) || conflict.flights.includes(selection) || (isSoon(conflict) && bandInLevels(conflict));
     if (shown && conflict.position.length) addMarker(conflict, "conflict");
   }
 

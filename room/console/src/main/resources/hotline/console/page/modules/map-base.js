@@ -5,9 +5,9 @@ import { addTermsLayer, titleOf } from "./map-terms.js";
 import { path, project } from "./map-units.js";
 import { WORLD_ZOOM, manageView } from "./map-view.js";
 
-/** The elements that float over a map. No label is placed beneath them. */
+/** The elements that float over a map. No label or danger is placed beneath them. */
 const CONTROLS =
-  ".map-controls :is(.btn, summary), .map-banner, .map-legend, .map-said:not(:empty), .ol-scale-line, .map-credit";
+  ".map-controls :is(.btn, summary), .map-banner, .map-key, .map-missing > *, .map-said:not(:empty), .ol-scale-line, .map-credit";
 
 /** @typedef {ReturnType<typeof createBaseMap>} BaseMap */
 

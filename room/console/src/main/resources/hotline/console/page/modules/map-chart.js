@@ -3,6 +3,7 @@
 import { onEachPage } from "./each-page.js";
 import { addAirspaceLayer } from "./map-airspace.js";
 import { createBaseMap } from "./map-base.js";
+import { createFraming } from "./map-framing.js";
 import { ink, label, stroke } from "./map-ink.js";
 import { addTrafficLayer } from "./map-traffic.js";
 import { createTrails } from "./map-trails.js";
@@ -94,6 +95,7 @@ function start() {
 Object.assign(hotline, {
   mapUnits: units,
   mapAirspace: addAirspaceLayer,
+  mapFraming: createFraming,
   mapTraffic: addTrafficLayer,
   mapTrails: createTrails,
 });

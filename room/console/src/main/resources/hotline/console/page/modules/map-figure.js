@@ -53,7 +53,8 @@ function toScene({ items, markers, reports }) {
       levelText: level,
       prominent: true,
     })),
-    links: [],
+    encounters: [],
+    focus: [],
     dimmed: false,
     isUnseen: () => false,
   };

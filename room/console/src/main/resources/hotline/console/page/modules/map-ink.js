@@ -13,6 +13,7 @@ const TOKENS = /** @type {const} */ ([
   "p1",
   "p1-edge",
   "p1-on",
+  "p1-text",
   "p2",
   "p2-edge",
   "p2-on",
@@ -45,6 +46,13 @@ export const font = (bold) => `${bold ? 700 : 400} 13px ${ink().sans}`;
 /** @param {string | undefined} side "n" or "s" for the first two parties */
 export const sideColour = (side) =>
   side === "n" ? ink().north : side === "s" ? ink().south : ink().text;
+
+/**
+ * Returns the colour of a danger, which is that of its card.
+ *
+ * @type {(tone: Tone, part?: "edge" | "text") => string}
+ */
+export const toneColour = (tone, part = "edge") => tone === "p3" ? ink().soft : ink()[`${tone}-${part}`];
 
 /** @type {(color: string, width: number, lineDash?: number[]) => import("ol/style.js").Stroke} */
 export const stroke = (color, width, lineDash) => new ol.style.Stroke({ color, width, lineDash });

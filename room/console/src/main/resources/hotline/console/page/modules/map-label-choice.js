@@ -4,8 +4,8 @@
 // and our own aircraft are labelled next, if necessary over the name of a town. Any other aircraft
 // is labelled only where it has no neighbour, and where its label covers nothing.
 import { briefBlock, fullBlock, linesOf } from "./map-blocks.js";
-import { ink, sideColour } from "./map-ink.js";
-import { isInAlert, markerColour } from "./map-symbols.js";
+import { ink, sideColour, toneColour } from "./map-ink.js";
+import { markerColour } from "./map-symbols.js";
 import { hoursMinutes } from "./map-units.js";
 
 export const FULL_BLOCKS_MAX = 40;
@@ -34,7 +34,7 @@ const beside = ({ aircraft, pixel, colour }) => ({
  * @returns {MapLabel}
  */
 function aircraftBlock(placed, all) {
-  const colour = isInAlert(placed.aircraft) ? ink()["p2-edge"] : placed.colour;
+  const colour = placed.aircraft.tone ? toneColour(placed.aircraft.tone) : placed.colour;
   const rivals = all.map(({ pixel }) => pixel);
   return { ...beside(placed), ...FULL, colour, rivals, lines: fullBlock(placed.aircraft) };
 }

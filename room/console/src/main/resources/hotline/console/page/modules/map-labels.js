@@ -89,13 +89,14 @@ export function createRoom({ width, height }, previousChoices) {
    * @param {RoomRequest} request
    * @param {number[]} size
    */
-  function place({ id, pixel, gaps, heading = null, rivals = [], need }, size) {
+  function place({ id, pixel, gaps, heading = null, rivals = [], strangers = [], need }, size) {
     /** @type {(options: Choice[], ...spared: Box[][]) => Choice | undefined} */
     const find = (options, ...spared) =>
       options.find((candidate) => {
         const box = boxFor(pixel, size, candidate);
         return (
           ol.extent.containsExtent([0, 0, width, height], box) &&
+          strangers.every((stranger) => distance(box, stranger) > distance(box, pixel)) &&
           [taken, ...spared].every((boxes) => isClear(box, boxes))
         );
       });

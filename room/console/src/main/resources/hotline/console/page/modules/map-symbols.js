@@ -4,7 +4,7 @@
 // reports is a diamond. A live track is filled and has a vector for the next minute; any other
 // position is hollow. A doubtful position has a dashed ring.
 import { paintLine, textWidth } from "./map-canvas.js";
-import { font, inReadingOrder, ink, sideColour } from "./map-ink.js";
+import { font, inReadingOrder, ink, sideColour, toneColour } from "./map-ink.js";
 import { radians } from "./map-units.js";
 
 export const MARKER_SIZE_PX = [26, 24];
@@ -32,9 +32,6 @@ const MARKERS = {
 /** @typedef {{ aircraft: MapAircraft, pixel: Pixel, colour: string }} PlacedAircraft */
 /** @typedef {{ marker: MapMarker, pixel: Pixel, box: Box | null }} PlacedMarker */
 
-/** @param {MapAircraft} aircraft */
-export const isInAlert = ({ alert }) => Boolean(alert) && alert !== "PAST";
-
 /**
  * @param {MapAircraft} aircraft
  * @param {string | undefined} ownSide
@@ -60,14 +57,14 @@ export const vectorEnd = ({ aircraft, pixel: [x, y] }, { resolution }) => {
   return [x + (east * 60) / resolution, y - (north * 60) / resolution];
 };
 
-/** @type {(pen: Pen, pixel: Pixel, radius: number) => void} */
-const paintHalo = (pen, [x, y], radius) => {
+/** @type {(pen: Pen, pixel: Pixel, radius: number, tone: Tone) => void} */
+const paintHalo = (pen, [x, y], radius, tone) => {
   const alpha = pen.globalAlpha;
   pen.beginPath();
   pen.arc(x, y, radius, 0, 2 * Math.PI);
   Object.assign(pen, {
-    fillStyle: ink().p2,
-    strokeStyle: ink()["p2-edge"],
+    fillStyle: toneColour(tone),
+    strokeStyle: toneColour(tone),
     lineWidth: 2,
     globalAlpha: alpha * 0.15,
   });
@@ -112,7 +109,7 @@ export function paintAircraft(pen, screen, placed, { dimmed, crowded }) {
     pen.fill();
     if (velocity) paintLine(pen, pixel, vectorEnd(placed, screen), ink()["map-land"], 5);
   }
-  if (isInAlert(aircraft)) paintHalo(pen, pixel, 15);
+  if (aircraft.tone) paintHalo(pen, pixel, 15, aircraft.tone);
   if (aircraft.doubtful && !lost) paintDoubtMark(pen, pixel);
   if (velocity) {
     pen.setLineDash(state === "DECLARED" ? [3, 3] : []);
@@ -163,7 +160,7 @@ export function paintMarker(pen, { marker, pixel, box }, dimmed) {
     pen.fillRect(pixel[0] - 2, pixel[1] - 2, 4, 4);
     if (!box) return;
   }
-  if (selected && symbol !== "stop") paintHalo(pen, [x, y + (symbol === "conflict" ? 1 : 0)], 19);
+  if (selected && symbol !== "stop") paintHalo(pen, [x, y + (symbol === "conflict" ? 1 : 0)], 19, "p2");
   const fillStyle =
     symbol === "stop" ? ink().p1 : selected || symbol === "message" ? ink().p2 : ink().pane;
   pen.save();
@@ -211,7 +208,8 @@ export function paintLeader(pen, { pixel: [x, y], box, colour, dimmed }) {
  * @param {Pen} pen
  * @param {PlacedLabel} label
  */
-export function paintLabel(pen, { box: [left, top, right, bottom], lines, colour, full, dimmed }) {
+export function paintLabel(pen, { box, lines, colour, full, dimmed, aircraft }) {
+  const [left, top, right, bottom] = box;
   const [padX, padY] = full ? BLOCK_PADDING_PX : [0, 0];
   pen.globalAlpha = dimmed ? 0.8 : 1;
   if (full) {
@@ -232,7 +230,7 @@ export function paintLabel(pen, { box: [left, top, right, bottom], lines, colour
     const [x, y] = [left + padX, top + padY + (i + 0.5) * LINE_PX + 1];
     pen.font = font(tone !== "plain");
     pen.fillStyle = full
-      ? { title: ink().text, plain: ink().soft, alert: ink()["p2-text"] }[tone]
+      ? { title: ink().text, plain: ink().soft, alert: toneColour(aircraft?.tone ?? "p2", "text") }[tone]
       : colour;
     if (!full) pen.strokeText(text, x, y);
     pen.fillText(text, x, y);

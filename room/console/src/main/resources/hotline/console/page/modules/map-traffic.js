@@ -1,11 +1,10 @@
 // The layer with the aircraft, markers and labels of a scene. Only live tracks and declared
 // positions move between two scenes.
 import { describe } from "./map-blocks.js";
-import { addCanvasLayer, paintLine } from "./map-canvas.js";
-import { ink } from "./map-ink.js";
+import { addCanvasLayer } from "./map-canvas.js";
 import { FULL_BLOCKS_MAX, chooseLabels } from "./map-label-choice.js";
 import { around, createRoom } from "./map-labels.js";
-import { paintPass, passLabel } from "./map-passes.js";
+import { paintEncounter, passLabels } from "./map-passes.js";
 import * as symbols from "./map-symbols.js";
 import { paintTrail } from "./map-trails.js";
 
@@ -15,6 +14,7 @@ const MARKERS_MAX = 100;
 const PASS_LABELS_MAX = 6;
 const EXTRAPOLATION_MAX_MS = 15_000; // After this time the node no longer calls a track live.
 const REACH_PX = 12;
+const SAME_PLACE_PX = 24;
 
 /** @typedef {import("./map-symbols.js").PlacedAircraft} PlacedAircraft */
 /** @typedef {import("./map-symbols.js").PlacedMarker} PlacedMarker */
@@ -34,6 +34,24 @@ const isOn =
   ({ width, height }) =>
   ({ pixel: [x, y] }) =>
     x >= 0 && y >= 0 && x <= width && y <= height;
+
+/**
+ * Returns the positions of the aircraft in other encounters, with which a label must not be
+ * confused. Aircraft whose symbols touch its own cannot be told apart in any case.
+ *
+ * @param {MapLabel & { pair?: MapAircraft[] }} label
+ * @param {MapScene} scene
+ * @param {PlacedAircraft[]} prominent
+ */
+function strangersOf({ aircraft, pair, pixel: [x, y] }, { encounters }, prominent) {
+  const pairs = encounters.map((each) => each.pair);
+  const own = pair ?? pairs.filter((each) => aircraft && each.includes(aircraft)).flat();
+  const others = new Set(own.length ? pairs.flat().filter((each) => !own.includes(each)) : []);
+  return prominent
+    .filter((each) => others.has(each.aircraft))
+    .map(({ pixel }) => pixel)
+    .filter((pixel) => Math.hypot(pixel[0] - x, pixel[1] - y) > SAME_PLACE_PX);
+}
 
 /**
  * Finds room for the markers and labels.
@@ -73,16 +91,17 @@ function layOut(room, screen, scene, { aircraft, shapes, brief }) {
           : null;
       return { marker, pixel, box };
     });
-  const passLabels = (scene.passes ?? [])
-    .map((pass) => passLabel(pass, screen))
-    .filter(isOn(screen))
-    .slice(0, PASS_LABELS_MAX);
   const labels = [
-    ...passLabels,
+    ...passLabels(scene, screen).filter(isOn(screen)).slice(0, PASS_LABELS_MAX),
     ...chooseLabels(scene, { prominent, ordinary, markers, shapes }, { crowded, brief }),
   ].flatMap((label) => {
-    const box = room.place(label, symbols.labelSize(label));
-    return box ? [{ ...label, box }] : [];
+    const strangers = label.full ? strangersOf(label, scene, prominent) : [];
+    // A data block for which there is no room near its aircraft is reduced to the call sign.
+    for (const lines of strangers.length ? [label.lines, label.lines.slice(0, 1)] : [label.lines]) {
+      const box = room.place({ ...label, strangers }, symbols.labelSize({ ...label, lines }));
+      if (box) return [{ ...label, lines, box }];
+    }
+    return [];
   });
   return { aircraft, markers, labels };
 }
@@ -98,7 +117,7 @@ function paintPicture(
   pen,
   screen,
   { aircraft, markers, labels },
-  { links, passes = [], dimmed },
+  { encounters, passes = [], dimmed },
   elapsed,
 ) {
   const style = { dimmed, crowded: aircraft.length > SYMBOLS_MAX };
@@ -106,20 +125,11 @@ function paintPicture(
     if (!each.aircraft.prominent) symbols.paintAircraft(pen, screen, each, style);
   pen.globalAlpha = 1;
   for (const each of aircraft) paintTrail(pen, screen, each);
-  for (const pass of passes)
-    paintPass(
-      pen,
-      screen,
-      pass,
-      pass.pair.map((each) => pixelOf(each, screen, elapsed)),
-    );
-  for (const pair of links) {
-    if (passes.some((pass) => pass.pair.every((each) => pair.includes(each)))) continue;
-    pen.setLineDash(pair[0].alert === "CURRENT" ? [] : [5, 4]);
-    const [from, to] = pair.map((each) => pixelOf(each, screen, elapsed));
-    paintLine(pen, from, to, ink()["p2-edge"], 1.5);
+  for (const each of encounters) {
+    const pass = passes.find(({ pair }) => pair === each.pair);
+    const starts = each.pair.map((one) => pixelOf(one, screen, elapsed));
+    paintEncounter(pen, screen, { ...each, pass }, starts);
   }
-  pen.setLineDash([]);
   for (const label of labels) symbols.paintLeader(pen, label);
   for (const each of markers.toReversed()) symbols.paintMarker(pen, each, dimmed);
   for (const each of aircraft)
@@ -165,7 +175,8 @@ export function addTrafficLayer(
     shapes: [],
     aircraft: [],
     markers: [],
-    links: [],
+    encounters: [],
+    focus: [],
     dimmed: false,
     isUnseen: () => false,
   };

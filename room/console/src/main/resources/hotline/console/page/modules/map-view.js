@@ -18,7 +18,8 @@ const AREA_NAMES = /** @type {const} */ ([
 /** @typedef {(typeof AREA_NAMES)[number]} AreaName */
 
 /**
- * The index in AREA_NAMES and the width of the map when it was last fitted.
+ * The index in AREA_NAMES and the width of the map when it was last fitted. The index is -1 after
+ * map-framing.js has chosen the view.
  *
  * @typedef {{ rank: number, widthPx: number | undefined }} FittedArea
  */
@@ -28,16 +29,15 @@ const AREA_NAMES = /** @type {const} */ ([
  *
  * @param {OlMap} map
  * @param {MapPoint[]} points
- * @param {import("ol/View.js").FitOptions} [options]
  */
-function fitPoints(map, points, options) {
+function fitPoints(map, points) {
   const size = map.getSize();
   if (!points.length || !size?.[0] || !size[1]) return false;
   const extent = extentOf(points);
   const [x, y] = ol.extent.getCenter(extent);
   const reach = (AREA_WIDTH_MIN_M * scaleAt(y)) / 2;
   ol.extent.extend(extent, [x - reach, y, x + reach, y]);
-  map.getView().fit(extent, { size, padding: FIT_PADDING_PX, ...options });
+  map.getView().fit(extent, { size, padding: FIT_PADDING_PX });
   return true;
 }
 
@@ -89,7 +89,12 @@ export function manageView(map, chart) {
     keepFitted(area) {
       shown = area;
     },
-    fit: fitPoints.bind(null, map),
+    /** @type {(center: MapPoint, resolution: number) => void} */
+    showChosenView(center, resolution) {
+      [moved, shown] = [false, { rank: -1, widthPx: map.getSize()?.[0] }];
+      map.getView().setResolution(resolution);
+      map.getView().setCenter(center);
+    },
 
     /** @type {(name: AreaName, points: () => MapPoint[]) => void} */
     setArea(name, points) {
