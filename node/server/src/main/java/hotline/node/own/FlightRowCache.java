@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,6 +55,11 @@ final class FlightRowCache<V> {
   void put(EntityId flight, V value) {
     values.put(flight, Optional.of(value));
     hasAllRows &= values.size() < FLIGHTS_MAX;
+  }
+
+  /** Passes the cached values to an action, the least recently used first. */
+  void forEachCached(BiConsumer<EntityId, V> action) {
+    values.forEach((flight, value) -> value.ifPresent(each -> action.accept(flight, each)));
   }
 
   /** Returns a flight's value, or empty if it has none, or if an old row cannot be read. */

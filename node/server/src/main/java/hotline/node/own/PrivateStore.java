@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -172,6 +173,15 @@ public final class PrivateStore implements Closeable {
   /** Returns whether a flight was a sortie, and its volumes no longer follow from its legs. */
   public synchronized boolean hasLostLegs(NoticeRef notice) throws IOException {
     return ownAirspace(notice).flown().sortie() == null && ownAirspace.hasEarlierLegs(notice);
+  }
+
+  /** Passes the labels of the latest flights to an action, the oldest first, without any I/O. */
+  public synchronized void forEachRecentLabel(BiConsumer<EntityId, String> action) {
+    labelsByNotice.forEachCached((flight, label) -> {
+      if (!label.isEmpty()) {
+        action.accept(flight, label);
+      }
+    });
   }
 
   /** Returns the private label of one of this party's notices. */

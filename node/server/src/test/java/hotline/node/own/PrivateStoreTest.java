@@ -100,6 +100,18 @@ class PrivateStoreTest {
   }
 
   @Test
+  void latestLabelsAreListedAfterARestart() throws IOException {
+    store.saveOwnNotice(FIRST, "REGA 7", REQUEST, BROAD);
+    store.saveOwnNotice(SECOND, "REGA 8", REQUEST, BROAD);
+    store.saveOwnNotice(version(1, 1), "", REQUEST, BROAD);
+    reopenAfter();
+
+    List<String> labels = new ArrayList<>();
+    store.forEachRecentLabel((_, label) -> labels.add(label));
+    assertThat(labels).containsExactly("REGA 8");
+  }
+
+  @Test
   void missingRowLosesAllDeclaredVolumes() throws IOException {
     store.saveOwnNotice(FIRST, null, REQUEST, FlightAirspace.exact(ROUTE));
     reopenAfter("DELETE FROM own_volume WHERE item = 1");

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,8 @@ final class OwnNoticeCache {
   OwnNoticeCache(PrivateStore store, WatchContext watch) {
     this.store = store;
     this.watch = watch;
+    // Strips and dangers survive a restart, and name flights that are no longer live.
+    store.forEachRecentLabel((flight, label) -> watch.setLabel(flight, Optional.of(label)));
   }
 
   /** Returns the flights of the given notices, and reads only what has changed. */
