@@ -96,6 +96,8 @@ class JointInvestigationBrowserTest {
   }
 
   private static void exchangeTracks(OfficerBrowser north, OfficerBrowser south) {
+    assertThat(north.textOf("[aria-labelledby=ig]")).contains("our tracks").doesNotContain("Wait");
+    assertThat(south.textOf("[aria-labelledby=ig]")).doesNotContain("exhibits");
     north
         .unfold("Hand over")
         .pressButton("Hand over")
@@ -129,7 +131,14 @@ class JointInvestigationBrowserTest {
         .unfold("Propose a finding")
         .fillField("words", "Neither room passed a manoeuvre to its pilot.");
     south.click(south.locateAll("[action$='/findings'] button"));
-    north.awaitText("#incident-summary", "Neither room").screenshot("incident-picture");
+    north.page().setViewportSize(1_366, 768);
+    north.awaitText("#incident-summary", "Neither room");
+    north.page().locator("h1").scrollIntoViewIfNeeded();
+    north.screenshot("incident-picture");
+    var decline = north.locateAll("summary:text-is('Decline')").boundingBox();
+    assertThat(decline.y + decline.height).as("on the first screen").isLessThan(768);
+    assertThat(north.locateAll(".time-axis .name").allTextContents())
+        .containsExactlyInAnyOrder("NOR88", "SOU19");
     north.unfold("Decline").fillField("reason", "We told our pilot to climb.");
     north.click(north.locateAll("[action$='/decline'] button"));
     south

@@ -64,7 +64,8 @@ class ShiftBrowserTest {
     north
         .page()
         .evaluate(
-            "() => { chart.forDrawing.markMoved(); chart.forDrawing.map.getView().setCenter([-4e6, 5e6]); }");
+            "() => { chart.forDrawing.markMoved(); chart.forDrawing.map.getView().setCenter([-4e6,"
+                + " 5e6]); }");
     north.awaitText("#map-outside", "6").click(north.locateAll("#map-outside"));
     north.page().waitForFunction("() => chart.airPicture.shapes().length === 6");
     assertThat(north.locateAll("#map-omitted").isHidden()).isTrue();
@@ -101,7 +102,10 @@ class ShiftBrowserTest {
     TwoPartyLine.submit(north.dataDirectory(), "notice activate", flight);
     TwoPartyLine.submit(north.dataDirectory(), "notice end", flight);
     north.navigateTo("/").pressButton("STOP from South", "Details").pressButton("Open an incident");
-    north.awaitText("#it", "Timeline").click(north.locateAll("#other-events summary"));
+    north
+        .unfold("Events in the timeline")
+        .awaitText("#it", "Timeline")
+        .click(north.locateAll("#other-events summary"));
     assertThat(north.textOf("#other-events"))
         .containsSubsequence(
             "NOR1 declared",
@@ -118,7 +122,9 @@ class ShiftBrowserTest {
         .awaitText("#todo", HeadOnTrafficFeed.LOW_AIRCRAFT_ADDRESS)
         .screenshot("shift-alerts");
     south.navigateTo("/alerts/1").pressButton("Open an incident");
-    south.awaitText("[data-basis=observed]", "Closest point of the tracks");
+    south
+        .unfold("Events in the timeline")
+        .awaitText("[data-basis=observed]", "Closest point of the tracks");
     south.page().locator("track-map .chart[data-tracks='2']").waitFor();
     south.screenshot("shift-incident-tracks");
   }

@@ -56,6 +56,11 @@ class SortieFormTest {
         assertThat(desk.locateAll("[name^=to-]:visible").count()).isEqualTo(6);
         desk.page().locator("h1").scrollIntoViewIfNeeded();
         desk.screenshot("sortie-form");
+        var declare = desk.locateAll(".send-bar .go").boundingBox();
+        assertThat(declare.y + declare.height).as("on the first screen").isLessThan(768);
+        assertThat(desk.locateAll("#check").getAttribute("data-stays"))
+            .as("the orbit is drawn")
+            .matches("\\[\\[[-0-9, ]+]]");
         String path = declare(desk, "HAWK2");
         desk.navigateTo(path).awaitText("#legs", "Stay at Chur").screenshot("sortie-page");
         desk.navigateTo(path + "/amend").unfold("Speeds, rate");

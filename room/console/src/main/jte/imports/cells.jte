@@ -1,11 +1,15 @@
-<%-- The tables of a spreadsheet as they were read: the meaning above each column, and the doubtful cells marked. --%>
+<%-- The tables of a spreadsheet as they were read: the meaning above each column, and the doubtful cells marked.
+     They are folded unless a question about them is open. --%>
 @import hotline.api.view.SpreadsheetViews
 @import hotline.console.page.Format
 @import java.util.List
 @param hotline.console.page.PageContext page
 @param List<SpreadsheetViews.DisplayedTable> tables
-@template.part.pane("ic", page.text("spreadsheet.cells"), aside = page.text("spreadsheet.cells.legend"), flush = true, body = @`
-  <div class="scroll sheet-cells" tabindex="0" role="group" aria-labelledby="ic">
+@param boolean open = false
+<details open="${open}">
+  <summary id="ic">${page.text("spreadsheet.cells")}</summary>
+  <p class="note">${page.text("spreadsheet.cells.legend")}</p>
+  <div class="pane scroll sheet-cells" tabindex="0" role="group" aria-labelledby="ic">
     @for(var table : tables)
       <table>
         @if(!table.titles().isEmpty())
@@ -37,4 +41,4 @@
       </table>
     @endfor
   </div>
-`)
+</details>

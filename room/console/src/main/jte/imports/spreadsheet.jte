@@ -80,7 +80,7 @@
           @endif
         </div>
       `)
-      @template.imports.cells(page, tables)
+      @template.imports.cells(page, tables, open = !sheet.questions().isEmpty() || !unread.isEmpty())
       @template.part.table("ir", page.text("import.items"), page.textColumns("import.columns"),
           none = page.text("import.none-found"), rows = @`
         @for(var item : review.items())
@@ -89,5 +89,5 @@
       `)
     `)
   @endif
-  @if(!sheet.questions().isEmpty() && !hasChoice)@template.imports.cells(page, tables)@endif
+  @if(!sheet.questions().isEmpty() && !hasChoice)@template.imports.cells(page, tables, open = true)@endif
 </div>

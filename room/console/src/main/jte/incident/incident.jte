@@ -10,15 +10,15 @@
 !{var picture = new IncidentPicture(page, incident);}
 !{var timeline = picture.timeline();}
 !{java.util.List<hotline.api.view.casefile.EvidenceViews.EvidenceTransfer> transfers = page.isReplay() ? java.util.List.of() : page.api().casework().evidenceTransfers(reference);}
-!{var summary = new hotline.console.incident.IncidentSummary(incident, page.line().party());}
+!{var files = hotline.console.incident.OwnEvidence.listFor(page, incident, picture, transfers);}
+!{var summary = hotline.console.incident.IncidentSummary.of(page, incident, files);}
 <main class="page side incident" id="main">
   <div class="stack gap1 wide casework" id="incident-file" data-live>
     @template.incident.headline(page, incident, picture)
     <div class="incident-top" id="incident-top">
       @template.incident.picture(page, picture)
       <div class="stack gap1">
-        @template.incident.readings(page, incident, picture, transfers)
-        @template.incident.summary(page, summary)
+        @template.incident.summary(page, summary, @`@template.incident.readings(page, incident, picture, transfers, files)`)
       </div>
     </div>
     @template.part.pane("ih", page.text("incident.event"), body = @`
@@ -33,7 +33,10 @@
         <div class="row"><a class="btn" href="/breaches?incident=${reference}">${page.text("breaches.claim")}</a></div>
       @endif
     `)
-    @template.incident.timeline(page, "it", page.text("timeline.heading"), timeline.rows(), page.text("timeline.note"))
+    <details id="events">
+      <summary>${page.text("incident.fold.timeline", timeline.rows().size())}</summary>
+      @template.incident.timeline(page, "it", page.text("timeline.heading"), timeline.rows(), page.text("timeline.note"))
+    </details>
     @if(!timeline.otherRows().isEmpty())
       <details id="other-events">
         <summary>${page.text("timeline.others", timeline.otherRows().size())}</summary>
@@ -53,7 +56,11 @@
         `)
       @endfor
     </div>
-    @template.incident.exhibits(page, incident.exhibits(), reference, transfers)
+    <%-- A form that comes back refused must not be hidden. --%>
+    <details id="exhibits" open="${summary.needsAssessment() || !summary.disputedExhibits().isEmpty() || page.isRedisplayingForm()}">
+      <summary>${page.text("incident.fold.exhibits", incident.exhibits().size())}</summary>
+      @template.incident.exhibits(page, incident.exhibits(), reference, transfers)
+    </details>
     !{var withdrawn = summary.motions(MotionState.RETRACTED);}
     @if(!withdrawn.isEmpty())@template.incident.motions(page, "iw", page.text("motion.state.retracted"), withdrawn)@endif
   </div>

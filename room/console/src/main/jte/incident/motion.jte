@@ -30,6 +30,44 @@
       <p>${page.partyBadge(party, true)} ${page.text("terms.not-signed")}</p>
     @endif
   @endfor
+  @if(maySign)
+    <div class="decisions">
+      !{var agree = page.form(FileRequest.Agree.class, item);}
+      @template.part.fold(agree, page.text("motion.sign"), body = @`
+        @if(seats)@template.incident.seat(page, agree)@endif
+        <p class="note">${page.text("motion.sign.note")}</p>
+        <button class="btn big">${page.text("file.send")}</button>
+      `)
+      @if(finding)
+        !{var dissent = page.form(FileRequest.Agree.class, item).withId("dissent-" + item);}
+        @template.part.fold(dissent, page.text("motion.sign-with-dissent"), body = @`
+          <label class="stack tight">
+            <span class="soft xs">${page.text("motion.dissent")}</span>
+            <textarea name="${dissent.checkedFieldName("dissent")}" dir="auto" maxlength="1000" required>${dissent.fieldValue("dissent", "")}</textarea>
+          </label>
+          <p class="note">${page.text("motion.sign.note")}</p>
+          <button class="btn big">${page.text("file.send")}</button>
+        `)
+        @if(motion.standingDeclineBy(page.line().party()).isEmpty())
+          !{var decline = page.form(IncidentRequest.Decline.class, item);}
+          @template.part.fold(decline, page.text("motion.decline"), body = @`
+            @template.part.area(decline, "reason", page.text("file.reason"), max = 900)
+            <p class="note">${page.text("motion.decline.note")}</p>
+            <button class="btn big">${page.text("file.send")}</button>
+          `)
+        @endif
+      @else
+        !{var refuse = page.form(FileRequest.Veto.class, item);}
+        @template.part.fold(refuse, page.text("motion.veto"), body = @`
+          @template.part.field(refuse, "scope", page.text("motion.scope"), required = true)
+          @template.part.area(refuse, "reason", page.text("file.reason"))
+          @if(seats)@template.incident.seat(page, refuse)@endif
+          <p class="note">${page.text("motion.veto.note")}</p>
+          <button class="btn big">${page.text("motion.veto")}</button>
+        `)
+      @endif
+    </div>
+  @endif
   <p class="row">
     <b>${signedByAll && hasDissent ? page.text("motion.signed-with-dissent") : page.word("motion.state", motion.state())}</b>
     <span>${page.text("motion.by", Format.party(motion.by().party()))}</span>
@@ -45,42 +83,5 @@
     <blockquote>${Format.userText(veto.reason())}</blockquote>
   @endfor
   @if(motion.next() != null)<p>${page.text("group.next")}: ${page.time(motion.next())}</p>@endif
-  @if(maySign)
-    !{var agree = page.form(FileRequest.Agree.class, item);}
-    @template.part.fold(agree, page.text("motion.sign"), body = @`
-      @if(seats)@template.incident.seat(page, agree)@endif
-      <p class="note">${page.text("motion.sign.note")}</p>
-      <button class="btn big">${page.text("file.send")}</button>
-    `)
-  @endif
-  @if(maySign && finding)
-    !{var dissent = page.form(FileRequest.Agree.class, item).withId("dissent-" + item);}
-    @template.part.fold(dissent, page.text("motion.sign-with-dissent"), body = @`
-      <label class="stack tight">
-        <span class="soft xs">${page.text("motion.dissent")}</span>
-        <textarea name="${dissent.checkedFieldName("dissent")}" dir="auto" maxlength="1000" required>${dissent.fieldValue("dissent", "")}</textarea>
-      </label>
-      <p class="note">${page.text("motion.sign.note")}</p>
-      <button class="btn big">${page.text("file.send")}</button>
-    `)
-    @if(motion.standingDeclineBy(page.line().party()).isEmpty())
-      !{var decline = page.form(IncidentRequest.Decline.class, item);}
-      @template.part.fold(decline, page.text("motion.decline"), body = @`
-        @template.part.area(decline, "reason", page.text("file.reason"), max = 900)
-        <p class="note">${page.text("motion.decline.note")}</p>
-        <button class="btn big">${page.text("file.send")}</button>
-      `)
-    @endif
-  @endif
-  @if(maySign && !finding)
-    !{var refuse = page.form(FileRequest.Veto.class, item);}
-    @template.part.fold(refuse, page.text("motion.veto"), body = @`
-      @template.part.field(refuse, "scope", page.text("motion.scope"), required = true)
-      @template.part.area(refuse, "reason", page.text("file.reason"))
-      @if(seats)@template.incident.seat(page, refuse)@endif
-      <p class="note">${page.text("motion.veto.note")}</p>
-      <button class="btn big">${page.text("motion.veto")}</button>
-    `)
-  @endif
   @if(motion.by().own() && motion.state() == MotionState.OPEN && !closed)@template.incident.retract(page, item)@endif
 </article>

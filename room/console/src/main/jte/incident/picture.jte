@@ -43,9 +43,10 @@
         <svg viewBox="0 0 100 ${TimeAxis.SIDE_VIEW_HEIGHT}" preserveAspectRatio="none">
           @for(var band : picture.bands())<path class="declared of-${band.side()}" d="${band.path()}"/>@endfor
           @for(var line : map.lines())
-            <path class="track of-${line.side()}" stroke-dasharray="${TrackMap.dashArray(line.dash())}" d="${axis.profileOf(line)}"><title>${line.name()} (${line.source()})</title></path>
+            <path class="track of-${line.side()}" stroke-dasharray="${TrackMap.dashArray(line.dash())}" d="${axis.profileOf(line)}"><title>${line.name()}, ${line.source()}</title></path>
           @endfor
         </svg>
+        @for(var name : axis.namesOf(map.lines()))<text class="name" x="${name.x()}" y="${name.baseline()}">${Html.text(name.text())}</text>@endfor
         <line class="cursor" data-kept x1="${axis.x(picture.at())}" x2="${axis.x(picture.at())}" y1="0" y2="100%"/>
       </svg>
     @endif

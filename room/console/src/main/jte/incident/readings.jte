@@ -12,7 +12,7 @@
 @param CaseViews.Incident incident
 @param hotline.console.incident.IncidentPicture picture
 @param java.util.List<hotline.api.view.casefile.EvidenceViews.EvidenceTransfer> transfers
-!{var files = OwnEvidence.listFor(page, incident, picture, transfers);}
+@param java.util.List<OwnEvidence> files
 @template.part.pane("ir", page.text("picture.recorded"), body = @`
   <dl class="facts">
     @for(var party : picture.parties())
@@ -80,7 +80,7 @@
         @endfor
         @template.part.select(form, "party", page.text("transfer.to"), parties, parties.size() > 1 ? page.text("page.choose") : null)
         <p>${hotline.console.incident.TrackChoice.describeDisclosure(page, incident.from(), incident.to())}</p>
-        <p class="note">${page.text("transfer.note")}</p>
+        <p class="note" id="hand-over-files">${page.text("transfer.note")}</p>
         <button class="btn big">${page.text("transfer.hand-over")}</button>
       `)
     </div>

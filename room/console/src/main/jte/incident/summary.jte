@@ -1,4 +1,4 @@
-<%-- This party's next step in an incident, what is agreed, and what is disputed. --%>
+<%-- This party's next step in an incident, what each party recorded, what is agreed, and what is disputed. --%>
 @import hotline.api.request.FileRequest
 @import hotline.api.request.IncidentRequest
 @import hotline.api.view.casefile.AssessmentWord
@@ -7,6 +7,7 @@
 @import hotline.console.page.Format
 @param hotline.console.page.PageContext page
 @param hotline.console.incident.IncidentSummary summary
+@param gg.jte.Content readings
 !{var incident = summary.incident();}
 <div class="stack gap1" id="incident-summary">
   @template.part.pane("ig", page.text(page.isReadOnly() ? "motion.state.open" : "incident.next"), body = @`
@@ -26,6 +27,7 @@
       @template.incident.wording(page, page.form(IncidentRequest.Finding.class, incident.reference()), page.text("motion.finding"))
     @endif
   `)
+  ${readings}
   @template.part.pane("if", page.text("incident.summary.agreed"), body = @`
     @for(var motion : summary.agreed())
       @template.incident.motion(page, motion)

@@ -20,6 +20,7 @@
       @for(var area : map.areas())<path class="declared of-${area.side()}" d="${TrackMap.pathOf(projection, area)}"/>@endfor
       @for(var line : map.lines())
         <path class="track of-${line.side()}" stroke-dasharray="${TrackMap.dashArray(line.dash())}" d="${TrackMap.pathOf(projection, line)}"/>
+        <path class="track of-${line.side()}" d="${TrackMap.arrowsOf(projection, line)}"/>
       @endfor
       @if(!map.place().isEmpty())<path class="hit" d="${TrackMap.pathOf(projection, map.place())}m-7-7l14 14m0-14l-14 14"/>@endif
       @for(var label : map.labels(projection))<text class="${label.css()}" x="${label.x()}" y="${label.y()}">${Html.text(label.text())}</text>@endfor

@@ -5,7 +5,6 @@
 @if(preview.conflictsOfBlocks() > 0)<p id="conflicts-of-blocks">${page.text("broad.conflicts", preview.conflictsOfBlocks())}</p>@endif
 @for(var rule : preview.brokenRules())<p class="broken-rule">${AlarmShapes.renderLabelledShape("p3", page.localise(rule))}</p>@endfor
 @template.notice.broad(page, preview.flight(), hotline.console.present.FlightText.summaryOf(page, preview.flight().privateVolumes()))
-${hotline.console.map.MapDrawing.ofBlocks(page, preview.blocks(), preview.flight().privateVolumes()).pane()}
 <p class="soft" id="exceptions">
   ${page.text("broad.except")}
   @for(var exception : preview.exceptions())${page.localise(exception)} @endfor

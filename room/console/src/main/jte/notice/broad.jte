@@ -1,4 +1,4 @@
-<%-- The two views of a broad flight. The map below them draws both. --%>
+<%-- The two views of a broad flight. The page's map draws both. --%>
 @import hotline.console.notice.BroadText
 @param hotline.console.page.PageContext page
 @param hotline.api.view.BroadViews.BroadFlight flight

@@ -2,7 +2,7 @@
 @import hotline.console.present.PlaceName
 @import hotline.console.present.LevelText
 @import hotline.console.present.FlightText
-@import hotline.console.map.MapDrawing
+@import hotline.console.map.DraftMap
 @import hotline.console.page.Format
 @import hotline.console.page.AlarmShapes
 @import hotline.api.view.NoticePreview
@@ -20,7 +20,9 @@
 @param java.util.List<hotline.api.view.FlightObstacle> obstacles = java.util.List.of()
 !{var crossed = checked == null ? obstacles : checked.obstacles();}
 !{long keepOuts = crossed.stream().filter(each -> each.keepOut()).count();}
+!{var map = checked == null ? null : new DraftMap(page, checked);}
 <section class="pane verdict${checked == null && refused == null ? " unchecked" : ""}" id="check" data-outline="${outline}" data-route="${isRoute ? "true" : null}"
+         data-figure="${map == null ? null : map.toJson()}" data-stays="${sortie == null ? null : hotline.console.map.Outlines.of(sortie.stays()).toString()}"
          data-obstacles="${crossed.isEmpty() ? null : hotline.console.notice.ObstacleForm.outlinesOf(crossed)}">
   @if(checked != null || refused != null)<p class="old">${page.text("notice.check.old")}</p>@endif
   @if(checked != null)
@@ -75,8 +77,9 @@
             <b>${page.localise(checked.disclosure())}</b></p>
         @endif
         @for(var opens : checked.opens())<p>${page.text("notice.check.opens", Format.party(opens.party()))}</p>@endfor
-        ${MapDrawing.ofArea(page, seen).pane()}
       @endif
+      <div class="still">${map.renderDrawing()}</div>
+      @if(map.omittedFlights() > 0)<p class="note">${page.text("map.draft.omitted", map.omittedFlights())}</p>@endif
     </div>
     @if(checked.route() != null && isRoute && sortie == null)
       @template.part.details(page, body = @`<p id="corridor">${page.localise(checked.route())}</p>`)

@@ -10,10 +10,12 @@ import hotline.api.view.BroadViews;
 import hotline.api.view.FlightViews;
 import hotline.api.view.casefile.CaseViews;
 import hotline.console.incident.IncidentPicture;
+import hotline.console.incident.IncidentSummary;
 import hotline.console.incident.PartyTracks;
 import hotline.console.incident.SealedTrack;
 import hotline.console.incident.TrackChoice;
 import hotline.console.incident.TrackComparison;
+import hotline.console.map.TrackMap;
 import hotline.console.page.PageContext;
 import hotline.console.page.ScreenState;
 import hotline.text.Sentence;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -175,6 +178,34 @@ class IncidentPictureTest {
             : each);
 
     assertThat(warning.get()).contains("only blocks for DLH4YK", "our sensors");
+  }
+
+  @Test
+  void viewIsAskedOnlyOfAFileThatHasArrived() {
+    CaseViews.Exhibit file = INCIDENT.exhibits().getFirst();
+    CaseViews.Incident incident = with(INCIDENT, Map.of("exhibits", List.of(file)));
+
+    assertThat(new IncidentSummary(incident, "north", false, Set.of()).needsAssessment()).isTrue();
+    assertThat(
+            new IncidentSummary(incident, "north", false, Set.of(file.digest())).needsAssessment())
+        .isFalse();
+  }
+
+  @Test
+  void printedArrowsPointWhereTheAircraftFlies() {
+    TrackMap map =
+        pictureOf(
+                tracksOf(
+                    "north",
+                    Radar.TRUE.see("NOR1", 0, 90, 420),
+                    Radar.TRUE.see("SOU2", 0.7, 270, 420)))
+            .map();
+
+    for (TrackMap.Line each : map.lines()) {
+      String[] numbers = TrackMap.arrowsOf(map.projection(), each).split("[ML ]");
+      boolean pointsEast = Double.parseDouble(numbers[3]) > Double.parseDouble(numbers[1]);
+      assertThat(pointsEast).as(each.name()).isEqualTo(each.name().equals("NOR1"));
+    }
   }
 
   private String summaryWith(CaseViews.Motion finding) {

@@ -10,6 +10,7 @@ import java.util.List;
  * @param origin the first place
  * @param legs the legs in the order of flight
  * @param volumes the period and the heights of each volume, including climbs and descents
+ * @param stays the volumes of the legs in which the aircraft stays in the air at one place
  * @param slowestFeetPerMinute the slowest rate of climb and descent that the volumes allow
  * @param readBack what the node has computed and assumed, for the officer to check
  */
@@ -17,6 +18,7 @@ public record EnteredSortie(
     String origin,
     List<Leg> legs,
     List<Span> volumes,
+    List<FlightViews.Volume> stays,
     long slowestFeetPerMinute,
     Sentence readBack) {
   /** What the aircraft does in a leg. */

@@ -260,7 +260,12 @@ public final class IncidentPicture {
               feet == null ? null : Math.round(feet)));
     }
     return new TrackMap.Line(
-        key, track.name(), Format.party(party), page.partyStyleCode(party), dash, fixes);
+        key,
+        track.name(),
+        page.text("picture.seen-by", Format.party(party)).toPlainText(),
+        page.partyStyleCode(party),
+        dash,
+        fixes);
   }
 
   public List<Band> bands() {

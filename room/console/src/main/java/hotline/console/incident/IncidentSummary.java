@@ -6,15 +6,40 @@ import hotline.api.view.casefile.DisclosureCheck;
 import hotline.api.view.casefile.ExhibitSort;
 import hotline.api.view.casefile.ExhibitState;
 import hotline.api.view.casefile.MotionState;
+import hotline.console.page.PageContext;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Sorts the contents of an incident into what is agreed, what is disputed, and a party's next
  * steps.
+ *
+ * @param withholdsTracks whether the party has sealed a track that it has handed to nobody
+ * @param missingDigests the digests of the sealed files that this node does not have
  */
-public record IncidentSummary(CaseViews.Incident incident, String party) {
+public record IncidentSummary(
+    CaseViews.Incident incident,
+    String party,
+    boolean withholdsTracks,
+    Set<String> missingDigests) {
+  /** Returns the summary for this node's party, which has sealed the given files. */
+  public static IncidentSummary of(
+      PageContext page, CaseViews.Incident incident, List<OwnEvidence> ownFiles) {
+    return new IncidentSummary(
+        incident,
+        page.line().party(),
+        ownFiles.stream().anyMatch(each -> each.isDrawn() && each.transfers().isEmpty()),
+        incident.exhibits().stream()
+            .filter(each -> each.mayAssess() && each.bytes() != null && !page.isReplay())
+            .flatMap(each -> Stream.ofNullable(each.digest()))
+            .filter(digest -> page.api().casework().storedFile(digest).isEmpty())
+            .collect(Collectors.toSet()));
+  }
+
   /**
    * A step, with the id of the element at which it is taken; that is empty for the summary itself.
    */
@@ -33,10 +58,11 @@ public record IncidentSummary(CaseViews.Incident incident, String party) {
     return motions(MotionState.AGREED).stream().filter(each -> each.dissents().isEmpty()).toList();
   }
 
-  /** Returns the open texts that await this party, or to which nobody has objected. */
+  /** Returns the open texts that await this party, and then those to which nobody has objected. */
   public List<CaseViews.Motion> pending() {
     return motions(MotionState.OPEN).stream()
         .filter(each -> awaitsUs(each) || !hasObjection(each))
+        .sorted(Comparator.comparing(each -> !awaitsUs(each)))
         .toList();
   }
 
@@ -96,15 +122,29 @@ public record IncidentSummary(CaseViews.Incident incident, String party) {
     if (!hasClosed && motions(MotionState.OPEN).stream().anyMatch(this::awaitsUs)) {
       steps.add(new Step("incident.next.sign", ""));
     }
-    if (!hasClosed && incident.exhibits().stream().anyMatch(this::awaitsOurView)) {
+    if (!hasClosed && needsAssessment()) {
       steps.add(new Step("incident.next.assess", "ie"));
     }
     if (hasTask()) {
       steps.add(new Step("incident.next.task", "du"));
     }
-    return steps.isEmpty()
-        ? List.of(hasClosed ? new Step("incident.next.await-closing", "") : continuation())
-        : steps;
+    boolean offersTracks = !hasClosed && withholdsTracks;
+    if (steps.isEmpty()) {
+      Step next = hasClosed ? new Step("incident.next.await-closing", "") : continuation();
+      // A party may keep its tracks for good, so that decision replaces no step but this one.
+      if (!(offersTracks && next.textKey().equals("incident.next.await-account"))) {
+        steps.add(next);
+      }
+    }
+    if (offersTracks) {
+      steps.addFirst(new Step("incident.next.hand-over", "hand-over-files"));
+    }
+    return steps;
+  }
+
+  /** Returns whether an exhibit that this party can examine still lacks its view. */
+  public boolean needsAssessment() {
+    return incident.exhibits().stream().anyMatch(this::awaitsOurView);
   }
 
   private boolean hasTask() {
@@ -137,6 +177,7 @@ public record IncidentSummary(CaseViews.Incident incident, String party) {
 
   private boolean awaitsOurView(CaseViews.Exhibit exhibit) {
     return exhibit.mayAssess()
+        && (exhibit.digest() == null || !missingDigests.contains(exhibit.digest()))
         && incident.findings().stream()
             .flatMap(each -> each.declines().stream())
             .noneMatch(each -> each.by().id().equals(exhibit.by().id()))

@@ -27,6 +27,8 @@ public record TimeAxis(Instant from, Instant to, long lowFeet, long highFeet) {
   /** Heights are cut off this far from the event's, so that one false track flattens no other. */
   private static final double FEET_AROUND_EVENT = 5_000;
 
+  private static final int NAME_HEIGHT = 12;
+
   private static final int MARKS_PER_PARTY_MAX = 20;
 
   /** The baselines of the rows of labels around the slider. */
@@ -40,6 +42,23 @@ public record TimeAxis(Instant from, Instant to, long lowFeet, long highFeet) {
 
   /** An event on the slider. {@code baseline} is 0 if there is no room for its label. */
   public record Mark(Event event, String x, int baseline, String anchor) {}
+
+  /** The name of an aircraft in the side view, by the left end of its baseline. */
+  public record NameLabel(String text, double percent, long baseline) {
+    public String x() {
+      return String.format(Locale.ROOT, "%.2f%%", percent);
+    }
+
+    private double end() {
+      return percent + CHARACTER_PERCENT * (text.length() + 1);
+    }
+
+    private boolean overlaps(NameLabel other) {
+      return Math.abs(baseline - other.baseline) < 2 * NAME_HEIGHT
+          && percent < other.end()
+          && other.percent < end();
+    }
+  }
 
   static TimeAxis of(
       Instant from, Instant to, List<SealedTrack> tracks, @Nullable Double eventFeet) {
@@ -102,6 +121,30 @@ public record TimeAxis(Instant from, Instant to, long lowFeet, long highFeet) {
       isJoined = feet != null;
     }
     return path.toString();
+  }
+
+  /**
+   * Returns one label for each name among the tracks. It is centred on the first part of a line
+   * that has room, so that it cannot be taken for that of a line just above or below.
+   */
+  public List<NameLabel> namesOf(List<TrackMap.Line> lines) {
+    List<NameLabel> labels = new ArrayList<>();
+    for (TrackMap.Line line : lines) {
+      if (labels.stream().noneMatch(each -> each.text().equals(line.name()))) {
+        line.fixes().stream()
+            .flatMap(fix ->
+                Stream.ofNullable(fix.feet())
+                    .map(feet ->
+                        new NameLabel(
+                            line.name(),
+                            percent(Instant.ofEpochMilli(fix.atMs())),
+                            y(feet) + NAME_HEIGHT / 3)))
+            .filter(label -> label.end() <= 100 && labels.stream().noneMatch(label::overlaps))
+            .findFirst()
+            .ifPresent(labels::add);
+      }
+    }
+    return labels;
   }
 
   /** Returns the SVG path of the volumes that are declared in flight levels. */

@@ -134,23 +134,12 @@ public final class MapDrawing {
     return map.withTermsAndGrid().withDescription(name);
   }
 
-  /** Returns a map of the coarse area that other parties see of a notice. */
-  public static MapDrawing ofArea(PageContext page, FlightViews.Notice notice) {
-    MapDrawing map = new MapDrawing(page, false, Outlines.coarseOutlines(notice));
-    map.drawFilledOutlines(
-        "area fill-" + page.partyStyleCode(notice.party()), Outlines.coarseOutlines(notice));
-    map.figure.addCells(notice);
-    return map.withTermsAndGrid();
-  }
-
-  /** Returns a map of a broad flight that has not been declared: its route within its blocks. */
-  public static MapDrawing ofBlocks(
-      PageContext page, List<FlightViews.Volume> blocks, List<FlightViews.Volume> route) {
-    MapDrawing map = new MapDrawing(page, false, Outlines.of(blocks));
+  /** Returns a drawing of a flight that has not been declared: its route within its public area. */
+  static MapDrawing ofDraft(
+      PageContext page, List<List<Long>> publicArea, List<FlightViews.Volume> route) {
+    MapDrawing map = new MapDrawing(page, false, publicArea);
     map.drawFilledOutlines("vec drafted", Outlines.of(route));
-    map.drawFilledOutlines(
-        "area fill-" + page.partyStyleCode(page.line().party()), Outlines.of(blocks));
-    map.figure.addBlocks(blocks, route);
+    map.drawFilledOutlines("area fill-" + page.partyStyleCode(page.line().party()), publicArea);
     return map.withTermsAndGrid();
   }
 
@@ -227,7 +216,7 @@ public final class MapDrawing {
                 renderDrawing()));
   }
 
-  private Html renderDrawing() {
+  Html renderDrawing() {
     return new Template(
         "map/drawing",
         Map.of(

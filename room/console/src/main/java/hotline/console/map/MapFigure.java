@@ -4,12 +4,14 @@ import static hotline.console.map.MapData.displayText;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.api.view.FlightViews;
+import hotline.console.page.Format;
 import hotline.console.page.PageContext;
 import hotline.console.present.FlightText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -41,7 +43,12 @@ final class MapFigure {
       String style,
       boolean prominent,
       List<List<Long>> rings,
-      List<List<Long>> lines) {}
+      List<List<Long>> lines) {
+    Item labelled(FlightViews.Notice flight, String facts) {
+      return new Item(
+          displayText(FlightText.nameOf(flight)), facts, side, own, style, prominent, rings, lines);
+    }
+  }
 
   /** A conflict, a message or another place; {@code at} is 0 if it has no time. */
   private record Marker(String symbol, String name, String levels, long at, List<Long> position) {}
@@ -75,6 +82,33 @@ final class MapFigure {
       add(flight, true, "active", false, Outlines.exactOutlines(flight), List.of());
     } else {
       addFlight(flight);
+    }
+  }
+
+  /** Adds a flight near a draft, in faint lines, and with its period in the label. */
+  void addNeighbour(FlightViews.Notice flight) {
+    List<Long> line = MapPath.centreLine(flight);
+    List<List<Long>> cells = Outlines.coarseOutlines(flight);
+    List<List<Long>> areas =
+        Outlines.of(
+            flight.flownVolumes().stream().filter(each -> MapPath.latLng(each).isEmpty()).toList());
+    FlightText text = FlightText.of(page, flight);
+    String facts =
+        displayText(text.levelsText(), Format.periodText(text.start(), text.end(), page.now()));
+    List<Item> parts =
+        Stream.of(
+                toItem(flight, "cells", false, cells, List.of()),
+                toItem(
+                    flight,
+                    "route",
+                    false,
+                    line.isEmpty() ? List.of() : List.of(line),
+                    List.of(line)),
+                toItem(flight, "active", false, areas, List.of()))
+            .filter(each -> !each.rings().isEmpty())
+            .toList();
+    for (Item each : parts) {
+      items.add(each.equals(parts.getFirst()) ? each.labelled(flight, facts) : each);
     }
   }
 
@@ -116,17 +150,29 @@ final class MapFigure {
       List<List<Long>> rings,
       List<List<Long>> lines) {
     if (!rings.isEmpty()) {
+      Item item = toItem(flight, style, prominent, rings, lines);
       items.add(
-          new Item(
-              labelled ? displayText(FlightText.nameOf(flight)) : "",
-              labelled ? displayText(FlightText.of(page, flight).levelsText()) : "",
-              page.partyStyleCode(flight.party()),
-              flight.own(),
-              style,
-              prominent,
-              rings.stream().map(MapFigure::toUnits).toList(),
-              lines.stream().map(MapFigure::toUnits).toList()));
+          labelled
+              ? item.labelled(flight, displayText(FlightText.of(page, flight).levelsText()))
+              : item);
     }
+  }
+
+  private Item toItem(
+      FlightViews.Notice flight,
+      String style,
+      boolean prominent,
+      List<List<Long>> rings,
+      List<List<Long>> lines) {
+    return new Item(
+        "",
+        "",
+        page.partyStyleCode(flight.party()),
+        flight.own(),
+        style,
+        prominent,
+        rings.stream().map(MapFigure::toUnits).toList(),
+        lines.stream().map(MapFigure::toUnits).toList());
   }
 
   void addOutline(String label, List<Long> latLng) {

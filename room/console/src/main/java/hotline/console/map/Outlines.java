@@ -64,6 +64,11 @@ public final class Outlines {
    * there are none. The box may cross the date line.
    */
   static List<Long> boundingBox(List<FlightViews.Notice> flights) {
+    S2LatLngRect box = boundsOf(flights);
+    return box.isEmpty() ? List.of() : toNanodegrees(Stream.of(box.lo(), box.hi()));
+  }
+
+  static S2LatLngRect boundsOf(List<FlightViews.Notice> flights) {
     S2LatLngRect.Builder box = S2LatLngRect.Builder.empty();
     for (FlightViews.Notice flight : flights) {
       for (List<Long> outline :
@@ -74,7 +79,7 @@ public final class Outlines {
         }
       }
     }
-    return box.isEmpty() ? List.of() : toNanodegrees(Stream.of(box.lo(), box.hi()));
+    return box.build();
   }
 
   /** Returns the outline of each volume. */

@@ -162,7 +162,9 @@ public record TrackData(
                         data.taken,
                         data.tracks,
                         Stream.concat(data.alerts.stream(), findingsOf(page)).toList(),
-                        AfterThePass.justEnded(page).stream().map(each -> EndedAlertMarker.of(each, page)).toList(),
+                        AfterThePass.justEnded(page).stream()
+                            .map(each -> EndedAlertMarker.of(each, page))
+                            .toList(),
                         page.api().boundaries().ownTrackIds(),
                         surroundingFlights(page)))
             .orElse(new TrackData(null, List.of(), List.of(), List.of(), Set.of(), Map.of()));

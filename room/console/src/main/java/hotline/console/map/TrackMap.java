@@ -7,6 +7,7 @@ import hotline.console.page.PageContext;
 import hotline.console.page.Projection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -26,13 +27,16 @@ public record TrackMap(List<Line> lines, List<Area> areas, List<Long> view, List
   public static final int WIDTH = 720;
   public static final int HEIGHT = 400;
 
+  private static final int ARROW_SPACING = 110;
+  private static final int ARROW_LENGTH = 9;
+
   private static final List<List<Integer>> DASHES =
       List.of(List.of(), List.of(8, 5), List.of(2, 4), List.of(12, 4, 2, 4), List.of(16, 8));
 
   /**
    * One track.
    *
-   * @param source the party whose sensors recorded it
+   * @param source the words that say whose sensors recorded it
    * @param side that party's style code
    * @param dash the lengths of the line's dashes and gaps
    * @param fixes the positions in order of time
@@ -111,11 +115,48 @@ public record TrackMap(List<Line> lines, List<Area> areas, List<Long> view, List
         .collect(Collectors.joining(" ", "M", ""));
   }
 
+  /** Returns an SVG path of arrowheads, which show the direction of a track within the drawing. */
+  public static String arrowsOf(Projection projection, Line line) {
+    StringBuilder path = new StringBuilder();
+    long[] from = null;
+    double sinceArrow = ARROW_SPACING;
+    for (Fix fix : line.fixes()) {
+      long x = projection.toDrawingX(fix.lng());
+      long y = projection.toDrawingY(fix.lat());
+      if (from == null) {
+        from = new long[] {x, y};
+      }
+      // The direction of a shorter step would be mostly rounding.
+      double length = Math.hypot((double) (x - from[0]), (double) (y - from[1]));
+      if (length < ARROW_LENGTH) {
+        continue;
+      }
+      sinceArrow += length;
+      if (sinceArrow >= ARROW_SPACING && x > 0 && x < WIDTH && y > 0 && y < HEIGHT) {
+        double dx = ARROW_LENGTH * (x - from[0]) / length;
+        double dy = ARROW_LENGTH * (y - from[1]) / length;
+        path.append(
+            String.format(
+                Locale.ROOT,
+                "M%.1f %.1fL%d %dL%.1f %.1f",
+                x - dx - 0.6 * dy,
+                y - dy + 0.6 * dx,
+                x,
+                y,
+                x - dx + 0.6 * dy,
+                y - dy - 0.6 * dx));
+        sinceArrow = 0;
+      }
+      from = new long[] {x, y};
+    }
+    return path.toString();
+  }
+
   /** Returns a label for each track, at its last position in the drawing that has room for one. */
   public List<MapDrawing.Label> labels(Projection projection) {
     List<MapDrawing.Label> labels = new ArrayList<>();
     for (Line line : lines) {
-      String text = line.name() + " (" + line.source() + ")";
+      String text = line.name() + ", " + line.source();
       line.fixes().reversed().stream()
           .map(fix ->
               new MapDrawing.Label(

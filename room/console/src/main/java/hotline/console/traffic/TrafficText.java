@@ -168,7 +168,10 @@ public final class TrafficText {
 
   /** Returns the text of {@link #formatSeparation} without markup. */
   public static String separationOf(TrafficViews.Alert alert, long horizontalMm, int verticalFt) {
-    return Distances.formatSeparation(horizontalMm) + " / " + feetOrUnknown(alert, verticalFt) + " ft";
+    return Distances.formatSeparation(horizontalMm)
+        + " / "
+        + feetOrUnknown(alert, verticalFt)
+        + " ft";
   }
 
   private static Object feetOrUnknown(TrafficViews.Alert alert, int verticalFt) {

@@ -4,7 +4,8 @@
 // either changes, or the selection, a menu or the theme does, map-scene.js decides what is visible.
 // map-airspace.js and map-traffic.js then paint it, map-framing.js moves the view, and time-bar.js
 // draws the bar below the map.
-// The flight form uses the same picture without traffic, menus and time bar.
+// The flight form uses the same picture without traffic, menus and time bar. Once its draft has been
+// checked, the flights around the draft (DraftMap.java) take the place of those of the present.
 (() => {
   "use strict";
   const chart = document.getElementById("chart");
@@ -52,6 +53,13 @@
   let frame = 0;
   let timeBarChanged = true;
   function invalidate() { frame ||= requestAnimationFrame(build); }
+  let draft = null;
+  function readDraft() {
+    const figure = document.getElementById("check")?.dataset.figure;
+    draft = figure ? hotline.mapFigureScene(JSON.parse(figure)) : null;
+    invalidate();
+  }
+  hotline.on("hotline:checked", readDraft);
   function reload() { feed.update(); invalidate(); }
 
   function build() {
@@ -65,6 +73,7 @@
       cards: watch ? framing.readCards() : [],
     };
     scene = hotline.mapScene(inputs);
+    if (draft) scene = { ...scene, ...draft, shapes: [...draft.shapes, ...scene.shapes.filter(({ style }) => style.startsWith("keep-out"))] };
     if (shown.traffic && inputs.mode === "live") addTrails(scene, pinned, shown.traffic);
     if (banner) showBanner(shown);
     offerAreas(shown);
@@ -176,7 +185,7 @@
   });
 
   Object.assign(base.picker, {
-    itemsAt: (pixel) => [...new Set([...traffic.itemsAt(pixel), ...airspace.flightsAt(pixel)])],
+    itemsAt: (pixel) => [...new Set([...traffic.itemsAt(pixel), ...airspace.flightsAt(pixel)])].filter((item) => !draft || item.address),
     // A second click on the selected item clears the selection, because a phone has no Escape key.
     picked(item) {
       pinned = item?.key || item?.trackId === pinned ? null : item?.trackId ?? null;
@@ -207,5 +216,5 @@
   });
 
   feed.start();
-  invalidate();
+  readDraft();
 })();

@@ -20,13 +20,14 @@
     const outlines = [...document.querySelectorAll("[data-obstacles]")].flatMap(({ dataset }) => JSON.parse(dataset.obstacles));
     obstacles.clear();
     obstacles.addFeatures(outlines.map((each) => new ol.Feature(new ol.geom.Polygon(ring(each)))));
-    const { outline = "", route } = document.getElementById("check").dataset;
-    if (outline === chart.dataset.drafted) return;
-    chart.dataset.drafted = outline;
+    const { outline = "", route, stays = "" } = document.getElementById("check").dataset;
+    if (outline + stays === chart.dataset.drafted) return;
+    chart.dataset.drafted = outline + stays;
     drafted.clear();
     if (!outline) return;
     const closed = ring(JSON.parse(outline));
     drafted.addFeature(new ol.Feature(route ? new ol.geom.LineString(closed[0].slice(0, -1)) : new ol.geom.Polygon(closed)));
+    drafted.addFeatures(JSON.parse(stays || "[]").map((each) => new ol.Feature(new ol.geom.Polygon(ring(each)))));
     map.getView().fit(drafted.getExtent(), { padding: [60, 60, 60, 60], maxZoom: 9, size: map.getSize() });
   }
   hotline.on("hotline:checked", show);

@@ -12,6 +12,7 @@ import hotline.api.view.EnteredSortie;
 import hotline.api.view.EnteredSortie.Kind;
 import hotline.api.view.EnteredSortie.Leg;
 import hotline.api.view.EnteredSortie.Span;
+import hotline.api.view.FlightViews;
 import hotline.flight.Heights;
 import hotline.flight.Sortie;
 import hotline.line.commitment.ExactVolume;
@@ -48,8 +49,18 @@ final class SortieViews {
             text.rows().getFirst().place(),
             legs,
             volumes,
+            staysOf(sortie),
             sortie.assumptions().slowestFeetPerMinute(),
             readBack));
+  }
+
+  private static List<FlightViews.Volume> staysOf(Sortie sortie) {
+    return NoticeService.toVolumeViews(
+        sortie.pieces().stream()
+            .filter(each -> sortie.legs().get(each.leg()).isStay())
+            .filter(each -> !sortie.legs().get(each.leg()).isOnGround())
+            .map(Sortie.Piece::level)
+            .toList());
   }
 
   private static List<Leg> legsOf(Sortie sortie, SortieText text) {

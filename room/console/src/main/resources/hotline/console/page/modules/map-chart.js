@@ -3,6 +3,7 @@
 import { onEachPage } from "./each-page.js";
 import { addAirspaceLayer } from "./map-airspace.js";
 import { createBaseMap } from "./map-base.js";
+import { toScene } from "./map-figure.js";
 import { createFraming } from "./map-framing.js";
 import { ink, label, stroke } from "./map-ink.js";
 import { addTrafficLayer } from "./map-traffic.js";
@@ -95,6 +96,7 @@ function start() {
 Object.assign(hotline, {
   mapUnits: units,
   mapAirspace: addAirspaceLayer,
+  mapFigureScene: toScene,
   mapFraming: createFraming,
   mapTraffic: addTrafficLayer,
   mapTrails: createTrails,

@@ -25,7 +25,7 @@ const toPoints = (latLng) => path(latLng.map((value) => value * NANODEGREES_PER_
  * @param {Figure} figure
  * @returns {MapScene}
  */
-function toScene({ items, markers, reports }) {
+export function toScene({ items, markers, reports }) {
   return {
     shapes: items.flatMap(({ style, prominent, rings, lines, ...item }, index) => {
       const flight = { ...item, key: String(index) };
@@ -33,6 +33,7 @@ function toScene({ items, markers, reports }) {
         style,
         flight,
         selected: prominent,
+        named: true,
         ring: toPoints(ring),
         line: toPoints(lines[i] ?? []),
       }));

@@ -75,6 +75,8 @@ function layOut(room, screen, scene, { aircraft, shapes, brief }) {
   if (!crowded) for (const { pixel } of ordinary) room.symbols.push(around(pixel, 5));
   for (const { line = [] } of shapes)
     for (const point of line) room.symbols.push(around(screen.toPixel(point), 8));
+  for (const { point } of prominent.flatMap((each) => each.aircraft.trail ?? []))
+    room.scenery.push(around(screen.toPixel(point), 4));
   if (aircraft.length <= VECTORS_SPARED_MAX) {
     for (const each of aircraft) room.scenery.push(around(symbols.vectorEnd(each, screen), 3));
   }

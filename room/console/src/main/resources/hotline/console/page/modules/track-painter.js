@@ -155,7 +155,7 @@ export function paintTracks(pen, screen, { lines, areas, place }, atMs, chosenKe
     const isVisible = now && isOnScreen(screen, now.pixel);
     const pixel = isVisible ? now.pixel : pixels.find((each) => isOnScreen(screen, each));
     const level = isVisible && now.feet !== null ? ` ${flightLevel(Math.round(now.feet))}` : "";
-    const text = chosenKeys ? name + level : `${name}${level} (${source})`;
+    const text = chosenKeys ? name + level : `${name}${level}, ${source}`;
     return pixel ? [{ pixel, text, colour }] : [];
   });
   /** @type {Box[]} */
