@@ -35,6 +35,32 @@ class CheckBrowserTest extends BrowserTest {
     assertAccessible(page, "check");
   }
 
+  @Test
+  void oneMapShowsTheOtherFlightsAndNoFieldCoversTheButton() {
+    Page page = openFlightForm(true, ColorScheme.LIGHT);
+    page.setViewportSize(1_366, 768);
+    fillFlightForm(page);
+    page.locator("#check:not([data-old]) #seen").waitFor();
+    // This flight begins at 15:00, so the map of the present does not show it.
+    page.waitForFunction(
+        "() => chart.airPicture.scene().shapes.some(({ flight }) =>"
+            + " flight.levels.includes('15:00'))");
+    assertThat(page.locator("main :is(.chart, .map):visible").count()).isOne();
+    assertThat(line.receivedRequests).noneMatch(call -> call.matches("(?i)(declare|check).*"));
+
+    String coverScript =
+        """
+        (field) => {
+          const button = document.querySelector(".send-bar .go");
+          field.focus();
+          field.closest(".content").scrollBy(0, field.getBoundingClientRect().y - button.getBoundingClientRect().y);
+          const { x, y } = button.getBoundingClientRect();
+          return document.elementFromPoint(x + 20, y + 10) !== button;
+        }
+        """;
+    assertThat(page.locator("[name=members]").evaluate(coverScript)).isEqualTo(false);
+  }
+
   /** The user must not mistake an earlier result for that of the current input. */
   @Test
   void marksResultAsOutdatedWhenInputChanges() {

@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -201,8 +202,8 @@ class IncidentPictureTest {
                     Radar.TRUE.see("SOU2", 0.7, 270, 420)))
             .map();
 
-    for (TrackMap.Line each : map.lines()) {
-      String[] numbers = TrackMap.arrowsOf(map.projection(), each).split("[ML ]");
+    for (TrackMap.Line each : Objects.requireNonNull(map).lines()) {
+      String[] numbers = TrackMap.arrowsOf(map.projection(), each).split("[ML ]", -1);
       boolean pointsEast = Double.parseDouble(numbers[3]) > Double.parseDouble(numbers[1]);
       assertThat(pointsEast).as(each.name()).isEqualTo(each.name().equals("NOR1"));
     }

@@ -55,7 +55,10 @@ export function frameOf({ map, controlBoxes, showChosenView }, points) {
   /** @param {number} chosen */
   function show(chosen) {
     const [clearX, clearY] = ol.extent.getCenter(clear);
-    showChosenView([x - (clearX - size[0] / 2) * chosen, y + (clearY - size[1] / 2) * chosen], chosen);
+    showChosenView(
+      [x - (clearX - size[0] / 2) * chosen, y + (clearY - size[1] / 2) * chosen],
+      chosen,
+    );
   }
 
   const isInView = ol.extent.containsExtent(ol.extent.buffer(clear, -SYMBOL_MARGIN_PX), [

@@ -52,7 +52,8 @@ export const sideColour = (side) =>
  *
  * @type {(tone: Tone, part?: "edge" | "text") => string}
  */
-export const toneColour = (tone, part = "edge") => tone === "p3" ? ink().soft : ink()[`${tone}-${part}`];
+export const toneColour = (tone, part = "edge") =>
+  tone === "p3" ? ink().soft : ink()[`${tone}-${part}`];
 
 /** @type {(color: string, width: number, lineDash?: number[]) => import("ol/style.js").Stroke} */
 export const stroke = (color, width, lineDash) => new ol.style.Stroke({ color, width, lineDash });

@@ -11,7 +11,10 @@ const STEP_MS = 500;
 
 /** @type {(trail: TrailPoint[], at: number) => TrailPoint} */
 const interpolate = (trail, at) => {
-  const index = Math.max(1, trail.findIndex((each) => each.at >= at));
+  const index = Math.max(
+    1,
+    trail.findIndex((each) => each.at >= at),
+  );
   const [from, to] = [trail[index - 1], trail[index]];
   /** @type {(a: number, b: number) => number} */
   const between = (a, b) => a + ((b - a) * (at - from.at)) / (to.at - from.at);
@@ -99,7 +102,9 @@ const paintDot = (pen, [x, y], colour) => {
  */
 export function paintEncounter(pen, screen, { pair, tone, pass, closest }, starts) {
   const colour = tone ? toneColour(tone) : ink().text;
-  const ends = ((pass ?? closest)?.ends ?? []).map((end, i) => screen.toPixel(end, pair[i].point[0]));
+  const ends = ((pass ?? closest)?.ends ?? []).map((end, i) =>
+    screen.toPixel(end, pair[i].point[0]),
+  );
   if (pass) {
     pen.setLineDash([7, 4]);
     ends.forEach((end, i) => paintLine(pen, starts[i], end, colour, 2.5));

@@ -160,7 +160,8 @@ export function paintMarker(pen, { marker, pixel, box }, dimmed) {
     pen.fillRect(pixel[0] - 2, pixel[1] - 2, 4, 4);
     if (!box) return;
   }
-  if (selected && symbol !== "stop") paintHalo(pen, [x, y + (symbol === "conflict" ? 1 : 0)], 19, "p2");
+  if (selected && symbol !== "stop")
+    paintHalo(pen, [x, y + (symbol === "conflict" ? 1 : 0)], 19, "p2");
   const fillStyle =
     symbol === "stop" ? ink().p1 : selected || symbol === "message" ? ink().p2 : ink().pane;
   pen.save();
@@ -230,7 +231,9 @@ export function paintLabel(pen, { box, lines, colour, full, dimmed, aircraft }) 
     const [x, y] = [left + padX, top + padY + (i + 0.5) * LINE_PX + 1];
     pen.font = font(tone !== "plain");
     pen.fillStyle = full
-      ? { title: ink().text, plain: ink().soft, alert: toneColour(aircraft?.tone ?? "p2", "text") }[tone]
+      ? { title: ink().text, plain: ink().soft, alert: toneColour(aircraft?.tone ?? "p2", "text") }[
+          tone
+        ]
       : colour;
     if (!full) pen.strokeText(text, x, y);
     pen.fillText(text, x, y);

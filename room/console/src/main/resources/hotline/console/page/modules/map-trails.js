@@ -61,7 +61,9 @@ export function createTrails(onLoaded) {
       .filter(({ pair }) => pair.every(({ prominent }) => prominent))
       .slice(0, ENCOUNTERS_MAX);
     const wanted = [
-      ...scene.aircraft.filter(({ id, feed, selected }) => feed !== undefined && (selected || id === pinned)),
+      ...scene.aircraft.filter(
+        ({ id, feed, selected }) => feed !== undefined && (selected || id === pinned),
+      ),
       ...encounters.flatMap(({ pair }) => pair),
     ];
     const hasNew = wanted.some(({ id }) => !trails.has(id));
@@ -81,7 +83,9 @@ export function createTrails(onLoaded) {
 
 /** @type {(pen: Pen, screen: MapScreen, placed: import("./map-symbols.js").PlacedAircraft) => void} */
 export const paintTrail = (pen, screen, { aircraft, pixel, colour }) => {
-  const pixels = (aircraft.trail ?? []).map(({ point }) => screen.toPixel(point, aircraft.point[0]));
+  const pixels = (aircraft.trail ?? []).map(({ point }) =>
+    screen.toPixel(point, aircraft.point[0]),
+  );
   for (const [i, [x, y]] of pixels.entries()) {
     paintLine(pen, [x, y], pixels[i + 1] ?? pixel, colour, 1);
     pen.fillStyle = colour;
