@@ -61,9 +61,12 @@ import hotline.node.service.message.PostMonitor;
 import hotline.node.service.notice.AsFlownAmendments;
 import hotline.node.service.notice.BulkDeclaration;
 import hotline.node.service.notice.FlightAttentionService;
+import hotline.node.service.notice.FlownFlights;
 import hotline.node.service.notice.KeyedDeclarations;
 import hotline.node.service.notice.LateFlights;
+import hotline.node.service.notice.LocalShifts;
 import hotline.node.service.notice.NoticeFollowUp;
+import hotline.node.service.notice.OwnMeetings;
 import hotline.node.service.notice.PlanningService;
 import hotline.node.service.notice.UndeclaredFlights;
 import hotline.node.service.plan.PlanService;
@@ -116,6 +119,8 @@ public final class RequestService implements Closeable {
   final PlanningService planning;
   private final KeyedDeclarations keyedDeclarations;
   private final AsFlownAmendments asFlown;
+  private final LocalShifts localShifts;
+  private final OwnMeetings ownMeetings;
   final PlanService planner;
   final RunningTasks runningTasks;
   final FlightCheckService flightChecks;
@@ -194,7 +199,10 @@ public final class RequestService implements Closeable {
             messages,
             runningTasks,
             random);
-    asFlown = new AsFlownAmendments(context, services.notices, planning);
+    var flown = new FlownFlights(context, store, services.notices, traffic::picture);
+    localShifts = new LocalShifts(context, store, flown);
+    ownMeetings = new OwnMeetings(context, store, services.notices, flown);
+    asFlown = new AsFlownAmendments(context, store, services.notices, planning);
     keyedDeclarations =
         new KeyedDeclarations(
             store.declarationKeys(), context.statements(), planning, services.notices);
@@ -208,7 +216,7 @@ public final class RequestService implements Closeable {
             context.urgent()::roundTripTime,
             noticeFollowUp.conflictTracker(),
             new PlanService.Collaborators(
-                services.notices, planning, services.messageViews, messages, runningTasks),
+                services.notices, planning, services.messageViews, messages, runningTasks, flown),
             random);
     keys = new KeyService(context, context.urgent(), context.statements().signingKeyCheck());
     phraseReviews = new PhraseReviews(context.config().data(), context.clock());
@@ -244,7 +252,8 @@ public final class RequestService implements Closeable {
             store,
             undeclaredFlights,
             new FlightCoverageService(context, store, traffic, watch.positions)::compute,
-            new LateFlights(context, store, services.notices, planning, traffic::picture));
+            new LateFlights(context, store, services.notices, planning, flown),
+            ownMeetings);
     keepOutEffects = new KeepOutEffects(context, store, traffic, flightAttention::flightCoverage);
     health = HealthService.withRecord(context, traffic.feeds());
     imports =
@@ -302,6 +311,7 @@ public final class RequestService implements Closeable {
     trafficRecorder.start(watch.traffic, watch.alerts);
     if (!watch.live.feeds().isEmpty() && !isAlertLoopStarted.getAndSet(true)) {
       alertLoop.start();
+      localShifts.start();
     }
   }
 
@@ -389,6 +399,7 @@ public final class RequestService implements Closeable {
       case NoticeRequest.Shift shift -> planner.shift(shift);
       case NoticeRequest.MakeExact exact -> asFlown.makeExact(exact);
       case NoticeRequest.Retime late -> asFlown.retime(late);
+      case NoticeRequest.MarkMeeting meeting -> ownMeetings.mark(meeting);
       case NoticeRequest.ChangeState change -> services.notices.changeState(change);
       case NoticeRequest.ConfirmInstructions told -> guidance.confirm(told);
       case NoticeRequest.Dispute dispute -> services.notices.dispute(dispute);
@@ -436,6 +447,7 @@ public final class RequestService implements Closeable {
   @Override
   public void close() {
     alertLoop.close();
+    localShifts.close();
     planner.close();
     postMonitor.close();
   }
