@@ -21,8 +21,11 @@ import hotline.node.service.notice.DeclaredExtents;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.TakeOffAmendments;
 import hotline.text.Sentence;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -31,6 +34,8 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class TakeOffAnswers {
   private static final int OBSTACLES_NAMED_MAX = 3;
+  private static final DateTimeFormatter MINUTE_FORMAT =
+      DateTimeFormatter.ofPattern("HH:mm'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private final ViewContext context;
   private final NoticeService notices;
@@ -119,14 +124,17 @@ final class TakeOffAnswers {
   private Sentence headlineOf(Notice flight, TakeOffCheck.Answer<NoticeRef> answer) {
     return switch (answer.outcome()) {
       case NO_KNOWN_CONFLICT -> Sentence.of("take-off.result.clear");
-      case WAIT ->
-          Sentence.of(
-              "take-off.result.wait", Micros.toInstant(answer.later().orElseThrow().takeOffUs()));
+      case WAIT -> Sentence.of("take-off.result.wait", minuteOf(answer.later().orElseThrow()));
       case OTHER_LEVEL ->
           Sentence.of("take-off.result.level", levelOf(flight, answer.otherLevel().orElseThrow()));
       case NOT_KNOWN -> Sentence.of("take-off.result.not-known");
       case NO_MOVE -> Sentence.of("take-off.result.no-move");
     };
+  }
+
+  /** Returns the end of a wait, which is a whole minute, as it is passed to the pilot. */
+  private static TitleNames.Identifier minuteOf(Option wait) {
+    return new TitleNames.Identifier(MINUTE_FORMAT.format(Micros.toInstant(wait.takeOffUs())));
   }
 
   /** Returns the level as it would be entered, or for a sortie the change of all its levels. */
@@ -149,7 +157,7 @@ final class TakeOffAnswers {
     answer
         .later()
         .ifPresent(each -> {
-          Sentence words = Sentence.of("take-off.do.wait", Micros.toInstant(each.takeOffUs()));
+          Sentence words = Sentence.of("take-off.do.wait", minuteOf(each));
           all.add(new Candidate(TakeOffChoice.WAIT, each, words));
         });
     answer
