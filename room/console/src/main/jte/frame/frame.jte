@@ -24,7 +24,7 @@
   </symbol>
 </svg>
 <div class="${css}" data-mode="${page.line().mode().toString().toLowerCase(java.util.Locale.ROOT)}"
-     data-page="${page.request().method().equals("POST") ? page.request().path() : null}">
+     data-page="${page.request().method().equals("POST") ? hotline.console.notice.FlightBoard.addressOf(page.request()) : null}">
   @template.frame.top(page, losses)
   ${alarm}
   @template.frame.bar(page, tab)

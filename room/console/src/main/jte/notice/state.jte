@@ -14,11 +14,7 @@
 @if(next != NoticeStatus.ACTIVATED || page.permissionsFor(notice.entity()).allows(LineAction.ACTIVATE))
   @template.part.form(form, css = "row", explain = false, body = @`
     @template.part.hidden(form, "version", notice.version())
-    @if(onBoard)
-      @for(String name : FlightBoard.FILTER_FIELDS)
-        @if(!page.submittedValue(name).isEmpty())<input type="hidden" name="${name}" value="${page.submittedValue(name)}">@endif
-      @endfor
-    @endif
+    @template.notice.boardFields(page, notice.entity())
     <button class="${css}" name="state" value="${next.name()}" data-key="${next.name()}"
             formaction="${form.action() + (onBoard ? "#flight-" + notice.entity() : "")}">${label}</button>
   `)

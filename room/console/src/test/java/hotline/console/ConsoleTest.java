@@ -409,7 +409,8 @@ class ConsoleTest {
       assertThat(bodyOf(getPage("/flights?sort=" + sort))).contains(rowOf(412), rowOf(288));
     }
     assertThat(bodyOf(getPage("/flights?sort=party"))).containsSubsequence(rowOf(412), rowOf(287));
-    assertThat(bodyOf(getPage("/flights"))).containsSubsequence(rowOf(287), rowOf(412));
+    assertThat(bodyOf(getPage("/flights")))
+        .containsSubsequence(rowOf(412), "id=\"others\"", rowOf(287));
   }
 
   private static String rowOf(int number) {

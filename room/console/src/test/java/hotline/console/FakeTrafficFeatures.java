@@ -1,5 +1,7 @@
 package hotline.console;
 
+import hotline.api.query.OutlookApi;
+import hotline.api.query.TakeOffApi;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.alarm.CheckName;
@@ -275,6 +277,11 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   @Override
   public List<PlanViews.OwnConflict> ownConflicts() {
     return List.copyOf(ownConflicts);
+  }
+
+  @Override
+  public OutlookApi outlooks() {
+    return (_, _) -> Optional.empty();
   }
 
   @Override

@@ -29,14 +29,15 @@ class StripPagesTest {
 
   @Test
   void endOfAFlightNamesEachAircraftThatWasNotSeenToLand() {
-    assertThat(screen.fetchHtml("/flights")).doesNotContain("end-and-release");
+    String board = "/flights?select=flight:" + SampleConformance.flights().getFirst().entity();
+    assertThat(screen.fetchHtml(board)).doesNotContain("end-and-release");
 
     line.strips =
         List.of(
             SampleStrips.strip(1, StripState.AIRBORNE, null),
             SampleStrips.strip(2, StripState.NOT_SEEN, null));
 
-    assertThat(screen.fetchHtml("/flights"))
+    assertThat(screen.fetchHtml(board))
         .containsSubsequence("Not seen to land", "end-and-release", "name=\"strips\" value=\"2\"")
         .containsSubsequence("End and release", "HAWK1, HAWK2");
   }

@@ -1,5 +1,7 @@
 package hotline.node.service;
 
+import hotline.api.query.OutlookApi;
+import hotline.api.query.TakeOffApi;
 import hotline.api.RecordUnavailableException;
 import hotline.api.Reply;
 import hotline.api.access.TrialLimits;
@@ -367,6 +369,11 @@ public final class NodeApi implements LineApi {
   @Override
   public PermissionApi permissions() {
     return requireRequestService().services.permissions;
+  }
+
+  @Override
+  public OutlookApi outlooks() {
+    return requireRequestService().outlooks;
   }
 
   @Override

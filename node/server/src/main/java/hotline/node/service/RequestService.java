@@ -1,5 +1,7 @@
 package hotline.node.service;
 
+import hotline.node.service.plan.OutlookService;
+import hotline.node.service.common.RecordGaps;
 import hotline.api.Reply;
 import hotline.api.query.Past;
 import hotline.api.request.AlertRequest;
@@ -124,6 +126,7 @@ public final class RequestService implements Closeable {
   private final LocalShifts localShifts;
   private final OwnMeetings ownMeetings;
   final PlanService planner;
+  final OutlookService outlooks;
   final RunningTasks runningTasks;
   final FlightCheckService flightChecks;
   final TakeOffList takeOffList;
@@ -245,6 +248,12 @@ public final class RequestService implements Closeable {
             keys,
             services.watches);
     guidance = new GuidanceService(context, context.changes(), store, services.notices, planning);
+    outlooks =
+        new OutlookService(
+            planner,
+            services.notices,
+            planning,
+            () -> RecordGaps.blindSpotsOf(lineSummary.line(), context));
     flightChecks =
         new FlightCheckService(context, lineSummary, planning, planner.advisor(), guidance);
     takeOffList =
@@ -409,12 +418,13 @@ public final class RequestService implements Closeable {
       case MessageRequest message -> messages.submit(message);
       case NoticeRequest.Declare declare -> planning.declare(declare);
       case NoticeRequest.DeclareImported rows -> imports.declare(rows);
+      case NoticeRequest.Reschedule choice -> outlooks.reschedule(choice);
       case NoticeRequest.Shift shift -> planner.shift(shift);
       case NoticeRequest.MakeExact exact -> asFlown.makeExact(exact);
       case NoticeRequest.Retime late -> asFlown.retime(late);
-      case NoticeRequest.MarkMeeting meeting -> ownMeetings.mark(meeting);
       case NoticeRequest.Ready ready -> takeOffs.check(ready);
       case NoticeRequest.AcceptTakeOff option -> takeOffs.accept(option);
+      case NoticeRequest.MarkMeeting meeting -> ownMeetings.mark(meeting);
       case NoticeRequest.ChangeState change -> services.notices.changeState(change);
       case NoticeRequest.ConfirmInstructions told -> guidance.confirm(told);
       case NoticeRequest.Dispute dispute -> services.notices.dispute(dispute);

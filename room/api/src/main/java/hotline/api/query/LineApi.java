@@ -61,6 +61,8 @@ public interface LineApi
 
   GuidanceApi guidance();
 
+  OutlookApi outlooks();
+
   PermissionApi permissions();
 
   PlanApi planner();

@@ -1,5 +1,6 @@
 package hotline.api.request;
 
+import hotline.api.query.TakeOffApi;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.api.query.FlightAttentionApi;
 import hotline.api.query.TakeOffApi;
@@ -166,6 +167,27 @@ public sealed interface NoticeRequest extends Request {
       this(entity, verticalFeet, seconds, answers, null);
     }
   }
+
+  /**
+   * Amends a flight that has not started to another take-off time or level, provided that a check
+   * finds no conflict there. Unlike a {@link Shift}, it may exceed the limits of the terms.
+   *
+   * @param feet the change of level; positive is up
+   * @param seconds the change of time; positive is later
+   * @param answers the id of the CONFLICT message that this answers with WILCO; null if none
+   * @param version the version of the notice to amend, or null for the newest
+   */
+  @Operation(
+      path = "/notices/{entity}/reschedule",
+      summary = "Check a flight at another take-off time or level, and amend it",
+      right = Right.SPEAK)
+  record Reschedule(
+      String entity,
+      @Nullable Long feet,
+      @Nullable Long seconds,
+      @Nullable String answers,
+      @Nullable Integer version)
+      implements NoticeRequest {}
 
   /**
    * Amends a broad flight so that it declares its route. This cannot be undone, because other

@@ -13,19 +13,19 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * One page of the board of flights, filtered and sorted as the request's parameters specify. The
- * flight that {@code select} names is always listed, even after it has ended, and determines the
- * page.
+ * The rows of the day board, filtered and sorted as the request's parameters specify. The flight
+ * that {@code select} names is always listed, even after it has ended, and determines the page.
  *
- * @param first the index of the first row among all flights that match
- * @param total the number of flights that match
+ * @param own this party's flights
+ * @param others the other parties' flights
  */
-public record FlightBoard(PageContext page, List<Row> rows, int first, int total) {
+public record FlightBoard(PageContext page, Group own, Group others) {
   public static final String PATH = "/flights";
   public static final int ROWS_MAX = 30;
 
@@ -48,17 +48,50 @@ public record FlightBoard(PageContext page, List<Row> rows, int first, int total
     LEVEL
   }
 
-  /** A flight and its conflicts that have not ended. */
+  /** A flight, its conflicts that have not ended, and its meetings with this party's flights. */
   public record Row(
-      FlightText flight, Instant start, List<FlightViews.Conflict> conflicts, boolean isSelected) {
+      FlightText flight, Instant start, List<FlightViews.Conflict> conflicts, List<FlightMeetings.Met> meetings, boolean isSelected) {
     public FlightViews.Notice notice() {
       return flight.notice();
+    }
+  }
+
+  /**
+   * The flights of one part of the board, which has its own pages.
+   *
+   * @param parameter the request's parameter that gives the first row
+   * @param first the index of the first row of the present page
+   */
+  public record Group(String parameter, List<Row> all, int first) {
+    private static Group of(PageContext page, String parameter, List<Row> all) {
+      String from = page.submittedValue(parameter);
+      int wanted =
+          IntStream.range(0, all.size())
+              .filter(i -> all.get(i).isSelected())
+              .findFirst()
+              .orElse(from.matches("[0-9]{1,7}") ? Integer.parseInt(from) : 0);
+      return new Group(
+          parameter, all, Math.max(0, Math.min(wanted, all.size() - 1)) / ROWS_MAX * ROWS_MAX);
+    }
+
+    /** Returns the index after the last row of the present page. */
+    public int end() {
+      return Math.min(all.size(), first + ROWS_MAX);
+    }
+
+    public List<Row> rows() {
+      return all.subList(first, end());
+    }
+
+    public Optional<Row> selected() {
+      return rows().stream().filter(Row::isSelected).findFirst();
     }
   }
 
   public static FlightBoard of(PageContext page) {
     String selected = page.submittedValue("select").replaceFirst("^flight:", "");
     Map<String, List<FlightViews.Conflict>> conflicts = FlightFinder.conflictsByFlight(page);
+    Map<String, List<FlightMeetings.Met>> meetings = FlightMeetings.unintendedByFlight(page);
     FlightFinder finder = new FlightFinder(page, WordQuery.of(page.submittedValue("q")));
     Scope scope = scopeOf(page);
     List<FlightViews.Notice> notices =
@@ -66,7 +99,7 @@ public record FlightBoard(PageContext page, List<Row> rows, int first, int total
                 ? page.view().notices().notices(true).stream()
                 : page.upcomingNotices())
             .filter(it -> scope != Scope.OURS || it.own())
-            .filter(it -> scope != Scope.CONFLICTS || conflicts.containsKey(it.entity()))
+            .filter(it -> scope != Scope.CONFLICTS || conflicts.containsKey(it.entity()) || meetings.containsKey(it.entity()))
             .filter(finder::matches)
             .collect(Collectors.toCollection(ArrayList::new));
     if (!selected.isEmpty() && notices.stream().noneMatch(it -> it.entity().equals(selected))) {
@@ -80,19 +113,27 @@ public record FlightBoard(PageContext page, List<Row> rows, int first, int total
                   flight,
                   flight.start(),
                   conflicts.getOrDefault(notice.entity(), List.of()),
+ meetings.getOrDefault(notice.entity(), List.of()),
                   notice.entity().equals(selected));
             })
             .sorted(comparatorFor(orderOf(page)).thenComparing(Row::start))
             .toList();
-    String from = page.submittedValue("from");
-    int wanted =
-        IntStream.range(0, all.size())
-            .filter(i -> all.get(i).isSelected())
-            .findFirst()
-            .orElse(from.matches("[0-9]{1,7}") ? Integer.parseInt(from) : 0);
-    int first = Math.max(0, Math.min(wanted, all.size() - 1)) / ROWS_MAX * ROWS_MAX;
-    List<Row> rows = all.subList(first, Math.min(all.size(), first + ROWS_MAX));
-    return new FlightBoard(page, rows, first, all.size());
+    return new FlightBoard(
+        page,
+        Group.of(page, "from", all.stream().filter(row -> row.notice().own()).toList()),
+        Group.of(page, "others", all.stream().filter(row -> !row.notice().own()).toList()));
+  }
+
+  public int total() {
+    return own.all().size() + others.all().size();
+  }
+
+  /** Returns whether the other parties' flights are unfolded, because the request concerns them. */
+  public boolean showsOthers() {
+    return own.all().isEmpty()
+        || others.selected().isPresent()
+        || !page.submittedValue("q").isBlank()
+        || !page.submittedValue(others.parameter()).isEmpty();
   }
 
   private static Comparator<Row> comparatorFor(Order order) {
@@ -125,14 +166,38 @@ public record FlightBoard(PageContext page, List<Row> rows, int first, int total
         .orElse(choices[0]);
   }
 
-  /** Returns the address of the board with the same filter, beginning at another row. */
-  public String urlFrom(int row) {
-    return url(page::submittedValue) + "from=" + row + (page.isReplay() ? "&at=" + page.now() : "");
+  /** Returns the address of the board with the same filter, on which a group begins at a row. */
+  public String urlFrom(Group group, int row) {
+    return urlWith(group.parameter() + "=" + row);
   }
 
-  /** Returns the address of the board with the filter that a form has sent back. */
-  static String urlAfterAction(Pages.Request form, String entity) {
-    return url(form::formField) + "select=flight:" + entity;
+  /**
+   * Returns the address of the board with the same filter, on which a flight is selected.
+   *
+   * @param more further parameters, each of which begins with {@code &}
+   */
+  public String urlSelecting(String entity, String more) {
+    return urlWith("select=flight:" + entity + more) + "#flight-" + entity;
+  }
+
+  private String urlWith(String parameters) {
+    return url(page::submittedValue) + parameters + (page.isReplay() ? "&at=" + page.now() : "");
+  }
+
+  /** Returns the page on which a form was shown. The board keeps its filter, and selects a flight. */
+  static String originOf(Pages.Request form, String entity) {
+    String origin = PageContext.originPageOf(form);
+    return origin.equals(PATH) && entity.matches("[0-9a-f]+")
+        ? url(form::formField) + "select=flight:" + entity
+        : origin;
+  }
+
+  /** Returns the address from which a page that shows a refused form is kept up to date. */
+  public static String addressOf(Pages.Request redisplayed) {
+    String selected = redisplayed.formField("select").replaceFirst("^flight:", "");
+    return redisplayed.path().equals(PATH) && !selected.isEmpty()
+        ? originOf(redisplayed, selected)
+        : redisplayed.path();
   }
 
   private static String url(UnaryOperator<String> values) {

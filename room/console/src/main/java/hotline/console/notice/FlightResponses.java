@@ -33,7 +33,7 @@ public final class FlightResponses {
             flight
                 .filter(_ -> origin.equals("/"))
                 .map(moved -> FlightText.mapUrl(moved.entity()))
-                .orElse(origin));
+                .orElse(FlightBoard.originOf(page.request(), shift.entity())));
       }
       case NoticeRequest.Retime late ->
           // The flight's page offers a move that parts it from another flight of this party.
@@ -43,24 +43,22 @@ public final class FlightResponses {
                   ? origin
                   : "/notices/" + late.entity());
       // The answer is on its card, and must not be repeated in the colour of a success.
-      case NoticeRequest.Ready _ ->
-          new FormResponse(FormResult.searched(Sentence.of("take-off.answered")), origin);
+      case NoticeRequest.Ready ready ->
+          new FormResponse(FormResult.searched(Sentence.of("take-off.answered")), FlightBoard.originOf(page.request(), ready.entity()));
       case NoticeRequest.AcceptTakeOff accept ->
           new FormResponse(named(page, page.findNotice(accept.entity()), reply), origin);
       case NoticeRequest.MakeExact exact ->
           new FormResponse(
               named(page, page.findNotice(exact.entity()), reply), "/notices/" + exact.entity());
-      case NoticeRequest.ChangeState change -> {
-        Optional<FlightViews.Notice> flight = page.findNotice(change.entity());
-        yield new FormResponse(
-            named(page, flight, reply),
-            flight
-                .filter(_ -> origin.equals(FlightBoard.PATH))
-                .map(changed -> FlightBoard.urlAfterAction(page.request(), changed.entity()))
-                .orElse(origin));
-      }
+      case NoticeRequest.ChangeState change -> backAtOrigin(page, change.entity(), reply);
+      case NoticeRequest.Reschedule choice -> backAtOrigin(page, choice.entity(), reply);
       default -> new FormResponse(FormResult.of(reply), origin);
     };
+  }
+
+  private static FormResponse backAtOrigin(PageContext page, String entity, Reply reply) {
+    return new FormResponse(
+        named(page, page.findNotice(entity), reply), FlightBoard.originOf(page.request(), entity));
   }
 
   private static FormResponse afterDeclaration(

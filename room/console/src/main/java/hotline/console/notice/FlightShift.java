@@ -66,7 +66,9 @@ public record FlightShift(long feet, long seconds) {
           found.moves().isEmpty()
               ? FormResult.refused(RefusalCodes.NO_SHIFT, outcome)
               : FormResult.searched(outcome),
-          page);
+          found.moves().isEmpty() || !page.equals(FlightBoard.PATH)
+              ? page
+              : FlightBoard.originOf(form, entity));
     } catch (RefusedException e) {
       return new FormResponse(FormResult.of(e.reply()), page);
     }

@@ -40,6 +40,7 @@ public final class JoinedFiles {
               "alarm-banner.css",
               "call.css",
               "side-view.css",
+              "board.css",
               "sortie.css"),
           FRAME_SCRIPTS,
           List.of("text.js", "navigate.js", "sound.js", "call-audio.js", "call-test.js", "call.js"),

@@ -20,18 +20,28 @@ public final class SortieProfile {
   private SortieProfile() {}
 
   public static SideChart of(EnteredSortie sortie) {
-    List<Block> blocks =
-        sortie.volumes().stream()
-            .map(it ->
-                new Block(it.start(), it.end(), drawn(it.floorFeet()), drawn(it.ceilingFeet())))
-            .toList();
+    SideChart.Trace trace = traceOf(sortie, "sortie", "");
     return new SideChart(
-        Collections.min(blocks.stream().map(Block::start).toList()),
-        Collections.max(blocks.stream().map(Block::end).toList()),
-        sortie.legs().stream()
-            .filter(Leg::isAirborne)
-            .allMatch(leg -> leg.level().matches("(?i)F.*")),
-        List.of(new SideChart.Trace("sortie", "", blocks, List.of(lineOf(sortie)))));
+        Collections.min(trace.blocks().stream().map(Block::start).toList()),
+        Collections.max(trace.blocks().stream().map(Block::end).toList()),
+        usesFlightLevels(sortie),
+        List.of(trace));
+  }
+
+  static SideChart.Trace traceOf(EnteredSortie sortie, String style, String label) {
+    return new SideChart.Trace(style, label, blocksOf(sortie.volumes()), List.of(lineOf(sortie)));
+  }
+
+  static List<Block> blocksOf(List<Span> spans) {
+    return spans.stream()
+        .map(it -> new Block(it.start(), it.end(), drawn(it.floorFeet()), drawn(it.ceilingFeet())))
+        .toList();
+  }
+
+  static boolean usesFlightLevels(EnteredSortie sortie) {
+    return sortie.legs().stream()
+        .filter(Leg::isAirborne)
+        .allMatch(leg -> leg.level().matches("(?i)F.*"));
   }
 
   private static List<Sample> lineOf(EnteredSortie sortie) {
@@ -59,7 +69,7 @@ public final class SortieProfile {
     return line;
   }
 
-  private static double middleOf(Span span) {
+  static double middleOf(Span span) {
     return (drawn(span.floorFeet()) + drawn(span.ceilingFeet())) / 2;
   }
 

@@ -358,7 +358,7 @@ public final class PlanningService {
   }
 
   /** Previews an amendment that changes only a flight's airspace. */
-  NoticePreview previewAmendment(Notice current, FlightAirspace next, Terms terms) {
+  public NoticePreview previewAmendment(Notice current, FlightAirspace next, Terms terms) {
     return draftService.preview(
         toDraft(
             nextVersionRef(current),

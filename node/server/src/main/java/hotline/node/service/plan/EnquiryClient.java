@@ -259,7 +259,7 @@ final class EnquiryClient {
     });
   }
 
-  private boolean hasStoredAnswerFor(Extents extents, RecordedNotice notice, Terms terms) {
+  boolean hasStoredAnswerFor(Extents extents, RecordedNotice notice, Terms terms) {
     try {
       return detailExchange.unansweredExtents(extents, notice, terms).isEmpty();
     } catch (IOException e) {

@@ -137,7 +137,7 @@ public final class TakeOffService {
                 new RefusedException(
                     RefusalCodes.SHIFT_NOT_ALLOWED,
                     Sentence.of("take-off.too-far", Micros.toInstant(departure.plannedUs()))));
-    return new TakeOffSurvey(node, flight, departure, now, findGaps());
+    return new TakeOffSurvey(node, flight, departure, now, RecordGaps.blindSpotsOf(lineSummary.line(), context));
   }
 
   private RefusedException notOnGround(Notice flight) {
@@ -147,21 +147,6 @@ public final class TakeOffService {
         : new RefusedException(
             RefusalCodes.MOVE_NOT_ALLOWED,
             Sentence.of("take-off.airborne", list.nameOf(flight.entity())));
-  }
-
-  /** Returns the reasons why the record may lack flights, and may not accept an amendment. */
-  private List<Sentence> findGaps() {
-    Views.Line line = lineSummary.line();
-    List<Sentence> gaps = new ArrayList<>();
-    if (RecordGaps.isNotRecording(line)) {
-      gaps.add(Sentence.of("notice.check.not-recording"));
-    }
-    List<String> unreachable = RecordGaps.unreachableParties(line, context.parties());
-    if (!unreachable.isEmpty()) {
-      gaps.add(Sentence.of("notice.check.silent", unreachable));
-    }
-    context.config().urgentProfile().ifPresent(profile -> gaps.add(profile.sentence()));
-    return gaps;
   }
 
   /** Applies an option, and checks it again if its amendment is refused as stale. */

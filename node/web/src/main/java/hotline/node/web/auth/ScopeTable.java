@@ -54,6 +54,7 @@ final class ScopeTable {
       /notices/batch /notices/*/flown-by /notices/*/find-shift /notices/*/find-moves /notices/*/exact
       /notices/*/retime /notices/*/meeting /notices/*/ready /notices/*/take-off
       /import /import/review /import/declare
+      /notices/*/reschedule
       """;
 
   private static final String URGENT_ROUTES = "/stop /messages /messages/*/details /keep-out";
