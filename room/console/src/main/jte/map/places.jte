@@ -6,7 +6,7 @@
 <details class="foot" id="places">
   <summary>${page.text("map.places")}</summary>
   <dl class="kv">
-    @for(var zone : page.fromCurrentTerms(Terms::zones))
+    @for(var zone : page.fromCurrentTerms(Terms::places))
       <dt>${page.text("map.sort.zone")} ${Format.isolateValue(zone.zone())}</dt>
       <dd>${zone.title()}</dd>
     @endfor

@@ -1,6 +1,9 @@
 <%-- The second sheet of the paper form. --%>
 @import hotline.console.present.FlightText
 @import hotline.console.page.Format
+@import hotline.api.view.AllocatedLevels
+@import hotline.api.view.TermsState
+@import java.util.List
 @param hotline.console.page.PageContext page
 !{var blank = Format.isolateValue("__ : __ Z");}
 @template.record.printed(page, page.textColumns("paper.flights.columns"), page.upcomingNotices().count() - 20, rows = @`
@@ -17,6 +20,10 @@
     </tr>
   @endfor
 `)
+@for(var levels : page.fromCurrentTerms(terms -> terms.state() == TermsState.IN_FORCE && terms.levels() != null ? List.of(terms.levels()) : List.<AllocatedLevels>of()))
+  <h2>${page.text("levels.title")}</h2>
+  @template.terms.levels(page, levels)
+@endfor
 <h2>${page.text("paper.unsent")}</h2>
 @template.record.printed(page, page.textColumns("paper.unsent.columns"), page.line().outbox().waiting() - 12, rows = @`
   @for(var waiting : page.line().outbox().statements().stream().limit(12).toList())

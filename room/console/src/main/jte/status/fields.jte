@@ -6,7 +6,7 @@
 @param hotline.console.page.PageContext page
 @param Form form
 !{var categories = Option.of(page.fromCurrentTerms(TermsViews.Terms::categories), each -> each);}
-!{var zones = Option.of(page.fromCurrentTerms(TermsViews.Terms::zones), each -> each.zone(), each -> each.title().isBlank() ? each.zone() : each.title());}
+!{var zones = Option.of(page.fromCurrentTerms(TermsViews.Terms::places), each -> each.zone(), each -> each.title().isBlank() ? each.zone() : each.title());}
 !{var all = page.text("condition.any-category");}
 !{var everywhere = page.text("condition.whole-line");}
 <div class="fields">

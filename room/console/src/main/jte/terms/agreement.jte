@@ -2,8 +2,12 @@
 @import hotline.console.terms.AgreementText
 @param hotline.console.page.PageContext page
 @param hotline.api.view.TermsViews.Terms terms
+@param boolean withLevels = true
 !{var agreement = new AgreementText(terms);}
 <div class="agreement">
+  @if(terms.levels() != null && withLevels)
+    <div><h3>${page.text("levels.title")}</h3>@template.terms.levels(page, terms.levels())</div>
+  @endif
   @for(var section : AgreementText.Section.values())
     @if(!agreement.clausesIn(section).isEmpty())
       <div>

@@ -14,10 +14,11 @@
   @else
     <p>${page.text("terms.waiting")}</p>
   @endif
+  @if(terms.levels() != null)@template.terms.levels(page, terms.levels())@endif
   @if(diff.isPresent())@template.terms.changes(page, diff.get().changes())@endif
   <details>
     <summary>${page.text("terms.whole-text")}</summary>
-    @template.terms.agreement(page, terms)
+    @template.terms.agreement(page, terms, withLevels = false)
   </details>
   <p class="note">${page.text("terms.file-counts")}</p>
 `)

@@ -24,13 +24,19 @@
             <span class="soft xs">${page.word("terms.column", column)}</span>
             @if(column.equals("positions"))
               <textarea name="${type.fieldName(column)}" dir="ltr" rows="4" maxlength="100000">${row.get(column)}</textarea>
+            @elseif(column.equals("party"))
+              <select name="${type.fieldName(column)}">
+                @for(String party : draft.partyChoices(row))
+                  <option value="${party}" selected="${row.get(column).equals(party)}">@if(!party.isEmpty())${Format.party(party)}@endif</option>
+                @endfor
+              </select>
             @elseif(column.equals("sort"))
               <select name="${type.fieldName(column)}">
                 <option value="line">${page.text("terms.row.line")}</option>
                 <option value="corridor" selected="${row.get(column).equals("corridor")}">${page.text("terms.row.corridor")}</option>
               </select>
             @else
-              <input name="${type.fieldName(column)}" value="${row.get(column)}" dir="auto" maxlength="200">
+              <input name="${type.fieldName(column)}" value="${row.get(column)}" dir="auto" maxlength="${type == RowClause.LEVELS ? 4000 : 200}">
             @endif
           </label>
         @endfor

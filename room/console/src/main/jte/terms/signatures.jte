@@ -36,7 +36,7 @@
       ${page.text("terms.minima.value", Distances.formatSeparation(terms.minimumHorizontalMm()), terms.minimumVerticalFeet())}
     </dd>
     <dt>${page.text("terms.zones")}</dt>
-    <dd>@for(var zone : terms.zones())<p>${zone.title()} (${zone.zone()})</p>@else${page.text("page.none")}@endfor</dd>
+    <dd>@for(var zone : terms.places())<p>${zone.title()} (${zone.zone()})</p>@else${page.text("page.none")}@endfor</dd>
     <dt>${page.text("terms.categories")}</dt><dd>${page.localise(terms.categories())}</dd>
   </dl>
   @for(String title : new AgreementText(terms).zonesWithSmallerMinimaAtAllHeights())

@@ -50,6 +50,7 @@ final class EveryFeatureWriter {
       site.start("south", "east");
       writer.sign(terms, "east");
       site.run("south", "terms save --out FOLDER/second.terms " + terms);
+      assertThat(site.run("south", "terms show").toString()).contains("Levels east: FL400-410");
       writer.declareFlights();
       writer.useMessagesAndConnectors();
       writer.useKeepOutsAndPilotInstructions();
@@ -82,7 +83,10 @@ final class EveryFeatureWriter {
     site.run(
         "north",
         "terms draft --set rules=2 --category patrol --category transit --out FOLDER/first.terms"
-            + " --zone 'alps=Alps=47.7 N 9.0 E;47.7 N 10.6 E;46.1 N 10.6 E;46.1 N 9.0 E'");
+            + " --zone 'alps=Alps=47.7 N 9.0 E;47.7 N 10.6 E;46.1 N 10.6 E;46.1 N 9.0 E'"
+            // An allocation of levels, in the form that every release accepts.
+            + " --zone 'levels-1=Levels east: FL400-410=47.7 N 9.0 E;47.7 N 10.6 E;46.1 N 10.6"
+            + " E;46.1 N 9.0 E'");
     site.run("north", "terms propose FOLDER/first.terms");
     sign(site.sha256("first.terms"), "south", "east");
   }

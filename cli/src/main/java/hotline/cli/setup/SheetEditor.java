@@ -4,6 +4,7 @@ import hotline.line.sheet.Sheet;
 import hotline.line.sheet.SheetResult;
 import hotline.line.terms.SheetClause;
 import hotline.line.terms.Terms;
+import hotline.line.terms.ZoneFields;
 import hotline.node.base.Micros;
 import hotline.node.service.terms.DraftedLines;
 import java.time.Instant;
@@ -21,7 +22,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SheetEditor {
   private static final List<String> NAMED_LIST_CLAUSES =
-      List.of("categories", "zones", "points", "lines", "third-parties", "observers", "witnesses");
+      List.of(
+          "categories",
+          "zones",
+          "levels",
+          "points",
+          "lines",
+          "third-parties",
+          "observers",
+          "witnesses");
 
   private final Sheet sheet;
   private final Map<String, List<String>> editedValues = new LinkedHashMap<>();
@@ -59,8 +68,8 @@ public final class SheetEditor {
   public SheetEditor add(String clause, List<String> added) {
     List<String> all = currentValues(clause);
     for (String value : added) {
-      List<String> names = all.stream().map(SheetEditor::rowName).toList();
-      int at = names.indexOf(rowName(value));
+      List<String> names = all.stream().map(each -> rowKey(clause, each)).toList();
+      int at = names.indexOf(rowKey(clause, value));
       if (at < 0) {
         all.add(value);
       } else {
@@ -132,6 +141,12 @@ public final class SheetEditor {
                   .map(each -> (each.number() + " " + each.name()).strip() + ": " + each.sentence())
                   .collect(Collectors.joining("\n")));
     };
+  }
+
+  /** Returns what identifies a row. A party has one row of levels for each region. */
+  private static String rowKey(String clause, String value) {
+    return rowName(value)
+        + (clause.equals(ZoneFields.LEVELS) ? "=" + ZoneFields.regionOf(value) : "");
   }
 
   private static String rowName(String value) {

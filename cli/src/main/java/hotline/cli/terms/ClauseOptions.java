@@ -4,12 +4,15 @@ import hotline.api.query.ImportApi;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.setup.GuestFiles;
 import hotline.cli.setup.SheetEditor;
+import hotline.line.sheet.LevelPattern;
 import hotline.line.terms.Terms;
+import hotline.line.terms.ZoneFields;
 import hotline.node.service.terms.DraftedLines;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that set clauses of the terms. */
@@ -21,6 +24,23 @@ final class ClauseOptions {
           "A zone to add, with at least three corners. For minima of its own, append"
               + " \"=1 NM=500 ft\" or \"=1 NM=500 ft=SFC to FL050\". May be repeated.")
   private List<String> zones = List.of();
+
+  @Option(
+      names = "--levels",
+      paramLabel = "PARTY=LEVELS[=ZONE]",
+      description =
+          "All levels of a party in a zone, or else in the whole area, such as \"north=FL300-310"
+              + " FL360-370\". May be repeated.")
+  private List<String> levels = List.of();
+
+  @Option(
+      names = "--levels-pattern",
+      paramLabel = "PATTERN[=LEVELS[=ZONE]]",
+      description =
+          "Divides the levels between all parties: \"alternate\" gives them pairs of levels in"
+              + " turn, and \"stacked\" puts one above the other (default: FL200-410, in the whole"
+              + " area).")
+  private @Nullable String levelsPattern;
 
   @Option(
       names = "--point",
@@ -52,7 +72,8 @@ final class ClauseOptions {
       names = "--add",
       paramLabel = "CLAUSE=VALUE",
       description =
-          "Adds a value to a list, replacing any value with the same name. An agreed line may name a GeoJSON or KML file in place of its positions. May be repeated.")
+          "Adds a value to a list, replacing any value with the same name. An agreed line may name"
+              + " a GeoJSON or KML file in place of its positions. May be repeated.")
   private List<String> valuesToAdd = List.of();
 
   /** Builds the terms, reads the files that their lines name, and prints what to check. */
@@ -70,6 +91,8 @@ final class ClauseOptions {
 
   SheetEditor applyTo(SheetEditor edit) {
     return edit.add("zones", zones)
+        .add(ZoneFields.LEVELS, levels)
+        .set(LevelPattern.FIELD, levelsPattern)
         .add("points", points)
         .add("observers", GuestFiles.observerClauseValues(observers))
         .add("witnesses", GuestFiles.witnessClauseValues(witnesses))

@@ -1,6 +1,7 @@
 package hotline.cli.terms;
 
 import hotline.api.query.TermsSheetApi;
+import hotline.api.view.AllocatedLevels;
 import hotline.api.view.TermsViews;
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
@@ -10,10 +11,12 @@ import hotline.line.terms.ClauseText;
 import hotline.line.terms.Membership;
 import hotline.line.terms.Terms;
 import hotline.line.terms.TermsText;
+import hotline.text.Sentence;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Prints terms in human-readable form, clause by clause. */
 final class TermsPrinter {
@@ -54,6 +57,12 @@ final class TermsPrinter {
     if (result.hash() != null) {
       output.printLine("terms " + result.hash() + ", not proposed", Tone.HEADING);
       printChanges(output, result.changes());
+      printLevels(output, result.levels());
+      for (var clause : Optional.ofNullable(result.fromPattern()).orElse(List.of())) {
+        clause
+            .values()
+            .forEach(each -> output.printLine("the pattern sets " + clause.name() + ": " + each));
+      }
       Optional.ofNullable(result.notes())
           .orElse(List.of())
           .forEach(each -> output.printLine(each.toString()));
@@ -73,7 +82,23 @@ final class TermsPrinter {
     for (TermsViews.Terms terms : allTerms) {
       printHeading(output, terms, now);
       terms.clauses().forEach(clause -> output.printLine("  " + clause));
+      printLevels(output, terms.levels());
     }
+  }
+
+  private static void printLevels(Output output, @Nullable AllocatedLevels levels) {
+    if (levels == null) {
+      return;
+    }
+    for (AllocatedLevels.LevelRegion region : levels.regions()) {
+      output.printLine("  " + region.title());
+      region
+          .bands()
+          .forEach(band -> output.printLine("    %-9s  %s".formatted(band.text(), band.party())));
+    }
+    levels
+        .problems()
+        .forEach(each -> output.printLine("  " + Sentence.of("levels.not-used", each), Tone.BAD));
   }
 
   private static void printHeading(Output output, TermsViews.Terms terms, Instant now) {

@@ -16,6 +16,7 @@ import hotline.safetynet.flight.Airfields;
 import hotline.safetynet.flight.DeclaredPlans;
 import hotline.safetynet.flight.FlightWatch;
 import hotline.safetynet.flight.Hovers;
+import hotline.safetynet.flight.LevelCheck;
 import hotline.safetynet.flight.MatchedFlights;
 import hotline.safetynet.flight.Strip;
 import hotline.safetynet.flight.StripBoard;
@@ -78,6 +79,7 @@ public final class SafetyNet {
   private final DangerRegister dangers;
   private final AlertAdvisor advisor;
   private final AreaCheck areaCheck;
+  private final LevelCheck levelCheck;
   private final CrossingLog crossings;
   private final Airfields airfields;
   private final Runnable onChange;
@@ -85,6 +87,7 @@ public final class SafetyNet {
   private List<Object> applied = List.of();
 
   private volatile Strips strips = Strips.NONE;
+  private volatile Map<Long, LevelCheck.Result> levels = Map.of();
   private volatile TrafficPicture picture = TrafficPicture.EMPTY;
   private volatile UnreliableTracks.Result unreliable = UnreliableTracks.Result.NONE;
   private volatile Carried carried = Carried.NOTHING;
@@ -103,6 +106,7 @@ public final class SafetyNet {
     this.airfields = airfields;
     pairWatch.setKnownAircraft(track -> Hovers.isAircraft(track, airfields));
     dangers = new DangerRegister(onChange);
+    levelCheck = new LevelCheck(dangers);
     advisor = new AlertAdvisor(dangers.of(DangerKind.ALERT, ""), adviceMemory);
     crossings =
         new CrossingLog(each -> {
@@ -155,6 +159,7 @@ public final class SafetyNet {
               isEndangered(clockOffsetUs),
               nowUs,
               clockOffsetUs);
+      levels = levelCheck.update(plans, strips, nowUs);
     } catch (RuntimeException e) {
       onFailure.accept(e);
     }
@@ -197,14 +202,16 @@ public final class SafetyNet {
             alerts().list(),
             pairMemory);
     alerts().update(findings, nowUs, picture.utcUs());
-    new AircraftChecks(flights, dangers, outages, nowUs, clockOffsetUs).run();
+    new AircraftChecks(flights, levels, dangers, outages, nowUs, clockOffsetUs).run();
     reviewDoubts();
   }
 
   /** Updates only the strips and their dangers, on a node that has no feed and so no picture. */
   public void updateWithoutFeeds(long utcUs, WatchSettings settings, DeclaredPlans plans) {
     updateStrips(utcUs, 0, settings, plans, List.of(), FeedOutages.NONE);
-    new AircraftChecks(MatchedFlights.NONE.withStrips(strips), dangers, FeedOutages.NONE, utcUs, 0)
+    levels = levelCheck.update(plans, strips, utcUs);
+    new AircraftChecks(
+            MatchedFlights.NONE.withStrips(strips), levels, dangers, FeedOutages.NONE, utcUs, 0)
         .run();
   }
 
@@ -320,6 +327,11 @@ public final class SafetyNet {
 
   public Strips strips() {
     return strips;
+  }
+
+  /** Returns what is known about the levels of this party's aircraft, by their strips' numbers. */
+  public Map<Long, LevelCheck.Result> levels() {
+    return levels;
   }
 
   public DangerRegister dangers() {

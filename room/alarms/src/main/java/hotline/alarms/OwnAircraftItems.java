@@ -56,6 +56,11 @@ final class OwnAircraftItems {
               item(ItemKind.OWN_AIRCRAFT_LOST, danger, Sentence.of("todo.aircraft.lost", name));
           case DEVIATION ->
               item(ItemKind.OWN_AIRCRAFT_OFF_PLAN, danger, Sentence.of("todo.own-aircraft", name));
+          case OTHER_LEVELS ->
+              item(
+                  ItemKind.OWN_AIRCRAFT_IN_OTHER_LEVELS,
+                  danger,
+                  Sentence.of("todo.aircraft.levels", name));
           case EMERGENCY ->
               item(
                   ItemKind.OWN_AIRCRAFT_EMERGENCY,

@@ -20,6 +20,10 @@
       @template.part.pane("d-places", page.text("agreement.section.places"), body = @`
         @for(var clause : draft.placeClauses())@template.terms.clause(page, draft, clause)@endfor
       `)
+      @template.part.pane("d-levels", page.text("levels.title"), body = @`
+        @template.terms.levelPattern(page, form, draft)
+        @for(var clause : draft.levelClauses())@template.terms.clause(page, draft, clause)@endfor
+      `)
       @template.part.pane("d-other", page.text("terms.draft.other"), body = @`
         @for(var part : TermsForm.Section.values())
           !{var clauses = draft.otherClausesIn(part);}
@@ -34,6 +38,7 @@
     </div>
     @template.part.pane("do", page.text("terms.draft.heading", number), body = @`
       @for(var note : draft.notes())<p><b>${page.localise(note)}</b></p>@endfor
+      @if(filled != null && filled.levels() != null)@template.terms.levels(page, filled.levels())@endif
       @if(filled == null)
         <p>${page.text("terms.draft.how")}</p>
         <p class="note">${page.text("terms.draft.keys")}</p>

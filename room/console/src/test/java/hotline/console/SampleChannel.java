@@ -126,7 +126,8 @@ public final class SampleChannel {
         end,
         one.seats(),
         one.lines(),
-        one.signers());
+        one.signers(),
+        null);
   }
 
   /** Returns a copy of the terms that {@code newcomer} must also sign. */
@@ -149,7 +150,8 @@ public final class SampleChannel {
         null,
         one.seats(),
         one.lines(),
-        List.of(newcomer, "north", "south"));
+        List.of(newcomer, "north", "south"),
+        null);
   }
 
   public static TermsViews.Terms vetoedTerms(String reason) {

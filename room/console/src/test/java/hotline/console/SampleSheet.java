@@ -52,7 +52,7 @@ final class SampleSheet {
       }
     }
     return wrong.isEmpty()
-        ? new TermsSheetApi.Filled("bead01", changes, wrong, null)
-        : new TermsSheetApi.Filled(null, List.of(), wrong, null);
+        ? new TermsSheetApi.Filled("bead01", changes, wrong, null, null, null)
+        : TermsSheetApi.Filled.invalid(wrong);
   }
 }

@@ -381,7 +381,8 @@ public final class Samples {
             new TermsViews.Terms.Seats("north", List.of("chair", "scribe")),
             new TermsViews.Terms.Seats("south", List.of("envoy"))),
         List.of(SampleProximity.agreedLine(bandInFeet(0, 24_500))),
-        List.of("north", "south"));
+        List.of("north", "south"),
+        null);
   }
 
   public static Views.Offer offer() {

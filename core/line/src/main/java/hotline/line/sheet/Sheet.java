@@ -1,11 +1,14 @@
 package hotline.line.sheet;
 
+import hotline.line.base.Require;
 import hotline.line.party.PartyTerms;
+import hotline.line.terms.LevelAllocation;
 import hotline.line.terms.Membership;
 import hotline.line.terms.SheetClause;
 import hotline.line.terms.SheetValues;
 import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDraft;
+import hotline.line.terms.ZoneFields;
 import hotline.record.cbor.Decoded;
 import hotline.text.Sentence;
 import java.util.ArrayList;
@@ -81,15 +84,69 @@ public final class Sheet {
   /**
    * Builds terms from the given values, using the sheet's initial values for all other clauses.
    *
-   * @param enteredValues the values of each clause, by name; blank values are ignored
+   * @param enteredValues the values of each clause, by name, and possibly a {@link LevelPattern};
+   *     blank values are ignored
    * @param nowUs the current time, which determines the date when only a time of day is given
    */
   public SheetResult buildTerms(Map<String, List<String>> enteredValues, long nowUs) {
+    Map<String, List<String>> values = new LinkedHashMap<>(enteredValues);
+    values.remove(LevelPattern.FIELD);
+    try {
+      values.putAll(valuesOfPattern(enteredValues, nowUs));
+    } catch (IllegalArgumentException e) {
+      return new SheetResult.Invalid(
+          List.of(
+              new SheetResult.FieldError(
+                  LevelPattern.FIELD,
+                  clauseNumber(ZoneFields.LEVELS),
+                  SheetValues.errorMessage(e))));
+    }
+    return buildTermsWithoutPattern(values, nowUs);
+  }
+
+  /**
+   * Returns the values that the entered {@link LevelPattern} gives to other fields. There are none
+   * without a pattern, or while another field is invalid. A height limit that the user has changed
+   * is not replaced.
+   *
+   * @throws IllegalArgumentException if the pattern is invalid
+   */
+  public Map<String, List<String>> valuesOfPattern(
+      Map<String, List<String>> enteredValues, long nowUs) {
+    Map<String, List<String>> others = new LinkedHashMap<>(enteredValues);
+    List<String> patterns = nonBlank(others.getOrDefault(LevelPattern.FIELD, List.of()));
+    if (patterns.isEmpty()) {
+      return Map.of();
+    }
+    Require.that(patterns.size() == 1, "clause.error.one");
+    others.remove(LevelPattern.FIELD);
+    List<String> rows =
+        nonBlank(others.getOrDefault(ZoneFields.LEVELS, initialValuesOf(ZoneFields.LEVELS)));
+    others.put(ZoneFields.LEVELS, List.of());
+    if (!(buildTermsWithoutPattern(others, nowUs) instanceof SheetResult.Valid(Terms drafted))) {
+      return Map.of();
+    }
+    Map<String, List<String>> proposed = LevelPattern.propose(patterns.getFirst(), drafted, rows);
+    if (drafted.planning().verticalLimitFt() != terms.planning().verticalLimitFt()) {
+      proposed.keySet().retainAll(Set.of(ZoneFields.LEVELS));
+    }
+    return proposed;
+  }
+
+  private List<String> initialValuesOf(String name) {
+    return clause(name).orElseThrow().values();
+  }
+
+  private static List<String> nonBlank(List<String> values) {
+    return values.stream().map(String::strip).filter(each -> !each.isEmpty()).toList();
+  }
+
+  private SheetResult buildTermsWithoutPattern(
+      Map<String, List<String>> enteredValues, long nowUs) {
     Map<String, List<String>> changedValues = new LinkedHashMap<>();
     List<SheetResult.FieldError> unknownNameErrors = new ArrayList<>();
     enteredValues.forEach((name, values) -> {
-      List<String> nonBlankValues =
-          values.stream().map(String::strip).filter(v -> !v.isEmpty()).toList();
+      List<String> nonBlankValues = nonBlank(values);
       SheetClause clause = fields.get(name);
       if (clause == null) {
         unknownNameErrors.add(
@@ -183,7 +240,9 @@ public final class Sheet {
     private Terms buildTermsFrom(SheetValues enteredValues) {
       TermsDraft draft = terms.toDraft();
       Terms.CLAUSES.forEach(clause -> clause.readFromSheet(enteredValues, terms, draft));
-      return draft.build();
+      Terms drafted = draft.build();
+      LevelAllocation.requireNoNewProblem(terms, drafted);
+      return drafted;
     }
   }
 

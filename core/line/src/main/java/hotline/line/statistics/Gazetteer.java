@@ -2,10 +2,12 @@ package hotline.line.statistics;
 
 import hotline.airspace.Cells;
 import hotline.airspace.Position;
+import hotline.line.terms.LevelAllocation;
 import hotline.line.terms.ReferencePoint;
 import hotline.line.terms.Terms;
 import hotline.line.terms.Zone;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -36,10 +38,12 @@ final class Gazetteer {
           .toArray();
 
   private final Terms terms;
+  private final List<Zone> zones;
   private final Map<Long, CountedPlace> placeCacheByCell = new HashMap<>();
 
   Gazetteer(Terms terms) {
     this.terms = terms;
+    zones = terms.zones().stream().filter(zone -> !LevelAllocation.isAllocation(zone)).toList();
   }
 
   /**
@@ -65,7 +69,7 @@ final class Gazetteer {
   }
 
   private CountedPlace findPlace(Predicate<Zone> containsLocation, Position position) {
-    for (Zone zone : terms.zones()) {
+    for (Zone zone : zones) {
       if (containsLocation.test(zone)) {
         return new CountedPlace(CountedPlace.Sort.ZONE, zone.zone());
       }

@@ -98,7 +98,7 @@ public record Area(Cells cells, List<Position> outline) {
     return area.map(Area::outline).orElse(List.of());
   }
 
-  private static Optional<Area> parseEnteredArea(
+  static Optional<Area> parseEnteredArea(
       Clause<?> clause, Terms previousTerms, SheetValues values) {
     List<Position> previousOutline = outlineOf(previousTerms.area());
     List<Position> outline =

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Zone(
     String zone, String title, Cells cells, List<Position> outline, @Nullable ZoneMinima minima) {
-  private static final String SHEET_SYNTAX =
+  static final String SHEET_SYNTAX =
       "NAME = TITLE = CORNER; CORNER; CORNER… = 3 NM = 1000 ft = SFC to FL100";
 
   /**
@@ -49,23 +49,7 @@ public record Zone(
           .inArray();
 
   public static final Clause<List<Zone>> CLAUSE =
-      Clause.ofItems(
-              11,
-              "zones",
-              CODEC,
-              64,
-              SheetBinding.singleField(
-                  Sentence.of("clause.form.zones", SHEET_SYNTAX),
-                  true,
-                  zones -> zones.stream().map(Zone::toSheetText).toList(),
-                  (clause, previousTerms, values) ->
-                      values.listValues(
-                          clause.name(),
-                          previousTerms.zones(),
-                          Zone::toSheetText,
-                          text -> parse(text, previousTerms))),
-              Zone::zone,
-              Zone::describe)
+      Clause.ofItems(11, "zones", CODEC, 64, ZoneFields.BINDING, Zone::zone, Zone::describe)
           .withAffectedKinds(
               Kind.STATUS, Kind.OFFER, Kind.OFFER_ACCEPT, Kind.NOTICE, Kind.NOTICE_STATE);
 
@@ -92,16 +76,22 @@ public record Zone(
             Area.describeCells(cells));
   }
 
-  private String toSheetText() {
+  String toSheetText() {
     return String.join(" = ", zone, title, QuantityFormat.formatPositions(outline))
         + (minima == null ? "" : " = " + minima.toSheetText());
   }
 
-  /**
-   * Parses a zone from the text that a user entered. If the previous terms have a zone with the
-   * same outline, its grid cells are reused.
-   */
-  private static Zone parse(String text, Terms previousTerms) {
+  /** Returns the cells of an outline. Those of a zone in the previous terms are reused. */
+  static Cells cellsOf(List<Position> outline, Terms previousTerms) {
+    return previousTerms.zones().stream()
+        .filter(zone -> zone.outline().equals(outline))
+        .findFirst()
+        .map(Zone::cells)
+        .orElseGet(() -> Area.coverWithCells(outline, OUTLINE_COVER_CELLS_MAX));
+  }
+
+  /** Parses a zone from the text that a user entered. */
+  static Zone parse(String text, Terms previousTerms) {
     String[] parts = SheetText.splitAtEqualsSigns(text, 3, SHEET_SYNTAX);
     Require.that(
         parts.length == 3 || parts.length == 5 || parts.length == 6,
@@ -115,12 +105,7 @@ public record Zone(
                 TypedDistance.feet(parts[4]),
                 parts.length == 6 ? ZoneLevels.parse(parts[5]).orElse(null) : null);
     List<Position> outline = SheetText.parsePositions(parts[2]);
-    Cells cells =
-        previousTerms.zones().stream()
-            .filter(zone -> zone.outline().equals(outline))
-            .findFirst()
-            .map(Zone::cells)
-            .orElseGet(() -> Area.coverWithCells(outline, OUTLINE_COVER_CELLS_MAX));
+    Cells cells = cellsOf(outline, previousTerms);
     return new Zone(
         SheetText.parseName(parts[0]), SheetText.parseTitle(parts[1]), cells, outline, minima);
   }

@@ -77,6 +77,7 @@ class SheetTest {
     all.put("record-heights-std", List.of("500 ft"));
     all.put("categories", List.of("transit", "survey"));
     all.put("zones", List.of("east = The far east = 46 N 8 E; 46 N 9 E; 47 N 9 E"));
+    all.put("levels", List.of("north = FL300-310"));
     all.put("points", List.of("alpha = Point alpha = N 46 30.0 E 008 00.0"));
     all.put("while-suspended", clauseValuesWithAddition("while-suspended", "NOTICE"));
     all.put("notice-volumes", List.of("100"));
@@ -142,6 +143,7 @@ class SheetTest {
     all.put("record-heights-std", List.of("FL10", "Give whole feet"));
     all.put("categories", List.of("", "Categories of activity: give 1 to"));
     all.put("zones", List.of("east = East = 46 N 8 E; 46 N 9 E", "“east = East"));
+    all.put("levels", List.of("north = FL310-300", "Write the lower level first"));
     all.put("points", List.of("alpha = 46 N 8 E", "as NAME = TITLE = POSITION"));
     all.put("while-suspended", List.of("STOP", "remain allowed during every suspension"));
     all.put("notice-volumes", List.of("0", "volumes in one notice: give 1"));

@@ -15,10 +15,12 @@ public enum DangerKind {
   /** An aircraft of this party does not fly as declared. */
   DEVIATION,
   /** An aircraft of this party reports an emergency. */
-  EMERGENCY;
+  EMERGENCY,
+  /** An aircraft of this party is level in the levels of another party, without a flight. */
+  OTHER_LEVELS;
 
   /** Returns whether the facts are an {@link AircraftCondition}, and not those of an encounter. */
   public boolean concernsOneAircraft() {
-    return this == AIRCRAFT_LOSS || this == DEVIATION || this == EMERGENCY;
+    return this == AIRCRAFT_LOSS || this == DEVIATION || this == EMERGENCY || this == OTHER_LEVELS;
   }
 }

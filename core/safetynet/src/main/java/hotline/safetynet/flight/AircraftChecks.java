@@ -31,12 +31,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the strips of one update into dangers: the loss, the deviation and the emergency of each
- * aircraft. The subject of a danger is the number of its strip, so the danger outlasts tracks and
- * flights.
+ * Turns the strips of one update into dangers: the loss, the deviation, the emergency and the wrong
+ * level of each aircraft. The subject of a danger is the number of its strip, so the danger
+ * outlasts tracks and flights.
  *
- * <p>The detail of a loss, and of a deviation, is the cause whose sound it shares, or else empty.
- * That of an emergency is its name. A resolution advisory counts as a further emergency.
+ * <p>The detail of a loss, a deviation or a wrong level is the cause whose sound it shares, or else
+ * empty. That of an emergency is its name. A resolution advisory counts as a further emergency.
  */
 public final class AircraftChecks {
   /** The detail of a resolution advisory against traffic for which no alert has sounded. */
@@ -56,6 +56,7 @@ public final class AircraftChecks {
   private final Map<Long, Followed> byNumber = new LinkedHashMap<>();
   private final Strips strips;
   private final Map<Long, Deviation> deviations = new HashMap<>();
+  private final Map<Long, LevelCheck.Result> levels;
   private final DangerRegister dangers;
   private final FeedOutages outages;
   private final long nowUs;
@@ -64,10 +65,12 @@ public final class AircraftChecks {
   /** Prepares the checks at a time on the clock of the tracks. */
   public AircraftChecks(
       MatchedFlights flights,
+      Map<Long, LevelCheck.Result> levels,
       DangerRegister dangers,
       FeedOutages outages,
       long nowUs,
       long clockOffsetUs) {
+    this.levels = levels;
     this.dangers = dangers;
     this.outages = outages;
     this.nowUs = nowUs;
@@ -98,6 +101,7 @@ public final class AircraftChecks {
     LastSeen seen = strip.seen();
     return seen != null
         && dangers.stream()
+            .filter(each -> each.kind() != DangerKind.OTHER_LEVELS)
             .filter(each -> {
               LostContact loss = each.facts().lostContact();
               return loss == null
@@ -111,6 +115,7 @@ public final class AircraftChecks {
   public void run() {
     run(DangerKind.DEVIATION, this::findDeviation, this::answerForDeviation);
     run(DangerKind.EMERGENCY, this::findEmergencies, this::answerForEmergency);
+    run(DangerKind.OTHER_LEVELS, this::findOtherLevels, this::answerForOtherLevels);
     run(DangerKind.AIRCRAFT_LOSS, this::findLoss, AircraftChecks::clear);
   }
 
@@ -225,6 +230,28 @@ public final class AircraftChecks {
     return deviation.verdict() == Deviation.Verdict.NONE
         ? clear(danger, aircraft)
         : undecided(danger, aircraft.strip());
+  }
+
+  private Stream<Finding> findOtherLevels(Followed aircraft, Map<String, Danger> open) {
+    Strip strip = aircraft.strip();
+    if (!(levels.get(strip.number()) instanceof LevelCheck.InOtherLevels result)) {
+      return Stream.empty();
+    }
+    String subject = Long.toString(strip.number());
+    Danger known = open.get(subject);
+    String cause = known == null ? result.cause() : conditionOf(known).detail();
+    return Stream.of(found(strip, new AircraftCondition(subject, cause, sinceUs(known)), 0));
+  }
+
+  /** Answers for a wrong level. If the aircraft vanishes, only the loss of its strip sounds. */
+  private Answer answerForOtherLevels(Danger danger, Followed aircraft) {
+    if (levels.get(aircraft.strip().number()) instanceof LevelCheck.Clear) {
+      return clear(danger, aircraft);
+    }
+    Answer answer = undecided(danger, aircraft.strip());
+    return answer instanceof Answer.Unknown lost
+        ? new Answer.Unknown(lost.facts(), lost.loss(), lost.isOutage(), true)
+        : answer;
   }
 
   private Stream<Finding> findEmergencies(Followed aircraft, Map<String, Danger> open) {

@@ -10,9 +10,13 @@ import java.util.Optional;
  *
  * @param flights this party's live flights
  * @param disclosedPaths the paths that other parties' flights are following now
+ * @param party this party, or empty if the checks run for nobody in particular
  */
 public record DeclaredPlans(
-    List<OwnNotice> flights, List<DeclaredWay> disclosedPaths, Optional<Terms> terms) {
+    List<OwnNotice> flights,
+    List<DeclaredWay> disclosedPaths,
+    Optional<Terms> terms,
+    String party) {
   public static final DeclaredPlans NONE =
-      new DeclaredPlans(List.of(), List.of(), Optional.empty());
+      new DeclaredPlans(List.of(), List.of(), Optional.empty(), "");
 }

@@ -87,7 +87,8 @@ final class DeclaredFlights implements CorridorSource {
     return new DeclaredPlans(
         active.stream().filter(Flight::isOwn).map(Flight::plan).toList(),
         List.of(),
-        Optional.empty());
+        Optional.empty(),
+        "");
   }
 
   /** Marks the strangers that are in the other party's extents. */

@@ -46,7 +46,7 @@ record LayerContent(String title, Instant madeAt, LineMode mode, List<MapFeature
     List<MapFeature> features = new ArrayList<>();
     api.terms().currentTerms().stream()
         .filter(terms -> terms.state() == TermsState.IN_FORCE)
-        .flatMap(terms -> terms.zones().stream())
+        .flatMap(terms -> terms.places().stream())
         .forEach(zone -> features.add(MapFeatures.featureOfZone(zone, line.mode())));
     Map<String, FlightViews.Notice> flights = new HashMap<>();
     Map<String, Integer> countsByParty = new HashMap<>();

@@ -67,7 +67,7 @@ public record KnownFlights(
   }
 
   /** Returns the plans at a time in µs since 1970 UTC. */
-  DeclaredPlans plansAt(long utcUs, Optional<Terms> terms) {
+  DeclaredPlans plansAt(long utcUs, Optional<Terms> terms, String party) {
     return new DeclaredPlans(
         own.values().stream().map(OwnFlight::plan).toList(),
         disclosed.values().stream()
@@ -75,6 +75,7 @@ public record KnownFlights(
             .filter(path -> path.isAt(utcUs))
             .limit(Declarations.OTHERS_MAX)
             .toList(),
-        terms);
+        terms,
+        party);
   }
 }

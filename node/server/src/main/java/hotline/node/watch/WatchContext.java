@@ -131,7 +131,7 @@ public final class WatchContext {
 
   /** Returns the plans at a time in µs since 1970 UTC. */
   public DeclaredPlans plansAt(long utcUs) {
-    return flights.plansAt(utcUs, terms());
+    return flights.plansAt(utcUs, terms(), party());
   }
 
   /** Returns whether the record has been open at some time since the node started. */

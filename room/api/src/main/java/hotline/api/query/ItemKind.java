@@ -157,6 +157,14 @@ public enum ItemKind {
       MAJOR,
       UNACCEPTED,
       CAUSE_GONE),
+  /** This party's aircraft that is level in another party's levels, where no flight covers it. */
+  OWN_AIRCRAFT_IN_OTHER_LEVELS(
+      StripViews.AircraftDanger.class,
+      PagingTopic.OFF_PLAN,
+      STANDING,
+      MAJOR,
+      UNACCEPTED,
+      CAUSE_GONE),
   /** This party's aircraft that reports a resolution advisory. This is silent during an alert. */
   OWN_AIRCRAFT_ADVISORY(
       StripViews.AircraftDanger.class, PagingTopic.OFF_PLAN, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),

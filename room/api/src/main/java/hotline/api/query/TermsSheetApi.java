@@ -1,6 +1,7 @@
 package hotline.api.query;
 
 import hotline.api.request.TermsRequest;
+import hotline.api.view.AllocatedLevels;
 import hotline.api.view.TermsViews;
 import hotline.text.Sentence;
 import java.util.List;
@@ -64,13 +65,23 @@ public interface TermsSheetApi {
    * @param hash the hash of the terms that would be proposed; null if there are errors
    * @param changes the differences from the terms in force; empty if there are errors
    * @param wrong the invalid clauses, each with its error message
-   * @param notes what to check about new agreed lines; null if there is nothing
+   * @param notes what to check about new agreed lines and levels; null if there is nothing
+   * @param levels the draft's allocation of levels; null if it has none, or has errors
+   * @param fromPattern the values that the requested pattern of levels has given to the clauses;
+   *     null if there are none
    */
   record Filled(
       @Nullable String hash,
       List<TermsViews.ClauseChange> changes,
       List<WrongClause> wrong,
-      @Nullable List<Sentence> notes) {}
+      @Nullable List<Sentence> notes,
+      @Nullable AllocatedLevels levels,
+      @Nullable List<TermsRequest.SheetClause> fromPattern) {
+    /** Returns the result for a draft with errors. */
+    public static Filled invalid(List<WrongClause> wrong) {
+      return new Filled(null, List.of(), wrong, null, null, null);
+    }
+  }
 
   /**
    * An invalid clause in a draft of the terms, with its error message.

@@ -84,7 +84,8 @@ public final class StripViews {
     LOSS,
     DEVIATION,
     EMERGENCY,
-    ADVISORY
+    ADVISORY,
+    OTHER_LEVELS
   }
 
   /**

@@ -114,6 +114,7 @@ public final class TermsViews {
    * @param end who ended the proposal and why, if it ended without coming into force
    * @param lines the corridors, and the boundary lines that may be crossed only with prior notice
    * @param signers the parties that must sign, in order, including those that join or leave
+   * @param levels the allocation of levels; null if the terms have none
    */
   public record Terms(
       String hash,
@@ -133,7 +134,8 @@ public final class TermsViews {
       @Nullable End end,
       List<Seats> seats,
       List<Line> lines,
-      List<String> signers) {
+      List<String> signers,
+      @Nullable AllocatedLevels levels) {
 
     /**
      * Replaces a null list of signers with an empty list, because nodes of earlier releases omit
@@ -141,6 +143,12 @@ public final class TermsViews {
      */
     public Terms {
       signers = List.copyOf(Objects.requireNonNullElse(signers, List.of()));
+    }
+
+    /** Returns the zones that are places, without those that only state an allocation of levels. */
+    public List<Zone> places() {
+      List<String> hidden = levels == null ? List.of() : levels.hiddenZones();
+      return zones.stream().filter(each -> !hidden.contains(each.zone())).toList();
     }
 
     /** The seats of a party in the working group. */

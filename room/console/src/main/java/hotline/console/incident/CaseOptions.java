@@ -97,7 +97,7 @@ public final class CaseOptions {
   }
 
   public static List<Option> zoneOptions(PageContext page) {
-    var zones = page.fromCurrentTerms(TermsViews.Terms::zones);
+    var zones = page.fromCurrentTerms(TermsViews.Terms::places);
     return Option.of(zones, zone -> zone.zone(), zone -> zone.title());
   }
 

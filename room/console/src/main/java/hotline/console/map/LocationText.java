@@ -69,7 +69,7 @@ public final class LocationText {
     List<CharSequence> all = new ArrayList<>(List.of(formatPosition(notice)));
     nearestReferencePoint(at, references)
         .ifPresent(reference -> all.addFirst(describeRelativeTo(reference, at)));
-    page.fromCurrentTerms(TermsViews.Terms::zones).stream()
+    page.fromCurrentTerms(TermsViews.Terms::places).stream()
         .filter(zone -> zone.outlineLatLngNanodegrees().size() >= 6)
         .map(zone ->
             Map.entry(

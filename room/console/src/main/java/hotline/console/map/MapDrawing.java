@@ -74,7 +74,7 @@ public final class MapDrawing {
     List<Long> all = new ArrayList<>();
     points.forEach(all::addAll);
     if (all.isEmpty()) {
-      page.fromCurrentTerms(TermsViews.Terms::zones)
+      page.fromCurrentTerms(TermsViews.Terms::places)
           .forEach(zone -> all.addAll(zone.outlineLatLngNanodegrees()));
       page.fromCurrentTerms(TermsViews.Terms::points).forEach(point -> all.addAll(toLatLng(point)));
     }
@@ -273,7 +273,7 @@ public final class MapDrawing {
       shapes.add(new Shape("vec", toSvgPath(toLatLng(point)) + "m-5 0h10m-5-5v10"));
       drawLabelNearCorner("", toLatLng(point), String.valueOf(point.text()));
     }
-    for (TermsViews.Terms.Zone zone : page.fromCurrentTerms(TermsViews.Terms::zones)) {
+    for (TermsViews.Terms.Zone zone : page.fromCurrentTerms(TermsViews.Terms::places)) {
       drawFilledOutlines("caution", List.of(zone.outlineLatLngNanodegrees()));
       drawLabelNearCorner("strong", zone.outlineLatLngNanodegrees(), zone.zone());
     }

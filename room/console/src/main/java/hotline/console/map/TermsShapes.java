@@ -26,7 +26,7 @@ public record TermsShapes(List<Zone> zones, List<Line> lines, List<Point> points
 
   public static TermsShapes of(TermsViews.Terms terms) {
     return new TermsShapes(
-        terms.zones().stream().map(TermsShapes::toZone).toList(),
+        terms.places().stream().map(TermsShapes::toZone).toList(),
         terms.lines().stream().map(TermsShapes::toLine).toList(),
         terms.points().stream().map(TermsShapes::toPoint).toList());
   }

@@ -75,8 +75,17 @@ public record AgreementText(TermsViews.Terms terms) {
   public List<Sentence> sentencesIn(Section section) {
     return clausesIn(section).stream()
         .filter(clause -> !TECHNICAL_CLAUSES.contains(nameOf(clause)))
+        .filter(clause -> !statesAllocation(clause))
         .map(AgreementText::reword)
         .toList();
+  }
+
+  /** Returns whether a clause is a zone that the picture of the levels replaces. */
+  private boolean statesAllocation(Sentence clause) {
+    return terms.levels() != null
+        && nameOf(clause).equals("zones")
+        && clause.values().get(1) instanceof Sentence heading
+        && terms.levels().hiddenZones().contains(heading.values().getFirst().toString());
   }
 
   /** Returns the corners of the area to which the terms apply, if it is limited. */
@@ -112,7 +121,7 @@ public record AgreementText(TermsViews.Terms terms) {
   /** Returns the zones, lines and points. */
   public List<Shape> shapes() {
     List<Shape> all = new ArrayList<>();
-    for (var zone : terms.zones()) {
+    for (var zone : terms.places()) {
       all.add(new Shape("zone", zone.title(), formatPositions(zone.outlineLatLngNanodegrees())));
     }
     for (var line : terms.lines()) {

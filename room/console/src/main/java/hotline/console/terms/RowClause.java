@@ -23,6 +23,7 @@ public enum RowClause {
   LINES(
       List.of("name", "title", "sort", "positions"),
       List.of("width", "levels", "left", "right", "ahead")),
+  LEVELS(List.of("party", "bands"), List.of("region")),
   THIRD_PARTIES(List.of("name", "title"), List.of()),
   FREQUENCIES(List.of("name", "frequency"), List.of()),
   OBSERVERS(List.of("name", "title", "key"), List.of()),
@@ -55,7 +56,9 @@ public enum RowClause {
     }
 
     public String label() {
-      return get("title").isBlank() ? get("name") : get("title");
+      return values.containsKey("party")
+          ? get("party") + ": " + get("bands")
+          : get("title").isBlank() ? get("name") : get("title");
     }
   }
 
@@ -73,7 +76,7 @@ public enum RowClause {
         ? Stream.of(required.subList(1, required.size()), List.of("name"), optional)
             .flatMap(List::stream)
             .toList()
-        : required;
+        : Stream.concat(required.stream(), optional.stream()).toList();
   }
 
   /** Returns the type of shape that terms-map.js draws for a row, or an empty string. */
@@ -95,7 +98,14 @@ public enum RowClause {
   }
 
   boolean isSubmitted(Pages.Request request) {
-    return request.form().containsKey(fieldName("name"));
+    return request.form().containsKey(fieldName(required.getFirst()));
+  }
+
+  /** Puts rows into the fields of a form, as if they had been typed. */
+  void putRows(List<Row> rows, Map<String, List<String>> fields) {
+    for (String column : columns()) {
+      fields.put(fieldName(column), rows.stream().map(row -> row.get(column)).toList());
+    }
   }
 
   /** Converts a value in the notation of a sheet to a row. */
@@ -139,7 +149,7 @@ public enum RowClause {
 
   /** Reads the rows that are not blank. A missing short name is derived from the title. */
   List<Row> readRows(Pages.Request request) {
-    List<String> names = request.form().getOrDefault(fieldName("name"), List.of());
+    List<String> names = request.form().getOrDefault(fieldName(required.getFirst()), List.of());
     List<String> removed = request.form().getOrDefault(fieldName("remove"), List.of());
     Set<String> takenNames = new HashSet<>(names);
     List<Row> rows = new ArrayList<>();

@@ -37,7 +37,7 @@ public record TermsForm(
   public static final List<String> UPLOAD_COLUMNS = List.of("title", "left", "right", "ahead");
 
   /** The prefix of the name of a clause's field. */
-  private static final String CLAUSE_FIELD_PREFIX = "c-";
+  static final String CLAUSE_FIELD_PREFIX = "c-";
 
   /** The clauses that parties most often change, in the order of display. */
   private static final List<String> USUAL_CLAUSES =
@@ -93,11 +93,13 @@ public record TermsForm(
         fileNote = line.note();
       } catch (BadInput e) {
         var error = new TermsSheetApi.WrongClause(RowClause.LINES.clauseName(), "", e.sentence());
-        return new TermsForm(
-            request, sheet, new TermsSheetApi.Filled(null, List.of(), List.of(error), null), null);
+        return new TermsForm(request, sheet, TermsSheetApi.Filled.invalid(List.of(error)), null);
       }
     }
     var filled = request.form().isEmpty() ? null : api.checkTermsSheet(readSheetRequest(request));
+    if (filled != null && filled.fromPattern() != null) {
+      request = LevelPatternFields.fillIn(request, filled.fromPattern());
+    }
     return new TermsForm(request, sheet, filled, fileNote);
   }
 
@@ -114,9 +116,7 @@ public record TermsForm(
         .forEach(each -> each.values().forEach(value -> rows.add(type.parse(value))));
     rows.add(new RowClause.Row(added, false));
     Map<String, List<String>> fields = new HashMap<>(request.form());
-    for (String column : type.columns()) {
-      fields.put(type.fieldName(column), rows.stream().map(row -> row.get(column)).toList());
-    }
+    type.putRows(rows, fields);
     return request.forPage(request.path(), fields, null);
   }
 
@@ -150,6 +150,7 @@ public record TermsForm(
             new TermsRequest.SheetClause(type.clauseName(), submittedValues(type, request)));
       }
     }
+    LevelPatternFields.read(request).ifPresent(clauses::add);
     return new TermsRequest.Sheet(
         TypedText.nullIfBlank(request.formField("after")),
         clauses,
@@ -174,6 +175,10 @@ public record TermsForm(
     return PLACE_CLAUSES.stream().flatMap(this::clausesNamed).toList();
   }
 
+  public List<TermsSheetApi.Clause> levelClauses() {
+    return clausesNamed(RowClause.LEVELS.clauseName()).toList();
+  }
+
   private Stream<TermsSheetApi.Clause> clausesNamed(String name) {
     return sheet.clauses().stream().filter(clause -> clause.name().equals(name));
   }
@@ -184,6 +189,7 @@ public record TermsForm(
         .filter(clause -> Section.of(clause) == part)
         .filter(
             each -> !USUAL_CLAUSES.contains(each.name()) && !PLACE_CLAUSES.contains(each.name()))
+        .filter(each -> !each.name().equals(RowClause.LEVELS.clauseName()))
         .toList();
   }
 
@@ -207,6 +213,16 @@ public record TermsForm(
         .toList();
   }
 
+  /** Returns the choices for the party of a row: none, its present one and those of the terms. */
+  public List<String> partyChoices(RowClause.Row row) {
+    Stream<String> parties =
+        sheet.clauses().stream()
+            .map(TermsSheetApi.Clause::name)
+            .filter(name -> name.startsWith("keys-"))
+            .map(name -> name.substring("keys-".length()));
+    return Stream.concat(Stream.of("", row.get("party")), parties).distinct().sorted().toList();
+  }
+
   /** Returns whether a row is the same as in the terms in force. */
   public boolean isAgreed(RowClause type, TermsSheetApi.Clause clause, RowClause.Row row) {
     return !row.removed() && clause.values().contains(type.format(row));
@@ -227,7 +243,11 @@ public record TermsForm(
     return clausesNamed(error.name())
         .map(TermsSheetApi.Clause::what)
         .findFirst()
-        .orElse(Sentence.of("terms.title"));
+        .orElse(
+            Sentence.of(
+                error.name().equals(LevelPatternFields.NAME)
+                    ? "levels.pattern.which"
+                    : "terms.title"));
   }
 
   /** Returns an error's message. An error in a row names the row, not its notation on a sheet. */

@@ -183,6 +183,7 @@ public final class ItemCard {
       case OFF_PLAN_FLIGHT -> ofSubject(page, item, "todo/offPlan", "flight");
       case OWN_AIRCRAFT_LOST,
           OWN_AIRCRAFT_OFF_PLAN,
+          OWN_AIRCRAFT_IN_OTHER_LEVELS,
           OWN_AIRCRAFT_EMERGENCY,
           OWN_AIRCRAFT_ADVISORY ->
           ofSubject(page, item, "todo/ownAircraft", "danger");

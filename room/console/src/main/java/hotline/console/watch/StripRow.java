@@ -62,6 +62,7 @@ public record StripRow(
     AIRSPACE,
     TOO_CLOSE,
     DEVIATION,
+    OTHER_LEVELS,
     DOUBTFUL,
     OLD_POSITION,
     /** Its flight is active, but no feed has shown it in the air. */
@@ -189,6 +190,7 @@ public record StripRow(
     return switch (danger.concern()) {
       case LOSS -> Concern.LOSS;
       case DEVIATION -> Concern.DEVIATION;
+      case OTHER_LEVELS -> Concern.OTHER_LEVELS;
       case EMERGENCY -> Concern.EMERGENCY;
       case ADVISORY -> Concern.ADVISORY;
     };

@@ -7,12 +7,14 @@ import hotline.airspace.typed.TypedPosition;
 import hotline.api.input.FieldReader;
 import hotline.api.input.PlaceReader;
 import hotline.api.query.TermsSheetApi;
+import hotline.api.request.TermsRequest;
 import hotline.atlas.WorldGazetteer;
 import hotline.formats.SimplifiedLine;
 import hotline.line.base.QuantityFormat;
 import hotline.line.sheet.Sheet;
 import hotline.line.sheet.SheetResult;
 import hotline.line.terms.AgreedLine;
+import hotline.line.terms.LevelAllocation;
 import hotline.line.terms.ReferencePoint;
 import hotline.line.terms.Terms;
 import hotline.text.BadInput;
@@ -34,7 +36,7 @@ import java.util.stream.Stream;
 /**
  * Prepares the agreed lines of one draft of the terms, for the console and the command line alike.
  * It simplifies a line that has too many points, and describes where each new line and its sides
- * lie. This class is not thread-safe.
+ * lie. It also reports what a pattern of levels has changed. This class is not thread-safe.
  */
 public final class DraftedLines {
   private static final String CLAUSE = "lines";
@@ -51,6 +53,7 @@ public final class DraftedLines {
           .placeReader();
   private final Function<String, Optional<byte[]>> files;
   private final List<Sentence> notes = new ArrayList<>();
+  private final List<TermsRequest.SheetClause> valuesOfPattern = new ArrayList<>();
   private final Map<String, Sentence> simplificationByName = new HashMap<>();
   private final Set<String> namesWithoutHemispheres = new HashSet<>();
 
@@ -69,6 +72,10 @@ public final class DraftedLines {
         terms.agreedLines().stream()
             .filter(each -> !sheet.initialTerms().agreedLines().contains(each))
             .forEach(each -> review(each, terms));
+        sheet
+            .valuesOfPattern(values, nowUs)
+            .forEach((name, rows) -> valuesOfPattern.add(new TermsRequest.SheetClause(name, rows)));
+        reviewLevels(sheet.initialTerms(), terms);
       }
       return result;
     } catch (BadInput e) {
@@ -79,9 +86,21 @@ public final class DraftedLines {
     }
   }
 
-  /** Returns what the user should check about the new and changed lines. */
+  /** Returns what the user should check about the new and changed lines and levels. */
   public List<Sentence> notes() {
     return List.copyOf(notes);
+  }
+
+  /** Returns the values that a pattern of levels has given to the clauses. */
+  List<TermsRequest.SheetClause> valuesOfPattern() {
+    return List.copyOf(valuesOfPattern);
+  }
+
+  private void reviewLevels(Terms before, Terms terms) {
+    long limitFt = terms.planning().verticalLimitFt();
+    if (limitFt > before.planning().verticalLimitFt() && !LevelAllocation.of(terms).isEmpty()) {
+      notes.add(Sentence.of("levels.enquiries-widen", limitFt));
+    }
   }
 
   boolean hasSimplified() {

@@ -228,7 +228,8 @@ public final class TermsService implements LineQueries.TermsQueries {
                     line.left().orElse(null),
                     line.right().orElse(null)))
             .toList(),
-        signers);
+        signers,
+        AllocationViews.of(terms));
   }
 
   private static TermsViews.Terms.@Nullable ZoneMinima toView(@Nullable ZoneMinima minima) {

@@ -91,11 +91,8 @@ public final class TermsSheetService implements TermsSheetApi {
     Optional<Terms> termsInForce = context.terms();
     Sentence outdatedError = errorIfBaseTermsOutdated(request, termsInForce);
     if (outdatedError != null) {
-      return new TermsSheetApi.Filled(
-          null,
-          List.of(),
-          List.of(new TermsSheetApi.WrongClause("after", "", outdatedError)),
-          null);
+      return TermsSheetApi.Filled.invalid(
+          List.of(new TermsSheetApi.WrongClause("after", "", outdatedError)));
     }
     var lines = new DraftedLines(_ -> Optional.empty());
     return switch (buildTermsFromSheet(request, termsInForce, lines)) {
@@ -104,16 +101,15 @@ public final class TermsSheetService implements TermsSheetApi {
               drafted.hash().hex(),
               TermsService.clauseChanges(termsInForce, drafted),
               List.of(),
-              lines.notes().isEmpty() ? null : lines.notes());
+              lines.notes().isEmpty() ? null : lines.notes(),
+              AllocationViews.of(drafted),
+              lines.valuesOfPattern().isEmpty() ? null : lines.valuesOfPattern());
       case SheetResult.Invalid(List<SheetResult.FieldError> errors) ->
-          new TermsSheetApi.Filled(
-              null,
-              List.of(),
+          TermsSheetApi.Filled.invalid(
               errors.stream()
                   .map(each ->
                       new TermsSheetApi.WrongClause(each.name(), each.number(), each.sentence()))
-                  .toList(),
-              null);
+                  .toList());
     };
   }
 

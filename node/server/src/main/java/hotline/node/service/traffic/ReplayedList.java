@@ -44,7 +44,7 @@ public final class ReplayedList {
             .toList(),
         net.dangers().stream()
             .filter(each -> each.kind().concernsOneAircraft() && !each.hasEnded())
-            .map(each -> StripService.toView(each, stripOf(each), null))
+            .map(each -> StripService.toView(each, stripOf(each), null, null))
             .toList(),
         UnreliableTrafficViews.of(net.unreliable(), Optional.empty()),
         warnings,

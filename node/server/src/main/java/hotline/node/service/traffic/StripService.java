@@ -1,5 +1,7 @@
 package hotline.node.service.traffic;
 
+import hotline.airspace.typed.TypedHeight;
+import hotline.alarms.TitleNames;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.request.NoticeRequest;
@@ -11,6 +13,7 @@ import hotline.api.view.StripViews.AircraftStrip;
 import hotline.api.view.StripViews.Concern;
 import hotline.api.view.traffic.TrackEmergency;
 import hotline.line.body.NoticeState;
+import hotline.line.terms.LevelBand;
 import hotline.node.base.Micros;
 import hotline.node.service.common.AircraftText;
 import hotline.node.service.notice.NoticeService;
@@ -21,9 +24,9 @@ import hotline.node.watch.feed.LiveTraffic;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.danger.AircraftCondition;
 import hotline.safetynet.danger.Danger;
-import hotline.safetynet.danger.DangerKind;
 import hotline.safetynet.flight.AircraftChecks;
 import hotline.safetynet.flight.Deviation;
+import hotline.safetynet.flight.LevelCheck;
 import hotline.safetynet.flight.Strip;
 import hotline.safetynet.flight.Strips;
 import hotline.text.Sentence;
@@ -150,7 +153,12 @@ public final class StripService {
             .toList()) {
       AircraftStrip aircraft = seen.get(AircraftChecks.stripOf(each));
       if (aircraft != null) {
-        dangers.add(toView(each, aircraft, deviations.get(aircraft.number())));
+        dangers.add(
+            toView(
+                each,
+                aircraft,
+                deviations.get(aircraft.number()),
+                net.levels().get(aircraft.number())));
       }
     }
     return new StripViews.Attention(
@@ -158,15 +166,20 @@ public final class StripService {
   }
 
   static AircraftDanger toView(
-      Danger danger, AircraftStrip aircraft, @Nullable Deviation deviation) {
+      Danger danger,
+      AircraftStrip aircraft,
+      @Nullable Deviation deviation,
+      LevelCheck.@Nullable Result levels) {
     AircraftCondition condition = Objects.requireNonNull(danger.facts().condition());
     String detail = condition.detail();
     Concern concern =
-        danger.kind() == DangerKind.AIRCRAFT_LOSS
-            ? Concern.LOSS
-            : danger.kind() == DangerKind.DEVIATION
-                ? Concern.DEVIATION
-                : detail.startsWith(AircraftChecks.ADVISORY) ? Concern.ADVISORY : Concern.EMERGENCY;
+        switch (danger.kind()) {
+          case AIRCRAFT_LOSS -> Concern.LOSS;
+          case DEVIATION -> Concern.DEVIATION;
+          case OTHER_LEVELS -> Concern.OTHER_LEVELS;
+          default ->
+              detail.startsWith(AircraftChecks.ADVISORY) ? Concern.ADVISORY : Concern.EMERGENCY;
+        };
     boolean concernsFlight = concern == Concern.LOSS || concern == Concern.DEVIATION;
     NoticeState proposal =
         deviation == null || !concernsFlight ? null : deviation.status().proposal();
@@ -176,7 +189,9 @@ public final class StripService {
             ? danger
                 .lossCause()
                 .orElseGet(() -> AircraftChecks.outageCause(loss.source(), loss.sinceUs()))
-            : concernsFlight && !detail.isEmpty() ? detail : null;
+            : (concernsFlight || concern == Concern.OTHER_LEVELS) && !detail.isEmpty()
+                ? detail
+                : null;
     return new AircraftDanger(
         concern,
         DangerItems.occurrenceOf(danger).key(),
@@ -186,13 +201,19 @@ public final class StripService {
         concern == Concern.EMERGENCY ? TrackEmergency.valueOf(detail) : null,
         deviation == null ? null : deviation.status().notice().entity().hex(),
         proposal == null ? null : NoticeStatus.valueOf(proposal.name()),
-        describe(concern, aircraft, deviation));
+        describe(concern, aircraft, deviation, levels));
   }
 
   private static Sentence describe(
-      Concern concern, AircraftStrip aircraft, @Nullable Deviation deviation) {
+      Concern concern,
+      AircraftStrip aircraft,
+      @Nullable Deviation deviation,
+      LevelCheck.@Nullable Result levels) {
     if (aircraft.state() == StripViews.StripState.NOT_SEEN || concern == Concern.LOSS) {
       return aircraft.words().followedBy(Sentence.of("todo.aircraft.lost.why"));
+    }
+    if (concern == Concern.OTHER_LEVELS) {
+      return describeLevels(levels);
     }
     if (concern != Concern.DEVIATION) {
       return concern == Concern.EMERGENCY
@@ -207,6 +228,21 @@ public final class StripService {
           case NONE, UNDECIDED, OUTSIDE ->
               ConformanceService.describeConformance(deviation.status(), null);
         };
+  }
+
+  private static Sentence describeLevels(LevelCheck.@Nullable Result levels) {
+    if (!(levels instanceof LevelCheck.InOtherLevels found)) {
+      return Sentence.of("todo.aircraft.levels.unknown");
+    }
+    String level = TypedHeight.flightLevel(Math.round(found.pressureFt() / 100.0));
+    return Sentence.of("todo.aircraft.levels.why", level, TitleNames.party(found.owner()))
+        .followedBy(
+            found.ownBands().isEmpty()
+                ? Sentence.of("todo.aircraft.levels.none")
+                : Sentence.of(
+                    "todo.aircraft.levels.ours",
+                    found.ownBands().stream().map(LevelBand::toString).toList()))
+        .followedBy(Sentence.of("todo.aircraft.levels.action"));
   }
 
   List<StripViews.StripRelease> releases() {

@@ -28,8 +28,8 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Stores the dangers, the doubts and the log of encounters in {@code alerts.db}. The table {@code
  * alert}, which earlier releases use too, has the numbers and the statistics of the alerts. Dangers
- * of one aircraft have a table of their own, because release 0.6.0 cannot read their kinds. This
- * class is thread-safe.
+ * of one aircraft have a table of their own, because release 0.6.0 cannot read their kinds. For the
+ * same reason towards release 0.8.0, {@code level_danger} is a third. This class is thread-safe.
  */
 final class DangerStore implements Closeable {
   /** The number of alerts that the statistics count. It normally covers years. */
@@ -49,9 +49,12 @@ final class DangerStore implements Closeable {
           "CREATE TABLE IF NOT EXISTS danger (kind TEXT, party TEXT, number INTEGER, at_us INTEGER,"
               + " unsettled INTEGER, json TEXT, PRIMARY KEY (kind, party, number)) STRICT",
           "CREATE INDEX IF NOT EXISTS danger_by_time ON danger (unsettled, at_us)",
-          "CREATE TABLE IF NOT EXISTS aircraft_danger (kind TEXT, party TEXT, number INTEGER,"
-              + " at_us INTEGER, unsettled INTEGER, json TEXT, PRIMARY KEY (kind, party, number)) STRICT",
-          "CREATE TABLE IF NOT EXISTS crossing (number INTEGER PRIMARY KEY, at_us INTEGER, json TEXT) STRICT",
+          "CREATE TABLE IF NOT EXISTS aircraft_danger (kind TEXT, party TEXT, number INTEGER, at_us"
+              + " INTEGER, unsettled INTEGER, json TEXT, PRIMARY KEY (kind, party, number)) STRICT",
+          "CREATE TABLE IF NOT EXISTS level_danger (kind TEXT, party TEXT, number INTEGER, at_us"
+              + " INTEGER, unsettled INTEGER, json TEXT, PRIMARY KEY (kind, party, number)) STRICT",
+          "CREATE TABLE IF NOT EXISTS crossing (number INTEGER PRIMARY KEY, at_us INTEGER, json"
+              + " TEXT) STRICT",
           "CREATE INDEX IF NOT EXISTS crossing_by_time ON crossing (at_us)",
           "CREATE TABLE IF NOT EXISTS carried (id INTEGER PRIMARY KEY, json TEXT) STRICT");
 
@@ -104,7 +107,9 @@ final class DangerStore implements Closeable {
   boolean hasDangers() throws IOException {
     return database
         .readFirst(
-            "SELECT 1 FROM danger UNION ALL SELECT 1 FROM aircraft_danger LIMIT 1", _ -> true)
+            "SELECT 1 FROM danger UNION ALL SELECT 1 FROM aircraft_danger"
+                + " UNION ALL SELECT 1 FROM level_danger LIMIT 1",
+            _ -> true)
         .isPresent();
   }
 
@@ -121,6 +126,7 @@ final class DangerStore implements Closeable {
         .read(
             "SELECT kind, party, MAX(number) FROM danger GROUP BY kind, party"
                 + " UNION SELECT kind, party, MAX(number) FROM aircraft_danger GROUP BY kind, party"
+                + " UNION SELECT kind, party, MAX(number) FROM level_danger GROUP BY kind, party"
                 + " UNION SELECT 'ALERT', '', MAX(id) FROM alert",
             row ->
                 new LastNumber(
@@ -143,7 +149,8 @@ final class DangerStore implements Closeable {
     for (Danger each :
         read(
             "SELECT json FROM danger WHERE unsettled = 1"
-                + " UNION ALL SELECT json FROM aircraft_danger WHERE unsettled = 1",
+                + " UNION ALL SELECT json FROM aircraft_danger WHERE unsettled = 1"
+                + " UNION ALL SELECT json FROM level_danger WHERE unsettled = 1",
             Danger.class)) {
       net.dangers().of(each.kind(), each.party()).restore(each, nowUs);
     }
@@ -180,8 +187,7 @@ final class DangerStore implements Closeable {
                         && each.has(DangerEvent.Type.ACKNOWLEDGED, each.revision())));
         boolean isEncounter = !each.kind().concernsOneAircraft();
         database.executeUpdate(
-            "REPLACE INTO %s VALUES (?, ?, ?, ?, ?, ?)"
-                .formatted(isEncounter ? "danger" : "aircraft_danger"),
+            "REPLACE INTO %s VALUES (?, ?, ?, ?, ?, ?)".formatted(tableOf(each.kind())),
             each.kind().name(),
             each.party(),
             each.number(),
@@ -196,6 +202,14 @@ final class DangerStore implements Closeable {
         }
       }
     });
+  }
+
+  private static String tableOf(DangerKind kind) {
+    return switch (kind) {
+      case ALERT, AREA, REPORTED_ALERT, REPORTED_AREA -> "danger";
+      case AIRCRAFT_LOSS, DEVIATION, EMERGENCY -> "aircraft_danger";
+      case OTHER_LEVELS -> "level_danger";
+    };
   }
 
   void save(CrossingLog log, long nowUs, LongFunction<Instant> toNodeTime) throws IOException {
@@ -272,6 +286,7 @@ final class DangerStore implements Closeable {
     // Both values of the first column are named so that SQLite uses the index.
     database.executeUpdate("DELETE FROM danger WHERE unsettled IN (0, 1) AND at_us < ?", expiryUs);
     database.executeUpdate("DELETE FROM aircraft_danger WHERE at_us < ?", expiryUs);
+    database.executeUpdate("DELETE FROM level_danger WHERE at_us < ?", expiryUs);
     database.executeUpdate(
         "DELETE FROM crossing WHERE at_us < ? OR number <= (SELECT MAX(number) FROM crossing) - ?",
         expiryUs,
