@@ -6,11 +6,14 @@ import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.FilePayload;
 import hotline.testkit.InBrowser;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests importing an airspace file in a browser without JavaScript, against a real node. */
+/** Tests importing files in a browser, against a real node. */
 @InBrowser
 class ImportPageTest {
   private static final String OPENAIR_FILE_CONTENT =
@@ -64,6 +67,47 @@ class ImportPageTest {
           line.northData,
           "notice list",
           all -> TwoPartyLine.hasElementWithField(all, "label", "Sector"));
+    }
+  }
+
+  @Test
+  void flightPlanAndGpxFileAreCompletedAndDeclared(@TempDir Path folder) throws Exception {
+    String plans =
+        """
+        FF LSZBZPZX
+        (FPL-HAWK1-VM-2PC7/L-S/S-LSMP%s-N0180F095 DCT WIL STAY1/0020 WIL DCT-LSZR0100 LSZH-0)
+        (FPL-HBABC-VG-C172/L-S/S-LSZB%<s-N0110A055 DCT 4711N00754E DCT-LSZF0025-0)
+        (DEP-HBXYZ-LSZB0612-LSZR-0)
+        """
+            .formatted(LocalTime.now(ZoneOffset.UTC).plusHours(3).toString().substring(0, 5).replace(":", ""));
+    String gpx =
+        "<gpx><rte><rtept lat='47.3' lon='8.1'/><rtept lat='47.4' lon='8.4'/>"
+            + "<rtept lat='47.2' lon='8.7'/></rte></gpx>";
+    try (TwoPartyLine line = new TwoPartyLine(folder).startBothNodes().agreeOnFirstTerms();
+        Playwright playwright = OfficerBrowser.createPlaywright();
+        OfficerBrowser desk =
+            OfficerBrowser.open(OfficerBrowser.launchChromium(playwright), line.northData)) {
+      desk.page().setViewportSize(1366, 768);
+      desk.navigateTo("/notices/import").unfold("Or paste").fillField("pasted", plans);
+      desk.pressButton("Read the text").awaitText("main", "WIL is neither a point of the terms");
+      desk.screenshot("flight-plan-questions");
+      desk.locateAll("[name=map-category-default]").selectOption("patrol");
+      desk.fillField("map-point-WIL", "4711N00754E").fillField("map-stay-radius", "8 NM");
+      desk.pressButton("Apply to all items").awaitText("main", "5 min after off-blocks");
+      desk.screenshot("flight-plan-review");
+      desk.pressButton("Declare the ticked items").awaitText("#told", "Items sent: 2 of 2");
+
+      Path file = Files.writeString(line.scratchFile("route.gpx"), gpx);
+      desk.locateAll("input[name=file]").setInputFiles(file);
+      desk.pressButton("Read the file").awaitText("main", "When is the take-off?");
+      desk.screenshot("gpx-questions");
+      desk.fillField("map-take-off", "+90").fillField("map-speed", "90 kt");
+      desk.fillField("map-levels", "3000-4500 ft AMSL").pressButton("Apply to all items");
+      desk.awaitText("main", "a corridor 5 NM wide").unfold("Margins and other settings");
+      desk.screenshot("gpx-review");
+      assertThat(Cli.runSuccessfully("notice import --declare --data", line.northData, file))
+          .asString()
+          .contains("Items sent: 1 of 1");
     }
   }
 }

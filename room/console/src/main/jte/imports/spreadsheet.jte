@@ -1,4 +1,5 @@
-<%-- The review of a spreadsheet: its open questions, and its rows unless the questions block all of them. --%>
+<%-- The review of a spreadsheet, a flight plan or a GPX file: its open questions, and its rows unless the questions block all of a sheet. --%>
+@import hotline.api.input.SortieSetting
 @import hotline.api.query.ImportApi
 @import hotline.api.request.NoticeRequest
 @import hotline.api.view.SpreadsheetViews
@@ -11,19 +12,20 @@
 @param ImportApi.ImportReview review
 @param SpreadsheetViews.SpreadsheetSummary sheet
 @param java.util.List<SpreadsheetViews.DisplayedTable> tables
+!{boolean isSheet = !SortieSetting.appliesTo(review.format());}
 !{var unread = ImportPage.undismissedColumns(sheet);}
 !{var rows = page.form(NoticeRequest.DeclareImported.class).withFields("id", "find", "aside", "first");}
 !{var elsewhere = ImportPage.preselectedOnOtherPages(review, sheet);}
 !{boolean hasChoice = !elsewhere.isEmpty() || review.items().stream().anyMatch(item -> item.declare() != null || item.end() != null);}
 <div class="stack gap1">
   @if(!sheet.questions().isEmpty() || !unread.isEmpty())
-    @template.part.pane("iq", page.text("spreadsheet.questions"), body = @`
+    @template.part.pane("iq", page.text(isSheet ? "spreadsheet.questions" : "filed.questions"), body = @`
       @template.part.form(form, body = @`
         @template.imports.place(page, form, review)
         @for(var question : sheet.questions())
           !{var name = "map-" + question.setting();}
           @if(question.choices().isEmpty())
-            @template.part.field(form.withFields(name), name, page.localise(question.question()), max = 80)
+            @template.part.field(form.withFields(name), name, page.localise(question.question()), max = isSheet ? 80 : SortieSetting.VALUE_LENGTH_MAX)
           @else
             @template.part.select(form.withFields(name), name, page.localise(question.question()),
                 ImportPage.answerOptions(page, question), none = page.localise("–"))
@@ -45,7 +47,7 @@
       `)
     `)
   @endif
-  @if(sheet.questions().isEmpty() || hasChoice)
+  @if(sheet.questions().isEmpty() || hasChoice || !isSheet)
     @template.part.form(rows, body = @`
       @template.imports.place(page, rows, review)
       @template.part.hidden(rows, "file", review.file())
@@ -80,7 +82,7 @@
           @endif
         </div>
       `)
-      @template.imports.cells(page, tables)
+      @if(isSheet)@template.imports.cells(page, tables)@endif
       @template.part.table("ir", page.text("import.items"), page.textColumns("import.columns"),
           none = page.text("import.none-found"), rows = @`
         @for(var item : review.items())
@@ -89,5 +91,5 @@
       `)
     `)
   @endif
-  @if(!sheet.questions().isEmpty() && !hasChoice)@template.imports.cells(page, tables)@endif
+  @if(isSheet && !sheet.questions().isEmpty() && !hasChoice)@template.imports.cells(page, tables)@endif
 </div>

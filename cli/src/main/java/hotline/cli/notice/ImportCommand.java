@@ -35,7 +35,8 @@ abstract class ImportCommand extends NoticeTransferCommands {
   @Command(
       name = "import",
       description = {
-        "Reads a spreadsheet or a GeoJSON, KML, KMZ, NOTAM or OpenAir file, and lists its items.",
+        "Lists the items of a spreadsheet, a flight plan (ICAO or GPX) or an airspace file.",
+        "Airspace can be in GeoJSON, KML, KMZ, NOTAM or OpenAir.",
         "It declares nothing without --declare. The web page shows the items on a map."
       },
       footer = "hotline notice import --data north --map category-default=transit zones.kml")
@@ -61,7 +62,7 @@ abstract class ImportCommand extends NoticeTransferCommands {
                   "How far ahead to list the periods of schedules and long validities, such as 3d."
                       + " By default, the first 7 days of each item are listed.")
           @Nullable String horizon,
-      @Option(names = "--declare", description = "For a spreadsheet: declare the preselected rows.")
+      @Option(names = "--declare", description = "For a spreadsheet or a flight plan: declare the preselected items.")
           boolean declare,
       @Option(
               names = "--tick",
@@ -112,7 +113,7 @@ abstract class ImportCommand extends NoticeTransferCommands {
             : ExitCode.REFUSED;
       }
       if (declare) {
-        throw node.usageError("--declare works only for spreadsheets. Declare on the web page.");
+        throw node.usageError("--declare works only for spreadsheets and flight plans. Declare on the web page.");
       }
       node.print(
           new ImportResult("/notices/import?id=" + id, review.mapping(), items),

@@ -50,7 +50,7 @@ final class GnomonicPlane {
         Math.toDegrees(Math.atan2(vector[1], vector[0])));
   }
 
-  private static double[] toUnitVector(Position position) {
+  static double[] toUnitVector(Position position) {
     return toUnitVector(
         Math.toRadians(position.latNanodegrees() / 1e9),
         Math.toRadians(position.lngNanodegrees() / 1e9));

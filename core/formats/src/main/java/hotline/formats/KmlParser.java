@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * Parses the placemarks of a KML file (OGC 07-147r2). DTDs, entities and links are never followed.
  */
 final class KmlParser {
-  private static final int DISTINCT_XML_NAMES_MAX = 2_000;
   private static final Pattern COMMA_WITH_SPACES_PATTERN = Pattern.compile(" ?, ?");
   private static final Pattern WHITESPACE_PATTERN = Pattern.compile("\\s+");
   private static final Pattern COORDINATE_NUMBER_PATTERN =
@@ -49,7 +48,7 @@ final class KmlParser {
   private final ItemLimitedReader reader;
   private final XMLStreamReader xmlReader;
   private final Consumer<AirspaceItem> itemConsumer;
-  private final Set<String> seenXmlNames = new HashSet<>();
+  private final BoundedXmlEvents events = new BoundedXmlEvents();
 
   /**
    * An XML element inside a placemark.
@@ -158,28 +157,11 @@ final class KmlParser {
    * name in memory, so this method limits their number.
    */
   private int nextEvent() throws XMLStreamException {
-    int event = xmlReader.next();
-    switch (event) {
-      case XMLStreamConstants.DTD -> throw new BadInput("import.doctype");
-      case XMLStreamConstants.PROCESSING_INSTRUCTION -> seenXmlNames.add(xmlReader.getPITarget());
-      case XMLStreamConstants.START_ELEMENT -> {
-        seenXmlNames.add(xmlReader.getLocalName());
-        for (int i = 0; i < xmlReader.getAttributeCount(); i++) {
-          seenXmlNames.add(
-              xmlReader.getAttributePrefix(i) + ":" + xmlReader.getAttributeLocalName(i));
-        }
-      }
-      default -> {}
-    }
-    if (seenXmlNames.size() > DISTINCT_XML_NAMES_MAX) {
-      throw new BadInput(
-          "import.too-many-names", xmlReader.getLocation().getLineNumber(), DISTINCT_XML_NAMES_MAX);
-    }
-    return event;
+    return events.next(xmlReader);
   }
 
   private String currentTagName() {
-    return xmlReader.getLocalName().substring(xmlReader.getLocalName().indexOf(':') + 1);
+    return BoundedXmlEvents.tagName(xmlReader);
   }
 
   private Element readElement() throws XMLStreamException {

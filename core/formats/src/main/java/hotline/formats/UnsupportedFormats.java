@@ -57,8 +57,7 @@ public final class UnsupportedFormats {
           new Signature(
               "\\A1AIRLINE STANDARD SCHEDULE|(?m:^(?:SSM|ASM)\\h*+\\R(?:UTC|LT)\\h*+$)"
                   + "|(?m:^3[ A-Z][ A-Z\\d]{3}[ \\d]{8}[A-Z](?:\\d\\d[A-Z]{3}\\d\\d){2})",
-              "import.unsupported.ssim"),
-          new Signature("(?m)^\\h*+\\(?FPL-[A-Z\\d]{2,7}-[IVYZ]", "import.unsupported.fpl"));
+              "import.unsupported.ssim"));
 
   private UnsupportedFormats() {}
 

@@ -62,8 +62,6 @@ class UnsupportedFormatsTest {
           SSIM             | 1AIRLINE STANDARD SCHEDULE DATA SET     1~2UXX  0008S27
           SSIM             | 3 XX   120101J28MAR2730OCT271234567 ZRH06300630+0100  GVA07200720+0100
           SSIM             | SSM~UTC~NEW~XX120~28MAR27 30OCT27 1234567
-          ICAO flight plan | (FPL-HBABC-VG~-C172/L-SDGY/S~-LSZB0800~-N0110A055 DCT~-LSZR0050)
-          ICAO flight plan | FF LSZBZPZX~040600 LSZHZPZX~(FPL-HBABC-IG~-C172/L-SDGY/S)
           """)
   void textIsRefusedByName(String name, String lines) {
     for (byte[] file :

@@ -101,6 +101,7 @@ final class FlightMatcher {
     }
     for (DeclaredFlight each : flights) {
       if (each.imported() != null
+          && SortieIdentity.of(each.imported()).isEmpty()
           && each.notice() != null
           && each.notice().end().isAfter(now)
           && dates.contains(each.date())
@@ -171,7 +172,7 @@ final class FlightMatcher {
     if (flight != null
         && row != null
         && (!source.disclosure.saysBroad() || flight.isBroad())
-        && isUnchanged(row, flight, decision)) {
+        && decision.isUnchanged(row, flight, input)) {
       decision.outcome = RowChange.UNCHANGED;
     } else if (flight != null && flight.queued()) {
       decision.faults.add(Sentence.of("notice.amendment-waits"));
@@ -202,45 +203,8 @@ final class FlightMatcher {
     } else if (flight != null && flight.hasEnded()) {
       decision.warnings.add(Sentence.of("spreadsheet.ended", flight.reference()));
     } else if (flight != null) {
-      decision.outcome = RowChange.CHANGED;
-      // The amendment needs a warning if it overwrites manually entered volumes, or changes the
-      // call sign, which suggests that two sheets use the same ref.
-      (flight.label().equals(source.label)
-                  && !flight.amendedByHand()
-                  && !flight.isEnclosedByItsRow(input)
-              ? decision.notes
-              : decision.warnings)
-          .add(Sentence.of("import.amends", flight.reference(), flight.label()));
-      if (flight.wasMoved()) {
-        decision.warnings.add(Sentence.of("spreadsheet.replaces-move", describeMove(flight)));
-      }
+      decision.amend(flight, input);
     }
     return decision;
-  }
-
-  private boolean isUnchanged(FlightRow row, DeclaredFlight flight, RowDecision decision) {
-    if (flight.current(input).filter(each -> each.content().equals(row.content())).isPresent()
-        && !flight.queued()) {
-      decision.warnings.retainAll(decision.doubts);
-      return true;
-    }
-    if (flight.imported() == null
-        || !flight.imported().content().equals(row.content())
-        || (flight.hasEnded() && row.end().isAfter(now))) {
-      return false;
-    }
-    if (flight.amendedByHand()) {
-      decision.warnings.add(Sentence.of("spreadsheet.amended-by-hand", flight.reference()));
-    } else if (flight.wasMoved()) {
-      decision.warnings.add(Sentence.of("spreadsheet.moved", describeMove(flight)));
-    }
-    if (flight.queued()) {
-      decision.warnings.add(Sentence.of("reply.queued"));
-    }
-    return true;
-  }
-
-  private static Sentence describeMove(DeclaredFlight flight) {
-    return PlanViews.describeMove(flight.movedFeet(), flight.movedSeconds());
   }
 }

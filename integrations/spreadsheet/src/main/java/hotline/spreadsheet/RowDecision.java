@@ -6,6 +6,8 @@ import hotline.api.view.NoticeStatus;
 import hotline.api.view.SpreadsheetViews.RowChange;
 import hotline.text.Sentence;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import hotline.api.view.PlanViews;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +32,9 @@ public final class RowDecision {
   final List<Sentence> doubts;
 
   RowChange outcome = RowChange.NEW;
+
+  /** The further aircraft of a formation, or null if the file names none. */
+  @Nullable List<String> members;
 
   private final @Nullable FlightRow row;
   private final String content;
@@ -83,6 +88,76 @@ public final class RowDecision {
     warnings.add(Sentence.of("spreadsheet.row-missing"));
   }
 
+  /**
+   * Creates the decision for a message or a path of a planning program.
+   *
+   * @param row the flight as it is to be, or as it is if the message ends it
+   */
+  RowDecision(
+      ListedSortie source,
+      @Nullable FlightRow row,
+      @Nullable DeclaredFlight flight,
+      @Nullable Boolean newFlightsAreBroad) {
+    if (flight != null && flight.isBroad()) {
+      broad = true;
+    } else {
+      broad = flight == null || flight.hasEnded() ? newFlightsAreBroad : null;
+    }
+    line = source.line();
+    cell = source.cell();
+    ref = row == null ? "" : row.ref();
+    label = source.label();
+    this.row = row;
+    content = row == null ? "" : row.content();
+    this.flight = flight;
+    doubts = List.of();
+    faults.addAll(source.faults());
+  }
+
+  /** Returns whether a row describes a flight as it is or as it was imported, and notes which. */
+  boolean isUnchanged(FlightRow row, DeclaredFlight flight, InputReader input) {
+    Instant now = Instant.ofEpochMilli(input.nowUs() / 1_000);
+    if (flight.current(input).filter(each -> each.content().equals(row.content())).isPresent()
+        && !flight.queued()) {
+      warnings.retainAll(doubts);
+      return true;
+    }
+    if (flight.imported() == null
+        || !flight.imported().content().equals(row.content())
+        || (flight.hasEnded() && row.end().isAfter(now))) {
+      return false;
+    }
+    if (flight.amendedByHand()) {
+      warnings.add(Sentence.of("spreadsheet.amended-by-hand", flight.reference()));
+    } else if (flight.wasMoved()) {
+      warnings.add(Sentence.of("spreadsheet.moved", describeMove(flight)));
+    }
+    if (flight.queued()) {
+      warnings.add(Sentence.of("reply.queued"));
+    }
+    return true;
+  }
+
+  static Sentence describeMove(DeclaredFlight flight) {
+    return PlanViews.describeMove(flight.movedFeet(), flight.movedSeconds());
+  }
+
+  /** Decides to amend a flight. */
+  void amend(DeclaredFlight flight, InputReader input) {
+      outcome = RowChange.CHANGED;
+      // The amendment needs a warning if it overwrites manually entered volumes, or changes the
+      // call sign, which suggests that two sheets use the same ref.
+      (flight.label().equals(label)
+                  && !flight.amendedByHand()
+                  && !flight.isEnclosedByItsRow(input)
+              ? notes
+              : warnings)
+          .add(Sentence.of("import.amends", flight.reference(), flight.label()));
+      if (flight.wasMoved()) {
+        warnings.add(Sentence.of("spreadsheet.replaces-move", describeMove(flight)));
+      }
+  }
+
   public RowChange change() {
     return faults.isEmpty() ? outcome : RowChange.INVALID;
   }
@@ -115,7 +190,7 @@ public final class RowDecision {
    */
   public String key() {
     String target = flight == null ? "" : flight.entity() + flight.version();
-    return digest(cell + ref + label + content)
+    return digest(cell + ref + label + content + (members == null ? "" : members))
         + "."
         + digest(broad == null ? target : target + broad);
   }
@@ -130,10 +205,10 @@ public final class RowDecision {
     return switch (change()) {
       case NEW ->
           Optional.ofNullable(row)
-              .map(each -> each.toRequest(input, null).toBuilder().broad(broad).build());
+              .map(each -> each.toRequest(input, null).toBuilder().broad(broad).members(members).build());
       case CHANGED ->
           Optional.ofNullable(row)
-              .map(each -> each.toRequest(input, flight).toBuilder().broad(broad).build());
+              .map(each -> each.toRequest(input, flight).toBuilder().broad(broad).members(members).build());
       case CANCELLED, MISSING ->
           Optional.ofNullable(flight)
               .map(f -> new NoticeRequest.ChangeState(f.entity(), NoticeStatus.ENDED, f.version()));

@@ -259,6 +259,9 @@ final class RowPlaces {
       return List.of(text.replace(';', ' '));
     }
     List<String> parts = partsOf(text, separator);
+    if (TypedRoute.isInFlightPlanStyle(List.of(text))) {
+      TypedRoute.requireKnownIdentifiers(parts, cells.input);
+    }
     if (parts.size() > 1 || !separator.equals(LEG_SEPARATOR_PATTERN)) {
       return parts;
     }

@@ -86,7 +86,7 @@ final class RowSortie {
     if (cells.has("to") && rows.size() > 1 && repeats(rows.getLast(), rows.get(rows.size() - 2))) {
       rows.removeLast();
     }
-    SortieText joined = new SortieText(rows, text.options());
+    SortieText joined = new SortieText(rows, text.options(), text.usesDct());
     if (!SortieText.isSortie(List.of(joined.write()))) {
       throw new BadInput("input.sortie.brackets");
     }

@@ -111,145 +111,28 @@ public final class SpreadsheetReview {
   }
 
   private ImportReview page(ImportQuery query, boolean quotesRemarks) {
-    String find = Objects.requireNonNullElse(query.find(), "").strip().toLowerCase(Locale.ROOT);
-    Map<String, List<FlightViews.Conflict>> conflicts =
-        line.conflicts().stream().collect(Collectors.groupingBy(FlightViews.Conflict::ownEntity));
-    List<ImportItem> items = new ArrayList<>();
-    int number = Math.max(1, Objects.requireNonNullElse(query.from(), 1));
-    for (; number <= decisions.size() && items.size() < SpreadsheetViews.ROWS_PER_PAGE; number++) {
-      RowDecision each = decisions.get(number - 1);
-      String searched = (each.ref + " " + each.label).toLowerCase(Locale.ROOT);
-      if (searched.contains(find) || find.equals("#" + number)) {
-        List<Sentence> remarks =
-            number <= sheet.rows.size()
-                ? sheet.rows.get(number - 1).cells.describeRemarks(quotesRemarks)
-                : List.of();
-        items.add(toItem(number, each, remarks, conflicts));
-      }
-    }
-    List<SpreadsheetViews.RowCount> counts =
-        Stream.of(RowChange.values())
-            .map(change ->
-                new SpreadsheetViews.RowCount(
-                    change, (int) decisions.stream().filter(d -> d.change() == change).count()))
-            .toList();
-    List<RowDecision> preselected = decisions.stream().filter(RowDecision::isPreselected).toList();
-    List<RowDecision> flights = preselected.stream().filter(RowDecision::declaresFlight).toList();
-    int broadCount = (int) flights.stream().filter(RowDecision::isBroad).count();
-    return new ImportReview(
-        query.file(),
-        sheet.file.format,
-        sheet.isWindows1252(),
-        decisions.size(),
-        0,
-        sheet.headings(),
-        line.categories(),
+    List<ImportSetting> settings =
         SpreadsheetViews.SETTING_NAMES.stream()
             .map(name ->
                 new ImportSetting(
                     name, sheet.settings.getOrDefault(name, ""), sheet.usualHeadings(name)))
-            .toList(),
-        items,
-        number > decisions.size() ? null : number,
-        new SpreadsheetViews.SpreadsheetSummary(
+            .toList();
+    var file =
+        new DecisionPages.FileFacts(
+            sheet.file.format,
+            sheet.isWindows1252(),
+            sheet.headings(),
+            settings,
             sheet.questions(),
             sheet.notes,
-            counts,
-            preselected.stream().map(RowDecision::key).toList(),
-            sheet.unreadColumns(),
-            new FlightCounts(flights.size() - broadCount, broadCount)));
-  }
-
-  private ImportItem toItem(
-      int number,
-      RowDecision decision,
-      List<Sentence> sheetRemarks,
-      Map<String, List<FlightViews.Conflict>> known) {
-    // A refusal by the node is added to the decision, so that the counts include it.
-    List<Sentence> faults = decision.faults;
-    List<Sentence> remarks = new ArrayList<>(sheetRemarks);
-    remarks.addAll(decision.notes);
-    DeclaredFlight flight = decision.flight;
-    List<FlightViews.Conflict> conflicts =
-        flight == null ? List.of() : known.getOrDefault(flight.entity(), List.of());
-    NoticeRequest.Declare declare = null;
-    NoticeRequest.ChangeState end = null;
-    try {
-      var request = decision.request(line.input()).orElse(null);
-      if (request instanceof NoticeRequest.Declare draft) {
-        NoticePreview preview = line.preview().apply(draft);
-        conflicts = preview.conflicts();
-        preview.crossings().forEach(each -> remarks.add(Sentence.from(each.words())));
-        preview.obstacles().forEach(each -> remarks.add(each.describe()));
-        Optional.ofNullable(preview.route()).ifPresent(remarks::add);
-        if (preview.broad() != null) {
-          remarks.add(Sentence.of("broad.declared", preview.broad().flight().words()));
-          remarks.addAll(preview.broad().brokenRules());
-        }
-        declare = draft;
-      } else if (request instanceof NoticeRequest.ChangeState change) {
-        end = change;
-      }
-    } catch (RefusedException e) {
-      faults.add(Sentence.join(": ", List.of(decision.cell, e.reply().sentence())));
-    } catch (BadInput e) {
-      faults.add(Sentence.join(": ", List.of(decision.cell, e.sentence())));
-    }
-    FlightRow row = decision.row();
-    return new ImportItem(
-        number,
-        decision.line,
-        decision.key(),
-        decision.label,
-        false,
-        declare,
-        end,
-        row == null ? null : row.start(),
-        row == null ? null : row.end(),
-        row == null ? Sentence.EMPTY : describeHeights(row),
-        row == null || decision.line == 0 ? List.of() : List.of(outline(row)),
-        faults,
-        decision.warnings,
-        remarks,
-        new SpreadsheetViews.SpreadsheetRow(
-            decision.cell,
-            decision.ref,
-            decision.change(),
-            decision.isPreselected(),
-            flight == null ? null : flight.reference(),
-            row == null ? "" : describePlace(row),
-            conflicts));
-  }
-
-  private static Sentence describeHeights(FlightRow row) {
-    return row.floor().equals(row.ceiling())
-        ? Sentence.verbatim(row.floor())
-        : Sentence.of("import.range", row.floor(), row.ceiling());
-  }
-
-  private static String describePlace(FlightRow row) {
-    return String.join(row.route() ? " → " : "; ", row.points())
-        + (row.radius().isEmpty() ? "" : " (" + row.radius() + ")");
-  }
-
-  /**
-   * Returns the polygon to draw on the map, as alternating latitudes and longitudes in nanodegrees.
-   * For a route, the polygon follows the centre line to its end and back.
-   */
-  private List<Long> outline(FlightRow row) {
-    Stream<Position> corners;
-    if (row.route()) {
-      List<Position> path = row.path(line.input());
-      corners = Stream.concat(path.stream(), path.reversed().stream());
-    } else {
-      corners =
-          switch (line.input().footprint(row.points(), row.radius())) {
-            case Outline outline -> outline.vertices().stream();
-            case Circle circle ->
-                IntStream.range(0, 24)
-                    .mapToObj(i -> circle.centre().toward(i * 15_000L, circle.radiusMm()));
-          };
-    }
-    return corners.flatMap(at -> Stream.of(at.latNanodegrees(), at.lngNanodegrees())).toList();
+            sheet.unreadColumns());
+    return new DecisionPages(decisions, line)
+        .page(
+            query,
+            file,
+            index ->
+                index < sheet.rows.size()
+                    ? sheet.rows.get(index).cells.describeRemarks(quotesRemarks)
+                    : List.of());
   }
 }

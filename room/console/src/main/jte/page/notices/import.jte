@@ -1,3 +1,4 @@
+@import hotline.api.input.SortieSetting
 @import hotline.console.notice.ImportPage
 @import hotline.console.page.Form
 @import hotline.console.page.PageContext
@@ -15,7 +16,9 @@
   @endif
   <div class="stack gap1">
     @if(shown.review() != null)@template.imports.disclosure(page, form.withId("disclosure"), shown.review())@endif
-    @if(shown.review() != null && sheet != null)
+    @if(shown.review() != null && SortieSetting.appliesTo(shown.review().format()))
+      @template.imports.assumptions(page, form.withId("mapping"), shown.review())
+    @elseif(shown.review() != null && sheet != null)
       @template.imports.columns(page, form.withId("mapping"), shown.review())
     @elseif(shown.review() != null)
       @template.imports.mapping(page, form.withId("mapping"), shown.review())

@@ -48,6 +48,11 @@ public final class TypedRoute {
 
   private static final Pattern VIA_PATTERN = Pattern.compile("(?iu) (?:via|через|عبر) ");
 
+  private static final Pattern DIRECT_PATTERN = Pattern.compile("(?i)(?<![^\\s\\h\\]])dct(?![^\\s\\h])");
+
+  /** The form of the identifier of a fix or a beacon, which a town or an IATA code can share. */
+  private static final Pattern IDENTIFIER_PATTERN = Pattern.compile("[A-Z]{2,5}");
+
   private final List<Position> points;
 
   private TypedRoute(List<Position> points) {
@@ -131,6 +136,9 @@ public final class TypedRoute {
     if (names.size() < 2 || names.size() > POINTS_MAX || names.contains("")) {
       throw new BadInput("input.impossible.route-points", POINTS_MAX);
     }
+    if (isInFlightPlanStyle(texts)) {
+      requireKnownIdentifiers(names, input);
+    }
     List<Position> points = new ArrayList<>();
     for (String name : names) {
       int index = points.size();
@@ -146,6 +154,48 @@ public final class TypedRoute {
       throw new BadInput("input.impossible.route-length");
     }
     return route;
+  }
+
+  /** Returns whether a route uses {@code DCT}, so that it may name fixes and beacons. */
+  public static boolean isInFlightPlanStyle(List<String> texts) {
+    return texts.stream().anyMatch(each -> DIRECT_PATTERN.matcher(each).find());
+  }
+
+  /**
+   * Throws {@link BadInput} if a name has the form of a fix or a beacon, and {@link
+   * #findIdentifier} does not know it.
+   */
+  public static void requireKnownIdentifiers(List<String> names, InputReader input) {
+    for (String name : names) {
+      if (IDENTIFIER_PATTERN.matcher(name.strip()).matches()
+          && findIdentifier(name.strip(), input).isEmpty()) {
+        throw new BadInput("input.route-fix", name.strip());
+      }
+    }
+  }
+
+  /**
+   * Looks up a name of a flight plan among the named points and the four-letter ICAO codes of
+   * airports. It never finds a town or an IATA code.
+   *
+   * @return a text that {@link InputReader#position} reads as that place, wherever it lies
+   * @throws BadInput if several named points have the name
+   */
+  public static Optional<String> findIdentifier(String name, InputReader input) {
+    if (TypedBearing.findNamedPoint(name, List.copyOf(input.points())).isPresent()) {
+      return Optional.of(name);
+    }
+    // The gazetteer finds the airports of South Sudan by their present codes, but lists the former.
+    return input
+        .gazetteer()
+        .filter(_ -> name.length() == 4)
+        .flatMap(gazetteer ->
+            gazetteer.find(name).stream()
+                .filter(place ->
+                    place.code().equals(name)
+                        || (name.startsWith("HJ") && place.code().startsWith("HS")))
+                .findFirst()
+                .map(gazetteer::unambiguousText));
   }
 
   /** Splits {@code from A to B to C}, and {@code A to C via B}, into A, B and C. */

@@ -31,8 +31,10 @@ import java.util.stream.Stream;
  *
  * @param rows the entries in the order of flight
  * @param options the items that apply to the whole sortie, in whichever brackets they stand
+ * @param usesDct whether places are joined by {@code DCT}, so that a short name in capitals may be
+ *     a fix or a beacon, and is never taken for a town
  */
-public record SortieText(List<Row> rows, Map<Item, String> options) {
+public record SortieText(List<Row> rows, Map<Item, String> options, boolean usesDct) {
   public static final int ROWS_MAX = 100;
 
   private static final int LENGTH_MAX = 20_000;
@@ -126,6 +128,10 @@ public record SortieText(List<Row> rows, Map<Item, String> options) {
     options = sorted(options);
   }
 
+  public SortieText(List<Row> rows, Map<Item, String> options) {
+    this(rows, options, false);
+  }
+
   private static Map<Item, String> sorted(Map<Item, String> items) {
     return Collections.unmodifiableMap(new TreeMap<>(items));
   }
@@ -166,7 +172,7 @@ public record SortieText(List<Row> rows, Map<Item, String> options) {
     if (rows.isEmpty() || rows.size() > ROWS_MAX) {
       throw new BadInput("input.impossible.route-points", ROWS_MAX);
     }
-    return new SortieText(rows, options);
+    return new SortieText(rows, options, TypedRoute.isInFlightPlanStyle(points));
   }
 
   /** Splits a text without brackets into its places, or throws {@link BadInput}. */
@@ -254,6 +260,9 @@ public record SortieText(List<Row> rows, Map<Item, String> options) {
       }
       indexes.add(names.size() - 1);
     }
+    if (usesDct) {
+      TypedRoute.requireKnownIdentifiers(names, input);
+    }
     List<Position> points =
         names.size() == 1
             ? List.of(input.position(names.getFirst()))
@@ -270,7 +279,7 @@ public record SortieText(List<Row> rows, Map<Item, String> options) {
    * @throws BadInput if a level is not understood
    */
   public SortieText raised(long feet) {
-    return new SortieText(rows.stream().map(row -> row.raised(feet)).toList(), options);
+    return new SortieText(rows.stream().map(row -> row.raised(feet)).toList(), options, usesDct);
   }
 
   /** Returns the sortie as one line, which {@link #parse} reads as the same sortie. */
@@ -285,6 +294,6 @@ public record SortieText(List<Row> rows, Map<Item, String> options) {
               .collect(Collectors.joining(", "));
       entries.add(items.isEmpty() ? row.place() : row.place() + " [" + items + "]");
     }
-    return String.join(" to ", entries);
+    return String.join(usesDct ? " DCT " : " to ", entries);
   }
 }

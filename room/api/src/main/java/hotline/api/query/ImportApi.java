@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads airspace files (GeoJSON, ED-318, KML, KMZ, NOTAM and OpenAir) for review, without declaring
+ * Reads airspace files (GeoJSON, ED-318, KML, KMZ, NOTAM and OpenAir), spreadsheets, ICAO flight plans and GPX files for review, without declaring
  * any notice. Both methods throw {@link BadInput} for unreadable input.
  */
 public interface ImportApi {
@@ -68,7 +68,7 @@ public interface ImportApi {
   @Query(
       value = "/import",
       summary =
-          "Read a GeoJSON, KML, KMZ, NOTAM or OpenAir file for review, without declaring anything",
+          "Read an airspace file, a day plan or a flight plan for review, without declaring anything",
       bytesMax = IMPORT_BYTES_MAX,
       badInput = "file-malformed")
   ImportedFile importFile(byte[] bytes);

@@ -234,6 +234,15 @@ public record ImportPage(
         .toList();
   }
 
+  /** Returns the settings for which the page does not already show a question. */
+  public static List<ImportApi.ImportSetting> settingsWithoutQuestion(ImportReview review) {
+    List<String> asked =
+        Objects.requireNonNull(review.spreadsheet()).questions().stream()
+            .map(SpreadsheetViews.ImportQuestion::setting)
+            .toList();
+    return mappingSettings(review).stream().filter(each -> !asked.contains(each.name())).toList();
+  }
+
   /** Returns the value of one setting of a review, or the empty string. */
   public static String settingOf(ImportReview review, String name) {
     return review.mapping().stream()

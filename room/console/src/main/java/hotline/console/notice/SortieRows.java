@@ -136,7 +136,7 @@ public record SortieRows(Map<String, List<String>> fields) {
 
   /**
    * Returns the fields with rows that agree with "where". A sortie keeps its notation if it has an
-   * error, or if it takes a level from the field "levels".
+   * error, if it takes a level from the field "levels", or if it uses DCT, which rows cannot show.
    */
   Map<String, List<String>> matchingWhere() {
     String where = String.join("\n", fields.getOrDefault("where", List.of()));
@@ -152,6 +152,7 @@ public record SortieRows(Map<String, List<String>> fields) {
                 || name.equals(ONE_BAND));
     if (isSortie(where) && value("levels").isEmpty()) {
       parse(where)
+          .filter(sortie -> !sortie.usesDct())
           .ifPresent(sortie -> {
             toCells(sortie).forEach((name, cell) -> matching.put(name, List.of(cell)));
             matching.remove("speed");

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
  * Remembers that imports are broad, whatever the headings or properties of the next file are. A
  * file starts as broad if the previous import was broad, or if broad was last chosen for its kind.
  * The two kinds are spreadsheets and airspace files, so an exact NOTAM between two day plans does
- * not make the second plan exact.
+ * not make the second plan exact. Flight plans and GPX files count as spreadsheets.
  *
  * <p>The methods throw {@link BadInput} if the disk fails. This class is not thread-safe.
  */

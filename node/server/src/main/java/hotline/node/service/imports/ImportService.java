@@ -8,6 +8,10 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;
 import hotline.formats.AirspaceFile;
 import hotline.formats.AirspaceItem;
+import hotline.formats.RouteFile;
+import hotline.spreadsheet.RowDecision;
+import hotline.spreadsheet.SortieReview;
+import hotline.spreadsheet.SortieReview.SortieList;
 import hotline.formats.StatedDisclosure;
 import hotline.formats.UnsupportedFormats;
 import hotline.line.terms.Terms;
@@ -43,7 +47,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Imports airspace files. The most recently uploaded files are held in memory. The mappings from a
+ * Imports airspace files, spreadsheets, flight plans and GPX files. The most recently uploaded files are held in memory. The mappings from a
  * file's properties to the fields of a notice are stored on disk. This class is thread-safe.
  */
 public final class ImportService implements ImportApi {
@@ -60,21 +64,31 @@ public final class ImportService implements ImportApi {
   private static final int REVIEW_PAGE_HEAP_BYTES_MAX = 2 << 20;
 
   /**
-   * An airspace file or a spreadsheet; exactly one of the two is not null.
+   * An airspace file, a spreadsheet or a planning program's file; exactly one is not null.
    *
    * @param savedNames the settings that come from an earlier file, and were not given for this one
    */
   private record CachedFile(
       @Nullable AirspaceFile file,
       @Nullable Spreadsheet spreadsheet,
+      @Nullable RouteFile routes,
       Map<String, String> settings,
       Set<String> savedNames) {
     CachedFile(@Nullable AirspaceFile file, @Nullable Spreadsheet spreadsheet) {
-      this(file, spreadsheet, Map.of(), Set.of());
+      this(file, spreadsheet, null, Map.of(), Set.of());
+    }
+
+    CachedFile(RouteFile routes) {
+      this(null, null, routes, Map.of(), Set.of());
+    }
+
+    /** Returns whether the file lists the party's own flights, as a day plan does. */
+    boolean listsFlights() {
+      return file == null;
     }
 
     CachedFile withSettings(Map<String, String> changed, Set<String> saved) {
-      return new CachedFile(file, spreadsheet, Map.copyOf(changed), Set.copyOf(saved));
+      return new CachedFile(file, spreadsheet, routes, Map.copyOf(changed), Set.copyOf(saved));
     }
 
     /** Returns this file with its new flights set to broad. */
@@ -92,6 +106,9 @@ public final class ImportService implements ImportApi {
     }
 
     long heapBytes() {
+      if (routes != null) {
+        return routes.estimatedHeapBytes();
+      }
       return spreadsheet != null
           ? spreadsheet.estimatedHeapBytes()
           : Objects.requireNonNull(file).estimatedHeapBytes();
@@ -101,7 +118,7 @@ public final class ImportService implements ImportApi {
       String names =
           file != null
               ? file.formatName() + file.propertyNames()
-              : "spreadsheet" + Objects.requireNonNull(spreadsheet).headings();
+              : routes != null ? RouteFileConverter.formatOf(routes) : "spreadsheet" + Objects.requireNonNull(spreadsheet).headings();
       return hashHex(names.getBytes(StandardCharsets.UTF_8));
     }
   }
@@ -131,6 +148,9 @@ public final class ImportService implements ImportApi {
   /** The sheet that was read last, so that each page of its review does not read it again. */
   private volatile Map.@Nullable Entry<ReadingKey, SheetReading> lastReading;
 
+  /** Like {@link #lastReading}, for a flight plan or a GPX file. */
+  private volatile Map.@Nullable Entry<ReadingKey, SortieList> lastSorties;
+
   public ImportService(
       ViewContext context,
       Supplier<List<FlightViews.Notice>> noticesSupplier,
@@ -150,11 +170,16 @@ public final class ImportService implements ImportApi {
     RequestMemory.reserveInTurn(bytes.length + CACHED_FILES_HEAP_BYTES_MAX);
     String id = hashHex(bytes);
     lastReading = null;
+    lastSorties = null;
     cacheImportedFile(id, parse(bytes));
     return new ImportedFile(id);
   }
 
   private static CachedFile parse(byte[] bytes) {
+    Optional<RouteFile> routes = RouteFile.read(bytes, CACHED_FILES_HEAP_BYTES_MAX);
+    if (routes.isPresent()) {
+      return new CachedFile(routes.get());
+    }
     UnsupportedFormats.rejectKnownText(bytes);
     Optional<Spreadsheet> spreadsheet = Spreadsheet.read(bytes, CACHED_FILES_HEAP_BYTES_MAX);
     if (spreadsheet.isPresent()) {
@@ -171,7 +196,7 @@ public final class ImportService implements ImportApi {
     }
   }
 
-  /** Declares the selected rows of a spreadsheet. */
+  /** Declares the selected items of a spreadsheet, a flight plan or a GPX file. */
   public Reply declare(NoticeRequest.DeclareImported request) {
     try {
       CachedFile opened = applyMappingChanges(new ImportQuery(request.file(), null, null, null));
@@ -184,14 +209,28 @@ public final class ImportService implements ImportApi {
   }
 
   /** Reviews a sheet. If all its rows say broad, a later sheet without that column stays broad. */
-  private SpreadsheetReview reviewForDeclaration(CachedFile opened) {
+  private List<RowDecision> reviewForDeclaration(CachedFile opened) {
+    if (opened.routes() != null) {
+      return reviewSorties(opened, opened.routes()).decisions();
+    }
     SpreadsheetReview review = reviewSpreadsheet(opened);
     if (review.saysOnlyBroad()) {
       synchronized (this) {
         broadMemory.remember(/* isSpreadsheet= */ true, /* isBroad= */ true);
       }
     }
-    return review;
+    return review.decisions();
+  }
+
+  private SortieReview reviewSorties(CachedFile opened, RouteFile routes) {
+    SpreadsheetReview.Environment line = flights.environment();
+    var key = new ReadingKey(opened, context.terms(), line.input().nowUs() / READING_LIFETIME_US);
+    Map.Entry<ReadingKey, SortieList> reading = lastSorties;
+    if (reading == null || !reading.getKey().equals(key)) {
+      reading = Map.entry(key, RouteFileConverter.convert(routes, opened.settings(), line));
+      lastSorties = reading;
+    }
+    return new SortieReview(reading.getValue(), line);
   }
 
   private SpreadsheetReview reviewSpreadsheet(CachedFile opened) {
@@ -246,7 +285,7 @@ public final class ImportService implements ImportApi {
       broadMemory.remember(/* isSpreadsheet= */ false, /* isBroad= */ true);
     }
     boolean isSavedAsBroad = Boolean.TRUE.equals(ImportQuery.isBroad(existing.settings()));
-    boolean isBroad = broadMemory.beginImport(file.spreadsheet() != null, isSavedAsBroad);
+    boolean isBroad = broadMemory.beginImport(file.listsFlights(), isSavedAsBroad);
     cachedFilesById.putLast(id, isBroad ? existing.asBroad() : existing);
     while (cachedFilesById.size() > CACHED_FILES_MAX
         || cachedFilesById.values().stream().mapToLong(CachedFile::heapBytes).sum()
@@ -260,6 +299,9 @@ public final class ImportService implements ImportApi {
     Terms terms = context.terms().orElseThrow(() -> new BadInput("import.no-terms"));
     CachedFile opened = applyMappingChanges(query);
     AirspaceFile file = opened.file();
+    if (opened.routes() != null) {
+      return reviewSorties(opened, opened.routes()).page(query);
+    }
     if (file == null) {
       return reviewSpreadsheet(opened).page(query);
     }
@@ -346,17 +388,21 @@ public final class ImportService implements ImportApi {
       choosesDisclosure |= pair[0].strip().equals(DISCLOSURE_SETTING_NAME);
     }
     settings.values().removeIf(String::isBlank);
+    if (before.routes() != null && !settings.equals(before.settings())) {
+      settings = SortieAnswers.normalise(settings, context.inputReader());
+    }
     CachedFile after = before.withSettings(settings, savedNames);
     Boolean isBroad = ImportQuery.isBroad(settings);
     if (choosesDisclosure || !after.equals(before)) {
       if (before.file() != null) {
         PropertyMapping.validateSettings(settings, before.file().propertyNames());
-      } else {
-        Objects.requireNonNull(before.spreadsheet()).validateSettings(settings);
+      } else if (before.spreadsheet() != null) {
+        before.spreadsheet().validateSettings(settings);
       }
-      mappingStore.write(before.mappingKey(), settings);
+      mappingStore.write(
+          before.mappingKey(), before.routes() == null ? settings : SortieAnswers.toSave(settings));
       if (choosesDisclosure) {
-        broadMemory.remember(before.spreadsheet() != null, Boolean.TRUE.equals(isBroad));
+        broadMemory.remember(before.listsFlights(), Boolean.TRUE.equals(isBroad));
       }
       cachedFilesById.put(query.file(), after);
     }

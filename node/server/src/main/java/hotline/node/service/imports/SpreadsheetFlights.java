@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Supplies the review of a spreadsheet with this party's flights, and declares the rows that an
+ * Supplies the review of a spreadsheet, a flight plan or a GPX file with this party's flights, and declares the rows that an
  * officer selects. This class is thread-safe.
  */
 public final class SpreadsheetFlights {
@@ -174,12 +174,12 @@ public final class SpreadsheetFlights {
    * Carries out the selected decisions. The lock makes a repeated request wait for the first one,
    * so that its review finds the rows unchanged.
    */
-  synchronized Reply declare(Supplier<SpreadsheetReview> review, List<String> keys) {
+  synchronized Reply declare(Supplier<List<RowDecision>> decisions, List<String> keys) {
     Set<String> selected = new HashSet<>(keys);
     List<RowDecision> chosen = new ArrayList<>();
     List<Request> requests = new ArrayList<>();
     Set<String> unchangedRows = new HashSet<>();
-    for (RowDecision each : review.get().decisions()) {
+    for (RowDecision each : decisions.get()) {
       if (each.change() == RowChange.UNCHANGED) {
         unchangedRows.add(rowPart(each.key()));
       } else if (each.change() != RowChange.INVALID && selected.remove(each.key())) {

@@ -15,6 +15,9 @@
  * reading equals the floor, ceiling or radius. Local times and sunset are accepted only if the item
  * lasts at least a day, and dates in metadata such as {@code created} are ignored.
  *
+ * <p>A flight plan or a GPX path is written in the notation of a sortie ({@code
+ * RouteFileConverter}), and is then compared, declared and stored like a row of a spreadsheet.
+ *
  * <p>In a NOTAM, the centre {@code 0000N00000E} counts as no position.
  */
 @NullMarked

@@ -1,0 +1,38 @@
+package hotline.formats;
+
+import hotline.airspace.Position;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The flight that an FPL message describes. Its names are not resolved.
+ *
+ * @param steps the departure, the elements of the route, and the destination
+ * @param duration the time from take-off to arrival, including the stays
+ */
+public record FiledPlan(
+    int aircraftCount, List<Step> steps, Duration duration, boolean hasAlternates) {
+  /**
+   * A point, or a published route between two points.
+   *
+   * @param position the position, if the message gives coordinates
+   * @param isAirway whether the name stands where an airway or a procedure does
+   * @param cruise the speed and the levels from this step onwards
+   * @param stay the time that is spent in the area between this point and the next, or zero
+   */
+  public record Step(
+      String name, @Nullable Position position, boolean isAirway, Cruise cruise, Duration stay) {
+    Step withStay(Duration duration) {
+      return new Step(name, position, isAirway, cruise, duration);
+    }
+  }
+
+  /**
+   * A true airspeed, with one level, the two levels of a cruise climb, or none for {@code VFR}.
+   */
+  public record Cruise(double knots, List<Level> levels) {}
+
+  /** A level as it can be typed, and its nominal height, by which levels can be ordered. */
+  public record Level(String text, long feet) {}
+}

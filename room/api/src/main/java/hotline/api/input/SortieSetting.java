@@ -1,0 +1,77 @@
+package hotline.api.input;
+
+import hotline.text.Sentence;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The settings that complete an imported flight plan or GPX file. The name of some continues with
+ * their subject, as in {@code point-WIL}.
+ */
+public enum SortieSetting {
+  CATEGORY_DEFAULT("filed.ask.category", Scope.SAVED),
+  TAXI("filed.ask.taxi", Scope.SAVED),
+  MARGIN("filed.ask.margin", Scope.SAVED),
+  WIDTH("filed.ask.width", Scope.SAVED),
+  RATE("filed.ask.rate", Scope.FILE),
+  STAY_RADIUS("filed.ask.stay-radius", Scope.FILE),
+  VFR_LEVELS("filed.ask.vfr-levels", Scope.FILE),
+  CALL_SIGN("gpx.ask.call-sign", Scope.FILE),
+  TAKE_OFF("gpx.ask.take-off", Scope.FILE),
+  SPEED("gpx.ask.speed", Scope.FILE),
+  LEVELS("gpx.ask.levels", Scope.FILE),
+  POINT("filed.ask.point", Scope.SUBJECT),
+  AIRWAY("filed.ask.airway", Scope.SUBJECT),
+  ELEVATION("filed.ask.elevation", Scope.SUBJECT),
+  FORMATION("filed.ask.formation", Scope.SUBJECT);
+
+  public static final String FLIGHT_PLAN_FORMAT = "ICAO";
+  public static final String GPX_FORMAT = "GPX";
+  public static final int VALUE_LENGTH_MAX = 1_000;
+
+  /** What a value applies to. Only what depends on neither the route nor the aircraft is saved. */
+  private enum Scope {
+    SAVED,
+    FILE,
+    SUBJECT
+  }
+
+  private final String key;
+  private final Scope scope;
+
+  SortieSetting(String key, Scope scope) {
+    this.key = key;
+    this.scope = scope;
+  }
+
+  /** Returns whether the review of a format has these settings. */
+  public static boolean appliesTo(String format) {
+    return format.equals(FLIGHT_PLAN_FORMAT) || format.equals(GPX_FORMAT);
+  }
+
+  /** Returns the setting that has a name, or empty if there is none. */
+  public static Optional<SortieSetting> named(String name) {
+    return Stream.of(values())
+        .filter(each ->
+            name.matches(each.nameFor("") + (each.scope == Scope.SUBJECT ? "-[A-Z\\d-]{1,120}" : "")))
+        .findFirst();
+  }
+
+  /** Returns the question that a setting answers. The name must be that of a setting. */
+  public static Sentence describe(String name) {
+    SortieSetting setting = named(name).orElseThrow();
+    String subject = name.substring(setting.nameFor("").length()).replace('-', ' ').strip();
+    return subject.isEmpty() ? Sentence.of(setting.key) : Sentence.of(setting.key, subject);
+  }
+
+  /** Returns the name of the setting for a subject, which is empty if the setting has none. */
+  public String nameFor(String subject) {
+    return (name().toLowerCase(Locale.ROOT) + " " + subject).strip().replaceAll("[ _]", "-");
+  }
+
+  /** Returns whether the node reuses the value for later files. */
+  public boolean isSaved() {
+    return scope == Scope.SAVED;
+  }
+}
