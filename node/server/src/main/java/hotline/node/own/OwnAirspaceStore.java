@@ -45,6 +45,9 @@ final class OwnAirspaceStore {
       "CREATE TABLE IF NOT EXISTS private_route (entity BLOB NOT NULL, version INTEGER NOT NULL,"
           + " declared TEXT NOT NULL, typed TEXT NOT NULL, volumes INTEGER NOT NULL,"
           + " PRIMARY KEY (entity, version)) STRICT";
+  static final String CREATE_SHIFT_TABLE_SQL =
+      "CREATE TABLE IF NOT EXISTS route_shift (entity BLOB NOT NULL, version INTEGER NOT NULL,"
+          + " shift_us INTEGER NOT NULL, PRIMARY KEY (entity, version)) STRICT";
   private static final String ROUTE_TABLE_NAME = "private_volume";
   static final List<String> ROUTE_VOLUMES_SQL = VolumeTable.schemaSql(ROUTE_TABLE_NAME);
 
@@ -56,6 +59,7 @@ final class OwnAirspaceStore {
           "private_volume_checksum",
           "private_row",
           "route_end",
+          "route_shift",
           "sortie");
 
   /**
@@ -92,11 +96,12 @@ final class OwnAirspaceStore {
 
   void save(NoticeRef notice, @Nullable String label, String entered, FlightAirspace airspace)
       throws IOException {
-    SortieStore.Prepared legs = SortieStore.prepare(entered, airspace.flown());
+    FlightAirspace planned = airspace.planned();
+    SortieStore.Prepared legs = SortieStore.prepare(entered, planned.flown());
     String request = legs.request();
     byte[] entity = notice.entity().bytes();
     String declared = airspace.isBroad() ? withoutRoute(request, airspace) : request;
-    List<ExactVolume> route = airspace.privateRoute().map(FlownRoute::volumes).orElse(List.of());
+    List<ExactVolume> route = planned.privateRoute().map(FlownRoute::volumes).orElse(List.of());
     declaredVolumes.save(
         notice,
         airspace.declared(),
@@ -112,6 +117,7 @@ final class OwnAirspaceStore {
           int _ =
               database.executeUpdate(
                   "DELETE FROM private_route" + OF_VERSION, entity, notice.version());
+          writeLocalShift(notice, airspace.localShiftUs());
           sorties.save(notice, legs);
           routes.replace(notice, route);
           if (airspace.isBroad()) {
@@ -162,9 +168,40 @@ final class OwnAirspaceStore {
               .flatMap(SortieStore.Stored::decode)
               .flatMap(airspace::withLegs)
               .orElse(airspace);
+      if (airspace.isBroad()) {
+        airspace = airspace.shiftedLocally(localShiftUs(notice));
+      }
       cache.put(notice, airspace);
     }
     return airspace;
+  }
+
+  private long localShiftUs(NoticeRef notice) throws IOException {
+    return database
+        .readFirst(
+            "SELECT shift_us FROM route_shift" + OF_VERSION,
+            row -> row.getLong(1),
+            notice.entity().bytes(),
+            notice.version())
+        .orElse(0L);
+  }
+
+  void setLocalShift(NoticeRef notice, long shiftUs) throws IOException {
+    writeLocalShift(notice, shiftUs);
+    cache.remove(notice);
+  }
+
+  private void writeLocalShift(NoticeRef notice, long shiftUs) throws IOException {
+    byte[] entity = notice.entity().bytes();
+    int _ =
+        shiftUs == 0
+            ? database.executeUpdate(
+                "DELETE FROM route_shift" + OF_VERSION, entity, notice.version())
+            : database.executeUpdate(
+                "INSERT OR REPLACE INTO route_shift VALUES (?, ?, ?)",
+                entity,
+                notice.version(),
+                shiftUs);
   }
 
   /**

@@ -4,8 +4,12 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
+import hotline.flight.FlownFlight;
+import hotline.flight.MovedVolumes;
+import hotline.flight.Sortie;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
+import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
 import hotline.node.own.MoveRestrictionStore.FlightLocks;
@@ -14,6 +18,7 @@ import hotline.node.own.VolumeRequests;
 import hotline.planner.Displacement;
 import hotline.text.Sentence;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *     planner proposes no move until an officer permits it
  * @param readAtUs when the flight was read. A move is checked and declared as of this time, so that
  *     both agree on the legs that an airborne flight has yet to fly
+ * @param delayUs how much later than its route the aircraft is flying, as far as that is measured
  */
 record MovableFlight(
     NoticeRef ref,
@@ -37,7 +43,21 @@ record MovableFlight(
     FlightLocks locks,
     NoticeRequest.@Nullable Declare entered,
     boolean awaitsPermission,
-    long readAtUs) {
+    long readAtUs,
+    long delayUs) {
+
+  /** Creates a flight without a measured delay. */
+  MovableFlight(
+      NoticeRef ref,
+      @Nullable Notice notice,
+      FlightAirspace airspace,
+      Displacement offset,
+      FlightLocks locks,
+      NoticeRequest.@Nullable Declare entered,
+      boolean awaitsPermission,
+      long readAtUs) {
+    this(ref, notice, airspace, offset, locks, entered, awaitsPermission, readAtUs, 0);
+  }
 
   /**
    * Reads a declared flight from the private database.
@@ -59,7 +79,8 @@ record MovableFlight(
           store.moveRestrictions().locksOf(notice.entity()),
           store.enteredFlights().findRequest(notice.versionRef()).orElse(null),
           store.enteredFlights().awaitsPermission(notice.versionRef()),
-          Micros.fromInstant(node.context().clock().instant()));
+          Micros.fromInstant(node.context().clock().instant()),
+          node.flown().delaysUs().getOrDefault(notice.versionRef(), 0L));
     } catch (IOException e) {
       throw diskFailureException(e);
     }
@@ -105,12 +126,28 @@ record MovableFlight(
 
   /** Returns the time from which a move changes the levels of a sortie's legs. */
   long movesFromUs() {
-    return isActivated() ? readAtUs : Long.MIN_VALUE;
+    return isActivated() ? readAtUs - delayUs : Sortie.BEFORE_FLIGHT_US;
   }
 
   /** Returns the airspace after a move, or empty if the move is impossible. */
   Optional<FlightAirspace> after(Displacement move) {
     return airspace.moved(move, movesFromUs());
+  }
+
+  /** Returns some volumes of this flight at the time at which its aircraft flies them. */
+  List<ExactVolume> atItsDelay(List<ExactVolume> volumes) {
+    return delayUs == 0
+        ? volumes
+        : MovedVolumes.of(volumes, new Displacement(0, delayUs)).orElse(volumes);
+  }
+
+  /** Returns whether this flight, if it is among the given ones, meets another after a move. */
+  boolean meetsAnyAfter(Displacement move, List<FlownFlight> flights) {
+    return flights.stream()
+        .filter(each -> each.id().equals(ref.entity()))
+        .flatMap(own ->
+            after(move).map(moved -> own.along(atItsDelay(moved.flown().volumes()))).stream())
+        .anyMatch(moved -> !moved.meetingsWith(flights, readAtUs).isEmpty());
   }
 
   /**
@@ -120,6 +157,8 @@ record MovableFlight(
    * @param clearedByUs the time by which the move is applied
    */
   Optional<FlightAirspace> afterLevelChange(Displacement move, long clearedByUs) {
-    return isActivated() ? airspace.movedInFlight(move, readAtUs, clearedByUs) : after(move);
+    return isActivated()
+        ? airspace.movedInFlight(move, readAtUs, clearedByUs, delayUs)
+        : after(move);
   }
 }
