@@ -79,7 +79,12 @@ class ImportPageTest {
         (FPL-HBABC-VG-C172/L-S/S-LSZB%<s-N0110A055 DCT 4711N00754E DCT-LSZF0025-0)
         (DEP-HBXYZ-LSZB0612-LSZR-0)
         """
-            .formatted(LocalTime.now(ZoneOffset.UTC).plusHours(3).toString().substring(0, 5).replace(":", ""));
+            .formatted(
+                LocalTime.now(ZoneOffset.UTC)
+                    .plusHours(3)
+                    .toString()
+                    .substring(0, 5)
+                    .replace(":", ""));
     String gpx =
         "<gpx><rte><rtept lat='47.3' lon='8.1'/><rtept lat='47.4' lon='8.4'/>"
             + "<rtept lat='47.2' lon='8.7'/></rte></gpx>";

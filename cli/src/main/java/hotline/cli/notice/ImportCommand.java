@@ -62,7 +62,9 @@ abstract class ImportCommand extends NoticeTransferCommands {
                   "How far ahead to list the periods of schedules and long validities, such as 3d."
                       + " By default, the first 7 days of each item are listed.")
           @Nullable String horizon,
-      @Option(names = "--declare", description = "For a spreadsheet or a flight plan: declare the preselected items.")
+      @Option(
+              names = "--declare",
+              description = "For a spreadsheet or a flight plan: declare the preselected items.")
           boolean declare,
       @Option(
               names = "--tick",
@@ -113,7 +115,8 @@ abstract class ImportCommand extends NoticeTransferCommands {
             : ExitCode.REFUSED;
       }
       if (declare) {
-        throw node.usageError("--declare works only for spreadsheets and flight plans. Declare on the web page.");
+        throw node.usageError(
+            "--declare works only for spreadsheets and flight plans. Declare on the web page.");
       }
       node.print(
           new ImportResult("/notices/import?id=" + id, review.mapping(), items),

@@ -203,7 +203,8 @@ final class AtsMessageParser {
       return null;
     }
     try {
-      return LocalDate.parse(text.length() == 6 ? "20" + text : "", DateTimeFormatter.BASIC_ISO_DATE);
+      return LocalDate.parse(
+          text.length() == 6 ? "20" + text : "", DateTimeFormatter.BASIC_ISO_DATE);
     } catch (DateTimeParseException _) {
       throw new BadInput("filed.item", "DOF");
     }

@@ -28,9 +28,7 @@ public record FiledPlan(
     }
   }
 
-  /**
-   * A true airspeed, with one level, the two levels of a cruise climb, or none for {@code VFR}.
-   */
+  /** A true airspeed, with one level, the two levels of a cruise climb, or none for {@code VFR}. */
   public record Cruise(double knots, List<Level> levels) {}
 
   /** A level as it can be typed, and its nominal height, by which levels can be ordered. */

@@ -46,7 +46,9 @@ public record RouteFile(
         return Optional.empty(); // The other parsers report a file that is not a text.
       }
       String content = start.stripLeading();
-      if (content.startsWith("<") && GPX_ROOT.matcher(content).find() && !content.contains("<kml")) {
+      if (content.startsWith("<")
+          && GPX_ROOT.matcher(content).find()
+          && !content.contains("<kml")) {
         // A pasted file often begins with an empty line, which XML does not allow.
         long _ = reader.skip(start.length() - content.length());
         return Optional.of(readGpx(reader, heapBytesMax));

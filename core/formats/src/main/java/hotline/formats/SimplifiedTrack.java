@@ -52,7 +52,8 @@ public record SimplifiedTrack(Position origin, List<Leg> legs, long deviationMm)
     return of(
         points,
         i ->
-            (double) Duration.between(start, Objects.requireNonNull(points.get(i).time())).toMillis()
+            (double)
+                    Duration.between(start, Objects.requireNonNull(points.get(i).time())).toMillis()
                 / 1e3);
   }
 

@@ -1,19 +1,15 @@
 package hotline.spreadsheet;
 
 import hotline.airspace.Circle;
-import hotline.airspace.Footprint;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
-import hotline.airspace.typed.InputReader;
 import hotline.api.RefusedException;
-import hotline.api.query.ImportApi;
 import hotline.api.query.ImportApi.ImportItem;
 import hotline.api.query.ImportApi.ImportQuery;
 import hotline.api.query.ImportApi.ImportReview;
 import hotline.api.query.ImportApi.ImportSetting;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.BroadViews.FlightCounts;
-import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
 import hotline.api.view.SpreadsheetViews;

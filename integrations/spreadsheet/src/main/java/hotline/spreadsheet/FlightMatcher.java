@@ -2,7 +2,6 @@ package hotline.spreadsheet;
 
 import hotline.airspace.typed.InputReader;
 import hotline.api.view.NoticeStatus;
-import hotline.api.view.PlanViews;
 import hotline.api.view.SpreadsheetViews.RowChange;
 import hotline.text.Sentence;
 import java.time.Instant;

@@ -3,11 +3,11 @@ package hotline.spreadsheet;
 import hotline.airspace.typed.InputReader;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.NoticeStatus;
+import hotline.api.view.PlanViews;
 import hotline.api.view.SpreadsheetViews.RowChange;
 import hotline.text.Sentence;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import hotline.api.view.PlanViews;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -101,7 +101,7 @@ public final class RowDecision {
     if (flight != null && flight.isBroad()) {
       broad = true;
     } else {
-      broad = flight == null || flight.hasEnded() ? newFlightsAreBroad : null;
+      broad = (flight == null || flight.hasEnded()) ? newFlightsAreBroad : null;
     }
     line = source.line();
     cell = source.cell();
@@ -144,18 +144,16 @@ public final class RowDecision {
 
   /** Decides to amend a flight. */
   void amend(DeclaredFlight flight, InputReader input) {
-      outcome = RowChange.CHANGED;
-      // The amendment needs a warning if it overwrites manually entered volumes, or changes the
-      // call sign, which suggests that two sheets use the same ref.
-      (flight.label().equals(label)
-                  && !flight.amendedByHand()
-                  && !flight.isEnclosedByItsRow(input)
-              ? notes
-              : warnings)
-          .add(Sentence.of("import.amends", flight.reference(), flight.label()));
-      if (flight.wasMoved()) {
-        warnings.add(Sentence.of("spreadsheet.replaces-move", describeMove(flight)));
-      }
+    outcome = RowChange.CHANGED;
+    // The amendment needs a warning if it overwrites manually entered volumes, or changes the
+    // call sign, which suggests that two sheets use the same ref.
+    (flight.label().equals(label) && !flight.amendedByHand() && !flight.isEnclosedByItsRow(input)
+            ? notes
+            : warnings)
+        .add(Sentence.of("import.amends", flight.reference(), flight.label()));
+    if (flight.wasMoved()) {
+      warnings.add(Sentence.of("spreadsheet.replaces-move", describeMove(flight)));
+    }
   }
 
   public RowChange change() {
@@ -205,10 +203,12 @@ public final class RowDecision {
     return switch (change()) {
       case NEW ->
           Optional.ofNullable(row)
-              .map(each -> each.toRequest(input, null).toBuilder().broad(broad).members(members).build());
+              .map(each ->
+                  each.toRequest(input, null).toBuilder().broad(broad).members(members).build());
       case CHANGED ->
           Optional.ofNullable(row)
-              .map(each -> each.toRequest(input, flight).toBuilder().broad(broad).members(members).build());
+              .map(each ->
+                  each.toRequest(input, flight).toBuilder().broad(broad).members(members).build());
       case CANCELLED, MISSING ->
           Optional.ofNullable(flight)
               .map(f -> new NoticeRequest.ChangeState(f.entity(), NoticeStatus.ENDED, f.version()));

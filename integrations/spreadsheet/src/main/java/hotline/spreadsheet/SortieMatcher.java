@@ -153,7 +153,8 @@ final class SortieMatcher {
             .toList();
     List<Entry> open = matches.stream().filter(each -> !each.isCancelled).toList();
     if (matches.isEmpty()) {
-      throw new BadInput("filed.no-match", item.label(), subject.departure(), subject.destination());
+      throw new BadInput(
+          "filed.no-match", item.label(), subject.departure(), subject.destination());
     }
     if (open.size() > 1) {
       throw new BadInput(

@@ -33,7 +33,8 @@ public final class SortieReview {
   public SortieReview(SortieList file, SpreadsheetReview.Environment line) {
     this.file = file;
     this.line = line;
-    decisions = new SortieMatcher(line.flights(), line.input(), file.isBroad()).decide(file.items());
+    decisions =
+        new SortieMatcher(line.flights(), line.input(), file.isBroad()).decide(file.items());
   }
 
   /** Returns a decision for each item of the file. */
@@ -45,7 +46,13 @@ public final class SortieReview {
   public ImportReview page(ImportQuery query) {
     var facts =
         new DecisionPages.FileFacts(
-            file.format(), false, List.of(), file.settings(), file.questions(), file.notes(), List.of());
+            file.format(),
+            false,
+            List.of(),
+            file.settings(),
+            file.questions(),
+            file.notes(),
+            List.of());
     return new DecisionPages(decisions, line).page(query, facts, _ -> List.of());
   }
 }

@@ -1,36 +1,21 @@
 package hotline.spreadsheet;
 
-import hotline.airspace.Circle;
 import hotline.airspace.Footprint;
-import hotline.airspace.Outline;
-import hotline.airspace.Position;
 import hotline.airspace.typed.InputReader;
-import hotline.api.RefusedException;
 import hotline.api.query.ImportApi;
-import hotline.api.query.ImportApi.ImportItem;
 import hotline.api.query.ImportApi.ImportQuery;
 import hotline.api.query.ImportApi.ImportReview;
 import hotline.api.query.ImportApi.ImportSetting;
 import hotline.api.request.NoticeRequest;
-import hotline.api.view.BroadViews.FlightCounts;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
 import hotline.api.view.SpreadsheetViews;
 import hotline.api.view.SpreadsheetViews.ImportQuestion;
-import hotline.api.view.SpreadsheetViews.RowChange;
-import hotline.text.BadInput;
 import hotline.text.Sentence;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Compares a spreadsheet with the party's declared flights, and reports what importing it would

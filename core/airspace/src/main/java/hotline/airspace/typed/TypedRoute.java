@@ -48,7 +48,8 @@ public final class TypedRoute {
 
   private static final Pattern VIA_PATTERN = Pattern.compile("(?iu) (?:via|через|عبر) ");
 
-  private static final Pattern DIRECT_PATTERN = Pattern.compile("(?i)(?<![^\\s\\h\\]])dct(?![^\\s\\h])");
+  private static final Pattern DIRECT_PATTERN =
+      Pattern.compile("(?i)(?<![^\\s\\h\\]])dct(?![^\\s\\h])");
 
   /** The form of the identifier of a fix or a beacon, which a town or an IATA code can share. */
   private static final Pattern IDENTIFIER_PATTERN = Pattern.compile("[A-Z]{2,5}");

@@ -54,7 +54,8 @@ public enum SortieSetting {
   public static Optional<SortieSetting> named(String name) {
     return Stream.of(values())
         .filter(each ->
-            name.matches(each.nameFor("") + (each.scope == Scope.SUBJECT ? "-[A-Z\\d-]{1,120}" : "")))
+            name.matches(
+                each.nameFor("") + (each.scope == Scope.SUBJECT ? "-[A-Z\\d-]{1,120}" : "")))
         .findFirst();
   }
 

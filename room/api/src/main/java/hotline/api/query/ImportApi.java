@@ -12,8 +12,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads airspace files (GeoJSON, ED-318, KML, KMZ, NOTAM and OpenAir), spreadsheets, ICAO flight plans and GPX files for review, without declaring
- * any notice. Both methods throw {@link BadInput} for unreadable input.
+ * Reads airspace files (GeoJSON, ED-318, KML, KMZ, NOTAM and OpenAir), spreadsheets, ICAO flight
+ * plans and GPX files for review, without declaring any notice. Both methods throw {@link BadInput}
+ * for unreadable input.
  */
 public interface ImportApi {
   int IMPORT_BYTES_MAX = 64 << 20;
@@ -68,7 +69,8 @@ public interface ImportApi {
   @Query(
       value = "/import",
       summary =
-          "Read an airspace file, a day plan or a flight plan for review, without declaring anything",
+          "Read an airspace file, a day plan or a flight plan for review, without declaring"
+              + " anything",
       bytesMax = IMPORT_BYTES_MAX,
       badInput = "file-malformed")
   ImportedFile importFile(byte[] bytes);

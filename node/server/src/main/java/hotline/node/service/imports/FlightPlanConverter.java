@@ -160,7 +160,8 @@ final class FlightPlanConverter {
       }
       return SortieText.placesIn(bends.orElse(""));
     }
-    // The officer can also correct a name that is known, such as a fix that is named like an airport.
+    // The officer can also correct a name that is known, such as a fix that is named like an
+    // airport.
     Optional<String> place =
         known.isEmpty()
             ? answers.ask(SortieSetting.POINT, step.name(), List.of())
@@ -282,6 +283,10 @@ final class FlightPlanConverter {
     Level high = Collections.max(levels, Comparator.comparingLong(Level::feet));
     return low.feet() < high.feet()
         ? SortieText.levelOf(low.text(), high.text())
-        : levels.stream().map(Level::text).filter(it -> it.endsWith("AMSL")).findFirst().orElse(low.text());
+        : levels.stream()
+            .map(Level::text)
+            .filter(it -> it.endsWith("AMSL"))
+            .findFirst()
+            .orElse(low.text());
   }
 }

@@ -9,9 +9,6 @@ import hotline.api.view.FlightViews;
 import hotline.formats.AirspaceFile;
 import hotline.formats.AirspaceItem;
 import hotline.formats.RouteFile;
-import hotline.spreadsheet.RowDecision;
-import hotline.spreadsheet.SortieReview;
-import hotline.spreadsheet.SortieReview.SortieList;
 import hotline.formats.StatedDisclosure;
 import hotline.formats.UnsupportedFormats;
 import hotline.line.terms.Terms;
@@ -23,7 +20,10 @@ import hotline.node.service.common.ViewContext;
 import hotline.record.merkle.Merkle;
 import hotline.spreadsheet.DayExport;
 import hotline.spreadsheet.Mapping;
+import hotline.spreadsheet.RowDecision;
 import hotline.spreadsheet.SheetReading;
+import hotline.spreadsheet.SortieReview;
+import hotline.spreadsheet.SortieReview.SortieList;
 import hotline.spreadsheet.Spreadsheet;
 import hotline.spreadsheet.SpreadsheetReview;
 import hotline.text.BadInput;
@@ -47,8 +47,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Imports airspace files, spreadsheets, flight plans and GPX files. The most recently uploaded files are held in memory. The mappings from a
- * file's properties to the fields of a notice are stored on disk. This class is thread-safe.
+ * Imports airspace files, spreadsheets, flight plans and GPX files. The most recently uploaded
+ * files are held in memory. The mappings from a file's properties to the fields of a notice are
+ * stored on disk. This class is thread-safe.
  */
 public final class ImportService implements ImportApi {
   private static final long HEAP_BYTES_PER_EXPORTED_FLIGHT = 4_096;
@@ -118,7 +119,9 @@ public final class ImportService implements ImportApi {
       String names =
           file != null
               ? file.formatName() + file.propertyNames()
-              : routes != null ? RouteFileConverter.formatOf(routes) : "spreadsheet" + Objects.requireNonNull(spreadsheet).headings();
+              : routes != null
+                  ? RouteFileConverter.formatOf(routes)
+                  : "spreadsheet" + Objects.requireNonNull(spreadsheet).headings();
       return hashHex(names.getBytes(StandardCharsets.UTF_8));
     }
   }

@@ -13,7 +13,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * Writes an imported flight in the notation of {@link SortieText}. The flight begins and ends on
@@ -71,7 +70,12 @@ final class ImportedLegs {
         new Row(
             rows.getLast().place(),
             Map.of(
-                Item.LEVEL, level, Item.STAY, writeSeconds(seconds), Item.RADIUS, writeMm(radiusMm))));
+                Item.LEVEL,
+                level,
+                Item.STAY,
+                writeSeconds(seconds),
+                Item.RADIUS,
+                writeMm(radiusMm))));
   }
 
   /** Lands at the end of the previous leg, and returns the text of the sortie. */

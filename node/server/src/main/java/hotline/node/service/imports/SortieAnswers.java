@@ -3,7 +3,6 @@ package hotline.node.service.imports;
 import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedDuration;
-import hotline.airspace.typed.TypedPosition;
 import hotline.airspace.typed.TypedRoute;
 import hotline.airspace.typed.TypedSpeed;
 import hotline.api.input.SortieSetting;
@@ -15,7 +14,6 @@ import hotline.formats.AirspaceItem;
 import hotline.node.base.Micros;
 import hotline.safetynet.flight.MemberNames;
 import hotline.text.BadInput;
-import hotline.text.Sentence;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,7 +64,9 @@ final class SortieAnswers {
 
   /** Returns the value of a setting that the review lists only once it has one. */
   Optional<String> peek(SortieSetting setting, String subject) {
-    return settings.containsKey(setting.nameFor(subject)) ? find(setting, subject) : Optional.empty();
+    return settings.containsKey(setting.nameFor(subject))
+        ? find(setting, subject)
+        : Optional.empty();
   }
 
   /** Returns the value of a necessary setting, and asks for it if there is none. */
@@ -102,7 +102,9 @@ final class SortieAnswers {
   /** Returns the settings that are reused for later files. */
   static Map<String, String> toSave(Map<String, String> settings) {
     Map<String, String> saved = new HashMap<>(settings);
-    saved.keySet().removeIf(name -> SortieSetting.named(name).filter(it -> !it.isSaved()).isPresent());
+    saved
+        .keySet()
+        .removeIf(name -> SortieSetting.named(name).filter(it -> !it.isSaved()).isPresent());
     return saved;
   }
 
@@ -194,7 +196,6 @@ final class SortieAnswers {
   private static String coordinatesOf(String place, InputReader input) {
     TypedRoute.requireKnownIdentifiers(List.of(place), input);
     return ImportedLegs.write(
-        
-input.position(TypedRoute.findIdentifier(place, input).orElse(place)));
+        input.position(TypedRoute.findIdentifier(place, input).orElse(place)));
   }
 }

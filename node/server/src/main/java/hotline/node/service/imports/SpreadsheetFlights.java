@@ -47,8 +47,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Supplies the review of a spreadsheet, a flight plan or a GPX file with this party's flights, and declares the rows that an
- * officer selects. This class is thread-safe.
+ * Supplies the review of a spreadsheet, a flight plan or a GPX file with this party's flights, and
+ * declares the rows that an officer selects. This class is thread-safe.
  */
 public final class SpreadsheetFlights {
   private static final Duration ROW_RETENTION = Duration.ofDays(3);

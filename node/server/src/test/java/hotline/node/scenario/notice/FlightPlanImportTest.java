@@ -46,7 +46,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Imports ICAO messages and GPX files on real nodes. Each test has its own call signs. */
 @GateTest
 class FlightPlanImportTest {
-  private static final LocalDate DAY = LocalDate.now(ZoneOffset.UTC).plusDays(2);
   private static final String PLAN =
       """
       (FPL-%s-VG-C172/L-S/S-LSZB%s
@@ -55,10 +54,12 @@ class FlightPlanImportTest {
 
   private static TwoNodes line;
   private static Path folder;
+  private static LocalDate day;
 
   @BeforeAll
   static void startLine(@TempDir Path temporary) throws IOException {
     folder = temporary;
+    day = LocalDate.now(ZoneOffset.UTC).plusDays(2);
     line = new TwoNodes(folder).start().agreeOnTerms();
   }
 
@@ -70,7 +71,7 @@ class FlightPlanImportTest {
   private static ImportReview review(String text, String... settings) {
     var format = DateTimeFormatter.ofPattern("yyMMdd", Locale.ROOT);
     String dated =
-        text.replace("TODAY", format.format(DAY)).replace("MORROW", format.format(DAY.plusDays(1)));
+        text.replace("TODAY", format.format(day)).replace("MORROW", format.format(day.plusDays(1)));
     String id = line.north().imports().importFile(dated.getBytes(UTF_8)).file();
     List<String> all =
         Stream.concat(Stream.of("category-default=transit"), Stream.of(settings)).toList();
@@ -106,7 +107,7 @@ class FlightPlanImportTest {
   }
 
   private static Instant at(int hour, int minute) {
-    return DAY.atTime(hour, minute).toInstant(ZoneOffset.UTC);
+    return day.atTime(hour, minute).toInstant(ZoneOffset.UTC);
   }
 
   @Test
@@ -114,7 +115,8 @@ class FlightPlanImportTest {
     String plan = PLAN.formatted("LIFE", "2330");
     declare(review(plan, "disclosure=broad"));
     assertThat(entered("LIFE").start()).isEqualTo(at(23, 35));
-    assertThat(entered("LIFE").end()).isBetween(at(23, 59).plusSeconds(1_550), at(23, 59).plusSeconds(1_570));
+    assertThat(entered("LIFE").end())
+        .isBetween(at(23, 59).plusSeconds(1_550), at(23, 59).plusSeconds(1_570));
     assertThat(changes(review("FF LSZBZPZX\n" + plan))).containsExactly(UNCHANGED);
 
     String entity = find("LIFE").orElseThrow().entity();
@@ -203,15 +205,18 @@ class FlightPlanImportTest {
         List.of("LSZB DCT WIL DCT LSZR", "LSZB [take off] DCT WIL [FL100] DCT LSZR [land]")) {
       assertThat(submitRoute(route)).contains("“WIL” may be a fix or a beacon");
       assertThat(submitRoute(route.replace("DCT", "to"))).doesNotContain("beacon");
-      String sheet = "category,date,start (UTC),end (UTC),level,route\ntransit,%s,0500,0530,FL100,%s\n";
-      String id = line.north().imports().importFile(sheet.formatted(DAY, route).getBytes(UTF_8)).file();
+      String sheet =
+          "category,date,start (UTC),end (UTC),level,route\ntransit,%s,0500,0530,FL100,%s\n".formatted(day, route);
+      String id =
+          line.north().imports().importFile(sheet.getBytes(UTF_8)).file();
       assertThat(line.north().imports().reviewImport(new ImportQuery(id, null, null, null)).items())
           .first()
           .asString()
           .contains("beacon");
     }
     for (String route : List.of("Zurich DCT Geneva", "ZRH DCT WIL, CH DCT LSZR")) {
-      var request = new NoticeRequest.Route(List.of(route), "FL100", null, null, "+60", null, "200 kt");
+      var request =
+          new NoticeRequest.Route(List.of(route), "FL100", null, null, "+60", null, "200 kt");
       assertThat(
               line.north()
                   .noticePreviews()
@@ -222,7 +227,8 @@ class FlightPlanImportTest {
   }
 
   private static String submitRoute(String route) {
-    var request = new NoticeRequest.Route(List.of(route), "FL100", null, null, "+60", null, "200 kt");
+    var request =
+        new NoticeRequest.Route(List.of(route), "FL100", null, null, "+60", null, "200 kt");
     return line.north()
         .submit(NoticeRequest.Declare.builder("transit").route(request).build())
         .sentence()
@@ -267,7 +273,8 @@ class FlightPlanImportTest {
     }
     String file = gpx + "</trkseg></trk></gpx>";
     assertThat(questions(review(file))).containsExactly("levels");
-    ImportItem item = review(file, "levels=file", "call-sign=TRACK", "disclosure=exact").items().getFirst();
+    ImportItem item =
+        review(file, "levels=file", "call-sign=TRACK", "disclosure=exact").items().getFirst();
     assertThat(SortiePilot.outside(fixes, at(10, 0), volumesOf(item))).isEmpty();
   }
 
@@ -324,7 +331,11 @@ class FlightPlanImportTest {
               icao(SortiePilot.position(0, 0)),
               icao(from));
       ImportItem item =
-          review(plan, "stay-radius=" + radius + " NM", "rate=" + rate + " ft/min", "disclosure=exact")
+          review(
+                  plan,
+                  "stay-radius=" + radius + " NM",
+                  "rate=" + rate + " ft/min",
+                  "disclosure=exact")
               .items()
               .getFirst();
       List<FlightViews.Volume> volumes = volumesOf(item);
