@@ -103,7 +103,7 @@ class ImportPageTest {
       desk.pressButton("Declare the ticked items").awaitText("#told", "Items sent: 2 of 2");
 
       Path file = Files.writeString(line.scratchFile("route.gpx"), gpx);
-      desk.locateAll("input[name=file]").setInputFiles(file);
+      desk.locateAll("input[type=file]").setInputFiles(file);
       desk.pressButton("Read the file").awaitText("main", "When is the take-off?");
       desk.screenshot("gpx-questions");
       desk.fillField("map-take-off", "+90").fillField("map-speed", "90 kt");
