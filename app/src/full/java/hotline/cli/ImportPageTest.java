@@ -106,6 +106,7 @@ class ImportPageTest {
       desk.locateAll("input[type=file]").setInputFiles(file);
       desk.pressButton("Read the file").awaitText("main", "When is the take-off?");
       desk.screenshot("gpx-questions");
+      desk.locateAll("[name=map-category-default]").selectOption("patrol");
       desk.fillField("map-take-off", "+90").fillField("map-speed", "90 kt");
       desk.fillField("map-levels", "3000-4500 ft AMSL").pressButton("Apply to all items");
       desk.awaitText("main", "a corridor 5 NM wide").unfold("Margins and other settings");

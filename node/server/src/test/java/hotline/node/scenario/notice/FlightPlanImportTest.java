@@ -206,9 +206,9 @@ class FlightPlanImportTest {
       assertThat(submitRoute(route)).contains("“WIL” may be a fix or a beacon");
       assertThat(submitRoute(route.replace("DCT", "to"))).doesNotContain("beacon");
       String sheet =
-          "category,date,start (UTC),end (UTC),level,route\ntransit,%s,0500,0530,FL100,%s\n".formatted(day, route);
-      String id =
-          line.north().imports().importFile(sheet.getBytes(UTF_8)).file();
+          "category,date,start (UTC),end (UTC),level,route\ntransit,%s,0500,0530,FL100,%s\n"
+              .formatted(day, route);
+      String id = line.north().imports().importFile(sheet.getBytes(UTF_8)).file();
       assertThat(line.north().imports().reviewImport(new ImportQuery(id, null, null, null)).items())
           .first()
           .asString()
