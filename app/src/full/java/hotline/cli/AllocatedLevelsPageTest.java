@@ -71,7 +71,7 @@ class AllocatedLevelsPageTest {
         desk.awaitText("#check", "Check it 6000 ft up (FL310)");
         desk.locateAll("#flight button.go").first().click();
         String far = pathOf(line.northData, "NOR3");
-        desk.navigateTo("/notices").awaitText("main", "in another party’s levels");
+        desk.navigateTo("/flights").awaitText("main", "in another party’s levels");
         desk.navigateTo(far).screenshot("flight-beyond-limit");
         desk.click(desk.locateAll("[data-key=levels] a.btn")).awaitText("main", "NOT AMENDED YET");
         assertThat(desk.locateAll("[name=levels]").first().inputValue()).isEqualTo("FL310");
