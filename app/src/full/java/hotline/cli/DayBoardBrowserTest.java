@@ -47,8 +47,15 @@ class DayBoardBrowserTest {
   private void declareOnTheOrbitOf(LineApi south, int sortie) {
     var area =
         new NoticeRequest.Volume(
-            List.of("3 NM around " + (30 + sortie) + "N 9E"), null, "FL180", "FL190", in(85 + 15 * sortie).toString(), "for 10 min", null);
-    var reply = south.submit(NoticeRequest.Declare.builder("patrol").volumes(List.of(area)).build());
+            List.of("3 NM around " + (30 + sortie) + "N 9E"),
+            null,
+            "FL180",
+            "FL190",
+            in(85 + 15 * sortie).toString(),
+            "for 10 min",
+            null);
+    var reply =
+        south.submit(NoticeRequest.Declare.builder("patrol").volumes(List.of(area)).build());
     assertThat(reply.done()).as(reply.toString()).isTrue();
   }
 
@@ -76,15 +83,22 @@ class DayBoardBrowserTest {
       Browser browser = OfficerBrowser.launchChromium(playwright);
       try (OfficerBrowser desk = OfficerBrowser.open(browser, line.northData)) {
         desk.page().setViewportSize(1_366, 768);
-        desk.navigateTo("/phrases").click(desk.locateAll("main [name=language][value=" + code + "]"));
+        desk.navigateTo("/phrases")
+            .click(desk.locateAll("main [name=language][value=" + code + "]"));
         desk.locateAll("html[lang=" + code + "][dir=" + language.direction() + "]").waitFor();
         desk.navigateTo("/notices/import").click(desk.locateAll("main summary"));
         desk.fillField("pasted", sheet()).pressButton(language.text("import.read-text"));
         desk.screenshot("board-sheet-" + code);
         desk.locateAll("input[name=keys]").all().forEach(Locator::check);
         desk.pressButton(language.text("import.declare"));
-        TwoPartyLine.awaitJson(line.northData, "conflict list", all ->
-            all.valueStream().filter(it -> it.get("certainty").asString().equals("EXACT")).count() == 3);
+        TwoPartyLine.awaitJson(
+            line.northData,
+            "conflict list",
+            all ->
+                all.valueStream()
+                        .filter(it -> it.get("certainty").asString().equals("EXACT"))
+                        .count()
+                    == 3);
 
         desk.navigateTo("/flights").screenshot("board-day-" + code);
         for (int i = 0; i < SORTIES; i++) {
@@ -97,7 +111,8 @@ class DayBoardBrowserTest {
         desk.awaitText(".take-off-answer", language.text("take-off.result.clear"));
         desk.screenshot("board-ready-" + code);
         desk.pressButton("HAWK0", language.text("take-off.do.now"));
-        desk.awaitText(".board tr:has-text('HAWK0') .state", language.text("notice.state.activated"));
+        desk.awaitText(
+            ".board tr:has-text('HAWK0') .state", language.text("notice.state.activated"));
         assertThat(desk.takeErrors()).isEmpty();
       }
       chooseOnAPhoneWithoutScripts(browser, line, code);

@@ -49,10 +49,20 @@ class DayBoardTest {
       LineApi node, String label, String place, String time, boolean broad) {
     var area =
         new NoticeRequest.Volume(
-            List.of("3 NM around " + place), null, "FL100", "FL110", "2030-03-04T" + time + "Z", "for 10 min", null);
+            List.of("3 NM around " + place),
+            null,
+            "FL100",
+            "FL110",
+            "2030-03-04T" + time + "Z",
+            "for 10 min",
+            null);
     var reply =
         node.submit(
-            NoticeRequest.Declare.builder("patrol").label(label).broad(broad).volumes(List.of(area)).build());
+            NoticeRequest.Declare.builder("patrol")
+                .label(label)
+                .broad(broad)
+                .volumes(List.of(area))
+                .build());
     assertThat(reply.done()).as(reply.toString()).isTrue();
     TwoPartyLine.awaitConfirmed(line.southData);
     return node.notices().notices(false).stream()
@@ -90,7 +100,9 @@ class DayBoardTest {
     var other = declare(south, "SOU" + broad, place, "10:47", false);
     var own = declare(north, "NOR" + broad, place, "10:02", broad);
     TwoPartyLine.awaitJson(
-        line.northData, "notice list", all -> TwoPartyLine.hasElementWithField(all, "entity", other.entity()));
+        line.northData,
+        "notice list",
+        all -> TwoPartyLine.hasElementWithField(all, "entity", other.entity()));
     List<Object> before = traces();
 
     assertThat(select(own, 0, 0)).contains("As declared").doesNotContain("/reschedule");
@@ -110,7 +122,9 @@ class DayBoardTest {
     var applied = north.submit(new NoticeRequest.Reschedule(own.entity(), null, -1_800L, null, 1));
     assertThat(applied.done()).as(applied.toString()).isTrue();
     assertThat(outlook(own, 0).takeOff()).isEqualTo("2030-03-04T09:32:00Z");
-    assertThat(select(own, 2_000, 0)).as("a choice for the earlier version").contains("As declared");
+    assertThat(select(own, 2_000, 0))
+        .as("a choice for the earlier version")
+        .contains("As declared");
   }
 
   @Test

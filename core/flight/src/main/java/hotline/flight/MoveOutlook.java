@@ -56,7 +56,12 @@ public final class MoveOutlook<K> {
   private final long nowUs;
   private final Map<ExactVolume, DeclaredVolume> located = new IdentityHashMap<>();
 
-  public MoveOutlook(List<Traffic<K>> traffic, List<Gap<K>> gaps, AgreedMinima minima, Granularity granularity, long nowUs) {
+  public MoveOutlook(
+      List<Traffic<K>> traffic,
+      List<Gap<K>> gaps,
+      AgreedMinima minima,
+      Granularity granularity,
+      long nowUs) {
     this.traffic = traffic;
     this.gaps = gaps;
     this.minima = minima;
@@ -135,9 +140,7 @@ public final class MoveOutlook<K> {
 
   /** Returns the extents in which a conflict can lie, without the rounding of their times. */
   private List<Extent> surroundingsOf(List<ExactVolume> declared) {
-    return Extents.enclosingWithMinima(declared, minima, granularity)
-        .list()
-        .stream()
+    return Extents.enclosingWithMinima(declared, minima, granularity).list().stream()
         .map(extent -> {
           TimeInterval times = extent.times().common(GridBlocks.spanOf(declared)).orElseThrow();
           return new Extent(extent.cells(), extent.heights(), times);

@@ -40,7 +40,9 @@ class MoveOutlookTest {
       var comparison =
           new MoveOutlook<>(
                   List.of(new MoveOutlook.Traffic<>("other", other, true)),
-                  List.of(new MoveOutlook.Gap<>("other", Extents.enclosing(other, GRANULARITY), _ -> false)),
+                  List.of(
+                      new MoveOutlook.Gap<>(
+                          "other", Extents.enclosing(other, GRANULARITY), _ -> false)),
                   MINIMA,
                   GRANULARITY,
                   0)

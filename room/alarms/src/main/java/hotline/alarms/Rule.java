@@ -19,7 +19,6 @@ enum Rule {
 
   OUT_OF_TIME(PagingTopic.OFF_PLAN),
   LATE_FLIGHTS(PagingTopic.OFF_PLAN),
-  TAKE_OFFS(PagingTopic.OTHER),
   OWN_MEETINGS(PagingTopic.OTHER),
   TAKE_OFFS(PagingTopic.OTHER),
   OWN_CONFLICTS(PagingTopic.CONFLICT),

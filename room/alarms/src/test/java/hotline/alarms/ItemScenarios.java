@@ -7,7 +7,6 @@ import static hotline.alarms.ScriptedApi.party;
 import static hotline.alarms.ScriptedApi.sample;
 import static hotline.alarms.ScriptedApi.with;
 
-import hotline.api.query.TakeOffApi;
 import hotline.api.alarm.CheckName;
 import hotline.api.alarm.WarningId;
 import hotline.api.alarm.WarningKind;

@@ -1,7 +1,5 @@
 package hotline.console;
 
-import hotline.api.query.OutlookApi;
-import hotline.api.query.TakeOffApi;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.alarm.CheckName;
@@ -17,6 +15,7 @@ import hotline.api.query.HealthApi;
 import hotline.api.query.HealthApi.HealthCheck;
 import hotline.api.query.ImportApi;
 import hotline.api.query.LayerApi;
+import hotline.api.query.OutlookApi;
 import hotline.api.query.PermissionApi;
 import hotline.api.query.PositionApi;
 import hotline.api.query.ProgressApi;

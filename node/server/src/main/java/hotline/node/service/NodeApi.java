@@ -1,7 +1,5 @@
 package hotline.node.service;
 
-import hotline.api.query.OutlookApi;
-import hotline.api.query.TakeOffApi;
 import hotline.api.RecordUnavailableException;
 import hotline.api.Reply;
 import hotline.api.access.TrialLimits;
@@ -25,6 +23,7 @@ import hotline.api.query.LineApi;
 import hotline.api.query.LineQueries;
 import hotline.api.query.NodeQueries;
 import hotline.api.query.OfflineTransferApi;
+import hotline.api.query.OutlookApi;
 import hotline.api.query.Past;
 import hotline.api.query.PermissionApi;
 import hotline.api.query.PhraseReviewApi;

@@ -1,7 +1,5 @@
 package hotline.node.service;
 
-import hotline.node.service.plan.OutlookService;
-import hotline.node.service.common.RecordGaps;
 import hotline.api.Reply;
 import hotline.api.query.Past;
 import hotline.api.request.AlertRequest;
@@ -43,6 +41,7 @@ import hotline.node.record.snapshot.PastStates;
 import hotline.node.service.boundary.BoundaryService;
 import hotline.node.service.boundary.OwnershipQuestions;
 import hotline.node.service.check.FlightCheckService;
+import hotline.node.service.common.RecordGaps;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.SigningKeyCheck;
 import hotline.node.service.guidance.GuidanceService;
@@ -72,6 +71,7 @@ import hotline.node.service.notice.OwnMeetings;
 import hotline.node.service.notice.PlanningService;
 import hotline.node.service.notice.TakeOffList;
 import hotline.node.service.notice.UndeclaredFlights;
+import hotline.node.service.plan.OutlookService;
 import hotline.node.service.plan.PlanService;
 import hotline.node.service.plan.TakeOffService;
 import hotline.node.service.record.OfflineTransferService;

@@ -30,8 +30,6 @@ final class SampleRequestBodies {
           Map.entry("post-notices-shift", "{\"verticalFeet\": 500}"),
           Map.entry("post-notices-exact", "{}"),
           Map.entry("post-notices-retime", "{\"seconds\": 420}"),
-          Map.entry("post-notices-ready", ""),
-          Map.entry("post-notices-take-off", "{\"choice\": \"WAIT\"}"),
           Map.entry("post-notices-meeting", "{\"other\": \"N-23456\", \"intended\": true}"),
           Map.entry("post-notices-ready", ""),
           Map.entry("post-notices-take-off", "{\"choice\": \"WAIT\"}"),

@@ -191,16 +191,6 @@ public enum ItemKind {
       UNACCEPTED,
       CAUSE_GONE),
 
-  /** The answer of a take-off check. It is silent, because an officer has just asked for it. */
-  TAKE_OFF_CHECK(TakeOffApi.TakeOff.class, PagingTopic.OTHER, DUE, MAJOR, QUIET, CAUSE_GONE),
-  /** This party's flight that waits on the ground for a later take-off. */
-  TAKE_OFF_WAIT(TakeOffApi.TakeOff.class, PagingTopic.OTHER, DUE, MINOR, QUIET, CAUSE_GONE),
-  /** The reminder that such a wait is over. */
-  TAKE_OFF_DUE(TakeOffApi.TakeOff.class, PagingTopic.OTHER, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),
-  /** This party's flight whose start has passed without an activation or a track. */
-  MISSED_START(TakeOffApi.TakeOff.class, PagingTopic.OTHER, DUE, MINOR, QUIET, CAUSE_GONE),
-  /** This party's flight that was amended for its take-off, but could not be activated. */
-  NOT_ACTIVATED(TakeOffApi.TakeOff.class, PagingTopic.OTHER, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),
   /** Two of this party's flights that will meet, of which at least one is flying. */
   OWN_MEETING(
       FlightAttentionApi.OwnMeeting.class, PagingTopic.OTHER, DUE, MINOR, QUIET, CAUSE_GONE),

@@ -1,6 +1,5 @@
 package hotline.api.request;
 
-import hotline.api.query.TakeOffApi;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.api.query.FlightAttentionApi;
 import hotline.api.query.TakeOffApi;

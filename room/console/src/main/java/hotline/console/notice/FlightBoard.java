@@ -50,7 +50,11 @@ public record FlightBoard(PageContext page, Group own, Group others) {
 
   /** A flight, its conflicts that have not ended, and its meetings with this party's flights. */
   public record Row(
-      FlightText flight, Instant start, List<FlightViews.Conflict> conflicts, List<FlightMeetings.Met> meetings, boolean isSelected) {
+      FlightText flight,
+      Instant start,
+      List<FlightViews.Conflict> conflicts,
+      List<FlightMeetings.Met> meetings,
+      boolean isSelected) {
     public FlightViews.Notice notice() {
       return flight.notice();
     }
@@ -99,7 +103,10 @@ public record FlightBoard(PageContext page, Group own, Group others) {
                 ? page.view().notices().notices(true).stream()
                 : page.upcomingNotices())
             .filter(it -> scope != Scope.OURS || it.own())
-            .filter(it -> scope != Scope.CONFLICTS || conflicts.containsKey(it.entity()) || meetings.containsKey(it.entity()))
+            .filter(it ->
+                scope != Scope.CONFLICTS
+                    || conflicts.containsKey(it.entity())
+                    || meetings.containsKey(it.entity()))
             .filter(finder::matches)
             .collect(Collectors.toCollection(ArrayList::new));
     if (!selected.isEmpty() && notices.stream().noneMatch(it -> it.entity().equals(selected))) {
@@ -113,7 +120,7 @@ public record FlightBoard(PageContext page, Group own, Group others) {
                   flight,
                   flight.start(),
                   conflicts.getOrDefault(notice.entity(), List.of()),
- meetings.getOrDefault(notice.entity(), List.of()),
+                  meetings.getOrDefault(notice.entity(), List.of()),
                   notice.entity().equals(selected));
             })
             .sorted(comparatorFor(orderOf(page)).thenComparing(Row::start))
@@ -184,7 +191,9 @@ public record FlightBoard(PageContext page, Group own, Group others) {
     return url(page::submittedValue) + parameters + (page.isReplay() ? "&at=" + page.now() : "");
   }
 
-  /** Returns the page on which a form was shown. The board keeps its filter, and selects a flight. */
+  /**
+   * Returns the page on which a form was shown. The board keeps its filter, and selects a flight.
+   */
   static String originOf(Pages.Request form, String entity) {
     String origin = PageContext.originPageOf(form);
     return origin.equals(PATH) && entity.matches("[0-9a-f]+")

@@ -39,10 +39,15 @@ public final class FlightMeetings {
     if (page.isReplay() || page.hasUrgentProfile()) {
       return byFlight;
     }
-    for (OwnMeeting each : IfRecordOpen.queryOrEmptyList(() -> page.api().flightAttention().ownMeetings())) {
+    for (OwnMeeting each :
+        IfRecordOpen.queryOrEmptyList(() -> page.api().flightAttention().ownMeetings())) {
       if (!each.intended()) {
-        byFlight.computeIfAbsent(each.firstEntity(), _ -> new ArrayList<>()).add(new Met(each.secondEntity(), each.secondName(), each));
-        byFlight.computeIfAbsent(each.secondEntity(), _ -> new ArrayList<>()).add(new Met(each.firstEntity(), each.firstName(), each));
+        byFlight
+            .computeIfAbsent(each.firstEntity(), _ -> new ArrayList<>())
+            .add(new Met(each.secondEntity(), each.secondName(), each));
+        byFlight
+            .computeIfAbsent(each.secondEntity(), _ -> new ArrayList<>())
+            .add(new Met(each.firstEntity(), each.firstName(), each));
       }
     }
     return byFlight;

@@ -44,7 +44,9 @@ public final class FlightResponses {
                   : "/notices/" + late.entity());
       // The answer is on its card, and must not be repeated in the colour of a success.
       case NoticeRequest.Ready ready ->
-          new FormResponse(FormResult.searched(Sentence.of("take-off.answered")), FlightBoard.originOf(page.request(), ready.entity()));
+          new FormResponse(
+              FormResult.searched(Sentence.of("take-off.answered")),
+              FlightBoard.originOf(page.request(), ready.entity()));
       case NoticeRequest.AcceptTakeOff accept ->
           new FormResponse(named(page, page.findNotice(accept.entity()), reply), origin);
       case NoticeRequest.MakeExact exact ->

@@ -2,10 +2,8 @@ package hotline.console.sideview;
 
 import hotline.api.input.DeclaredPath;
 import hotline.api.view.FlightMoves.SuggestedMove;
-import hotline.api.view.FlightViews.Band;
 import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.FlightViews.Notice;
-import hotline.api.view.FlightViews.Volume;
 import hotline.api.view.PlanViews;
 import hotline.console.conflict.ConflictText;
 import hotline.console.page.Format;
@@ -13,15 +11,12 @@ import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.page.Texts;
 import hotline.console.present.FlightText;
-import hotline.console.sideview.SideChart.Block;
-import hotline.console.sideview.SideChart.Sample;
 import hotline.console.sideview.SideChart.Trace;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Draws and describes the two flights of a conflict, and the moves of this party's flight. */

@@ -101,6 +101,7 @@ record FlightTraces(PageContext page, Instant start, Instant end) {
     }
     return line.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Trace("ground", Texts.plainText("side.ground"), List.of(), List.of(line)));
+        : Optional.of(
+            new Trace("ground", Texts.plainText("side.ground"), List.of(), List.of(line)));
   }
 }

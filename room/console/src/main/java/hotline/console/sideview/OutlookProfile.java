@@ -42,7 +42,8 @@ public record OutlookProfile(PageContext page, FlightText flight, FlightOutlook 
     List<Trace> traces = new ArrayList<>();
     if (!move.equals(FlightTraces.NO_MOVE)) {
       traces.add(
-          new Trace("proposed " + colour, "", SortieProfile.blocksOf(outlook.outline()), List.of()));
+          new Trace(
+              "proposed " + colour, "", SortieProfile.blocksOf(outlook.outline()), List.of()));
     }
     traces.add(
         flight

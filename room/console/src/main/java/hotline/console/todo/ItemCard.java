@@ -198,8 +198,6 @@ public final class ItemCard {
             page, page.localise(formation.words()), page.noticeUrl(formation.entity()) + "#nc");
       }
       case LATE_FLIGHT -> ofSubject(page, item, "todo/late", "flight");
-      case TAKE_OFF_CHECK, TAKE_OFF_WAIT, TAKE_OFF_DUE, MISSED_START, NOT_ACTIVATED ->
-          ofSubject(page, item, "takeoff/card", "flight");
       case OWN_MEETING -> ofSubject(page, item, "todo/ownMeeting", "meeting");
       case TAKE_OFF_CHECK, TAKE_OFF_WAIT, TAKE_OFF_DUE, MISSED_START, NOT_ACTIVATED ->
           ofSubject(page, item, "takeoff/card", "flight");

@@ -31,8 +31,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The times and levels that the day board offers for one flight, and what the node knows about each.
- * It sends nothing. This class is not thread-safe.
+ * The times and levels that the day board offers for one flight, and what the node knows about
+ * each. It sends nothing. This class is not thread-safe.
  */
 final class FlightProspects {
   private static final long MINUTE_US = 60_000_000;

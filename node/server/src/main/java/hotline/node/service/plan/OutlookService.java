@@ -109,7 +109,9 @@ public final class OutlookService implements OutlookApi {
         OutlookShapes.periodsOf(prospects.conflictsAfter(move).map(Contact::times)),
         prospects.nearbyAfter(move),
         prospects.reasonsAfter(move),
-        move.equals(Displacement.NONE) ? List.of() : cautionsFor(notice, flight, move, moved, terms),
+        move.equals(Displacement.NONE)
+            ? List.of()
+            : cautionsFor(notice, flight, move, moved, terms),
         findLock(flight, move).orElse(null));
   }
 

@@ -63,7 +63,8 @@ final class OutlookSurvey {
     }
     survey.addHeldAirspace();
     survey.addKeepOuts();
-    return new MoveOutlook<>(survey.traffic, survey.gaps, terms.minima(), terms.granularity(), flight.readAtUs());
+    return new MoveOutlook<>(
+        survey.traffic, survey.gaps, terms.minima(), terms.granularity(), flight.readAtUs());
   }
 
   private void addOtherParties(Extents reach) throws IOException {

@@ -10,7 +10,6 @@ import hotline.api.query.TakeOffApi.TakeOffChoice;
 import hotline.api.query.TakeOffApi.TakeOffOption;
 import hotline.api.query.TakeOffApi.TakeOffResult;
 import hotline.api.request.NoticeRequest;
-import hotline.api.view.Views;
 import hotline.flight.Departure;
 import hotline.flight.TakeOffCheck;
 import hotline.line.base.NoticeRef;
@@ -29,7 +28,6 @@ import hotline.node.service.notice.TakeOffAmendments;
 import hotline.node.service.notice.TakeOffList;
 import hotline.text.Sentence;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -137,7 +135,8 @@ public final class TakeOffService {
                 new RefusedException(
                     RefusalCodes.SHIFT_NOT_ALLOWED,
                     Sentence.of("take-off.too-far", Micros.toInstant(departure.plannedUs()))));
-    return new TakeOffSurvey(node, flight, departure, now, RecordGaps.blindSpotsOf(lineSummary.line(), context));
+    return new TakeOffSurvey(
+        node, flight, departure, now, RecordGaps.blindSpotsOf(lineSummary.line(), context));
   }
 
   private RefusedException notOnGround(Notice flight) {
